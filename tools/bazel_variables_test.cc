@@ -42,11 +42,11 @@ TEST(BazelTestEnvironment, IsReadAsBazelDocumentsIt) {
   const std::chrono::steady_clock::time_point begin{};
   CheckOptions options;
   ApplyTo(*bazel, begin, options);
-  EXPECT_EQ(options.seed, 17U);
-  EXPECT_EQ(options.shard.index, 2);
-  EXPECT_EQ(options.shard.total, 3);
-  EXPECT_EQ(options.clause, "cmap_get.*");
-  EXPECT_EQ(options.findings_folder, "/outputs/cmapsim-findings");
+  EXPECT_EQ(options.search.seed, 17U);
+  EXPECT_EQ(options.search.limits.shard.index, 2);
+  EXPECT_EQ(options.search.limits.shard.total, 3);
+  EXPECT_EQ(options.search.clause, "cmap_get.*");
+  EXPECT_EQ(options.search.findings, "/outputs/cmapsim-findings");
   EXPECT_EQ(options.shrink_deadline, begin + std::chrono::seconds(45));
 }
 
@@ -59,10 +59,10 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
     ASSERT_TRUE(bazel) << bazel.error();
     CheckOptions options;
     ApplyTo(*bazel, {}, options);
-    EXPECT_EQ(options.seed, 1U);
-    EXPECT_EQ(options.shard.total, 1);
-    EXPECT_EQ(options.clause, "*");
-    EXPECT_EQ(options.findings_folder, "cmapsim-findings");
+    EXPECT_EQ(options.search.seed, std::nullopt);
+    EXPECT_EQ(options.search.limits.shard.total, 1);
+    EXPECT_EQ(options.search.clause, "*");
+    EXPECT_EQ(options.search.findings, "cmapsim-findings");
     EXPECT_EQ(options.shrink_deadline, std::chrono::steady_clock::time_point::max());
   }
 }
@@ -70,7 +70,7 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
 TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryFolder) {
   CheckOptions options;
   ApplyTo(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);
-  EXPECT_EQ(options.findings_folder, "/tmpdir/cmapsim-findings");
+  EXPECT_EQ(options.search.findings, "/tmpdir/cmapsim-findings");
 }
 
 // A command does not use TEST_TMPDIR, and ignores malformed variables that it does not need.

@@ -23,6 +23,7 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {
@@ -121,7 +122,7 @@ int Main(int argc, char** argv) {
   if (status) return *status;
   const int result = (commands[0].line->parsed() ? commands[0] : commands[1]).run();
   WritePage(bazel->outputs_dir);
-  return result;
+  return ExitStatusOf(result);
 }
 
 }  // namespace

@@ -20,6 +20,7 @@
 #include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
@@ -38,8 +39,8 @@ constexpr const char* kFooter =
     "  1  a clause fails, a known departure is no longer seen, or there is a finding\n"
     "  2  a usage error, a bad plan, a missing dependency, too little evidence, a flaky clause,\n"
     "     or a problem with this machine\n"
-    "  125  instead of 2, with check --bisect\n"
-    "  130  after an interrupt, once the partial results are written\n\n"
+    "  125  instead of 2, with --bisect\n"
+    "  130  after an interrupt, once the partial results are written; SIGTERM ends it likewise\n\n"
     "Examples:\n"
     "  cmapsim check --service=sim --cases=300\n"
     "  cmapsim run -- corosync-cmapctl\n"
@@ -71,10 +72,13 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
   auto word = std::make_shared<std::string>();
   CommandLine& help = line.AddSubcommand("help", "Print this help, or the help of a command");
   help.AddOption("command", "COMMAND", *word, "Name of a command");
-  return {&help, [&commands, &overview, word] {
+  auto of_clusters = std::make_shared<bool>();
+  help.AddFlag("--cluster", *of_clusters, "The options that the command has with --cluster");
+  return {&help, [&commands, &overview, word, of_clusters] {
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
-            const std::string text = command == nullptr ? overview : command->line->help("cmapsim");
+            const std::string text =
+                command == nullptr ? overview : command->line->help("cmapsim", *of_clusters);
             if (auto written = WriteText(text); !written) return FailWith(written.error());
             return kConforms;
           }};
@@ -88,17 +92,7 @@ std::string CommandWord(const std::string& argv0) {
   return WordFor(argv0, path == nullptr ? "" : path);
 }
 
-// `help fuzz --cluster` is `fuzz --cluster --help`.
-void TurnHelpOfClusters(int argc, char** argv) {
-  static char help[] = "--help";
-  if (argc != 4 || argv[1] != std::string_view("help") || argv[3] != std::string_view("--cluster"))
-    return;
-  std::rotate(argv + 1, argv + 2, argv + argc);
-  argv[3] = help;
-}
-
 int Main(int argc, char** argv) {
-  TurnHelpOfClusters(argc, argv);
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
   AddSystemDirectoriesToPath();
@@ -111,8 +105,8 @@ int Main(int argc, char** argv) {
   const std::string findings = FindingsFolder([](const char* name) { return std::getenv(name); });
   const std::pair<std::string_view, std::function<Command()>> all[] = {
       {"check", [&] { return AddCheck(line, findings); }},
-      {"compare", [&] { return AddCompare(line); }},
-      {"report", [&] { return AddReport(line); }},
+      {"compare", [&] { return AddCompare(line, findings); }},
+      {"report", [&] { return AddReport(line, findings); }},
       {"replay", [&] { return AddReplay(line); }},
       {"run", [&] { return AddRun(line); }},
       {"sweep", [&] { return AddSweep(line, findings); }},
@@ -129,11 +123,8 @@ int Main(int argc, char** argv) {
   const bool named =
       std::any_of(std::begin(all), std::end(all), [&](const auto& c) { return c.first == word; });
   std::vector<Command> commands;
-  const auto of_clusters = AddForClusters(line, {argv + 1, argv + std::max(argc, 1)}, findings);
   for (const auto& [name, add] : all) {
-    if (named && name != word) continue;
-    commands.push_back(of_clusters ? *of_clusters : add());
-    if (!of_clusters) MentionClusters(*commands.back().line);
+    if (!named || name == word) commands.push_back(add());
   }
   std::string overview;
   if (!named) commands.push_back(AddHelp(line, commands, overview));
@@ -144,7 +135,7 @@ int Main(int argc, char** argv) {
     return RefuseCommand(commands, word);
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
   for (const Command& command : commands) {
-    if (command.line->parsed()) return command.run();
+    if (command.line->parsed()) return ExitStatusOf(command.run());
   }
   return kTrouble;
 }

@@ -8,13 +8,10 @@
 #include <cstdio>
 #include <exception>
 #include <string>
-#include <vector>
 
-#include "conformance/report/junit.h"
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/report_data.h"
-#include "conformance/report/results/result_file.h"
 #include "sim/core/machine/runfiles.h"
 #include "tools/bazel_check.h"
 #include "tools/bazel_variables.h"
@@ -30,24 +27,15 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Writes the results as JSON for programs, and as a page for people.
-ErrorOr<void> WriteResults(const std::string& folder, const CheckOutcome& outcome) {
-  const std::vector<ResultFile> files = {{"result.json", RecordsWithPlans(outcome)}};
-  const std::string json = FormatJson(files[0].targets);
-  if (auto written = WriteOutput(folder + "/result.json", json); !written) return written;
-  if (outcome.reports.empty()) return {};  // every target was skipped
-  return WriteOutput(folder + "/report.html", FormatPage(ReportData(files)));
-}
-
-ErrorOr<void> WriteReports(const BazelTest& bazel, const CheckOutcome& outcome) {
-  if (!bazel.xml_output_file.empty()) {
-    if (auto written = WriteOutput(bazel.xml_output_file, FormatJunit(outcome)); !written)
-      return written;
-  }
-  if (!bazel.outputs_dir.empty()) {
-    if (auto written = WriteResults(bazel.outputs_dir, outcome); !written) return written;
-  }
-  return WriteOutput({}, FormatForPeople(outcome, {}));
+// Also writes a page for people.
+ErrorOr<void> WriteReports(const BazelTest& bazel, const SearchOptions& options,
+                           const CheckOutcome& outcome) {
+  SearchReport report = ReportOfCheck(options, outcome, {});
+  auto told = Tell(options, report);
+  // Every target may have been skipped.
+  if (!told || bazel.outputs_dir.empty() || outcome.reports.empty()) return told;
+  report.records.path = "result.json";
+  return WriteOutput(bazel.outputs_dir + "/report.html", FormatPage(ReportData({report.records})));
 }
 
 bool IsFlaky(const Result& result) {
@@ -79,7 +67,7 @@ int Run(CheckOptions& options) {
   Progress progress(stderr);
   const auto outcome = RunCheck(options, progress);
   if (!outcome) return FailWith(outcome.error());
-  if (auto written = WriteReports(*bazel, *outcome); !written) {
+  if (auto written = WriteReports(*bazel, options.search, *outcome); !written) {
     ReportMachineFailure(*bazel, written.error());
     return FailWith(written.error());
   }
@@ -94,7 +82,8 @@ int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
   AddSystemDirectoriesToPath();
-  CommandLine line("the program behind cmap_conformance_test", "conformance_test");
+  CommandLine line("the program behind cmap_conformance_test", "check");
+  line.SetForms({.usual = kCheckInTest});
   CheckOptions options;
   AddCheckOptions(line, options);
   if (const auto status = line.Parse(argc, argv, FailWith)) return *status;

@@ -32,7 +32,6 @@ cc_room(
         "//conformance/search",
         "@system//:expat",
         "@system//:fmt",
-        "@system//:nlohmann_json",
     ],
 )
 

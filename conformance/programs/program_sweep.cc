@@ -26,6 +26,11 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
+// Ranks put single faults first, then further trials, and then pairs. They stay below 2^53, which
+// any reader of JSON keeps.
+constexpr size_t kRankOfFurther = size_t{1} << 31;
+constexpr size_t kRankOfPairs = size_t{1} << 52;
+
 // Returns the parts of a run that distinguish causes, as if only the `nth` fault had struck.
 ProgramOutcome StruckAt(const ProgramOutcome& run, size_t nth) {
   ProgramOutcome one;
@@ -43,19 +48,33 @@ class ProgramSubject : public SweepSubject {
   ErrorOr<ProgramSweepReport> Run(const Plan& plan) {
     const auto chosen = ChooseTrials();
     if (!chosen) return Error(chosen.error());
-    JudgeBaseline();
+    if (is_first_shard()) JudgeBaseline();
     Sweeper sweeper(*this, runners_.size(), options_.most_hangs);
     std::vector<Trial> trials;  // of each cause, the first run in this order is told
+    size_t rank = 0;
     for (const std::vector<size_t>& group : sweeper.GroupsOf(*chosen)) {
-      for (const size_t i : group) trials.push_back((*chosen)[i]);
+      for (const size_t i : group) {
+        if (options_.pairs || options_.shard.Has(static_cast<int64_t>(i))) {
+          trials.push_back((*chosen)[i]);
+          ranks_.push_back(rank);
+        }
+        ++rank;
+      }
     }
+    points_of_whole_ = PointsOf(*chosen);
     sweeper.StrikeEach(trials);
     // A program that went on after trouble is asked for one further reaction, unless it is already
     // known that it gives none.
-    if (!sweeper.swept().ended() && options_.trials.empty() &&
-        !state_.findings.contains(FindingKind::kStopped) &&
-        !state_.findings.contains(FindingKind::kNoRecovery)) {
-      sweeper.StrikeEach(further_.Take());
+    share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
+                           !state_.findings.contains(FindingKind::kNoRecovery);
+    if (!sweeper.swept().ended() && options_.trials.empty() && share_.needs_further) {
+      trials.clear();
+      for (auto& [run, trial] : further_.Take()) {
+        trials.push_back(std::move(trial));
+        ranks_.push_back(kRankOfFurther + static_cast<size_t>(run.order));
+        share_.further.push_back(std::move(run));
+      }
+      sweeper.StrikeEach(trials);
     }
     if (options_.pairs) {
       sweeper.CountPairs();
@@ -86,14 +105,17 @@ class ProgramSubject : public SweepSubject {
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurther(baseline_, trial);
     const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
+    const size_t rank = turn.is_pair ? kRankOfPairs + turn.order : ranks_[turn.order];
     TrialResult tried;
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverStruck(run->trace, faults).empty()) {
       tried.not_taken = TroubleText(trial) + " nth=" + std::to_string(plan.faults.back().nth);
     } else if (!turn.is_pair && !further) {
-      if (!finding && !baseline_.daemon) further_.Add(turn.order, trial, *run);
-      if (options_.pairs && Repetitions(trial) == 0) AddSeconds(trial, *run, tried);
+      if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
+      if (options_.pairs && Repetitions(trial) == 0 &&
+          options_.shard.Has(static_cast<int64_t>(rank)))
+        AddSeconds(trial, *run, tried);
     }
     if (!finding) return tried;
     const std::lock_guard lock(mutex_);
@@ -101,9 +123,13 @@ class ProgramSubject : public SweepSubject {
       tried.of_one = 1;
       return tried;
     }
-    if (!turn.is_pair) alone_.insert(CauseKey(*finding, *run, trial));
+    if (!turn.is_pair) {
+      const std::string& key = *alone_.insert(CauseKey(*finding, *run, trial)).first;
+      if (rank >= kRankOfFurther)
+        share_.further[turn.order + share_.further.size() - ranks_.size()].cause = key;
+    }
     CauseTable& table = turn.is_pair ? of_pairs_ : of_singles_;
-    if (table.Add(turn.order, *finding, *run, trial) && finding->library.empty()) {
+    if (table.Add(rank, *finding, *run, trial) && finding->library.empty()) {
       ++state_.findings[finding->kind];
       state_.last_new = state_.done + 1;
     }
@@ -111,6 +137,8 @@ class ProgramSubject : public SweepSubject {
   }
 
  private:
+  [[nodiscard]] bool is_first_shard() const { return options_.shard.index == 0; }
+
   // Returns all trials of the program, and tells which points it leaves out.
   std::vector<Trial> AllTrials(const Occurrences& counts) {
     std::vector<Trial> trials = TrialsOf(baseline_, counts, options_.unfair);
@@ -149,7 +177,7 @@ class ProgramSubject : public SweepSubject {
            AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count() > 0;
   }
 
-  // Returns the trials that match, and of these the ones of this shard.
+  // Returns the trials of all shards.
   ErrorOr<std::vector<Trial>> ChooseTrials() {
     const auto counts = CountOccurrences(baseline_, *runners_.front());
     if (!counts) return Error(counts.error());
@@ -166,12 +194,10 @@ class ProgramSubject : public SweepSubject {
       return Error("no fault that applies to it matches; expected one of " +
                    JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())));
     }
-    int32_t index = 0;
-    std::erase_if(trials, [&](auto&) { return index++ % options_.shards != options_.shard; });
     if (!baseline_.daemon || !options_.bounded || !options_.trials.empty()) return trials;
     const Sample sample = KeepSample(baseline_, trials);
-    sample_of_ = static_cast<int64_t>(sample.of);
     if (sample.of > 0) {
+      not_in_sample_ = static_cast<int64_t>(sample.of - trials.size());
       baseline_.told.push_back("its runs are long, so it gets a sample of the faults, with " +
                                std::to_string(sample.met) + " of the " +
                                std::to_string(sample.places) +
@@ -219,31 +245,33 @@ class ProgramSubject : public SweepSubject {
   }
 
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.
-  // The worst causes come first, and of one kind single faults come before pairs.
-  ProgramSweepReport Report(const Swept& swept, const Plan& plan) {
-    ProgramSweepReport report = {swept, baseline_, {}, {}, sample_of_};
-
+  ProgramSweepReport Report(Swept swept, const Plan& plan) {
+    if (options_.pairs && !is_first_shard()) {
+      swept.singles = {.stopped = swept.singles.stopped, .not_taken = {}};
+      of_singles_ = {};
+      share_ = {};
+    }
+    std::vector<ProgramCause> confirmed;
     for (CauseTable* const table : {&of_singles_, &of_pairs_}) {
       for (ProgramCause& cause : table->Take()) {
         // A defect of the libraries gets only a line, and no plan.
         const bool smaller =
             !swept.ended() && (table == &of_pairs_ || cause.finding.library.empty());
         Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, smaller});
-        if (table == &of_pairs_ &&
-            !alone_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) {
-          report.pairs.of_one += cause.runs;
-        } else if (!cause.finding.library.empty()) {
-          report.of_libraries.push_back(std::move(cause));
-        } else if (cause.repeated) {
-          report.causes.push_back(std::move(cause));
+        if (table == &of_pairs_) cause.shrunk_key = CauseKey(cause.finding, cause.run, cause.trial);
+        if (alone_.contains(cause.shrunk_key)) {
+          swept.pairs.of_one += cause.runs;
         } else {
-          report.baseline.told.push_back(NotRepeated(cause));
+          confirmed.push_back(std::move(cause));
         }
       }
     }
-    SortByKind(report.causes);
-    SortByKind(report.of_libraries);
-    JoinCauses(report.causes, report.of_libraries);
+    if (options_.shard.total > 1) share_.causes = confirmed;
+    ProgramSweepReport report = {
+        swept, SortOut(std::move(confirmed)), baseline_, share_, not_in_sample_, points_of_whole_};
+    report.pairs.of_one += report.of_one;
+    for (const ProgramCause& cause : report.not_repeated)
+      report.baseline.told.push_back(NotRepeated(cause));
     for (ProgramCause& cause : report.causes) {
       if (!swept.ended())
         PreferFaultInId(cause, baseline_, {*runners_.front(), options_.baseline, plan});
@@ -255,13 +283,16 @@ class ProgramSubject : public SweepSubject {
   std::vector<ProgramRunner*> runners_;
   const ProgramSweepOptions& options_;
   const SweepProgress& progress_;
-  int64_t sample_of_ = 0;
+  int64_t not_in_sample_ = 0;
+  int64_t points_of_whole_ = 0;
+  std::vector<size_t> ranks_;  // of the single trials, among those of all shards
   RunJudge judge_{baseline_};
   FurtherTrials further_{baseline_};
   std::mutex mutex_;  // guards all below
   CauseTable of_singles_;
   CauseTable of_pairs_;
   std::set<std::string> alone_;  // keys of causes that one fault shows alone
+  ProgramShare share_;
   SweepState state_;
 };
 

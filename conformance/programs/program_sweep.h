@@ -19,8 +19,9 @@
 #include <vector>
 
 #include "conformance/programs/baseline.h"
-#include "conformance/programs/findings/causes.h"
+#include "conformance/programs/findings/share.h"
 #include "conformance/programs/trials/trials.h"
+#include "conformance/search/limits.h"
 #include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
@@ -43,9 +44,9 @@ struct ProgramSweepOptions {
   std::vector<Trial> trials = {};
   // Strikes only the faults whose text matches, such as "host.malloc.errno ENOMEM".
   std::optional<Glob> faults;
-  // If several processes share a sweep, each one takes every `shards`th fault.
-  int32_t shard = 0;
-  int32_t shards = 1;
+  // Each shard takes its share of the faults. With pairs, each one needs all single faults, and
+  // shares only the pairs; the first one reports the single ones.
+  Shard shard = {};
 };
 
 struct SweepState {
@@ -56,11 +57,12 @@ struct SweepState {
   int64_t last_new = 0;                     // the last run that showed a new cause
 };
 
-struct ProgramSweepReport : Swept {
+struct ProgramSweepReport : Swept, SortedCauses {
   Baseline baseline;
-  std::vector<ProgramCause> causes;        // the worst first
-  std::vector<ProgramCause> of_libraries;  // defects of libcmap and libqb, which affect any program
-  int64_t sample_of = 0;  // the number of all faults if only a sample of them was taken; else 0
+  ProgramShare share = {};  // only of a shard
+  // Of the single faults of all shards.
+  int64_t not_in_sample = 0;
+  int64_t points_of_whole = 0;
 };
 
 // Called before each run. False: end the sweep.

@@ -238,6 +238,13 @@ void JunitSuite::AddIdentity(const Identity& identity) {
   AddProperty("cmapsim",
               identity.version + (identity.commit.empty() ? "" : " (" + identity.commit + ")"));
   AddProperty("command", identity.command);
+  if (identity.shard.count > 1)
+    AddProperty("shard", fmt::format("{}/{}", identity.shard.index, identity.shard.count));
+}
+
+void JunitSuite::AddCompleteness(const std::string& why_not) {
+  const std::string error = JunitElement("error", {{"message", why_not}, {"type", "not complete"}});
+  AddCase("complete", why_not.empty() ? "" : error);
 }
 
 void JunitSuite::AddCase(const std::string& name, const std::string& elements) {

@@ -54,6 +54,8 @@ class JunitSuite {
   // `elements` are of JunitElement. The first decides whether the case fails, is an error, or is
   // skipped.
   void AddCase(const std::string& name, const std::string& elements);
+  // Adds the case "complete", which is an error if there is a reason why the search is not.
+  void AddCompleteness(const std::string& why_not);
   // Empty: it has neither a case nor a property.
   [[nodiscard]] std::string Text(std::optional<double> seconds = {});
 

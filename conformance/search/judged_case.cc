@@ -18,7 +18,7 @@ std::string_view LostBy(const Upkeep& upkeep, bool in_world) {
 }  // namespace
 
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
-                            const SearchOptions& options, const Weighing& weighing) {
+                            const CaseOptions& options, const Weighing& weighing) {
   const GenerateOptions& where = options.generate;
   const auto trace = target.Run(plan, level);
   if (!trace && target.unprepared().empty()) return Error(trace.error());

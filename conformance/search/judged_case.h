@@ -22,7 +22,7 @@ struct JudgedCase {
 
 // An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
-                                          const SearchOptions& options, const Weighing& weighing);
+                                          const CaseOptions& options, const Weighing& weighing);
 
 }  // namespace search
 }  // namespace cmapsim

@@ -198,14 +198,17 @@ class CheckRun {
     // A live case mostly waits, and each thread has a daemon: a batch is small, so that all threads
     // have something to do.
     const int64_t batch = live() ? 2 : 8;
-    SearchOptions search = options_;
+    CaseOptions search = options_;
     search.shard = {};
     search.progress = {};
     const auto lacking = [this] { return FindLacking(jobs_, asked_, info_, live()); };
     const auto run = [&](std::vector<SearchJob>& round) {
       return RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
     };
-    const auto cases = Steer(jobs_, options_.steered_cases, batch, lacking, run, announce_);
+    // The first shard may need as many cases for its evidence as the whole check has.
+    const int64_t of_others = options_.cases - options_.shard.Count(0, options_.cases);
+    const auto cases =
+        Steer(jobs_, options_.steered_cases + of_others, batch, lacking, run, announce_);
     if (!cases) return Error(cases.error());
     cases_steered_ = *cases;
     return {};

@@ -40,7 +40,7 @@ inline namespace search {
 
 // If the check is interrupted, its report has what was found so far, and its trouble is
 // kInterrupted.
-struct RunnerOptions : SearchOptions {
+struct RunnerOptions : CaseOptions {
   using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;
   Open open;  // called once for each thread
   // Opens a target that waits longer before it decides that a client makes no progress. Repeated

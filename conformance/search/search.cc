@@ -28,7 +28,7 @@ struct CaseRun {
 
 class Searcher {
  public:
-  Searcher(std::vector<SearchJob>& jobs, const SearchOptions& options, const Weighing& weighing,
+  Searcher(std::vector<SearchJob>& jobs, const CaseOptions& options, const Weighing& weighing,
            const FindingFn& on_finding)
       : jobs_(jobs), options_(options), weighing_(weighing), on_finding_(on_finding) {
     for (const SearchJob& job : jobs) {
@@ -139,7 +139,7 @@ class Searcher {
   }
 
   std::vector<SearchJob>& jobs_;
-  const SearchOptions& options_;
+  const CaseOptions& options_;
   const Weighing& weighing_;
   const FindingFn& on_finding_;
   const int64_t length_ = options_.generate.live ? kLiveCasesPerRun : kCasesPerRun;
@@ -155,7 +155,7 @@ class Searcher {
 
 ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                         const std::vector<std::unique_ptr<Target>>& targets,
-                        const SearchOptions& options, const Weighing& weighing,
+                        const CaseOptions& options, const Weighing& weighing,
                         const FindingFn& on_finding) {
   return Searcher(jobs, options, weighing, on_finding).Run(targets);
 }

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "conformance/generate/suite.h"
+#include "conformance/search/limits.h"
 #include "conformance/search/tally/tally.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/target.h"
@@ -21,23 +22,6 @@
 
 namespace cmapsim {
 inline namespace search {
-
-// Selects a part of the cases. The cases of all jobs are numbered in order, and a shard runs case i
-// if i % total == index. All shards together run each case once. Their shares differ by at most one
-// case.
-struct Shard {
-  int64_t index = 0;
-  int64_t total = 1;
-
-  // Returns the first number from `number` on that belongs to this shard.
-  [[nodiscard]] int64_t From(int64_t number) const {
-    return number + ((index - number) % total + total) % total;
-  }
-  // Counts the numbers of this shard among `count` numbers from `first` on.
-  [[nodiscard]] int64_t Count(int64_t first, int64_t count) const {
-    return (first + count - From(first) + total - 1) / total;
-  }
-};
 
 // The cases of one property.
 struct SearchJob {
@@ -56,9 +40,9 @@ struct SearchJob {
 using JudgeFn =
     std::function<std::vector<Observation>(const Plan&, std::string_view, const JudgeOptions&)>;
 
-struct SearchOptions {
+struct CaseOptions {
   uint64_t seed = 1;
-  Shard shard;
+  Shard shard;  // of the cases of all jobs, numbered in order
   GenerateOptions generate;
   JudgeFn judge = &Judge;
   // Called from time to time by any thread, but only by one at a time.
@@ -74,7 +58,7 @@ using FindingFn = std::function<void(const SearchJob& job, std::string_view clau
 // the findings until that point.
 [[nodiscard]] ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                                       const std::vector<std::unique_ptr<Target>>& targets,
-                                      const SearchOptions& options, const Weighing& weighing,
+                                      const CaseOptions& options, const Weighing& weighing,
                                       const FindingFn& on_finding);
 
 }  // namespace search

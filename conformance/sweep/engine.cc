@@ -13,7 +13,8 @@ namespace {
 constexpr size_t kNotTakenKept = 20;
 constexpr size_t kSecondBits = 32;  // of the order of a pair
 
-// A trial without a fault is a point of its own.
+}  // namespace
+
 int64_t PointsOf(const std::vector<Trial>& trials) {
   std::vector<Fault> faults;
   int64_t others = 0;
@@ -23,8 +24,6 @@ int64_t PointsOf(const std::vector<Trial>& trials) {
   }
   return others + CountPoints(faults);
 }
-
-}  // namespace
 
 void SweepCounts::Add(const SweepCounts& other) {
   points += other.points;

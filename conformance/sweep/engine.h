@@ -36,6 +36,9 @@ struct Trial {
   bool operator==(const Trial&) const = default;
 };
 
+// A trial without a fault is a point of its own.
+[[nodiscard]] int64_t PointsOf(const std::vector<Trial>& trials);
+
 struct SweepCounts {
   int64_t points = 0;
   int64_t points_taken = 0;

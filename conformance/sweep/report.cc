@@ -12,17 +12,6 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-// Findings that differ only in their error are told together, under this name.
-std::string WithoutErrors(const SweptFinding& found) {
-  std::string group = found.id;
-  for (const Fault& fault : found.plan.faults) {
-    const std::string whole = FaultText(fault);
-    const size_t at = group.find(whole);
-    if (at != std::string::npos) group.replace(at, whole.size(), FaultName(fault));
-  }
-  return group;
-}
-
 // Returns "EACCES" for "host.open.errno EACCES".
 std::string ErrorsOf(const SweptFinding& found) {
   std::string text;
@@ -45,7 +34,9 @@ std::string FormatGroup(const std::string& name, const std::vector<const SweptFi
   std::string text = "finding: " + name + " (" + Count(runs, "time") + ")\n";
   if (errors.size() > group.size()) text += "  with" + errors + "\n";
   text += "  " + first.scenario + ": " + first.detail + "\n";
-  return first.path.empty() ? text : text + "  " + first.path + "\n  debug: " + first.debug + "\n";
+  if (first.path.empty())
+    return text + "  its plan, which could not be written:\n" + FormatPlan(first.plan);
+  return text + "  " + first.path + "\n  debug: " + first.debug + "\n";
 }
 
 // A finding with two faults is known if it is known for one of them.
@@ -83,6 +74,16 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
   return text + (is_sample ? ": a sample\n" : ": complete\n");
 }
 
+std::string WithoutErrors(const SweptFinding& found) {
+  std::string group = found.id;
+  for (const Fault& fault : found.plan.faults) {
+    const std::string whole = FaultText(fault);
+    const size_t at = group.find(whole);
+    if (at != std::string::npos) group.replace(at, whole.size(), FaultName(fault));
+  }
+  return group;
+}
+
 void MarkKnown(UnitReport& report, const KnownFindings& known) {
   for (auto& [id, found] : report.found) {
     const KnownFinding* entry = FindKnown(id, found.plan.faults, known);
@@ -94,9 +95,10 @@ void MarkKnown(UnitReport& report, const KnownFindings& known) {
 
 ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
                             const TargetInfo& target) {
+  FileNames names;
   for (auto& [id, found] : report.found) {
     if (!found.known.empty()) continue;
-    const std::string path = folder + "/sweep/" + FileNameOf(id) + ".yaml";
+    const std::string path = folder + "/sweep/" + names.Of(id) + ".yaml";
     found.debug = DebugCommand(target, path,
                                id.starts_with("crash")     ? "crash"
                                : found.plan.faults.empty() ? "auto"
@@ -119,11 +121,9 @@ ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
 std::string FormatSweep(const UnitReport& report) {
   std::map<std::string, int64_t> known;  // runs, by entry
   std::map<std::string, std::vector<const SweptFinding*>> groups;
-  size_t plans = 0;
   for (const auto& [id, found] : report.found) {
     if (found.known.empty()) {
       groups[WithoutErrors(found)].push_back(&found);
-      ++plans;
     } else {
       known[found.known_as] += found.runs;
     }
@@ -141,9 +141,7 @@ std::string FormatSweep(const UnitReport& report) {
     text += "known: " + entry + " (" + Count(runs, "time") + ")\n";
   }
   for (const auto& [name, group] : groups) text += FormatGroup(name, group);
-  if (report.Good()) return text + "no finding\n";
-  if (groups.empty()) return text + "not complete; no finding until then\n";
-  return text + Count(groups.size(), "finding") + " in " + Count(plans, "plan") + "\n";
+  return text;
 }
 
 }  // namespace sweep

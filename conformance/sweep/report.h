@@ -15,6 +15,9 @@
 namespace cmapsim {
 inline namespace sweep {
 
+// Findings that differ only in their error are told together, under this name.
+[[nodiscard]] std::string WithoutErrors(const SweptFinding& found);
+
 void MarkKnown(UnitReport& report, const KnownFindings& known);
 
 // Writes the plan of each finding that is not known, and gives the finding its path.
@@ -25,6 +28,7 @@ void MarkKnown(UnitReport& report, const KnownFindings& known);
 [[nodiscard]] std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts,
                                             bool is_sample = false);
 
+// All but the last line.
 [[nodiscard]] std::string FormatSweep(const UnitReport& report);
 
 }  // namespace sweep

@@ -252,12 +252,16 @@ ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
   int64_t done = 0;
   int64_t good = 0;
   InThreads(reports.size(), targets.size(), [&](size_t job, size_t unit) {
-    if (failed) return;
+    if (failed || !options.shard.Has(static_cast<int64_t>(unit))) return;
     reports[unit] = sweep(targets[job], unit);
-    if (!reports[unit]) failed = true;
+    if (reports[unit]) {
+      for (auto& [id, found] : reports[unit]->found) found.unit = unit;
+    } else {
+      failed = true;
+    }
     const std::lock_guard lock(mutex);
     good += reports[unit] ? 1 : 0;
-    progress(++done, std::ssize(reports));
+    progress(++done, options.shard.Count(0, std::ssize(reports)));
   });
   UnitReport all;
   for (ErrorOr<UnitReport>& report : reports) {

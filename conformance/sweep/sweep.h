@@ -21,6 +21,7 @@
 
 #include "conformance/generate/scenarios.h"
 #include "conformance/search/findings/finding.h"
+#include "conformance/search/limits.h"
 #include "conformance/sweep/engine.h"
 #include "conformance/sweep/points.h"
 #include "conformance/targets/target.h"
@@ -37,6 +38,7 @@ struct SweepOptions {
   // others are left out, and the report says so.
   int64_t most_hangs = 3;
   bool every_point = false;  // also those of a long plan that repeat others (repeated_points.h)
+  Shard shard = {};          // of the scenarios, each with each transport
   // Called before each run, with the number of runs that are newly known to come. If it returns
   // false, the sweep stops. Several threads may call it.
   std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
@@ -48,6 +50,7 @@ struct SweptFinding : Finding {
   Plan plan;               // the shortest plan that shows the finding
   std::string known_as;    // the glob of the entry that knows it
   std::string debug = {};  // the command that opens it in gdb
+  size_t unit = 0;         // the number of its scenario and transport
 };
 
 struct ClassCounts {  // of "poll", "service.reply.error", ...

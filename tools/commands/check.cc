@@ -1,15 +1,11 @@
 // cmapsim check: runs the suite against a client library, simulated and live.
 
 #include <cstdio>
-#include <filesystem>
 #include <memory>
 #include <string>
-#include <system_error>
-#include <utility>
 #include <vector>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/junit.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/results/result_file.h"
@@ -18,10 +14,12 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
 #include "tools/commands/check_run.h"
+#include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
+#include "tools/commands/search/merged_results.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -29,29 +27,9 @@ namespace {
 
 struct CheckCommandOptions {
   CheckOptions check;
-  std::string format = "table";
-  std::string output;
-  std::string baseline;
   std::string update_expectations;
-  bool bisect = false;
   bool verbose = false;
 };
-
-std::string Format(const CheckCommandOptions& options, const CheckOutcome& outcome,
-                   Progress& progress) {
-  if (options.format == "table") {
-    return FormatForPeople(outcome, {.colour = options.output.empty() && OutputHasColours(),
-                                     .width = options.output.empty() ? OutputWidth() : 0,
-                                     .verbose = options.verbose});
-  }
-  for (const std::string& line : outcome.skipped) progress.Say(line);
-  return options.format == "junit" ? FormatJunit(outcome) : FormatJson(RecordsWithPlans(outcome));
-}
-
-// Whether the results are a table on standard output, whose last line is the result.
-bool EndsWithResult(const CheckCommandOptions& options) {
-  return options.format == "table" && options.output.empty();
-}
 
 // The result of the whole check in one line.
 std::string ResultLine(const CheckOutcome& outcome) {
@@ -93,78 +71,63 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   return WriteOutput(path, update->text);
 }
 
-int Run(const CheckCommandOptions& options) {
+ErrorOr<int> Run(CheckCommandOptions& options) {
+  const SearchOptions& search = options.check.search;
   if (auto ready = CheckOutput("--update-expectations", options.update_expectations,
-                               {options.check.expectations, options.output, options.baseline});
+                               {options.check.expectations, search.output, search.baseline});
       !ready) {
-    return FailWith(ready.error());
+    return Error(ready.error());
   }
-  if (auto ready = CheckOutput("--output", options.output, {options.baseline}); !ready) {
-    return FailWith(ready.error());
-  }
-  const std::string& findings = options.check.findings_folder;
-  if (std::error_code error; std::filesystem::is_regular_file(findings, error)) {
-    return FailWith("--findings=" + findings + ": is a file; expected a directory");
-  }
-  std::vector<RecordedTarget> baseline;
-  if (!options.baseline.empty()) {
-    auto read = ReadResultFile(options.baseline);
-    if (!read) return FailWith("--baseline: " + read.error());
-    baseline = std::move(*read);
-  }
+  const auto baseline = ReadBaseline(search.baseline);
+  if (!baseline) return Error(baseline.error());
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);
-  if (!outcome) {
-    const int status = FailWith(outcome.error());
-    return Interrupted() ? kInterruptedStatus : status;
+  if (!outcome) return Error(outcome.error());
+  if (!search.prints_text()) {
+    for (const std::string& line : outcome->skipped) progress.Say(line);
   }
-  const std::string text = Format(options, *outcome, progress);
-  if (auto written = WriteOutput(options.output, text); !written) {
-    // The disk may be full by now. Print the results on standard output, so that they are not lost.
-    if (!options.output.empty()) static_cast<void>(WriteOutput({}, text));
-    const int status = FailWith(written.error());
-    return options.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
+  const bool is_on_screen = search.prints_text() && search.output.empty();
+  const auto told = Tell(search, ReportOfCheck(search, *outcome,
+                                               {.colour = is_on_screen && OutputHasColours(),
+                                                .width = is_on_screen ? OutputWidth() : 0,
+                                                .verbose = options.verbose}));
+  if (!told) {
+    const int status = FailWith(told.error());
+    return search.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
   }
-  if (!EndsWithResult(options) && !outcome->reports.empty()) Inform(ResultLine(*outcome));
   if (!outcome->trouble.empty()) {
-    static_cast<void>(FailWith(outcome->trouble));
-    if (options.baseline.empty() || outcome->status() != kFinding) return outcome->status();
+    static_cast<void>(FailWith("the check is not complete: " + outcome->trouble));
+    if (search.baseline.empty() || outcome->status() != kFinding) return outcome->status();
   } else if (!options.update_expectations.empty()) {
-    if (auto written = WriteExpectations(options, *outcome); !written) {
-      return FailWith(written.error());
-    }
+    if (auto written = WriteExpectations(options, *outcome); !written)
+      return Error(written.error());
   }
-  if (options.baseline.empty()) return outcome->status();
-  return StatusOrFail(CompareWith(baseline, *outcome, EndsWithResult(options)));
+  if (search.baseline.empty()) return outcome->status();
+  return CompareWith(*baseline, *outcome, is_on_screen);
 }
 
 }  // namespace
 
 Command AddCheck(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<CheckCommandOptions>();
-  options->check.findings_folder = findings_folder;
+  options->check.search.findings = findings_folder;
   CommandLine& check = line.AddSubcommand(
       "check", "Check a client library against the promises of the manual pages");
+  check.SetForms({.usual = kCheckLibrary,
+                  .with_cluster = kCheckClusters,
+                  .of_clusters = "Check a build of corosync with fixed and generated clusters"});
   AddCheckOptions(check, options->check);
-  check.AddChoice("--format", {"table", "json", "junit"}, options->format,
-                  "Format of the results (default: table)");
-  check.AddOption("--output", "PATH", options->output,
-                  "Write the results to PATH (default: standard output)");
-  check.AddOption("--findings", "DIR", options->check.findings_folder,
-                  "Directory for the findings, with a subdirectory for each build and seed "
-                  "(default: cmapsim-findings)");
-  check.AddOption("--baseline", "OLD.json", options->baseline,
-                  "Report what changed since these results (--format=json); only new failures then "
-                  "give status 1");
-  check.AddOption(
-      "--update-expectations", "FILE", options->update_expectations,
-      "Write new expectations to FILE: those that were used, with what this run showed");
-  check.AddFlag("--bisect", options->bisect,
-                "Exit with 125 instead of 2, so that `git bisect run` skips the commit");
-  check.AddFlag("-v", options->verbose,
-                "Show every clause, the reason for each one that does not pass, and what evidence "
-                "is missing");
+  check.OnlyFor(kCheckLibrary);
+  check
+      .AddOption("--update-expectations", "FILE", options->update_expectations,
+                 "Write new expectations to FILE: those that were used, with what this run showed")
+      .NotRepeated();
+  check
+      .AddFlag("-v", options->verbose,
+               "Show every clause, the reason for each one that does not pass, and what evidence "
+               "is missing")
+      .NotRepeated();
   check.SetFooter(
       "Examples:\n"
       "  cmapsim check --service=sim --cases=300\n"
@@ -172,9 +135,11 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
       "  cmapsim check --clause='cmap_dispatch.*' --transport=shm --format=json "
       "--output=result.json");
   return {&check, [options] {
-            const int status = Run(*options);
-            // `git bisect run` skips a commit that cannot be judged.
-            return options->bisect && status == kTrouble ? kSkipCommit : status;
+            SearchOptions& search = options->check.search;
+            return StatusOfSearch(search,
+                                  search.line->form() == kCheckClusters
+                                      ? CheckClusters(search, options->check.target.corosync)
+                                      : Run(*options));
           }};
 }
 

@@ -8,6 +8,7 @@
 
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/fixed/read_file.h"
+#include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_folder.h"
@@ -15,16 +16,12 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/daemon/service_offer.h"
-#include "conformance/targets/replay_command.h"
 #include "sim/core/match/glob.h"
-#include "sim/core/shell.h"
-#include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
-#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -37,7 +34,7 @@ constexpr int64_t kLiveCases = 1'000;
 constexpr int64_t kSteeredShare = 5;
 // In real time a case mostly waits: for the daemon, or to see that something does not happen. So
 // threads help. Each has its own daemon.
-constexpr int kLiveThreads = 6;
+constexpr int kLiveThreadsOfJob = 3;
 
 ErrorOr<void> CheckClauseGlob(const std::string& glob) {
   if (const auto parsed = Glob::Parse(glob); !parsed) {
@@ -52,14 +49,6 @@ ErrorOr<void> CheckClauseGlob(const std::string& glob) {
                " (`cmapsim explain PAGE` lists the clauses of a manual page)");
 }
 
-// CLI11 would accept -1 and numbers that are too large.
-ErrorOr<void> ParseSeed(const std::string& text, uint64_t& seed) {
-  const auto number = ParseNumber<uint64_t>(text);
-  if (!number) return Error(Quoted(text) + " is not a number; expected one from 0 to 2^64 - 1");
-  seed = *number;
-  return {};
-}
-
 // A target to check.
 struct Planned {
   std::string name;
@@ -68,10 +57,13 @@ struct Planned {
 
 class Check {
  public:
-  Check(const CheckOptions& options, Progress& progress) : options_(options), progress_(progress) {}
+  Check(CheckOptions& options, Progress& progress)
+      : options_(options), search_(options.search), progress_(progress) {}
 
   ErrorOr<CheckOutcome> Run() {
-    if (auto fits = CheckClauseGlob(options_.clause); !fits) return Error(fits.error());
+    search_.seed = search_.seed.value_or(1);
+    if (auto fits = CheckSearchOptions(search_); !fits) return Error(fits.error());
+    if (auto fits = CheckClauseGlob(search_.clause); !fits) return Error(fits.error());
     auto expectations = ReadExpectations(options_.expectations);
     if (!expectations) return Error(expectations.error());
     expectations_ = std::move(*expectations);
@@ -92,19 +84,22 @@ class Check {
         std::ranges::any_of(planned, [](const Planned& one) { return one.runner.generate.live; });
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
-        std::async(std::launch::async, [&] { return IdentityOf(bench_, live, Command()); });
-    findings_ = FindingFolderOf(options_.findings_folder, bench_.library.sha256, options_.seed);
+        std::async(std::launch::async, [&] { return IdentityOf(bench_, live); });
+    findings_ = FindingFolderOf(search_.findings, bench_.library.sha256, *search_.seed) +
+                search_.ShardSuffix();
     if (auto cleared = ClearFindings(findings_); !cleared) return Error(cleared.error());
     CheckOutcome outcome = CheckAll(planned);
     outcome.identity = identity.get();
+    NameWhatWasFound();
+    NameSearch(search_, outcome.identity);
     WriteIndex(outcome);
     // Otherwise the progress line would be in front of the message.
     progress_.End();
     if (outcome.reports.empty() && !outcome.trouble.empty()) return Error(outcome.trouble);
     std::move(skipped_.begin(), skipped_.end(), std::back_inserter(outcome.skipped));
-    outcome.asking = {.clause_glob = options_.clause,
+    outcome.asking = {.clause_glob = search_.clause,
                       .few_cases = few_cases_,
-                      .shard = options_.shard,
+                      .shard = search_.limits.shard,
                       .undone = outcome.trouble.empty() ? unchecked_ : outcome.trouble};
     return outcome;
   }
@@ -130,28 +125,12 @@ class Check {
                  "; expected no --transport beside it");
   }
 
-  // The command that repeats this check from any folder.
-  [[nodiscard]] std::string Command() const {
-    std::string command = OwnCommand() + " check";
-    if (bench_.driver.empty()) {
-      command += PathOptionWord("--library", bench_.library.path);
-    } else {
-      command += OptionWord("--driver", bench_.driver);
-    }
-    if (IsOther()) {
-      command += OptionWord("--service-command", bench_.service_command);
-    } else if (options_.service != "sim" && !bench_.served) {
-      command += PathOptionWord("--corosync", bench_.corosync);
-      command += OptionWord("--corosync-library-dir", bench_.corosync_library_dir);
-    }
-    if (options_.service != "both") command += OptionWord("--service", options_.service);
-    if (options_.transport != "both") command += OptionWord("--transport", options_.transport);
-    if (options_.target.real_time) command += " --real-time";
-    command += PathOptionWord("--expectations", options_.expectations);
-    if (options_.clause != "*") command += " --clause=" + ShellWord(options_.clause);
-    command += OptionWord("--seed", std::to_string(options_.seed));
-    if (options_.cases > 0) command += OptionWord("--cases", std::to_string(options_.cases));
-    return command;
+  // The command that repeats this check names what was found, and not where it was looked for.
+  void NameWhatWasFound() {
+    if (bench_.driver.empty()) options_.target.library = bench_.library.path;
+    if (IsOther() || options_.service == "sim" || bench_.served) return;
+    options_.target.corosync = bench_.corosync;
+    options_.target.corosync_library_dir = bench_.corosync_library_dir;
   }
 
   std::vector<Planned> PlanTargets() {
@@ -189,7 +168,7 @@ class Check {
   RunnerOptions OptionsFor(Transport transport, bool live) {
     RunnerOptions runner;
     const int64_t usual = live ? kLiveCases : kSimulatedCases;
-    runner.cases = options_.cases > 0 ? options_.cases : usual;
+    runner.cases = search_.runs > 0 ? search_.runs : usual;
     // If the user asks for fewer cases, none are added.
     if (runner.cases >= usual) {
       runner.steered_cases = usual / kSteeredShare;
@@ -201,8 +180,9 @@ class Check {
     runner.open = [this, transport, live] {
       return live ? bench_.OpenLive(transport) : bench_.OpenSimulated(transport);
     };
+    runner.threads = search_.limits.jobs;
     if (live && bench_.real_time) {
-      runner.threads = kLiveThreads;
+      runner.threads *= kLiveThreadsOfJob;
       runner.open_patient = [this, transport] {
         return bench_.OpenLive(transport, /*patient=*/true);
       };
@@ -217,14 +197,15 @@ class Check {
       // After trouble with one target, the others are skipped, because it would stop them too.
       if (!outcome.trouble.empty()) {
         outcome.skipped.push_back(
-            target.name + (outcome.trouble == kInterrupted
-                               ? ": skipped: the check was interrupted"
+            target.name + (Interrupted() ? ": skipped: the check was interrupted"
+                           : search_.limits.IsLate()
+                               ? ": skipped: the time was over"
                                : ": skipped: an error with an earlier target ended the check"));
         continue;
       }
       RunnerOptions runner = target.runner;
-      runner.seed = options_.seed;
-      runner.clause_glob = options_.clause;
+      runner.seed = *search_.seed;
+      runner.clause_glob = search_.clause;
       // Ignores cases that need a feature that the service does not offer.
       runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
         const bool beyond = !WhyBeyond(plan, bench_.service.not_offered).empty();
@@ -233,19 +214,20 @@ class Check {
       runner.shrink_limit =
           std::chrono::milliseconds(shrink_ms / static_cast<int64_t>(planned.size()));
       runner.findings_folder = findings_;
-      runner.shard = options_.shard;
+      runner.shard = search_.limits.shard;
       runner.shrink_deadline = options_.shrink_deadline;
       runner.announce = [this](const std::string& line) { progress_.SayFinding(line); };
       runner.say = [this](const std::string& line) { progress_.Say(line); };
       runner.show = runner.say;
       runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
       runner.fixed_cases = &RunFixedCases;
-      runner.interrupted = &Interrupted;
+      runner.interrupted = [this] { return search_.limits.Stops(); };
       progress_.Begin(target.name);
       auto report = CheckTarget(AllProperties(), runner);
       const std::string& trouble = report ? report->trouble : report.error();
-      if (!trouble.empty() && Interrupted()) {
-        outcome.trouble = kInterrupted;
+      if (!trouble.empty() && search_.limits.Stops()) {
+        outcome.trouble = SearchLimits::WhyStopped();
+        if (report) report->trouble = outcome.trouble;
       } else if (!trouble.empty()) {
         outcome.trouble = target.name + ": " + trouble;
       }
@@ -269,7 +251,8 @@ class Check {
     if (!written && outcome.trouble.empty()) outcome.trouble = written.error();
   }
 
-  const CheckOptions& options_;
+  CheckOptions& options_;
+  SearchOptions& search_;
   Progress& progress_;
   std::string findings_;  // the folder of this check
   Expectations expectations_;
@@ -282,28 +265,21 @@ class Check {
 }  // namespace
 
 void AddCheckOptions(CommandLine& command, CheckOptions& options) {
+  command.OnlyFor(command.forms().usual);
   AddTargetOptions(command, options.target);
+  command.AlsoFor(kCheckClusters, {"--corosync", "--writable"});
   command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
                     "Service to run against (default: both)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
                     "Transport of libqb (default: both)");
   command.AddOption("--expectations", "FILE", options.expectations,
                     "Known departures of the target (default: those of corosync 3.1)");
-  command.AddOption("--clause", "GLOB", options.clause,
-                    "Check only the clauses whose id matches (default: *)");
-  command.AddParsed(
-      "--seed", "N", [&options](const std::string& text) { return ParseSeed(text, options.seed); },
-      "Seed of the generated cases (default: 1)");
-  command
-      .AddOption(
-          "--cases", "N", options.cases,
-          "Cases for each target (default: 10000 simulated, 1000 live, and up to a fifth more "
-          "where evidence is missing)")
-      .InRange(1, 1'000'000'000);
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time for shrinking the plans of findings, in seconds (default: 10)")
-      .InRealRange(0, 86400);
+      .InRealRange(0, 86400)
+      .NotRepeated();
+  AddSearchOptions(command, options.search);
 }
 
 int CheckOutcome::status() const {
@@ -311,18 +287,22 @@ int CheckOutcome::status() const {
   return OutcomeOf(reports, asking).status;
 }
 
-ErrorOr<CheckOutcome> RunCheck(const CheckOptions& options, Progress& progress) {
+ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress) {
   return Check(options, progress).Run();
 }
 
-std::string FormatForPeople(const CheckResults& check, TextOptions options) {
-  if (check.asking.clause_glob == "*" && !options.verbose) return FormatSummary(check, options);
-  options.error_details = AsksForErrorCodes(check.asking.clause_glob);
-  return FormatTable(check, options);
-}
-
-std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check) {
-  return RecordsOf(check, [](const std::string& path) { return ReadFile(path).value_or(""); });
+SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& outcome,
+                           TextOptions text) {
+  const bool is_summary = outcome.asking.clause_glob == "*" && !text.verbose;
+  text.error_details = !is_summary && AsksForErrorCodes(outcome.asking.clause_glob);
+  SearchReport report = {
+      is_summary ? FormatSummary(outcome, text) : FormatTable(outcome, text),
+      outcome.reports.empty() ? "" : OutcomeOf(outcome.reports, outcome.asking).line};
+  if (!options.wants_records()) return report;
+  report.records.targets =
+      RecordsOf(outcome, [](const std::string& path) { return ReadFile(path).value_or(""); });
+  report.junit = FormatJunit(outcome);
+  return report;
 }
 
 }  // namespace tools

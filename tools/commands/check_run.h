@@ -5,20 +5,18 @@
 //   ...
 //   Progress progress(stderr);
 //   auto outcome = RunCheck(options, progress);      // or an error
-//   std::cout << FormatForPeople(*outcome, {});
+//   auto told = Tell(options.search, ReportOfCheck(options.search, *outcome, {}));
 //   return outcome->status();
 #pragma once
 
 #include <chrono>
-#include <cstdint>
 #include <string>
-#include <vector>
 
 #include "conformance/report/outcome.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/result_file.h"
 #include "conformance/report/words.h"
 #include "sim/core/error_or.h"
+#include "tools/commands/search/search_report.h"
 #include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
@@ -29,18 +27,15 @@ struct CheckOptions {
   std::string service = "both";
   std::string transport = "both";
   std::string expectations;  // a file; empty: the known departures of corosync
-  std::string clause = "*";
-  uint64_t seed = 1;
-  int64_t cases = 0;  // 0: the defaults
   double shrink_seconds = 10;
+  SearchOptions search;
 
   // Not on the command line.
-  std::string findings_folder = "cmapsim-findings";
-  Shard shard;
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
 };
 
+// The command must have its forms.
 void AddCheckOptions(CommandLine& command, CheckOptions& options);
 
 struct CheckOutcome : CheckResults {
@@ -52,13 +47,13 @@ struct CheckOutcome : CheckResults {
   [[nodiscard]] int status() const;
 };
 
-// Fails after wrong use, or if something is missing before the first result.
-[[nodiscard]] ErrorOr<CheckOutcome> RunCheck(const CheckOptions& options, Progress& progress);
+// Fails after wrong use, or if something is missing before the first result. Afterwards `options`
+// name the files that were found.
+[[nodiscard]] ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress);
 
-// Formats one screen. A user who asks for some clauses, or for all details, gets the table.
-[[nodiscard]] std::string FormatForPeople(const CheckResults& check, TextOptions options);
-// Makes the records of a result file, with the plans of the findings.
-[[nodiscard]] std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check);
+// Its text is one screen. A user who asks for some clauses, or for all details, gets the table.
+[[nodiscard]] SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& outcome,
+                                         TextOptions text);
 
 }  // namespace tools
 }  // namespace cmapsim

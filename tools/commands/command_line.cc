@@ -43,6 +43,7 @@ std::string DescribeUnexpected(const CLI::App& app) {
   }
   std::vector<std::string> names;
   for (const CLI::Option* const option : app.get_options()) {
+    if (option->get_group().empty()) continue;
     for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
   }
   const std::vector<std::string_view> known(names.begin(), names.end());
@@ -70,6 +71,12 @@ std::string DescribeEmptyArgument(const CLI::App& app) {
 std::string TextOf(int64_t number) { return std::to_string(number); }
 std::string TextOf(double number) { return fmt::format("{:g}", number); }
 
+std::vector<std::string> TextsOf(const std::vector<std::string>& texts) { return texts; }
+std::vector<std::string> TextsOf(const std::string& text) {
+  return text.empty() ? std::vector<std::string>() : std::vector{text};
+}
+std::vector<std::string> TextsOf(const auto& number) { return {fmt::to_string(number)}; }
+
 // CLI11's own message names neither the given text nor the expected one.
 template <typename Number>
 CLI::Validator Between(Number least, Number most) {
@@ -82,6 +89,16 @@ CLI::Validator Between(Number least, Number most) {
 }
 
 }  // namespace
+
+CommandOption& CommandOption::NotRepeated() {
+  values_ = {};
+  return *this;
+}
+
+CommandOption& CommandOption::Hidden() {
+  option_->group("");
+  return NotRepeated();
+}
 
 CommandOption& CommandOption::Required() {
   option_->required();
@@ -116,10 +133,29 @@ CommandLine& CommandLine::AddSubcommand(const std::string& name, const std::stri
   return *subcommands_.back();
 }
 
-CommandOption CommandLine::AddOption(const std::string& name, const std::string& type_name,
-                                     Variable value, const std::string& help) {
+CommandOption& CommandLine::Keep(CLI::Option* option,
+                                 std::function<std::vector<std::string>()> values) {
+  CommandOption& kept = options_.emplace_back(option);
+  kept.forms_ = adding_;
+  kept.defaults_ = values();
+  kept.values_ = std::move(values);
+  return kept;
+}
+
+CommandOption& CommandLine::AddOption(const std::string& name, const std::string& type_name,
+                                      Variable value, const std::string& help) {
   const auto add = [&](auto each) { return app_->add_option(name, each.get(), help); };
-  return CommandOption(std::visit(add, value)->type_name(type_name));
+  return Keep(std::visit(add, value)->type_name(type_name), [value] {
+    return std::visit(
+        [](auto each) {
+          if constexpr (std::is_same_v<typename decltype(each)::type, std::optional<uint64_t>>) {
+            return each.get() ? TextsOf(*each.get()) : std::vector<std::string>();
+          } else {
+            return TextsOf(each.get());
+          }
+        },
+        value);
+  });
 }
 
 void CommandLine::AddRepeatable(const std::string& name, const std::string& type_name,
@@ -127,44 +163,124 @@ void CommandLine::AddRepeatable(const std::string& name, const std::string& type
   AddOption(name, type_name, values, help).option_->type_size(1)->allow_extra_args(false);
 }
 
-void CommandLine::AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
-                            const std::string& help) {
+CommandOption& CommandLine::AddChoice(const std::string& name, std::vector<std::string> words,
+                                      Variable value, const std::string& help) {
   // The help does not show validators. So the type's name lists the words.
-  CLI::Option* const option =
-      AddOption(name, fmt::to_string(fmt::join(words, "|")), value, help).option_;
-  option->check(CLI::Validator(
+  CommandOption& option = AddOption(name, fmt::to_string(fmt::join(words, "|")), value, help);
+  option.option_->check(CLI::Validator(
       [words = std::move(words)](const std::string& text) {
         const std::vector<std::string_view> known(words.begin(), words.end());
         if (std::find(known.begin(), known.end(), text) != known.end()) return std::string();
         return Quoted(text) + " is unknown; " + Suggestion(text, known);
       },
       ""));
+  return option;
 }
 
-CommandOption CommandLine::AddParsed(const std::string& name, const std::string& type_name,
-                                     std::function<ErrorOr<void>(const std::string&)> parse,
-                                     const std::string& help) {
+CommandOption& CommandLine::AddParsed(const std::string& name, const std::string& type_name,
+                                      std::function<ErrorOr<void>(const std::string&)> parse,
+                                      const std::function<std::string()>& print,
+                                      const std::string& help) {
   const auto take = [name, parse = std::move(parse)](const std::string& text) {
     if (const auto parsed = parse(text); !parsed) {
       throw CLI::ValidationError(name, parsed.error());
     }
   };
-  return CommandOption(
-      app_->add_option_function<std::string>(name, take, help)->type_name(type_name));
+  return Keep(app_->add_option_function<std::string>(name, take, help)->type_name(type_name),
+              [print] { return TextsOf(print()); });
 }
 
-CommandOption CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
-  return CommandOption(app_->add_flag(name, value, help));
+CommandOption& CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
+  return Keep(app_->add_flag(name, value, help),
+              [&value] { return std::vector<std::string>(value ? 1 : 0); });
 }
 
-CommandOption CommandLine::AddFlag(const std::string& name, const std::string& type_name,
-                                   std::string& value, const std::string& alone,
-                                   const std::string& help) {
-  return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help)->type_name(type_name));
+CommandOption& CommandLine::AddFlag(const std::string& name, const std::string& type_name,
+                                    std::string& value, const std::string& alone,
+                                    const std::string& help) {
+  return Keep(app_->add_flag(name + "{" + alone + "}", value, help)->type_name(type_name),
+              [&value] { return TextsOf(value); });
 }
 
 void CommandLine::Ignore(const std::vector<std::string>& names) {
   for (const std::string& name : names) app_->add_flag(name)->group("");
+}
+
+void CommandLine::SetForms(CommandForms forms) {
+  forms_ = std::move(forms);
+  if (forms_.with_cluster == 0) return;
+  AddFlag(
+      "--cluster", has_cluster_,
+      forms_.of_clusters + "; `cmapsim help " + name() + " --cluster` has the options for that");
+}
+
+void CommandLine::AlsoFor(unsigned forms, const std::vector<std::string>& names) {
+  for (CommandOption& option : options_) {
+    if (std::ranges::count(names, option.option_->get_name()) != 0) option.forms_ |= forms;
+  }
+}
+
+unsigned CommandLine::form() const {
+  if (has_cluster_) return forms_.with_cluster;
+  const bool has_program = program_ != nullptr && !program_->empty();
+  return has_program && forms_.with_program != 0 ? forms_.with_program : forms_.usual;
+}
+
+std::vector<GivenOption> CommandLine::Given() const {
+  std::vector<GivenOption> given;
+  for (const CommandOption& one : options_) {
+    if (!one.values_ || (one.forms_ & form()) == 0 || one.values_() == one.defaults_) continue;
+    const CLI::Option& option = *one.option_;
+    for (const std::string& value : one.values_()) {
+      given.push_back(
+          {option.get_lnames().empty() ? "" : "--" + option.get_lnames().front(),
+           value.empty() && option.get_expected_max() == 0 ? "" : option.get_type_name(), value});
+    }
+  }
+  std::ranges::stable_sort(given, {}, [](const GivenOption& one) { return one.name.empty(); });
+  return given;
+}
+
+void CommandLine::HideOtherForms(bool of_clusters) {
+  of_clusters = of_clusters && forms_.with_cluster != 0;
+  const unsigned shown = of_clusters ? forms_.with_cluster : forms_.usual | forms_.with_program;
+  for (const CommandOption& option : options_) {
+    if ((option.forms_ & shown) == 0) option.option_->group("");
+  }
+  if (!of_clusters) return;
+  app_->description(forms_.of_clusters)->footer("");
+  app_->get_option("--cluster")
+      ->description("The command is about clusters (docs/guides/cluster.md)");
+}
+
+std::string CommandLine::DescribeOtherForm() const {
+  for (const CommandOption& one : options_) {
+    if (one.option_->count() == 0 || (one.forms_ & form()) != 0) continue;
+    if (one.option_->get_lnames().empty()) {
+      return "unexpected argument " + Quoted(one.option_->results().front()) +
+             "; expected a program after --, and its plan with --plan";
+    }
+    const std::string option = "--" + one.option_->get_lnames().front();
+    if (has_cluster_) return option + " is not for clusters; expected no --cluster with it";
+    if ((one.forms_ & forms_.with_program) != 0)
+      return option + " is only for " + name() + "s of programs; expected -- PROGRAM with it";
+    if ((one.forms_ & forms_.usual) != 0)
+      return option + " is only for " + name() + "s of plans; expected no program with it";
+    return option + " is only for clusters; expected --cluster with it";
+  }
+  return {};
+}
+
+void CommandLine::CompleteAlone(std::vector<std::string>& words) const {
+  const auto& [option, alone] = alone_;
+  for (size_t i = 2; i < words.size() && !option.empty(); ++i) {
+    if (words[i] != option) continue;
+    const std::string next = i + 1 < words.size() ? words[i + 1] : "";
+    const bool has_value =
+        next == alone || (access(next.c_str(), X_OK) == 0 && !next.ends_with(".yaml"));
+    words[i] += "=" + (has_value ? next : alone);
+    if (has_value) words.erase(words.begin() + static_cast<ptrdiff_t>(i) + 1);
+  }
 }
 
 void CommandLine::SetVersion(const std::string& text) {
@@ -173,7 +289,10 @@ void CommandLine::SetVersion(const std::string& text) {
 
 void CommandLine::SetFooter(const std::string& text) { app_->footer(text); }
 
-std::string CommandLine::help(const std::string& command) const { return app_->help(command); }
+std::string CommandLine::help(const std::string& command, bool of_clusters) {
+  HideOtherForms(of_clusters);
+  return app_->help(command);
+}
 
 std::string CommandLine::name() const { return app_->get_name(); }
 
@@ -193,45 +312,43 @@ int CommandLine::SplitProgram(int argc, char** argv) {
 
 std::optional<int> CommandLine::Parse(
     int argc, char** argv, const std::function<int(const std::string& problem)>& refuse) {
-  const int own_arguments = SplitProgram(argc, argv);
-  std::vector<const char*> words(argv, argv + own_arguments);
-  std::string completed;
+  std::vector<std::string> words(argv, argv + SplitProgram(argc, argv));
+  CommandLine* named = this;
   for (const auto& subcommand : subcommands_) {
-    if (argc < 2 || subcommand->name() != argv[1]) continue;
-    const auto& [option, alone] = subcommand->alone_;
-    completed.assign(option).append("=").append(alone);
-    for (int i = 2; i < own_arguments; ++i) {
-      const bool has_value = i + 1 < own_arguments && access(argv[i + 1], X_OK) == 0 &&
-                             !std::string_view(argv[i + 1]).ends_with(".yaml");
-      if (!option.empty() && option == argv[i] && !has_value) {
-        words[static_cast<size_t>(i)] = completed.c_str();
-        continue;
-      }
-      const std::string problem = DescribeEmptyOption(*subcommand->app_, argv[i]);
-      if (!problem.empty()) return refuse(problem);
-    }
+    if (argc >= 2 && subcommand->name() == argv[1]) named = subcommand.get();
+  }
+  named->CompleteAlone(words);
+  std::vector<const char*> pointers;
+  for (const std::string& word : words) {
+    pointers.push_back(word.c_str());
+    const std::string problem = DescribeEmptyOption(*named->app_, word);
+    if (!problem.empty()) return refuse(problem);
   }
   try {
-    app_->parse(own_arguments, words.data());
+    app_->parse(static_cast<int>(pointers.size()), pointers.data());
   } catch (const CLI::CallForHelp&) {
+    named->HideOtherForms(named->has_cluster_);
     std::cout << WrapLines(app_->help(), OutputWidth());
     return 0;
   } catch (const CLI::CallForVersion& e) {
     std::cout << e.what() << '\n';
     return 0;
   } catch (const CLI::ExtrasError&) {
-    for (const auto& subcommand : subcommands_) {
-      if (subcommand->parsed()) return refuse(DescribeUnexpected(*subcommand->app_));
-    }
-    return refuse(DescribeUnexpected(*app_));
+    named->HideOtherForms(named->has_cluster_);
+    return refuse(DescribeUnexpected(*named->app_));
   } catch (const CLI::ParseError& e) {
     // An option stands where the subcommand should be.
     const bool unknown = argc > 1 && argv[1][0] == '-' && !app_->remaining().empty();
     return refuse(unknown ? DescribeUnexpected(*app_) : e.what());
   }
-  for (const auto& subcommand : subcommands_) {
-    if (!subcommand->parsed()) continue;
-    const std::string problem = DescribeEmptyArgument(*subcommand->app_);
+  // A cluster has no program, so `--` only ends the options.
+  if (named->has_cluster_ && named->program_ != nullptr && !named->program_->empty()) {
+    CLI::Option* const plan = named->app_->get_option("plan");
+    plan->add_result(std::exchange(*named->program_, {}));
+    plan->run_callback();
+  }
+  for (const std::string& problem :
+       {DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
     if (!problem.empty()) return refuse(problem);
   }
   return std::nullopt;

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -30,11 +31,32 @@ class Option;
 namespace cmapsim {
 inline namespace tools {
 
+// A command can have several forms, each with its own options. Each form is one bit.
+struct CommandForms {
+  unsigned usual = ~0U;
+  unsigned with_program = 0;     // behind `--`
+  unsigned with_cluster = 0;     // with the flag --cluster
+  std::string of_clusters = {};  // what the command does then
+
+  [[nodiscard]] unsigned all() const { return usual | with_program | with_cluster; }
+};
+
+// An option whose variable differs from its default.
+struct GivenOption {
+  std::string name;  // empty: a positional argument
+  std::string type;  // the name of its value in the help; empty: a flag
+  std::string value;
+};
+
 // One option, which the command line owns.
 class CommandOption {
  public:
   explicit CommandOption(CLI::Option* option) : option_(option) {}
 
+  // It does not change what the command finds, so CommandLine::Given leaves it out.
+  CommandOption& NotRepeated();
+  // Another name of an option, which the help does not show.
+  CommandOption& Hidden();
   CommandOption& Required();
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);
@@ -43,6 +65,9 @@ class CommandOption {
  private:
   friend class CommandLine;
   CLI::Option* option_;
+  unsigned forms_ = ~0U;
+  std::function<std::vector<std::string>()> values_;  // empty: it is not repeated
+  std::vector<std::string> defaults_;
 };
 
 class CommandLine {
@@ -61,24 +86,35 @@ class CommandLine {
                                std::optional<uint64_t>, double>;
   // Parse writes the value. A name without dashes makes a positional argument.
   // `type_name` is the name of the value in the help.
-  CommandOption AddOption(const std::string& name, const std::string& type_name, Variable value,
-                          const std::string& help);
+  CommandOption& AddOption(const std::string& name, const std::string& type_name, Variable value,
+                           const std::string& help);
   // Each value needs its own option, as in `--env A=1 --env B=2`.
   void AddRepeatable(const std::string& name, const std::string& type_name,
                      std::vector<std::string>& values, const std::string& help);
   // The value is one of `words`, which the help lists.
-  void AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
-                 const std::string& help);
-  // The error of `parse` says what is wrong with the text.
-  CommandOption AddParsed(const std::string& name, const std::string& type_name,
-                          std::function<ErrorOr<void>(const std::string&)> parse,
-                          const std::string& help);
-  CommandOption AddFlag(const std::string& name, bool& value, const std::string& help);
+  CommandOption& AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
+                           const std::string& help);
+  // The error of `parse` says what is wrong with the text. `print` gives the value's text.
+  CommandOption& AddParsed(const std::string& name, const std::string& type_name,
+                           std::function<ErrorOr<void>(const std::string&)> parse,
+                           const std::function<std::string()>& print, const std::string& help);
+  CommandOption& AddFlag(const std::string& name, bool& value, const std::string& help);
   // --name gives `value` the text `alone`, and --name=TEXT another one.
-  CommandOption AddFlag(const std::string& name, const std::string& type_name, std::string& value,
-                        const std::string& alone, const std::string& help);
+  CommandOption& AddFlag(const std::string& name, const std::string& type_name, std::string& value,
+                         const std::string& alone, const std::string& help);
   // Flags that have no effect, and that older scripts may have. The help does not show them.
   void Ignore(const std::vector<std::string>& names);
+
+  // Adds --cluster if the command has such a form. Parse refuses the options of other forms.
+  void SetForms(CommandForms forms);
+  // The options that are added from now on are only for these forms.
+  void OnlyFor(unsigned forms) { adding_ = forms; }
+  void AlsoFor(unsigned forms, const std::vector<std::string>& names);
+  [[nodiscard]] const CommandForms& forms() const { return forms_; }
+  // After Parse: the one that the user has chosen.
+  [[nodiscard]] unsigned form() const;
+  // The options that repeat the command, with the present values of their variables.
+  [[nodiscard]] std::vector<GivenOption> Given() const;
 
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
@@ -94,7 +130,7 @@ class CommandLine {
 
   [[nodiscard]] std::string name() const;
   // `command`: the words before the name in the usage line.
-  [[nodiscard]] std::string help(const std::string& command = {}) const;
+  [[nodiscard]] std::string help(const std::string& command = {}, bool of_clusters = false);
   [[nodiscard]] bool parsed() const;  // whether the user named this subcommand
 
   // Returns an exit status if the command must end now: 0 after the help or the version, or the
@@ -106,11 +142,20 @@ class CommandLine {
   explicit CommandLine(CLI::App* subcommand);
   // Returns how many of the arguments are left for the command itself.
   int SplitProgram(int argc, char** argv);
+  CommandOption& Keep(CLI::Option* option, std::function<std::vector<std::string>()> values);
+  // Gives the option of AllowAlone its value after "=".
+  void CompleteAlone(std::vector<std::string>& words) const;
+  void HideOtherForms(bool of_clusters);
+  [[nodiscard]] std::string DescribeOtherForm() const;
 
   std::unique_ptr<CLI::App> own_;  // null for a subcommand, whose parent owns it
   CLI::App* app_;
   std::vector<std::string>* program_ = nullptr;
   std::pair<std::string, std::string> alone_;
+  CommandForms forms_;
+  bool has_cluster_ = false;
+  unsigned adding_ = ~0U;
+  std::deque<CommandOption> options_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 

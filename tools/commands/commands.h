@@ -6,12 +6,8 @@
 #pragma once
 
 #include <functional>
-#include <optional>
-#include <span>
 #include <string>
-#include <vector>
 
-#include "conformance/report/results/result_file.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 
@@ -26,8 +22,8 @@ struct Command {
 // `findings_folder`: where the plans of findings are written.
 [[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_folder);
 [[nodiscard]] Command AddCluster(CommandLine& line, const std::string& findings_folder);
-[[nodiscard]] Command AddCompare(CommandLine& line);
-[[nodiscard]] Command AddReport(CommandLine& line);
+[[nodiscard]] Command AddCompare(CommandLine& line, const std::string& findings_folder);
+[[nodiscard]] Command AddReport(CommandLine& line, const std::string& findings_folder);
 [[nodiscard]] Command AddReplay(CommandLine& line);
 [[nodiscard]] Command AddDriverTest(CommandLine& line);
 [[nodiscard]] Command AddExplain(CommandLine& line);
@@ -36,15 +32,6 @@ struct Command {
 [[nodiscard]] Command AddShrink(CommandLine& line);
 [[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_folder);
 [[nodiscard]] Command AddServe(CommandLine& line);
-// With --cluster, check, fuzz, sweep and shrink have other options. `words`: those behind the
-// program's name. Nothing: they name none of these.
-[[nodiscard]] std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> words,
-                                                    const std::string& findings_folder);
-// Lets the help of these four name --cluster. Other commands stay as they are.
-void MentionClusters(CommandLine& command);
-
-// Reads the results of an earlier check. The error names the file.
-[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadResultFile(const std::string& path);
 
 // The program's name, with which its messages begin. Other programs than the command set it first.
 inline constinit const char* g_speaker = "cmapsim";

@@ -7,7 +7,6 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -20,13 +19,12 @@
 #include "sim/core/time.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_search.h"
 #include "tools/commands/search/status_screen.h"
-#include "tools/commands/target/own_command.h"
-#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -38,12 +36,9 @@ constexpr size_t kNameSize = 16;  // digits of a case's hash
 
 struct FuzzCommandOptions {
   ProgramLine program;
-  std::optional<uint64_t> runs;
-  std::optional<uint64_t> given_seed;
-  int jobs = 2;
+  SearchOptions search;
   std::string corpus;
-  std::string output;
-  std::string findings_folder;
+  std::vector<std::string> cluster;  // its plan, or its files
 };
 
 std::string TextOf(const FuzzCase& one) {
@@ -120,55 +115,54 @@ std::string StateLine(const FuzzState& state, double seconds) {
 
 class Watch : public FuzzWatch {
  public:
-  Watch(CorpusFolder& corpus, StatusScreen& screen, int64_t runs, Nanos for_ns)
-      : corpus_(corpus), screen_(screen), runs_(runs), for_ns_(for_ns) {}
+  Watch(CorpusFolder& corpus, StatusScreen& screen, int64_t runs, const SearchLimits& limits)
+      : corpus_(corpus), screen_(screen), runs_(runs), limits_(limits) {}
 
   void Keep(const FuzzCase& fresh) override { corpus_.Write(fresh); }
 
   bool Enough(const FuzzState& state) override {
     screen_.Update({.runs = state.runs,
                     .total = runs_,
-                    .for_ns = runs_ > 0 ? 0 : for_ns_,
+                    .for_ns = runs_ > 0 ? 0 : limits_.duration,
                     .reached = std::to_string(state.features) + " sequences of outcomes, in " +
                                std::to_string(state.corpus) + " cases",
                     .findings = state.findings,
                     .last_new = state.last_new});
-    return Interrupted() || (for_ns_ > 0 && screen_.Seconds() * static_cast<double>(kSecond) >=
-                                                static_cast<double>(for_ns_));
+    return limits_.Stops();
   }
 
  private:
   CorpusFolder& corpus_;
   StatusScreen& screen_;
   const int64_t runs_;
-  const Nanos for_ns_;
+  const SearchLimits limits_;
 };
 
-ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
+ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   constexpr Nanos kDefault = 60 * kSecond;
-  auto search = PrepareProgramSearch("fuzz", options.program, options.jobs);
+  SearchOptions& common = options.search;
+  common.seed = common.seed.value_or(1);
+  SearchLimits limits = common.limits;
+  auto search = PrepareProgramSearch(common, options.program);
   if (!search) return Error(search.error());
   StatusScreen screen(stderr, "fuzz " + search->command.Name());
   // Half of the time stays for runs.
   CorpusFolder corpus(options.corpus);
-  auto cases = corpus.Read([&] {
-    return search->for_ns > 0 && 2 * screen.Seconds() * static_cast<double>(kSecond) >=
-                                     static_cast<double>(search->for_ns);
-  });
+  auto cases = corpus.Read(
+      [half = SearchLimits{.duration = (limits.duration + 1) / 2}] { return half.IsLate(); });
   if (!cases) return Error(cases.error());
   ProgramFuzzOptions fuzz;
   fuzz.baseline = search->baseline;
   fuzz.baseline.needs_service = options.corpus.empty();
   fuzz.unfair = options.program.unfair;
-  fuzz.seed = options.given_seed.value_or(1);
-  fuzz.runs = static_cast<int64_t>(options.runs.value_or(0));
+  // Each run guides the next ones, so shards cannot share them: each has a seed of its own.
+  const auto shards = static_cast<uint64_t>(limits.shard.total);
+  fuzz.seed = (*common.seed - 1) * shards + static_cast<uint64_t>(limits.shard.index) + 1;
+  fuzz.runs = common.runs == 0 ? 0 : std::max<int64_t>(limits.shard.Count(0, common.runs), 1);
   fuzz.corpus = std::move(*cases);
-  search->words = " --seed=" + std::to_string(fuzz.seed);
-  if (fuzz.runs > 0) search->words += " --runs=" + std::to_string(fuzz.runs);
-  search->words += PathOptionWord("--corpus", options.corpus);
   TakeInterrupt();
-  const bool endless = fuzz.runs == 0 && search->for_ns == 0;
-  Watch watch(corpus, screen, fuzz.runs, endless ? kDefault : search->for_ns);
+  if (fuzz.runs == 0 && limits.duration == 0) limits.duration = kDefault;
+  Watch watch(corpus, screen, fuzz.runs, limits);
   auto report = FuzzProgram(search->plan, search->runners(), fuzz, watch);
   screen.End();
   if (!report) return Error(search->command.Text() + ": " + report.error());
@@ -180,39 +174,41 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   }
   std::string trouble = report->trouble.empty() ? "" : "it ended early: " + report->trouble;
   if (trouble.empty() && !corpus.trouble().empty()) trouble = "--corpus: " + corpus.trouble();
-  return TellFindings(*search,
+  const auto seed = static_cast<int64_t>(*common.seed);
+  return TellFindings(common, *search,
                       {.head = StateLine(state, screen.Seconds()) + "\n",
                        .baseline = report->baseline,
-                       .causes = report->causes,
-                       .of_libraries = report->of_libraries,
+                       .sorted = *report,
+                       .share = report->share,
                        .counts = {{"runs", state.runs},
                                   {"cases", static_cast<int64_t>(state.corpus)},
                                   {"features", static_cast<int64_t>(state.features)},
-                                  {"seed", static_cast<int64_t>(fuzz.seed)}},
+                                  {"seed", seed}},
+                       .of_whole = {{"seed", seed}},
                        .trouble = trouble,
-                       .interrupted = Interrupted(),
-                       .seconds = screen.Seconds()},
-                      options.output.empty() ? options.findings_folder : options.output);
+                       .seconds = screen.Seconds(),
+                       .folder_suffix = common.ShardSuffix()});
 }
 
 }  // namespace
 
 Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<FuzzCommandOptions>();
-  options->findings_folder = findings_folder;
+  options->search.findings = findings_folder;
   CommandLine& fuzz =
       line.AddSubcommand("fuzz", "Search for combinations of faults that break a program");
-  fuzz.AddOption("--runs", "N", options->runs,
-                 "How many runs (default: as many as --for allows, which is 1m)");
-  fuzz.AddOption("--seed", "N", options->given_seed, "Seed of the generated faults (default: 1)");
-  fuzz.AddOption("--jobs", "N", options->jobs, "Runs at a time (default: 2)").InRange(1, 256);
+  fuzz.SetForms({.usual = kFuzzProgram,
+                 .with_cluster = kFuzzClusters,
+                 .of_clusters = "Search for failures that break a cluster"});
+  AddSearchOptions(fuzz, options->search);
+  fuzz.OnlyFor(kFuzzClusters);
+  fuzz.AddOption("plan", "PLAN|FILE...", options->cluster,
+                 "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "
+                 "(default: clusters are generated, too)");
+  AddProgramOptions(fuzz, options->program);
   fuzz.AddOption(
       "--corpus", "DIR", options->corpus,
       "Directory of cases that showed new behaviour; it is read at the start, and extended");
-  fuzz.AddOption("--output", "DIR", options->output,
-                 "Directory for the findings (default: cmapsim-findings)");
-  AddProgramOptions(fuzz, options->program);
-  AddWritableOption(fuzz);
   fuzz.AddOption("--expectations", "FILE", options->program.expectations.file,
                  "What is expected of every run, and known findings");
   fuzz.SetFooter(
@@ -220,7 +216,14 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
       "Examples:\n"
       "  cmapsim fuzz --runs=2000 -- corosync-cmapctl -g totem.version\n"
       "  cmapsim fuzz --for=10m --corpus=corpus -- PROGRAM ARG...");
-  return {&fuzz, [options] { return StatusOrFail(Fuzz(*options)); }};
+  return {&fuzz, [options] {
+            SearchOptions& search = options->search;
+            return StatusOfSearch(
+                search,
+                search.line->form() == kFuzzClusters
+                    ? FuzzClusters(search, options->program.corosync.build, options->cluster)
+                    : Fuzz(*options));
+          }};
 }
 
 }  // namespace tools

@@ -1,18 +1,25 @@
 // cmapsim report: results of checks as one page to look at, a checklist, or traces for Perfetto.
 
+#include <algorithm>
+#include <filesystem>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/clause_results.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/checklist.h"
 #include "conformance/report/results/chrome_trace.h"
+#include "conformance/report/results/compare_ids.h"
 #include "conformance/report/results/report_data.h"
+#include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
+#include "tools/commands/search/merged_results.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -22,69 +29,115 @@ struct ReportOptions {
   std::vector<std::string> results;
   std::string format = "html";
   std::string output;
+  std::string findings;
+  bool strict = false;
 };
 
-std::string Format(const std::vector<ResultFile>& files, const std::string& format) {
+ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFile& all,
+                            const std::vector<ShownRun>& traces, const std::string& format) {
+  const bool is_of_clusters =
+      all.searches.empty() && std::ranges::all_of(all.targets, IsOfClusters);
+  if (!traces.empty() && (!is_of_clusters || format != "html")) {
+    return Error(traces.front().title +
+                 ": the trace of a cluster has only a page of its own; expected --format=html, and "
+                 "only results of clusters beside it");
+  }
+  if (format == "html" && is_of_clusters && !(all.targets.empty() && traces.empty()))
+    return PageOfClusters(files, traces);
+  if (auto fits = CheckReportable(files); !fits) return Error(fits.error());
+  if (format == "json") return FormatJson(all.targets, all.searches);
+  if (is_of_clusters) return Error("clusters have only a page and JSON; expected --format=html");
   if (format == "markdown") return FormatChecklist(files);
-  if (format == "perfetto") return FormatChromeTrace(files);
-  return FormatPage(ReportData(files));
+  if (format == "html") return FormatPage(ReportData(files));
+  if (std::string text = FormatChromeTrace(files); !text.empty()) return text;
+  return Error(
+      "the results have no trace of what fails or departs; `cmapsim check --service=sim` records "
+      "them");
 }
 
-int Run(const ReportOptions& options) {
+// That of the searches as a whole, but 2 if one of them is not complete.
+int StrictStatus(const ResultFile& all, const std::vector<ShownRun>& traces) {
+  bool is_complete = true;
+  std::set<int> statuses;
+  const auto add = [&](const auto& result) {
+    is_complete = is_complete && result.trouble.empty();
+    statuses.insert(result.outcome.status);
+  };
+  std::ranges::for_each(all.targets, add);
+  std::ranges::for_each(all.searches, add);
+  for (const ShownRun& run : traces) {
+    const Verdict verdict = VerdictOfRun(ResultsOfClauses(run.trace, "*"));
+    if (verdict != Verdict::kPass) statuses.insert(verdict == Verdict::kFail ? kFinding : kTrouble);
+  }
+  statuses.erase(kConforms);
+  if (is_complete && statuses.contains(kFinding)) return kFinding;
+  return is_complete && statuses.empty() ? kConforms : kTrouble;
+}
+
+ErrorOr<int> Run(const ReportOptions& options) {
   if (auto ready = CheckOutput("--output", options.output, options.results); !ready) {
-    return FailWith(ready.error());
+    return Error(ready.error());
   }
   if (options.format == "html" && options.output.empty() && OutputWidth() > 0) {
-    return FailWith("the page is for a browser: write it to a file, with --output=report.html");
+    return Error("the page is for a browser: write it to a file, with --output=report.html");
   }
-  if (const auto page = PageOfClusters(options.results)) {
-    if (options.format != "html")
-      return FailWith("clusters have only a page; expected --format=html");
-    const auto written =
-        page->and_then([&](auto& text) { return WriteOutput(options.output, text); });
-    return written ? kConforms : FailWith(written.error());
-  }
-  std::vector<ResultFile> files;
+  std::vector<ResultFile> given;
+  std::vector<ShownRun> traces;
   for (const std::string& path : options.results) {
     const auto text = ReadFile(path);
-    if (!text) return FailWith("results " + path + ": " + text.error());
+    if (!text) return Error("results " + path + ": " + text.error());
+    if (auto trace = ParseClusterTrace(*text)) {
+      traces.push_back({std::filesystem::path(path).filename(), {}, std::move(*trace)});
+      continue;
+    }
+    if (path.ends_with(".trace")) {
+      return Error(
+          path + ": is not about clusters, or is damaged; expected what `cluster --trace` writes");
+    }
     auto file = ReadAnyResults(*text, path);
-    if (!file) return FailWith(file.error());
-    files.push_back(std::move(*file));
+    if (!file) return Error(file.error());
+    given.push_back(std::move(*file));
   }
-  if (auto fits = CheckReportable(files); !fits) return FailWith(fits.error());
-  const std::string text = Format(files, options.format);
-  if (text.empty()) {
-    return FailWith(
-        "the results have no trace of what fails or departs; `cmapsim check --service=sim` "
-        "records them");
+  Relocation relocation(options.findings);
+  const std::vector<ResultFile> files = MergeShards(given, &relocation);
+  const ResultFile all = Joined(files);
+  const auto written = Format(files, all, traces, options.format).and_then([&](const auto& text) {
+    return WriteOutput(options.output, text);
+  });
+  if (!written) return Error(written.error());
+  if (options.strict || HasShards(given)) {
+    for (const RecordedTarget& one : all.targets) Inform(one.target.name + ": " + one.outcome.line);
+    for (const RecordedSearch& one : all.searches)
+      Inform(one.program.front() + ": " + one.outcome.line);
   }
-  if (auto written = WriteOutput(options.output, text); !written) {
-    return FailWith(written.error());
-  }
-  return kConforms;
+  return options.strict ? StrictStatus(all, traces) : kConforms;
 }
 
 }  // namespace
 
-Command AddReport(CommandLine& line) {
+Command AddReport(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<ReportOptions>();
+  options->findings = findings_folder;
   CommandLine& report =
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
   report.AddOption("results", "RESULT.json...", options->results, "Files of results").Required();
-  report.AddChoice("--format", {"html", "markdown", "perfetto"}, options->format,
+  report.AddChoice("--format", {"html", "markdown", "perfetto", "json"}, options->format,
                    "Format of the report (default: html)");
   report.AddOption("--output", "PATH", options->output,
                    "Write the report to PATH (default: standard output)");
+  report.AddOption("--findings", "DIR", options->findings,
+                   "Directory for the plans of merged shards (default: cmapsim-findings)");
+  report.AddFlag("--strict", options->strict,
+                 "Exit with the status of the whole search, and with 2 if it is not complete");
   report.SetFooter(
-      "The results are written by `cmapsim check --format=json --output=PATH`,\n"
-      "and by `cmapsim sweep` and `cmapsim fuzz` of a program with --json=PATH.\n"
+      "Each search writes its results with --json=PATH. The shards of a search are\n"
+      "merged, in any order; json is the merged result.\n"
       "The page is one file that needs no network. markdown is a checklist. perfetto\n"
       "has the traces of what fails or departs, for ui.perfetto.dev.\n"
-      "The exit status is 0 whatever the results say.\n"
+      "Without --strict the exit status is 0 whatever the results say.\n"
       "Example:\n"
       "  cmapsim report release.json build.json --output=report.html");
-  return {&report, [options] { return Run(*options); }};
+  return {&report, [options] { return StatusOrFail(Run(*options)); }};
 }
 
 }  // namespace tools

@@ -20,6 +20,7 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
+#include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
@@ -41,6 +42,7 @@ struct ShrinkCommandOptions {
   double seconds = 60;
   std::string output;
   std::string c_program;
+  SearchOptions of_cluster;
 };
 
 // Returns the first finding whose clause matches. An empty `clause` matches all.
@@ -193,6 +195,12 @@ Command AddShrink(CommandLine& line) {
   auto options = std::make_shared<ShrinkCommandOptions>();
   CommandLine& shrink = line.AddSubcommand(
       "shrink", "Make a plan that shows a finding as small as possible, and print it");
+  shrink.SetForms(
+      {.usual = kShrinkPlan,
+       .with_cluster = kShrinkCluster,
+       .of_clusters = "Make a cluster's plan that shows a finding smaller, and print it"});
+  AddSearchOptions(shrink, options->of_cluster);
+  shrink.OnlyFor(kShrinkPlan);
   AddPlanOptions(shrink, options->run);
   shrink.AddOption("--expectations", "FILE", options->expectations,
                    "Known departures of the target (default: those of corosync 3.1)");
@@ -206,11 +214,19 @@ Command AddShrink(CommandLine& line) {
   shrink.AddOption(
       "--c-program", "PATH", options->c_program,
       "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
+  shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--writable", "--clause", "--output"});
   shrink.SetFooter(
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"
       "  cmapsim shrink --clause='cmap_dispatch.*' --c-program=small.c found.yaml");
-  return {&shrink, [options] { return StatusOrFail(Shrink(*options)); }};
+  return {&shrink, [options] {
+            SearchOptions& cluster = options->of_cluster;
+            if (cluster.line->form() == kShrinkPlan) return StatusOrFail(Shrink(*options));
+            if (!options->clause.empty()) cluster.clause = options->clause;
+            cluster.output = options->output;
+            return StatusOrFail(
+                ShrinkCluster(cluster, options->run.target.corosync, options->run.plan));
+          }};
 }
 
 }  // namespace tools

@@ -9,11 +9,9 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/report/progress.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
-#include "sim/core/real_machine.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -24,19 +22,20 @@ class Searcher {
   Searcher(const ClusterSearchSettings& settings, const Builds& builds, const ClusterSearch& search)
       : settings_(settings), builds_(builds), search_(search) {}
 
-  ErrorOr<ClusterSearchEnd> Run() {
+  ClusterSearchEnd Run() {
     results_.glob = settings_.clause;
-    if (settings_.duration_ns) deadline_ = RealNow() + *settings_.duration_ns;
-    if (auto done = RunAll(); !done) results_.trouble = done.error();
-    if (results_.runs > 0 && results_.skipped == results_.runs)
-      results_.trouble = "in each run, " + last_missed_;
+    results_.seed = search_.seed;
+    RunAll();
     if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
-    if (WasInterrupted()) results_.trouble = "interrupted";
     for (auto& [id, found] : found_) {
-      if (auto written = Write(found); !written) return Error(written.error());
+      if (auto written = Write(found); !written) {
+        results_.trouble = written.error();
+        found.path.clear();
+      }
       results_.causes.push_back(found);
     }
-    return ClusterSearchEnd{results_, last_ + 1};
+    if (WasInterrupted()) results_.trouble = kInterrupted;
+    return {results_, last_ + 1};
   }
 
  private:
@@ -70,64 +69,53 @@ class Searcher {
                                                : FormatClusterTrace(run->trace);
   }
 
-  // Among the runs of all shards.
-  [[nodiscard]] int64_t NumberOf(int64_t index) const {
-    return index * settings_.shards + settings_.shard;
-  }
-  [[nodiscard]] ClusterPlan PlanOf(int64_t index) const { return search_.plan_of(NumberOf(index)); }
-
-  ErrorOr<void> RunAll() {
-    const int64_t count =
-        (search_.runs - settings_.shard + settings_.shards - 1) / settings_.shards;
-    const bool endless = settings_.duration_ns && !search_.runs_option.empty();
+  void RunAll() {
+    const SearchLimits& limits = settings_.limits;
     progress_.Begin("clusters");
     CheckpointStore store;
-    const auto run = [&](int64_t i) {
-      const ClusterPlan plan = PlanOf(i);
-      const int64_t later = i + settings_.jobs;  // those between may have begun already
-      return ResultOfRun(plan,
-                         {&store, later < count ? CommonPlace(plan, PlanOf(later)) : std::nullopt});
+    const auto run = [&](int64_t number) {
+      const ClusterPlan plan = search_.plan_of(number);
+      // Those between may have begun already.
+      const int64_t later = limits.shard.Nth(limits.shard.Count(0, number) + limits.jobs);
+      const auto common =
+          later < search_.runs ? CommonPlace(plan, search_.plan_of(later)) : std::nullopt;
+      return ResultOfRun(plan, {&store, common});
     };
-    auto done = InProcesses(count, settings_.jobs, run, [&](int64_t i, const std::string& result) {
-      const bool goes_on = Take(i, result);
-      last_ = NumberOf(i);
-      progress_.Update(i + 1, endless ? i + 1 : count);
-      if (RealNow() < deadline_) return goes_on;
-      if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
-      return false;
-    });
-    progress_.End();
-    return done;
+    const std::string left =
+        RunShard(limits, search_.runs, search_.is_open_ended, progress_, run,
+                 [&](int64_t number, const std::string& result) { return Take(number, result); });
+    if (!left.empty()) results_.trouble = left;
   }
 
   // Returns whether the search goes on.
-  bool Take(int64_t index, const std::string& result) {
+  bool Take(int64_t number, const std::string& result) {
+    last_ = number;
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
-      progress_.Say("run " + std::to_string(index + 1) + ": " +
+      progress_.Say("run " + std::to_string(number + 1) + ": " +
                     result.substr(0, result.size() - 1));
       results_.trouble = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
       // A build or a plan that never works.
       constexpr int64_t kEnough = 3;
-      return results_.runs > 0 || unjudged_ < kEnough;
+      return !settings_.stops_at_trouble && (results_.runs > 0 || unjudged_ < kEnough);
     }
-    const int64_t number = NumberOf(index);
     if (number < std::ssize(search_.fixed_plans))
       results_.fixed_plans.push_back(search_.fixed_plans[static_cast<size_t>(number)]);
-    last_missed_ = FormatOmissions(*trace, results_.AddRun(*trace));
+    results_.AddRun(*trace);
     for (const ev::Finding& finding : trace->findings(settings_.clause)) {
       Found& found = found_[finding.id];
       found.numbers.push_back(number);
-      const ClusterPlan plan = PlanOf(index);
+      const ClusterPlan plan = search_.plan_of(number);
       if (!found.AddRuns(1, RankOf(plan))) continue;
       found.id = finding.id;
       if (found.runs == 1) {
-        progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id +
+        progress_.SayFinding("found in run " + std::to_string(number + 1) + ": " + finding.id +
                              (settings_.is_new(found) ? "" : " (known)"));
       }
       found.plan = FormatClusterPlan(plan);
       found.result = result;
+      found.example = number;
       found.smallest = plan;
     }
     return !settings_.stops_at_finding || std::ranges::none_of(found_, [&](auto& one) {
@@ -146,7 +134,7 @@ class Searcher {
       const ClusterPlan plan = ShrinkFor(found.id, found.smallest, builds_, settings_.shrink_runs);
       return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
     };
-    auto done = InProcesses(std::ssize(all), settings_.jobs, shrink,
+    auto done = InProcesses(std::ssize(all), settings_.limits.jobs, shrink,
                             [&](int64_t i, const std::string& both) {
                               Found& cause = *all[static_cast<size_t>(i)];
                               cause.plan = both.substr(0, both.find('\0'));
@@ -159,8 +147,7 @@ class Searcher {
   }
 
   ErrorOr<void> Write(Found& cause) {
-    const std::string name = settings_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
-                             std::to_string(search_.seed) + "/" + FileNameOf(cause.id);
+    const std::string name = settings_.folder + "/" + names_.Of(cause.id);
     cause.path = name + ".yaml";
     cause.trace = TraceIn(cause.result);
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
@@ -192,12 +179,11 @@ class Searcher {
   const ClusterSearchSettings& settings_;
   const Builds& builds_;
   const ClusterSearch& search_;
-  Nanos deadline_ = INT64_MAX;
+  FileNames names_;
   Progress progress_{stderr};
   std::map<std::string, Found> found_;
   int64_t unjudged_ = 0;
-  std::string last_missed_;  // what the last run has left out
-  int64_t last_ = 0;         // the number of the last run among those of all shards
+  int64_t last_ = 0;  // the number of the last run among those of all shards
   ClusterResults results_;
 };
 
@@ -223,8 +209,28 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
   return best == sure || WasInterrupted() || shows(RunCluster(best, builds)) ? best : sure;
 }
 
-ErrorOr<ClusterSearchEnd> RunClusterSearch(const ClusterSearchSettings& settings,
-                                           const Builds& builds, const ClusterSearch& search) {
+std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ended,
+                     Progress& progress, const std::function<std::string(int64_t)>& work,
+                     const std::function<bool(int64_t, const std::string&)>& take) {
+  const int64_t count = limits.shard.Count(0, runs);
+  const bool ends_by_time = is_open_ended && limits.duration > 0;
+  bool is_cut = false;
+  const auto done = InProcesses(
+      count, limits.jobs, [&](int64_t i) { return work(limits.shard.Nth(i)); },
+      [&](int64_t i, const std::string& result) {
+        const bool goes_on = take(limits.shard.Nth(i), result);
+        progress.Update(i + 1, ends_by_time ? i + 1 : count);
+        const bool is_late = limits.IsLate();
+        is_cut = goes_on && is_late && !ends_by_time && i + 1 < count;
+        return goes_on && !is_late;
+      });
+  progress.End();
+  if (is_cut || WasInterrupted()) return SearchLimits::WhyStopped();
+  return done ? "" : done.error();
+}
+
+ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings, const Builds& builds,
+                                  const ClusterSearch& search) {
   return Searcher(settings, builds, search).Run();
 }
 

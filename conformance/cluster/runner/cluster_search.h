@@ -5,22 +5,22 @@
 
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/shown/results.h"
+#include "conformance/report/progress.h"
+#include "conformance/search/limits.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
 struct ClusterSearch {
-  std::string words;             // of the command that repeats it, but for the common options
-  std::string runs_option = {};  // the option that gets the number of runs; empty: none
   uint64_t seed = 1;
   int64_t runs = 0;
-  PlanSource source = {};  // of the plan that the others are made from
+  bool is_open_ended = false;  // any number of its runs is a complete search
+  PlanSource source = {};      // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
   std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
   bool expects_known = false;                 // known defects do not count
@@ -29,12 +29,10 @@ struct ClusterSearch {
 struct ClusterSearchSettings {
   std::string clause = "*";
   bool stops_at_finding = false;
-  int jobs = 2;
+  bool stops_at_trouble = false;
+  SearchLimits limits = {};
   int shrink_runs = 0;
-  int64_t shard = 0;  // from 0
-  int64_t shards = 1;
-  std::optional<Nanos> duration_ns = {};  // of real time
-  std::string folder = {};                // for the findings
+  std::string folder = {};  // for the findings
   // Only such a finding is shrunk, and stops a search.
   std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
   // And it stops it only if this holds, too.
@@ -46,10 +44,17 @@ struct ClusterSearchEnd {
   int64_t begun = 0;       // a search of so many runs has all of these
 };
 
+// Makes the shard's runs among `runs`, each in a process, and gives `take` their results in order,
+// until it returns false. Both functions get the run's number in the whole search. Returns why
+// runs are left, unless `take` has ended them.
+[[nodiscard]] std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ended,
+                                   Progress& progress,
+                                   const std::function<std::string(int64_t)>& work,
+                                   const std::function<bool(int64_t, const std::string&)>& take);
+
 // Tells its progress on standard error.
-[[nodiscard]] ErrorOr<ClusterSearchEnd> RunClusterSearch(const ClusterSearchSettings& settings,
-                                                         const Builds& builds,
-                                                         const ClusterSearch& search);
+[[nodiscard]] ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings,
+                                                const Builds& builds, const ClusterSearch& search);
 
 // Makes the plan smaller while it shows a finding with this id.
 [[nodiscard]] ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan,

@@ -12,7 +12,7 @@ TEST(ExpectedDefects, ExcuseOnlyARareFindingThatDoesNotComeAgain) {
   const auto counts = [](const std::string& id, const std::vector<int64_t>& numbers,
                          Repeats repeats, bool is_check = true) {
     const ClusterSearch search = {
-        .words = "", .plan_of = {}, .fixed_plans = {"a.yaml"}, .expects_known = is_check};
+        .plan_of = {}, .fixed_plans = {"a.yaml"}, .expects_known = is_check};
     ClusterCause cause;
     cause.id = id;
     cause.runs = std::ssize(numbers);

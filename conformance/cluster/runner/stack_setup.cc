@@ -38,21 +38,27 @@ std::string SchemaFor(const Cib& cib) {
   return fmt::format("pacemaker-{}.{}", newest.first, newest.second);
 }
 
-ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
-  struct Need {
-    bool is_needed;
-    const char* program;
-    const char* package;
-    const char* field;
-  };
-  const Need needs[] = {
+struct Need {
+  bool is_needed;
+  const char* program;
+  const char* package;
+  const char* field;
+};
+
+std::vector<Need> NeedsOf(const ClusterPlan& plan) {
+  std::vector<Need> needs = {
       {!plan.cib.empty(), "pacemakerd", "pacemaker", "a CIB"},
       {!plan.cib.empty(), "crm_simulate", "pacemaker-cli-utils", "a CIB"},
       {!plan.sbd.empty(), "sbd", "sbd", "this cluster"},
       {plan.qnetd >= 0, "corosync-qdevice", "corosync-qdevice", "the quorum device"},
       {plan.qnetd >= 0, "corosync-qnetd", "corosync-qnetd", "the quorum device"}};
-  for (const Need& need : needs) {
-    if (!need.is_needed || FindInPath(need.program, kSystemPath)) continue;
+  std::erase_if(needs, [](const Need& need) { return !need.is_needed; });
+  return needs;
+}
+
+ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
+  for (const Need& need : NeedsOf(plan)) {
+    if (FindInPath(need.program, kSystemPath)) continue;
     return Error(fmt::format("{} needs {}, which is not found; install the package {}", need.field,
                              need.program, need.package));
   }
@@ -145,6 +151,14 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   setup.files.push_back({kFirstCib, std::move(simulated.text)});
   setup.secrets = std::move(simulated.secrets);
   return setup;
+}
+
+std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan) {
+  std::vector<std::string> paths;
+  for (const Need& need : NeedsOf(plan)) {
+    if (const auto path = FindInPath(need.program, kSystemPath)) paths.push_back(*path);
+  }
+  return paths;
 }
 
 ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {

@@ -25,6 +25,9 @@ struct StackSetup {
                                              const std::vector<Setting>& settings,
                                              const std::vector<ListedNode>& nodes);
 
+// The paths of those that the plan needs.
+[[nodiscard]] std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan);
+
 // Fails if a package is missing, or if this pacemaker cannot read the CIB. Returns notes.
 [[nodiscard]] ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan);
 

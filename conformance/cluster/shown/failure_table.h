@@ -3,6 +3,7 @@
 //   FormatFailureTable({RowOfFailure("alpha dies", trace, "*")}, 80)
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,12 @@ struct FailureRow {
   std::string outage;
   std::string verdict;
   bool is_ok = false;
+  // Only in a table.
+  int64_t number = 0;  // 0: the row without a failure
+  bool has_finding = false;
+  std::string path = {};  // of its plan
+  std::string plan = {};
+  std::string replay = {};
 };
 
 // `failure`: empty if the run is no row of a table. `glob`: of the ids that count.

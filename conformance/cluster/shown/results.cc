@@ -1,23 +1,18 @@
 #include "conformance/cluster/shown/results.h"
 
 #include <fmt/format.h>
-#include <sys/utsname.h>
 
 #include <algorithm>
 #include <functional>
-#include <nlohmann/json.hpp>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/search/lists.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-std::string OutcomeLine(const ClusterResults& results) {
+std::string LineOfSearch(const ClusterResults& results) {
   const int64_t expected = std::ranges::count(results.causes, true, &ClusterCause::is_expected);
   const int64_t rare = std::ranges::count(results.causes, true, &ClusterCause::is_by_chance);
   std::string found = Count(results.findings(), "finding");
@@ -27,53 +22,19 @@ std::string OutcomeLine(const ClusterResults& results) {
   return found + " in " + Count(results.runs, "run") +
          (expected == 0 ? "" : ", beside " + Count(expected, "known defect")) +
          (rare == 0 ? "" : "; " + Count(rare, "rare finding") + " did not come again") +
-         (results.partial == 0 ? "" : partial) +
-         (results.trouble.empty() ? "" : "; not complete: " + results.trouble);
+         (results.partial == 0 ? "" : partial);
 }
 
-Json LinesOf(std::string_view text) {
-  Json lines = Json::array();
-  while (!text.empty()) lines.push_back(TakeTo(text, "\n"));
-  return lines;
-}
-
-void AddClause(const ClusterResults& results, std::string_view clause, Json& target) {
-  const ClauseRuns runs = results.RunsOf(clause);
-  const bool fails = runs.failing > 0;
-  const ClusterCause* cause = nullptr;
-  for (const ClusterCause& one : results.causes) {
-    if (ClauseOfId(one.id) == clause && (cause == nullptr || !cause->counts())) cause = &one;
-  }
-  const char* const compatible = fails && cause->counts() ? "fail"
-                                 : runs.judged > 0        ? "pass"
-                                                          : "not reached";
-  const char* const verdict = fails && !cause->counts() ? "expected fail" : compatible;
-  target["results"].push_back({{"clause", clause},
-                               {"property", "cluster"},
-                               {"verdict", verdict},
-                               {"compatible", compatible},
-                               {"cases", runs.judged},
-                               {"detail", fails ? cause->detail : runs.why},
-                               {"plan", fails ? Json(cause->path) : Json()}});
-  target["situations"].push_back({{"clause", clause},
-                                  {"situation", "cluster"},
-                                  {"verdict", verdict},
-                                  {"compatible", compatible},
-                                  {"cases", runs.judged},
-                                  {"failing", runs.failing},
-                                  {"outcomes", Json::object()}});
-}
-
-Json JsonOfId(const ClusterCause& cause) {
-  const auto runs = [](const Repeats& repeats) {
-    return Json{{"runs", repeats.runs}, {"showing", repeats.showing}};
-  };
-  return {{"id", cause.id},
-          {"known", cause.known.empty() ? Json() : Json(cause.known)},
-          {"expected", cause.is_expected},
-          {"fixed_plans", cause.fixed_plans},
-          {"repeats", runs(cause.repeats)},
-          {"on_baseline", runs(cause.on_baseline)}};
+std::string LineOfTable(const ClusterResults& results) {
+  const std::vector<FailureRow>& rows = results.rows;
+  const bool has_none = rows.front().number == 0;
+  const std::string count = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
+  const auto failing = std::ranges::count(rows, true, &FailureRow::has_finding);
+  return (has_none && rows.front().has_finding
+              ? "the cluster has findings without any failure, so none was tried"
+          : failing == 0 ? "nothing found in " + count
+                         : fmt::format("findings in {} of {}", failing, count)) +
+         (results.skipped == 0 ? "" : fmt::format("; not judged: {}", results.skipped));
 }
 
 }  // namespace
@@ -89,6 +50,7 @@ std::vector<ClauseResult> ClusterResults::AddRun(const ClusterTrace& trace) {
     sum.judged += result.is_judged() ? 1 : 0;
     if (!result.is_judged()) sum.why = result.why;
   }
+  omitted = FormatOmissions(trace, results);
   return results;
 }
 
@@ -98,6 +60,39 @@ ClauseRuns ClusterResults::RunsOf(std::string_view clause) const {
 
 int64_t ClusterResults::findings() const {
   return std::ranges::count_if(causes, &ClusterCause::counts);
+}
+
+std::string ClusterResults::WhyNotComplete() const {
+  if (!trouble.empty() || runs == 0 || skipped < runs || !rows.empty()) return trouble;
+  return "in each run, " + omitted;
+}
+
+int ClusterResults::status() const {
+  if (findings() > 0) return 1;
+  // A table promises each of its rows.
+  return !WhyNotComplete().empty() || (!rows.empty() && skipped > 0) ? 2 : 0;
+}
+
+std::string ClusterResults::LastLine() const {
+  const std::string why = WhyNotComplete();
+  return (rows.empty() ? LineOfSearch(*this) : LineOfTable(*this)) +
+         (why.empty() ? "" : "; not complete: " + why);
+}
+
+std::vector<ClusterCause> CausesOfRun(const ClusterTrace& trace, const std::string& glob,
+                                      const std::string& plan, const std::string& replay) {
+  std::vector<ClusterCause> causes;
+  for (const ev::Finding& finding : trace.findings(glob)) {
+    if (std::ranges::count(causes, finding.id, &ClusterCause::id) != 0) continue;
+    ClusterCause& cause = causes.emplace_back();
+    cause.id = finding.id;
+    cause.detail = finding.text;
+    cause.runs = 1;
+    cause.plan = plan;
+    cause.trace = FormatClusterTrace(trace);
+    cause.replay = replay;
+  }
+  return causes;
 }
 
 std::vector<std::string> FormatSelectedClauses(const ClusterResults& results) {
@@ -113,8 +108,8 @@ std::vector<std::string> FormatSelectedClauses(const ClusterResults& results) {
   return lines;
 }
 
-std::string FormatClusterResults(const ClusterResults& results) {
-  std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
+std::string FormatClusterCauses(const ClusterResults& results) {
+  std::string text;
   // What counts stands last, beside the outcome.
   std::vector<ClusterCause> causes = results.causes;
   std::ranges::stable_sort(causes, std::less(), &ClusterCause::counts);
@@ -127,69 +122,14 @@ std::string FormatClusterResults(const ClusterResults& results) {
                       Count(cause.repeats.runs, "run"));
     }
     for (const std::string& line : cause.report) text += "  > " + line + "\n";
+    if (cause.path.empty()) {
+      text += "  its plan, which could not be written:\n" + cause.plan;
+      continue;
+    }
     text += "  replay: " + cause.replay + "\n";
     if (cause.counts() && !cause.debug.empty()) text += "  debug: " + cause.debug + "\n";
   }
-  text += "\nagain: " + results.command + "\n";
-  for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
-  return text + OutcomeLine(results) + "\n";
-}
-
-std::string FormatClusterJson(const ClusterResults& results) {
-  utsname machine = {};
-  uname(&machine);
-  const Json file = {{"role", "corosync"},
-                     {"path", results.daemon},
-                     {"version", results.version},
-                     {"sha256", results.sha256}};
-  Json target = {
-      {"format", 1},
-      {"target",
-       {{"name", "cluster"},
-        {"library", results.daemon},
-        {"sha256", results.sha256},
-        {"version", results.version},
-        {"service", "cluster"},
-        {"transport", "shm"}}},
-      {"seed", results.seed},
-      {"cases", results.runs},
-      {"trouble", results.trouble.empty() ? Json() : Json(results.trouble)},
-      {"summary", {{"outcome", OutcomeLine(results)}, {"status", results.status}}},
-      {"identity",
-       {{"cmapsim", results.cmapsim},
-        {"kernel", fmt::format("{} {} {}", machine.sysname, machine.release, machine.machine)},
-        {"command", results.command},
-        {"files", Json::array({file})}}}};
-  for (const char* const list : {"results", "situations", "causes", "plans", "lacking", "ids"}) {
-    target[list] = Json::array();
-  }
-  for (const ClusterClause& clause : ClausesMatching(results.glob))
-    AddClause(results, clause.id, target);
-  for (const ClusterCause& cause : results.causes) {
-    const std::string_view clause = ClauseOfId(cause.id);
-    target["causes"].push_back({{"clause", clause},
-                                {"situation", cause.id},
-                                {"cases", cause.runs},
-                                {"of", results.runs},
-                                {"detail", cause.detail},
-                                {"also", Json::array()}});
-    target["plans"].push_back({{"plan", cause.path},
-                               {"clauses", Json::array({cause.id})},
-                               {"text", cause.plan},
-                               {"replay", cause.replay},
-                               {"trace", LinesOf(cause.trace)},
-                               {"c_program", nullptr}});
-    target["ids"].push_back(JsonOfId(cause));
-  }
-  for (const auto& [id, repeats] : results.absent) {
-    ClusterCause cause;
-    cause.id = id;
-    cause.repeats = repeats;
-    target["ids"].push_back(JsonOfId(cause));
-  }
-  target["fixed_plans"] = results.fixed_plans;
-  if (!results.baseline_sha256.empty()) target["baseline_sha256"] = results.baseline_sha256;
-  return Json::array({target}).dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return text;
 }
 
 }  // namespace cluster

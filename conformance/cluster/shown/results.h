@@ -1,4 +1,4 @@
-// What a search of clusters has found: as text, and as the JSON that `compare` and `report` read.
+// What a search of clusters has found, and its text. Its JSON: runner/records.h.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/shown/failure_table.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {
@@ -25,7 +26,8 @@ struct ClusterCause : Finding {
   std::vector<std::string> report;       // lines of the daemon
   std::string replay;                    // a command
   std::string debug;                     // the same in gdb
-  std::vector<int64_t> numbers;          // of the runs, from 0
+  std::vector<int64_t> numbers;          // of the runs, from 0, among those of all shards
+  int64_t example = 0;                   // the number of the run that its plan comes from
   std::vector<std::string> fixed_plans;  // among them
   bool is_expected = false;              // it is known, and does not count
   Repeats repeats;
@@ -42,20 +44,16 @@ struct ClauseRuns {
 };
 
 struct ClusterResults {
-  std::string daemon;
-  std::string version;
-  std::string sha256;
-  std::string cmapsim;  // its version
-  std::string command;  // repeats the search
   uint64_t seed = 1;
   std::string glob = "*";  // of the ids that count
   int64_t runs = 0;
   std::map<std::string_view, ClauseRuns> clauses = {};
-  std::vector<ClusterCause> causes = {};  // by id
-  int64_t partial = 0;                    // runs whose end was not judged
-  int64_t skipped = 0;                    // runs whose verdict is kSkipped
-  std::string trouble = {};               // why it is not complete
-  int status = 0;
+  std::vector<ClusterCause> causes = {};       // by id
+  int64_t partial = 0;                         // runs whose end was not judged
+  int64_t skipped = 0;                         // runs whose verdict is kSkipped
+  std::string omitted = {};                    // by the last run
+  std::string trouble = {};                    // why some runs were not made, or not judged
+  std::vector<FailureRow> rows = {};           // of the table of failures
   std::vector<std::string> fixed_plans = {};   // that have run
   std::map<std::string, Repeats> absent = {};  // ids that only the baseline has
   std::string baseline_sha256 = {};            // of the daemon of `on_baseline`
@@ -65,12 +63,21 @@ struct ClusterResults {
   [[nodiscard]] ClauseRuns RunsOf(std::string_view clause) const;
   // The causes that count.
   [[nodiscard]] int64_t findings() const;
+  // Empty: it is complete.
+  [[nodiscard]] std::string WhyNotComplete() const;
+  [[nodiscard]] int status() const;
+  [[nodiscard]] std::string LastLine() const;
 };
+
+// One for each id of a run that the glob matches.
+[[nodiscard]] std::vector<ClusterCause> CausesOfRun(const ClusterTrace& trace,
+                                                    const std::string& glob,
+                                                    const std::string& plan,
+                                                    const std::string& replay);
 
 // With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
 [[nodiscard]] std::vector<std::string> FormatSelectedClauses(const ClusterResults& results);
-[[nodiscard]] std::string FormatClusterResults(const ClusterResults& results);
-[[nodiscard]] std::string FormatClusterJson(const ClusterResults& results);
+[[nodiscard]] std::string FormatClusterCauses(const ClusterResults& results);
 
 }  // namespace cluster
 }  // namespace cmapsim

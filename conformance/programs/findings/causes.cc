@@ -1,6 +1,7 @@
 #include "conformance/programs/findings/causes.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "conformance/programs/findings/call_site.h"
@@ -31,7 +32,7 @@ std::string TroubleKind(const Trial& trial) {
 
 // Tells whether the program goes on wrongly after an error of a call.
 bool MishandlesError(const ProgramCause& cause) {
-  return !cause.site.function.empty() && TroubleKind(cause.trial) == "error" &&
+  return !cause.site.function.empty() && cause.trouble_kind == "error" &&
          cause.finding.kind <= FindingKind::kNoRecovery && cause.finding.place.empty();
 }
 
@@ -56,13 +57,13 @@ int Clarity(const ProgramCause& cause) {
 }
 
 bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
-  if (IsRace(one) && IsRace(other)) return true;
+  if (one.is_race && other.is_race) return true;
   if (one.finding.kind == other.finding.kind) {
     if (one.detail == other.detail) return true;
     if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
     // An outage breaks a connection as these faults do, but in no call.
     const auto is_outage = [](const ProgramCause& cause) {
-      return cause.finding.place.empty() && TroubleKind(cause.trial) == "service";
+      return cause.finding.place.empty() && cause.trouble_kind == "service";
     };
     const auto has_loss = [](const ProgramCause& cause) {
       return std::ranges::any_of(cause.faults, [](const auto& fault) {
@@ -78,8 +79,6 @@ bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
   return MishandlesError(one) && MishandlesError(other) &&
          one.site.function == other.site.function && one.site.program == other.site.program;
 }
-
-}  // namespace
 
 void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of_libraries) {
   // A crash inside a library is the library's, whatever else the program does wrong.
@@ -105,12 +104,38 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
       joined.push_back(std::move(cause));
       continue;
     }
-    if (IsRace(cause) && IsRace(*same) && Clarity(cause) > Clarity(*same)) std::swap(*same, cause);
+    if (cause.is_race && same->is_race && Clarity(cause) > Clarity(*same)) std::swap(*same, cause);
     if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
     for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
     same->runs += cause.runs;
+    same->joined.push_back(cause.key);
+    same->joined.insert(same->joined.end(), cause.joined.begin(), cause.joined.end());
   }
   causes = std::move(joined);
+}
+
+void PutWorstFirst(std::vector<ProgramCause>& causes) {
+  std::ranges::stable_sort(
+      causes, {}, [](const ProgramCause& one) { return std::pair(one.finding.kind, one.rank); });
+}
+
+}  // namespace
+
+SortedCauses SortOut(std::vector<ProgramCause> confirmed) {
+  PutWorstFirst(confirmed);
+  SortedCauses sorted;
+  std::set<std::string> of_pairs;
+  for (ProgramCause& cause : confirmed) {
+    if (!cause.shrunk_key.empty() && !of_pairs.insert(cause.shrunk_key).second) {
+      sorted.of_one += cause.runs;
+    } else if (!cause.finding.library.empty()) {
+      sorted.of_libraries.push_back(std::move(cause));
+    } else {
+      (cause.repeated ? sorted.causes : sorted.not_repeated).push_back(std::move(cause));
+    }
+  }
+  JoinCauses(sorted.causes, sorted.of_libraries);
+  return sorted;
 }
 
 bool ProgramCause::AddRun(size_t index, const Trial& with) {
@@ -126,6 +151,8 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
   site = StrikeSite(in);
   run = std::move(in);
   trial = std::move(with);
+  trouble_kind = TroubleKind(trial);
+  is_race = IsRace(*this);
 }
 
 std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, const Trial& trial) {
@@ -153,7 +180,9 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
 
 bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
                      const Trial& trial) {
-  ProgramCause& cause = causes_[CauseKey(finding, run, trial)];
+  const std::string key = CauseKey(finding, run, trial);
+  ProgramCause& cause = causes_[key];
+  cause.key = key;
   if (cause.AddRun(index, trial)) cause.SetExample(finding, run, trial);
   return cause.runs == 1;
 }
@@ -161,13 +190,8 @@ bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramO
 std::vector<ProgramCause> CauseTable::Take() {
   std::vector<ProgramCause> causes;
   for (auto& [key, cause] : std::exchange(causes_, {})) causes.push_back(std::move(cause));
-  std::ranges::stable_sort(causes, {}, &Finding::rank);
-  SortByKind(causes);
+  PutWorstFirst(causes);
   return causes;
-}
-
-void SortByKind(std::vector<ProgramCause>& causes) {
-  std::ranges::stable_sort(causes, {}, [](const ProgramCause& one) { return one.finding.kind; });
 }
 
 }  // namespace programs

@@ -32,6 +32,13 @@ struct ProgramCause : Finding {
   ProgramOutcome baseline;  // of the plan without the trial
   RunPlaces places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
+  // These decide which causes are one defect. With them, that needs no run.
+  std::string key;                  // CauseKey of its runs
+  std::string shrunk_key;           // only of a pair: that of its smallest trial
+  std::string trouble_kind;         // "error", "late", "signal", "service" or "peer"
+  bool is_race = false;             // only the moment of a change matters
+  std::vector<std::string> joined;  // the keys of the causes that it stands for, too
+  std::string function_in_id;       // what a crash adds to its id: "-in-print_key"
 
   [[nodiscard]] const std::string& fault_in_id() const {
     return named_after.empty() ? faults.begin()->first : named_after;
@@ -53,13 +60,16 @@ class CauseTable {
   std::map<std::string, ProgramCause> causes_;  // by CauseKey
 };
 
+struct SortedCauses {
+  std::vector<ProgramCause> causes;        // the worst first
+  std::vector<ProgramCause> of_libraries;  // defects of libcmap and libqb, which affect any program
+  std::vector<ProgramCause> not_repeated;
+  int64_t of_one = 0;  // runs of pairs that show what an earlier pair shows
+};
 // Joins the causes that are one defect of the program, seen after different trouble: they have the
-// same effect, or come from an error of the same call. Of `of_libraries` it removes those that show
-// such a defect, too. `causes`: the worst first.
-void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of_libraries);
-
-// Puts the worst first. Causes of one kind keep their order.
-void SortByKind(std::vector<ProgramCause>& causes);
+// same effect, or come from an error of the same call. Of the libraries' defects it removes those
+// that show such a defect, too. The ranks of `confirmed` decide, and not their order.
+[[nodiscard]] SortedCauses SortOut(std::vector<ProgramCause> confirmed);
 
 // Returns a text that is equal for findings of the same cause.
 [[nodiscard]] std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run,

@@ -128,7 +128,7 @@ void RemoveOld(const std::string& folder, const std::vector<ProgramCause>& cause
   for (const ProgramCause& one : causes) {
     if (one.known.empty()) continue;
     old.erase(one.id);
-    old.erase(one.id.substr(0, one.id.size() - FunctionInId(one).size()));
+    old.erase(one.id.substr(0, one.id.size() - one.function_in_id.size()));
   }
   std::error_code error;
   for (const std::string& id : old) fs::remove_all(fs::path(folder) / id, error);
@@ -218,12 +218,13 @@ std::string ProgramCommand::Name(std::string_view trace) const {
 }
 
 void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
-  std::map<std::string, int> same;
+  std::set<std::string> taken;
   for (ProgramCause& cause : causes) {
     std::string plain = PlainId(cause);
-    const int number = ++same[plain];
-    if (number > 1) plain.append("-").append(std::to_string(number));
-    cause.id = plain + FunctionInId(cause);
+    for (int number = 2; !taken.insert(plain).second; ++number)
+      plain = PlainId(cause) + "-" + std::to_string(number);
+    if (cause.function_in_id.empty()) cause.function_in_id = FunctionInId(cause);
+    cause.id = plain + cause.function_in_id;
     // A build without symbols has the plain id, and so have stored expectations.
     for (const std::string& id : {plain, cause.id}) {
       if (const KnownFinding* entry = known.Find(id)) cause.known = entry->reason;

@@ -96,8 +96,7 @@ class Fuzzer {
       RunRound(round);
       round = DrawRound();
     } while (!round.empty() && report_.trouble.empty() && !watch_.Enough(report_.state));
-    SortByKind(report_.causes);
-    JoinCauses(report_.causes, report_.of_libraries);
+    static_cast<SortedCauses&>(report_) = SortOut(report_.share.causes);
     return std::move(report_);
   }
 
@@ -197,11 +196,11 @@ class Fuzzer {
       report_.baseline.told.push_back(NotRepeated(cause));
       return;
     }
-    if (!causes_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) return;
-    cause.AddRun(0, cause.trial);
-    if (!cause.finding.library.empty()) return report_.of_libraries.push_back(std::move(cause));
-    ++report_.state.findings[cause.finding.kind];
-    report_.causes.push_back(std::move(cause));
+    cause.key = CauseKey(cause.finding, cause.run, cause.trial);
+    if (!causes_.insert(cause.key).second) return;
+    cause.AddRun(static_cast<size_t>(report_.state.runs), cause.trial);
+    if (cause.finding.library.empty()) ++report_.state.findings[cause.finding.kind];
+    report_.share.causes.push_back(std::move(cause));
   }
 
   const Plan& given_;

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "conformance/programs/baseline.h"
-#include "conformance/programs/findings/causes.h"
+#include "conformance/programs/findings/share.h"
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/error_or.h"
 
@@ -53,11 +53,10 @@ class FuzzWatch {
   virtual bool Enough(const FuzzState& state) = 0;
 };
 
-struct ProgramFuzzReport {
+struct ProgramFuzzReport : SortedCauses {
   Baseline baseline;
   FuzzState state;
-  std::vector<ProgramCause> causes;  // the worst first
-  std::vector<ProgramCause> of_libraries;
+  ProgramShare share;
   std::string trouble;  // why it ended early
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/history.h"
@@ -118,21 +119,32 @@ void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& 
   if (!fresh && index < at->second.first) at->second = {index, trial};
 }
 
-std::vector<Trial> FurtherTrials::Take() {
-  std::vector<std::pair<size_t, Trial>> sorted;
-  for (auto& [way, one] : survived_) sorted.push_back(std::move(one));
-  survived_.clear();
-  std::ranges::sort(sorted, {}, &std::pair<size_t, Trial>::first);
-  std::vector<Trial> trials;
-  for (const auto& [index, trial] : sorted) {
-    for (const std::string& key : keys_) {
-      if (trials.size() == kTrialsMost) return trials;
-      const std::vector<Step> steps = FurtherSteps(baseline_, key);
-      trials.push_back(trial);
-      trials.back().steps.insert(trials.back().steps.end(), steps.begin(), steps.end());
+std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
+  std::vector<std::pair<FurtherRun, Trial>> all;
+  for (const auto& [way, survived] : std::exchange(survived_, {})) {
+    for (size_t i = 0; i < keys_.size(); ++i) {
+      Trial trial = survived.second;
+      const std::vector<Step> steps = FurtherSteps(baseline_, keys_[i]);
+      trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
+      const auto order = static_cast<int64_t>(survived.first * kKeysMost + i);
+      all.emplace_back(
+          FurtherRun{way + " " + keys_[i], order, TroubleText(trial), trial.faults.empty()}, trial);
     }
   }
-  return trials;
+  std::ranges::sort(all, {}, [](const auto& one) { return one.first.order; });
+  all.resize(std::min(all.size(), kTrialsMost));
+  return all;
+}
+
+std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards) {
+  std::ranges::sort(of_all_shards, {}, &FurtherRun::order);
+  std::set<std::string> ways;
+  std::vector<FurtherRun> surplus;
+  for (FurtherRun& run : of_all_shards) {
+    if (ways.size() == kTrialsMost || !ways.insert(run.way).second)
+      surplus.push_back(std::move(run));
+  }
+  return surplus;
 }
 
 bool IsFurther(const Baseline& baseline, const Trial& trial) {

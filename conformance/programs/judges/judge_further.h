@@ -3,13 +3,14 @@
 //
 //   FurtherTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
-//   for (const Trial& trial : further.Take()) ...  // the same trouble, and a change long after
+//   for (const auto& [run, trial] : further.Take()) ...  // the trouble, and a change long after
 //
 // Such a trial is judged by four runs: with and without the change, after the trouble and without
 // trouble.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <mutex>
 #include <string>
@@ -24,6 +25,18 @@
 namespace cmapsim {
 inline namespace programs {
 
+// What the merging of shards must know of such a trial.
+struct FurtherRun {
+  std::string way;            // how the program went on, and the key that changes
+  int64_t order = 0;          // in the whole sweep
+  std::string fault;          // TroubleText
+  bool is_own_point = false;  // it has no fault, whose point an earlier run would have
+  std::string cause = {};     // the key of its finding; empty: it has none
+};
+
+// Each shard knows only the ways of its own runs. Returns the runs that the whole sweep lacks.
+[[nodiscard]] std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards);
+
 class FurtherTrials {
  public:
   explicit FurtherTrials(const Baseline& baseline);
@@ -31,7 +44,7 @@ class FurtherTrials {
   // Several threads may call it.
   void Add(size_t index, const Trial& trial, const ProgramOutcome& run);
   // Returns one trial for each way in which the program went on.
-  [[nodiscard]] std::vector<Trial> Take();
+  [[nodiscard]] std::vector<std::pair<FurtherRun, Trial>> Take();
 
  private:
   const Baseline& baseline_;

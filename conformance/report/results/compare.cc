@@ -315,6 +315,31 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
   return text;
 }
 
+// Only a complete sweep shows that a finding is gone.
+void CompareFindings(const std::string& name, const RecordedSearch& before,
+                     const RecordedSearch& after, std::vector<Change>& out) {
+  const auto is_only_in = [](const RecordedFinding& one, const RecordedSearch& other) {
+    return one.known.empty() &&
+           std::ranges::count(other.findings, one.id, &RecordedFinding::id) == 0;
+  };
+  for (const RecordedFinding& one : after.findings) {
+    if (!is_only_in(one, before)) continue;
+    out.push_back({Kind::kNewlyFailing,
+                   name,
+                   one.id,
+                   {},
+                   "not found",
+                   "in " + Count(one.cause.runs, "run"),
+                   one.cause.detail,
+                   one.folder});
+  }
+  const Kind gone = after.search == "sweep" && after.trouble.empty() ? Kind::kFixed : Kind::kByDraw;
+  for (const RecordedFinding& one : before.findings) {
+    if (is_only_in(one, after))
+      out.push_back({gone, name, one.id, {}, "in " + Count(one.cause.runs, "run"), "not found"});
+  }
+}
+
 }  // namespace
 
 int64_t Comparison::Count(Kind kind) const {
@@ -346,6 +371,31 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     if (FindTarget(after, target.target.name) == nullptr) {
       comparison.notes.push_back(target.target.name + ": only in the old file; not compared");
     }
+  }
+  return comparison;
+}
+
+Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
+  Comparison comparison = Compare(before.targets, after.targets);
+  const auto name_of = [](const RecordedSearch& one) {
+    return one.search + " " + one.program.front().substr(one.program.front().rfind('/') + 1);
+  };
+  bool is_first = after.targets.empty();
+  for (const RecordedSearch& now : after.searches) {
+    const std::string name = name_of(now);
+    const auto old = std::ranges::find(before.searches, name, name_of);
+    if (old == before.searches.end()) {
+      comparison.notes.push_back(name + ": only in the new file; not compared");
+      continue;
+    }
+    if (std::exchange(is_first, false)) comparison.trouble.clear();
+    if (!now.trouble.empty()) comparison.trouble = "the new search is not complete";
+    for (const auto& [which, one] : {std::pair("old", &*old), std::pair("new", &now)}) {
+      if (one->trouble.empty()) continue;
+      comparison.notes.push_back(
+          fmt::format("{}: the {} search is not complete: {}", name, which, one->trouble));
+    }
+    CompareFindings(name, *old, now, comparison.changes);
   }
   return comparison;
 }

@@ -70,6 +70,9 @@ struct Comparison {
 [[nodiscard]] Comparison Compare(const std::vector<RecordedTarget>& before,
                                  const std::vector<RecordedTarget>& after);
 
+// Also compares sweeps and fuzzing, by the ids of their findings.
+[[nodiscard]] Comparison CompareFiles(const ResultFile& before, const ResultFile& after);
+
 // Formats the comparison for people. The last line has the counts: "2 newly failing, 0 fixed, ...".
 [[nodiscard]] std::string FormatComparison(const Comparison& comparison);
 

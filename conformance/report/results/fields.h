@@ -32,7 +32,7 @@ enum class Key : uint8_t {
   kNeeded,  // the reader refuses a file without it
   kSpare,   // the schema promises it, but the reader does without it
   kLater,   // it is always written, but the schema also accepts files from before it came
-  kIfSet,   // it is written unless it is empty or false
+  kIfSet,   // it is written unless it is empty, 0 or false
 };
 
 // A text that is null if it is empty.
@@ -102,6 +102,7 @@ class JsonWriter {
  private:
   static bool IsSet(const Json& json) {
     if (json.is_string()) return !json.get_ref<const std::string&>().empty();
+    if (json.is_number()) return json != 0;
     return json.is_boolean() ? json.get<bool>() : !json.empty();
   }
 

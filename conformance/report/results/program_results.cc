@@ -1,13 +1,16 @@
 #include "conformance/report/results/program_results.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <cmath>
+#include <set>
 #include <span>
 
 #include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/lines.h"
 #include "conformance/report/junit.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/search/lists.h"
+#include "conformance/sweep/report.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
@@ -71,60 +74,131 @@ RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& comman
           .trace = LinesToShow(cause.run.trace),
           .injected_in = TextOfPlace(WhereInjected(cause)),
           .wrong_in = TextOfPlace(WhereWrong(cause)),
-          .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path)};
+          .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path),
+          .function_in_id = cause.function_in_id};
 }
 
-std::string Failure(const ProgramCause& cause) {
+std::string Failure(const RecordedFinding& finding) {
   std::string evidence;
-  for (const auto& [fault, runs] : cause.faults) {
+  for (const auto& [fault, runs] : finding.cause.faults) {
     evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
   }
-  if (!cause.site.function.empty()) evidence += "call: " + cause.site.function + "\n";
-  if (const std::string place = TextOfPlace(WhereInjected(cause)); !place.empty())
-    evidence += "injected in: " + place + "\n";
-  if (const std::string place = TextOfPlace(WhereWrong(cause)); !place.empty())
-    evidence += "wrong in: " + place + "\n";
-  if (!cause.path.empty()) evidence += "directory: " + cause.path + "\n";
-  return JunitElement("failure", {{"message", cause.detail}, {"type", cause.id}}, evidence);
+  const std::pair<const char*, std::string> facts[] = {{"call", finding.cause.call},
+                                                       {"injected in", finding.injected_in},
+                                                       {"wrong in", finding.wrong_in},
+                                                       {"directory", finding.folder},
+                                                       {"again", finding.again}};
+  for (const auto& [label, text] : facts) {
+    if (!text.empty()) evidence += fmt::format("{}: {}\n", label, text);
+  }
+  return JunitElement("failure", {{"message", finding.cause.detail}, {"type", finding.id}},
+                      evidence);
 }
 
 }  // namespace
 
-std::string FormatProgramJson(const ProgramResults& results) {
-  RecordedSearch search = {.identity = results.identity,
-                           .outcome = {results.status, results.outcome},
-                           .search = results.search,
-                           .program = results.program,
-                           .counts = results.counts,
-                           .notes = results.notes,
-                           .trouble = results.trouble,
-                           .search_ms = std::llround(results.seconds * 1000)};
-  for (const ProgramCause& cause : results.findings) {
-    search.findings.push_back(RecordOf(cause, results.command));
+void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
+                  RecordedSearch& search) {
+  for (const ProgramCause& cause : sorted.causes) {
+    RecordedFinding& finding = search.findings.emplace_back(RecordOf(cause, command));
+    if (search.identity.shard.count == 1) continue;
+    finding.keys = cause.joined;
+    finding.keys.insert(finding.keys.begin(), cause.key);
   }
-  for (const ProgramCause& cause : results.of_libraries) {
-    search.of_libraries.push_back({RecordOf(cause), std::string(cause.finding.library)});
-  }
-  return FormatJson(search);
+  for (const ProgramCause& cause : sorted.of_libraries)
+    search.of_libraries.push_back({RecordOf(cause), cause.finding.library});
 }
 
-std::string FormatProgramJunit(const ProgramResults& results) {
-  const std::string& path = results.program.front();
-  const std::string name = path.substr(path.rfind('/') + 1) + "." + results.search;
-  JunitSuite suite(name, name);
-  suite.AddIdentity(results.identity);
-  for (const auto& [what, count] : results.counts) suite.AddProperty(what, std::to_string(count));
-  for (const FindingKind kind : AllFindingKinds()) {
-    std::string failures;
-    for (const ProgramCause& cause : results.findings) {
-      if (cause.finding.kind == kind && cause.known.empty()) failures += Failure(cause);
-    }
-    suite.AddCase(std::string(FindingKindName(kind)), failures);
+void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search) {
+  for (const ProgramCause& cause : share.causes) {
+    search.share.parts.push_back({cause.key, static_cast<int64_t>(cause.rank), RecordOf(cause),
+                                  cause.shrunk_key, cause.finding.place, cause.finding.library,
+                                  cause.trouble_kind, cause.is_race});
   }
-  const std::string error =
-      JunitElement("error", {{"message", results.trouble}, {"type", "not complete"}});
-  suite.AddCase("complete", results.trouble.empty() ? "" : error);
-  return JunitDocument(suite.Text(results.seconds));
+  search.share.further = share.further;
+  search.share.needs_further = share.needs_further;
+  for (const KnownFinding& entry : known.list)
+    search.share.known.push_back({entry.id.text(), entry.reason});
+}
+
+void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search) {
+  for (const auto& [id, found] : report.found) {
+    const RecordedCause cause = {.kind = WithoutErrors(found),
+                                 .detail = found.detail,
+                                 .call = {},
+                                 .from = {},
+                                 .faults = {{FaultsText(found.plan.faults), found.runs}},
+                                 .runs = found.runs};
+    RecordedFinding& finding = search.findings.emplace_back();
+    finding.id = id;
+    finding.cause = cause;
+    finding.known = found.known;
+    finding.folder = found.path;
+    finding.plan = FormatPlan(found.plan);
+    finding.again = ReplayCommand(target, found.path.empty() ? "plan.yaml" : found.path);
+    finding.debug = found.debug;
+    // The shortest plan is the example, and of these the first.
+    search.share.parts.push_back({id, static_cast<int64_t>(found.rank << 32 | found.unit)});
+  }
+}
+
+NamedCounts CountsOfSweep(const Swept& swept, int64_t not_in_sample) {
+  return {
+      {"points", swept.singles.points}, {"faults", swept.singles.faults},
+      {"not_in_sample", not_in_sample}, {"runs", swept.singles.runs},
+      {"struck", swept.singles.taken},  {"left_out", swept.singles.left_out + swept.pairs.left_out},
+      {"pairs", swept.pairs.faults},    {"pairs_struck", swept.pairs.taken}};
+}
+
+int64_t CountIn(const NamedCounts& counts, std::string_view name) {
+  const auto at = std::ranges::find(counts, name, &NamedCounts::value_type::first);
+  return at == counts.end() ? 0 : at->second;
+}
+
+Outcome OutcomeOf(const RecordedSearch& search, bool with_trouble) {
+  size_t fresh = 0;
+  std::set<std::string_view> kinds;
+  for (const RecordedFinding& finding : search.findings) {
+    if (!finding.known.empty()) continue;
+    ++fresh;
+    kinds.insert(finding.cause.kind);
+  }
+  std::string line = fresh == 0 ? "no finding"
+                     : search.is_of_library
+                         ? Count(kinds.size(), "finding") + " in " + Count(fresh, "plan")
+                         : Count(fresh, "finding");
+  if (const int64_t others = CountIn(search.counts, "not_in_sample"); others > 0) {
+    const int64_t faults = CountIn(search.counts, "faults");
+    line += fmt::format(" in a sample: {} of {} faults; --every-point takes all", faults,
+                        faults + others);
+  }
+  if (!search.trouble.empty()) {
+    return {search.is_of_library && fresh > 0 ? 1 : 2,
+            line + "; not complete" + (with_trouble ? ": " + search.trouble : "")};
+  }
+  if (fresh > 0 || !search.lacks_faults) return {fresh > 0 ? 1 : 0, line};
+  return {2, line + "; not complete: some faults were not injected"};
+}
+
+std::string FormatJunit(const RecordedSearch& search) {
+  const std::string& path = search.program.front();
+  const std::string name = path.substr(path.rfind('/') + 1) + "." + search.search;
+  JunitSuite suite(name, name);
+  suite.AddIdentity(search.identity);
+  for (const auto& [what, count] : search.counts) suite.AddProperty(what, std::to_string(count));
+  // The kinds of a library's findings are not known beforehand, so they have one case.
+  InOrder<std::string, std::string> cases = {{"findings", ""}};
+  if (!search.is_of_library) {
+    cases.clear();
+    for (const FindingKind kind : AllFindingKinds()) cases.emplace_back(FindingKindName(kind), "");
+  }
+  for (const RecordedFinding& finding : search.findings) {
+    if (finding.known.empty())
+      cases[search.is_of_library ? "findings" : finding.cause.kind] += Failure(finding);
+  }
+  for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
+  suite.AddCompleteness(search.trouble);
+  return JunitDocument(suite.Text(static_cast<double>(search.search_ms) / 1000));
 }
 
 }  // namespace report

@@ -1,8 +1,9 @@
-// Formats the findings of a sweep or a fuzzing of a program as JSON and as JUnit XML.
+// The results of a sweep or a fuzzing as a record (result_file.h), and what follows from a record:
+// the last line, the exit status and JUnit XML.
 //
-//   ProgramResults results = {.search = "sweep", .program = {"corosync-cmapctl"}, ...};
-//   std::string json = FormatProgramJson(results);      // docs/schemas/programs.schema.json
-//   std::string xml = FormatProgramJunit(results);
+//   RecordedSearch record = {.search = "sweep", .program = {"corosync-cmapctl"}, ...};
+//   RecordCauses(sorted, command, record);
+//   record.outcome = OutcomeOf(record);
 //
 // The XML has one suite with a test case for each kind of finding, so that the names stay the same
 // from run to run. The case "complete" is an error if a part of the search is missing.
@@ -10,32 +11,29 @@
 
 #include <cstdint>
 #include <string>
-#include <utility>
-#include <vector>
+#include <string_view>
 
 #include "conformance/programs/findings/program_report.h"
-#include "conformance/report/identity.h"
+#include "conformance/programs/findings/share.h"
+#include "conformance/report/results/result_file.h"
+#include "conformance/sweep/sweep.h"
 
 namespace cmapsim {
 inline namespace report {
 
-struct ProgramResults {
-  std::string search;                // "sweep" or "fuzz"
-  std::vector<std::string> program;  // the program and its arguments
-  ProgramCommand command;            // the same, for commands that repeat findings
-  Identity identity;
-  std::vector<std::pair<std::string, int64_t>> counts;  // "runs" and others
-  std::vector<std::string> notes;                       // remarks about the program
-  std::string trouble;                                  // why the search is incomplete, or empty
-  std::string outcome;                                  // the last line: "2 findings"
-  int status = 0;                                       // the exit status
-  double seconds = 0;
-  std::vector<ProgramCause> findings;
-  std::vector<ProgramCause> of_libraries;  // defects of the client libraries, which do not count
-};
+void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
+                  RecordedSearch& search);
+void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search);
+// Of a library: its findings, and its share.
+void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search);
+[[nodiscard]] NamedCounts CountsOfSweep(const Swept& swept, int64_t not_in_sample);
 
-[[nodiscard]] std::string FormatProgramJson(const ProgramResults& results);
-[[nodiscard]] std::string FormatProgramJunit(const ProgramResults& results);
+// 0 if there is no such count.
+[[nodiscard]] int64_t CountIn(const NamedCounts& counts, std::string_view name);
+
+// `with_trouble`: the line also says why the search is not complete.
+[[nodiscard]] Outcome OutcomeOf(const RecordedSearch& search, bool with_trouble = true);
+[[nodiscard]] std::string FormatJunit(const RecordedSearch& search);
 
 }  // namespace report
 }  // namespace cmapsim

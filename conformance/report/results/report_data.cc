@@ -63,10 +63,7 @@ class Data {
  public:
   explicit Data(const std::vector<ResultFile>& files) {
     for (const ResultFile& file : files) {
-      if (!file.searches.empty()) {
-        for (Json& search : Json::parse(file.text_of_searches))
-          programs_.push_back(std::move(search));
-      }
+      for (const RecordedSearch& search : file.searches) programs_.push_back(JsonOfSearch(search));
       for (const RecordedTarget& target : file.targets) {
         columns_.push_back({&file, &target, ClausesOf(target)});
       }

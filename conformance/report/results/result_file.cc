@@ -52,12 +52,24 @@ void Fields(auto& field, FileIdentity& file) {
   field("sha256", file.sha256);
 }
 
+void Fields(auto& field, ShardIdentity& shard) {
+  field("search", shard.search);
+  field("index", shard.index);
+  field("count", shard.count);
+  field("inputs", shard.inputs);
+  field("unfinished", shard.unfinished, Key::kIfSet);
+  field("command", shard.command, Key::kIfSet);
+  field("directory", shard.directory, Key::kIfSet);
+  field("program", shard.program, Key::kIfSet);
+}
+
 void Fields(auto& field, Identity& identity) {
   field("files", identity.files);
   field("kernel", identity.kernel);
   field("cmapsim", identity.version);
   field("commit", identity.commit, Key::kSpare);
   field("command", identity.command);
+  field("shard", identity.shard, Key::kLater);
 }
 
 void Fields(auto& field, Result& result) {
@@ -70,7 +82,16 @@ void Fields(auto& field, Result& result) {
   field("detail", result.detail);
   field("plan", OrNull{result.plan});
   field("outcome", result.outcome, Key::kIfSet);
-  field("parts", PartsSeen(result), Key::kIfSet);
+  if constexpr (std::is_same_v<decltype(field), JsonReader&>) {
+    NamedCounts seen;
+    field("parts", seen, Key::kIfSet);
+    for (const std::string& part : PartsOf(result.clause)) {
+      const auto at = std::ranges::find(seen, part, &NamedCounts::value_type::first);
+      result.parts.push_back(at == seen.end() ? 0 : at->second);
+    }
+  } else {
+    field("parts", PartsSeen(result), Key::kIfSet);
+  }
 }
 
 void Fields(auto& field, SituationMet& met) {
@@ -137,6 +158,23 @@ void Fields(auto& field, RecordedId& id) {
   field("fixed_plans", id.fixed_plans);
   field("repeats", id.repeats);
   field("on_baseline", id.on_baseline);
+  field("by_chance", id.is_by_chance, Key::kLater);
+  field("runs", id.runs, Key::kLater);
+  field("example", id.example, Key::kLater);
+  field("rank", id.rank, Key::kLater);
+}
+
+void Fields(auto& field, RecordedRow& row) {
+  field("number", row.number);
+  field("failure", row.failure);
+  field("happened", row.course);
+  field("outage", row.outage);
+  field("verdict", row.verdict);
+  field("ok", row.is_ok);
+  field("has_finding", row.has_finding);
+  field("plan", row.plan.plan);
+  field("text", row.plan.text);
+  field("replay", row.plan.replay);
 }
 
 void Fields(auto& field, RecordedTarget& report) {
@@ -177,9 +215,23 @@ void Fields(auto& field, RecordedTarget& report) {
   if (!whole) return;
   field("dispatch_modes", report.dispatch_modes, Key::kLater);
   field("plans", report.plans);
-  field("ids", report.ids, Key::kIfSet);
-  field("fixed_plans", report.fixed_plans, Key::kIfSet);
+  field(
+      "asked",
+      [&report](auto& inner) {
+        inner("clause", report.asking.clause_glob);
+        inner("few_cases", report.asking.few_cases);
+        inner("evidence", report.evidence_owed);
+      },
+      Key::kLater);
+  field("unprepared", report.unprepared, Key::kIfSet);
+  const Key of_clusters = report.target.service == "cluster" ? Key::kLater : Key::kIfSet;
+  field("ids", report.ids, of_clusters);
+  field("fixed_plans", report.fixed_plans, of_clusters);
   field("baseline_sha256", report.baseline_sha256, Key::kIfSet);
+  field("cases_partial", report.partial, Key::kIfSet);
+  field("cases_skipped", report.skipped, Key::kIfSet);
+  field("omitted", report.omitted, Key::kIfSet);
+  field("rows", report.rows, Key::kIfSet);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
   field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);
   field("wall",
@@ -211,6 +263,40 @@ void Fields(auto& field, RecordedFinding& finding) {
   field("injected_in", finding.injected_in, Key::kLater);
   field("wrong_in", finding.wrong_in, Key::kLater);
   field("debug", finding.debug, Key::kLater);
+  field("function_in_id", finding.function_in_id, Key::kIfSet);
+  field("keys", finding.keys, Key::kIfSet);
+}
+
+void Fields(auto& field, RecordedPart& part) {
+  field("key", part.key);
+  field("rank", part.rank);
+  Fields(field, part.cause);
+  field("shrunk_key", part.shrunk_key, Key::kIfSet);
+  field("place", part.place, Key::kIfSet);
+  field("library", part.library, Key::kIfSet);
+  field("trouble_kind", part.trouble_kind, Key::kIfSet);
+  field("race", part.is_race, Key::kIfSet);
+}
+
+void Fields(auto& field, FurtherRun& run) {
+  field("way", run.way);
+  field("order", run.order);
+  field("fault", run.fault);
+  field("own_point", run.is_own_point, Key::kIfSet);
+  field("cause", run.cause, Key::kIfSet);
+}
+
+void Fields(auto& field, RecordedKnown& known) {
+  field("finding", known.glob);
+  field("reason", known.reason);
+}
+
+void Fields(auto& field, RecordedShare& share) {
+  field("parts", share.parts);
+  field("further", share.further);
+  field("needs_further", share.needs_further);
+  field("known", share.known);
+  field("of_whole", share.of_whole);
 }
 
 void Fields(auto& field, RecordedDefect& defect) {
@@ -236,6 +322,9 @@ void Fields(auto& field, RecordedSearch& search) {
   field("trouble", OrNull{search.trouble}, Key::kSpare);
   field("findings", search.findings);
   field("of_libraries", search.of_libraries);
+  field("of_library", search.is_of_library, Key::kIfSet);
+  field("lacks_faults", search.lacks_faults, Key::kIfSet);
+  if (search.identity.shard.count != 1) field("share", search.share, Key::kLater);
   field("wall", NamedCounts{{"search_ms", search.search_ms}}, Key::kSpare);
 }
 
@@ -246,21 +335,29 @@ std::string TextOfFile(const JsonWriter::Json& json) {
   return json.dump(2, ' ', false, JsonWriter::Json::error_handler_t::replace) + "\n";
 }
 
+void CheckShard(const ShardIdentity& shard, const std::string& place) {
+  if (shard.index < 1 || shard.index > shard.count)
+    throw WrongJson(place + ".identity.shard.index: expected a number from 1 to the count");
+}
+
 void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTarget& target) {
   if (json.contains("format") && json["format"].is_number() && json["format"] > kResultFormat) {
     throw WrongJson("a later version of cmapsim wrote it, in format " + json["format"].dump() +
                     ", and this one reads up to " + std::to_string(kResultFormat));
   }
   if (json.contains("search")) {
-    throw WrongJson("these are results of a program, which only `cmapsim report` reads");
+    throw WrongJson(
+        "these are results of a program, which only `cmapsim report` and `compare` read");
   }
   target.format = 0;
   target.has_situations = json.contains("situations");
   JsonReader::ReadAt(json, target, [&place] { return place; });
+  CheckShard(target.identity.shard, place);
 }
 
 void ReadSearch(const nlohmann::json& json, const std::string& place, RecordedSearch& search) {
   JsonReader::ReadAt(json, search, [&place] { return place; });
+  CheckShard(search.identity.shard, place);
   if (search.program.empty()) throw WrongJson(place + ".program: expected a program");
   if (!json["counts"].contains("runs")) throw WrongJson(place + ".counts: runs is missing");
 }
@@ -280,16 +377,15 @@ ErrorOr<ResultFile> ParseResults(std::string_view text, const std::string& path,
                                  bool programs_too) {
   ResultFile file = {path};
   const auto refused = [&file](const std::string& why) {
-    const char* const writer = file.text_of_searches.empty() ? "check --format=json --output=PATH"
-                                                             : "sweep --json=PATH -- PROGRAM";
+    const char* const writer = file.searches.empty() ? "check --format=json --output=PATH"
+                                                     : "sweep --json=PATH -- PROGRAM";
     return Error(file.path + why + "; expected what `cmapsim " + writer + "` writes");
   };
   try {
     const nlohmann::json json = nlohmann::json::parse(text);
     if (!json.is_array()) return refused(": it is no list of targets");
-    if (programs_too && !json.empty() && json[0].contains("search")) file.text_of_searches = text;
     for (size_t i = 0; i < json.size(); ++i) {
-      if (file.text_of_searches.empty()) {
+      if (!programs_too || !json[i].contains("search")) {
         ReadTarget(json[i], "target " + std::to_string(i + 1), file.targets.emplace_back());
       } else {
         ReadSearch(json[i], "search " + std::to_string(i + 1), file.searches.emplace_back());
@@ -320,6 +416,9 @@ std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextF
   for (const TargetReport& report : check.reports) {
     RecordedTarget& target = targets.emplace_back(RecordedTarget{report});
     target.identity = check.identity;
+    target.identity.shard.unfinished =
+        report.trouble.empty() ? check.asking.undone : report.trouble;
+    target.asking = check.asking;
     target.outcome = OutcomeOf({&report, 1}, check.asking);
     target.plans = ShownPlans(report, read);
     for (Result& result : target.results) {
@@ -330,13 +429,14 @@ std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextF
   return targets;
 }
 
-std::string FormatJson(const std::vector<RecordedTarget>& targets) {
-  return TextOfFile(JsonWriter::Of(targets));
+std::string FormatJson(const std::vector<RecordedTarget>& targets,
+                       const std::vector<RecordedSearch>& searches) {
+  JsonWriter::Json all = JsonWriter::Of(targets);
+  for (const RecordedSearch& search : searches) all.push_back(JsonOfSearch(search));
+  return TextOfFile(all);
 }
 
-std::string FormatJson(const RecordedSearch& search) {
-  return TextOfFile(JsonWriter::Of(std::vector{search}));
-}
+nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search) { return JsonWriter::Of(search); }
 
 ErrorOr<ResultFile> ReadAnyResults(std::string_view text, const std::string& path) {
   return ParseResults(text, path, /*programs_too=*/true);
@@ -357,7 +457,9 @@ nlohmann::ordered_json SchemaOfTarget() {
 }
 
 nlohmann::ordered_json SchemaOfSearch() {
-  auto schema = JsonDescriber::Of(RecordedSearch());
+  RecordedSearch of_shard;
+  of_shard.identity.shard.count = 2;
+  auto schema = JsonDescriber::Of(of_shard);
   auto& keys = schema["properties"];
   keys["search"] = {{"enum", {"sweep", "fuzz"}}};
   for (const char* const list : {"findings", "of_libraries"}) {

@@ -1,4 +1,4 @@
-// Result files: what `check --format=json` writes, and `sweep` and `fuzz` of a program.
+// Result files: what each search writes as JSON.
 //
 //   std::string text = FormatJson(RecordsOf(check, read));
 //   auto targets = ReadResults(text, "OLD.json");     // the error names the place
@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/programs/judges/judge_further.h"
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"
@@ -41,6 +42,22 @@ struct RecordedId {
   std::vector<std::string> fixed_plans;  // that showed it
   RecordedRuns repeats;
   RecordedRuns on_baseline;
+  bool is_by_chance = false;
+  std::vector<int64_t> runs = {};  // the numbers of the first that showed it, from 1
+  int64_t example = 0;             // the number of the run that its plan comes from
+  int64_t rank = 0;                // of that run
+};
+
+// A row of the table of failures.
+struct RecordedRow {
+  int64_t number = 0;  // 0: the row without a failure
+  std::string failure;
+  std::string course;
+  std::string outage;
+  std::string verdict;
+  bool is_ok = false;
+  bool has_finding = false;
+  ShownPlan plan = {};
 };
 
 // A target's report, with what its file adds. The detail of a result ends with its reason here.
@@ -51,10 +68,15 @@ struct RecordedTarget : TargetReport {
   Identity identity = {};
   Outcome outcome = {};
   std::vector<ShownPlan> plans = {};
+  Asking asking = {};
   // Of clusters.
   std::vector<RecordedId> ids = {};
   std::vector<std::string> fixed_plans = {};  // that have run
   std::string baseline_sha256 = {};           // of the daemon of `on_baseline`
+  int64_t partial = 0;                        // runs whose end was not judged
+  int64_t skipped = 0;                        // runs that left out what was asked for
+  std::string omitted = {};                   // by the last run
+  std::vector<RecordedRow> rows = {};
 
   // Null: the file has no trace of the plan.
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;
@@ -84,6 +106,33 @@ struct RecordedFinding {
   std::string injected_in = {};  // function, file and line; empty: unknown
   std::string wrong_in = {};
   std::string debug = {};  // the command that opens it in gdb
+  std::string function_in_id = {};
+  std::vector<std::string> keys = {};  // of the RecordedParts that it stands for
+};
+
+// A cause of one shard, before causes are joined (conformance/programs/findings/share.h).
+struct RecordedPart {
+  std::string key;
+  int64_t rank = 0;
+  RecordedCause cause = {};
+  std::string shrunk_key = {};
+  std::string place = {};
+  std::string library = {};
+  std::string trouble_kind = {};
+  bool is_race = false;
+};
+
+struct RecordedKnown {
+  std::string glob;
+  std::string reason;
+};
+
+struct RecordedShare {
+  std::vector<RecordedPart> parts = {};
+  std::vector<FurtherRun> further = {};
+  bool needs_further = true;
+  std::vector<RecordedKnown> known = {};
+  NamedCounts of_whole = {};  // counts that are no sum of those of the shards
 };
 
 // A defect of the client libraries, which does not count.
@@ -92,7 +141,7 @@ struct RecordedDefect {
   std::string reason;
 };
 
-// A sweep or a fuzzing of a program.
+// A sweep or a fuzzing of a program, or a sweep of a library.
 struct RecordedSearch {
   Identity identity;
   Outcome outcome;
@@ -104,22 +153,24 @@ struct RecordedSearch {
   std::vector<RecordedFinding> findings = {};
   std::vector<RecordedDefect> of_libraries = {};
   int64_t search_ms = 0;
+  bool is_of_library = false;  // `program` is the library then
+  bool lacks_faults = false;   // some could not be injected, or were left out because of hangs
+  RecordedShare share = {};    // only of a shard
 };
 
-// It has targets or searches.
 struct ResultFile {
   std::string path;
   std::vector<RecordedTarget> targets = {};
   std::vector<RecordedSearch> searches = {};
-  std::string text_of_searches = {};  // the page takes them as they were written
 };
 
 // `read` reads the plans of findings.
 [[nodiscard]] std::vector<RecordedTarget> RecordsOf(const CheckResults& check,
                                                     const ReadTextFn& read = {});
 
-[[nodiscard]] std::string FormatJson(const std::vector<RecordedTarget>& targets);
-[[nodiscard]] std::string FormatJson(const RecordedSearch& search);
+[[nodiscard]] std::string FormatJson(const std::vector<RecordedTarget>& targets,
+                                     const std::vector<RecordedSearch>& searches = {});
+[[nodiscard]] nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search);
 
 // The error names the file. It also names the line that is not valid JSON, or the field that is
 // missing or has the wrong type.

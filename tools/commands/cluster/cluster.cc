@@ -13,6 +13,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/story.h"
@@ -20,6 +21,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "tools/commands/cluster/cluster_search.h"
@@ -31,6 +33,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -38,16 +41,11 @@ namespace {
 
 struct ClusterOptions {
   std::vector<std::string> files;
-  BuildOptions builds;
-  VerdictOptions verdict;
+  SearchOptions search;
   DebugOptions debug;
-  std::optional<uint64_t> seed;
-  int64_t runs = 1;
   std::string trace;
   std::string log;
   bool verbose = false;
-  int jobs = 2;
-  std::string folder;
 };
 
 ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
@@ -63,49 +61,56 @@ void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
   }
 }
 
+// How a command repeats a run.
+struct Replay {
+  std::string words;  // its options
+  std::string plan;   // a path
+};
+
 void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
-                      const std::string& words) {
-  if (!options.debug.place.empty() || options.files[0] == "-") return;
+                      const Replay& replay) {
+  if (!options.debug.place.empty() || replay.plan == "-") return;
   std::vector<std::string> commands;
   for (const ClusterEvent& event : trace.events) {
     if (event.kind == EventKind::kFinding &&
-        MatchesId(options.verdict.clause, event.As<ev::Finding>().id))
-      AddIfNew(DebugCommandOf(trace, event, words, options.files[0]), commands);
+        MatchesId(options.search.clause, event.As<ev::Finding>().id))
+      AddIfNew(DebugCommandOf(trace, event, replay.words, replay.plan), commands);
   }
   for (const std::string& command : commands) Inform("cmapsim: debug: " + command);
 }
 
-ErrorOr<void> WriteJunitOfRun(const ClusterOptions& options, const ClusterTrace& trace,
-                              const std::string& words) {
-  if (options.verdict.junit.empty()) return {};
-  ClusterResults sum;
-  sum.glob = options.verdict.clause;
-  const std::string omissions = FormatOmissions(trace, sum.AddRun(trace));
-  if (sum.skipped > 0) sum.trouble = omissions;
-  for (const ev::Finding& finding : trace.findings(sum.glob)) {
-    ClusterCause& cause = sum.causes.emplace_back();
-    cause.id = finding.id;
-    cause.detail = finding.text;
-    cause.replay = OwnCommand() + " cluster" + words + " " + ShellWord(options.files[0]);
-    cause.plan = ClusterStory(/*verbose=*/false, &Fitted).Finish(trace);
+// For JSON and JUnit.
+ClusterResults ResultsOfRun(const ClusterOptions& options, const ClusterPlan& plan,
+                            const ClusterRun& run, const Replay& replay) {
+  ClusterResults results = {.seed = plan.seed, .glob = options.search.clause};
+  results.AddRun(run.trace);
+  if (run.trouble) results.trouble = run.trouble->line;
+  results.causes =
+      CausesOfRun(run.trace, results.glob, FormatClusterPlan(plan),
+                  OwnCommand() + " cluster" + replay.words + " " + ShellWord(replay.plan));
+  const std::string story = ClusterStory(/*verbose=*/false, &Fitted).Finish(run.trace);
+  for (ClusterCause& cause : results.causes) {
+    cause.path = replay.plan;
+    for (std::string_view rest = story; !rest.empty();)
+      cause.report.emplace_back(TakeTo(rest, "\n"));
   }
-  return WriteJunit(options.verdict, sum);
+  return results;
 }
 
 // With --clause, of each selected clause. Otherwise of those that a judge has left out.
 void SayResults(const ClusterOptions& options, const ClusterRun& run,
                 std::vector<ClauseResult> results) {
   std::erase_if(results, [&](const ClauseResult& result) {
-    return options.verdict.clause == "*" &&
+    return options.search.clause == "*" &&
            (run.trouble || result.is_judged() || result.verdict == Verdict::kNotReached);
   });
-  for (const std::string& line : FormatClauseResults(results, options.verdict.clause))
+  for (const std::string& line : FormatClauseResults(results, options.search.clause))
     Inform("cmapsim: " + line);
 }
 
-// Writes the trace and the last line, and returns the exit status. `seed`: if it is not the plan's.
+// Writes the trace and the last line, and returns the exit status.
 ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, const Builds& builds,
-                      std::optional<uint64_t> seed) {
+                      const Replay& replay) {
   const ClusterTrace& trace = run.trace;
   if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
@@ -116,10 +121,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   if (run.trouble && !run.trouble->details.empty()) {
     std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
   }
-  const std::string words = builds.words + (seed ? " --seed=" + std::to_string(*seed) : "");
-  if (auto written = WriteJunitOfRun(options, trace, words); !written)
-    return Error(written.error());
-  const std::vector<ClauseResult> results = ResultsOfClauses(trace, options.verdict.clause);
+  const std::vector<ClauseResult> results = ResultsOfClauses(trace, options.search.clause);
   const Verdict verdict = VerdictOfRun(results);
   const bool found = verdict == Verdict::kFail;
   if (const std::string outages = FormatOutages(trace); !outages.empty())
@@ -127,15 +129,15 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
   if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
     Inform("cmapsim: what happened: " + RowOfFailure("", trace, "*").course);
-  SayDebugCommands(options, trace, words);
-  SayKnown(trace.findings(options.verdict.clause), builds);
+  SayDebugCommands(options, trace, replay);
+  SayKnown(trace.findings(options.search.clause), builds);
   SayResults(options, run, results);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   std::string left_out = FormatOmissions(trace, results);
   if (!left_out.empty()) left_out.insert(0, "; ");
   if (run.trouble) {
-    Inform("cmapsim: stopped, " + outcome + left_out);
+    Inform("cmapsim: stopped, " + outcome + left_out + (Interrupted() ? "; not complete" : ""));
   } else {
     const Nanos end = trace.events.empty() ? 0 : trace.events.back().at;
     Inform("cmapsim: finished, " + outcome + ", after " + RoundedDuration(end - trace.formed()) +
@@ -208,7 +210,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   }
   ErrorOr<void> written;
   const auto print = [&](const std::string& lines) {
-    if (written && !lines.empty()) written = WriteOutput({}, lines);
+    if (written && !lines.empty() && options.search.prints_text()) written = WriteOutput({}, lines);
   };
   ErrorOr<ClusterRun> run;
   const auto debugged = (*debugger)->Repeat([&] {
@@ -228,97 +230,129 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   if (!run) return Error(run.error());
   if (!debugged) return Error(debugged.error());
   if (!written) return Error(written.error());
-  return Conclude(options, *run, builds, options.seed);
+  const SearchOptions& search = options.search;
+  const Replay replay = {
+      builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
+      options.files[0]};
+  const auto told = search.wants_records()
+                        ? TellClusters(search, ResultsOfRun(options, file.plan, *run, replay),
+                                       IdentityOfClusters(search, builds, file.plan), "")
+                        : kConforms;
+  const auto status = Conclude(options, *run, builds, replay);
+  return told ? status : told;
 }
 
-// Runs that follow each other form their cluster alike, and so go on from one checkpoint. A plan
-// that acts at once has none.
-ClusterPlan NthRun(ClusterPlan plan, int64_t run) {
-  const int64_t alike = plan.rest_after_forming() >= kClusterTick ? kRunsOfOneStart : 1;
-  plan.seed +=
-      static_cast<uint64_t>(run / alike) + static_cast<uint64_t>(run % alike) * kFormingSeeds;
-  return plan;
+// Saves the plan of the run with this number, which has its variation.
+ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& plan,
+                            const ClusterRun& run, const Builds& builds, const std::string& folder,
+                            int64_t number) {
+  const std::string path = folder + "/run-" + std::to_string(number) + ".yaml";
+  const auto saved = WriteFindingFile(path, FormatClusterPlan(plan));
+  if (options.search.prints_text()) {
+    const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run.trace);
+    const auto written = WriteOutput({}, story + (saved ? "" : FormatClusterPlan(plan)));
+    if (!written) return Error(written.error());
+  }
+  const bool is_found = !run.trace.findings(options.search.clause).empty();
+  Inform(std::string("cmapsim: ") + (is_found ? "found" : "stopped") + " in run " +
+         std::to_string(number) + (saved ? "; this repeats it:" : ""));
+  if (saved)
+    Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
+  auto status = Conclude(options, run, builds, {builds.words, saved ? path : "-"});
+  if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
+  // The search has seen something that this run lacks.
+  if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
+  return status;
 }
 
-// Shows only a run with a finding or a trouble.
-ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& file,
+// Stops at the first run with a finding or a trouble, and shows only that one.
+ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                         const Builds& builds) {
-  int64_t partial = 0;
-  ClusterResults sum;
-  sum.glob = options.verdict.clause;
-  std::string left_out;
-  CheckpointStore store;
-  for (int64_t number = 1; number <= options.runs; ++number) {
-    const ClusterPlan plan = NthRun(file.plan, number - 1);
-    const std::optional<int> common =
-        number < options.runs ? CommonPlace(plan, NthRun(file.plan, number)) : std::nullopt;
-    auto run = RunCluster(
-        plan, builds,
-        {.source = file.source, .logs = !options.log.empty(), .start = {&store, common}});
-    // People repeat a run from nothing, so that is how it counts.
-    if (run && run->start.place &&
-        (run->trouble || !run->trace.findings(options.verdict.clause).empty())) {
-      run = RunCluster(plan, builds, {file.source});
-    }
+  const SearchOptions& search = options.search;
+  const auto configuration = ConfigurationFor(file.plan, builds);
+  if (!configuration) return Error(configuration.error());
+  const Timing timing = RulesOf(file.plan, *configuration).timing;
+  const auto plan_of = [&](int64_t run) { return VariedPlan(file.plan, timing, run); };
+  const int64_t usual = search.limits.duration > 0 ? kMostRuns : 1;
+  const std::string folder = search.findings + "/runs-" +
+                             Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
+                             search.ShardSuffix();
+  ClusterSearchEnd end = RunClusterSearch({.clause = search.clause,
+                                           .stops_at_finding = true,
+                                           .stops_at_trouble = true,
+                                           .limits = search.limits,
+                                           .folder = folder},
+                                          builds,
+                                          {.seed = file.plan.seed,
+                                           .runs = search.runs == 0 ? usual : search.runs,
+                                           .is_open_ended = true,
+                                           .source = file.source,
+                                           .plan_of = plan_of});
+  ClusterResults& results = end.results;
+  if (search.wants_records()) {
+    if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
+      results.trouble = kept.error();
+  }
+  auto status = TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), "");
+  const bool is_found = !results.causes.empty();
+  const bool has_stopped = !Interrupted() && (is_found || !results.trouble.empty());
+  if (end.begun > 0 && (has_stopped || !options.log.empty())) {
+    // Once more, for what only one run tells: the logs of its daemons and its system calls.
+    const ClusterPlan plan = plan_of(end.begun - 1);
+    const auto run =
+        RunCluster(plan, builds, {.source = file.source, .logs = !options.log.empty()});
     if (!run) return Error(run.error());
-    const bool found = !run->trace.findings(options.verdict.clause).empty();
-    if (found || run->trouble) {
-      Inform(std::string("cmapsim: ") + (found ? "found" : "stopped") + " in run " +
-             std::to_string(number) + "; --seed=" + std::to_string(plan.seed) + " repeats it");
-      const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run->trace);
-      if (auto written = WriteOutput({}, story); !written) return Error(written.error());
-      return Conclude(options, *run, builds, plan.seed);
+    if (has_stopped) {
+      const auto shown = ShowStoppedRun(options, plan, *run, builds, folder, end.begun);
+      return status ? shown : status;
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
-    const std::string omissions = FormatOmissions(run->trace, sum.AddRun(run->trace));
-    if (!omissions.empty())
-      left_out = "; in " + std::to_string(++partial) + " of them " + omissions;
-    if (sum.skipped == options.runs) sum.trouble = omissions;
   }
-  if (auto written = WriteJunit(options.verdict, sum); !written) return Error(written.error());
-  for (const std::string& line : FormatSelectedClauses(sum)) Inform("cmapsim: " + line);
-  Inform("cmapsim: nothing found in " + std::to_string(options.runs) + " runs" + left_out);
-  return sum.skipped == options.runs ? kTrouble : kConforms;
+  for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
+  if (!results.omitted.empty() && results.WhyNotComplete().empty())
+    Inform("cmapsim: in the last run, " + results.omitted);
+  Inform("cmapsim: " + results.LastLine());
+  return status;
 }
 
-ErrorOr<int> Cluster(const ClusterOptions& options) {
-  if (auto right = CheckVerdictOptions(options.verdict, options.files); !right)
-    return Error(right.error());
-  const auto builds = FindBuilds(options.builds);
+ErrorOr<int> Cluster(ClusterOptions& options) {
+  const SearchOptions& search = options.search;
+  if (auto right = CheckClusterOptions(search); !right) return Error(right.error());
+  const auto builds = FindBuilds(search.builds);
   auto file = ReadClusterPlan(options.files, builds);
   if (!file) return Error(file.error());
   ClusterPlan& plan = file->plan;
   const std::vector<std::string> inputs = {options.files[0], plan.configuration, plan.cib,
                                            file->source.sbd_file};
   for (const auto& [option, path] :
-       {std::pair("--trace", options.trace), std::pair("--world-log", options.log),
-        std::pair("--junit", options.verdict.junit)}) {
+       {std::pair("--trace", options.trace), std::pair("--world-log", options.log)}) {
     if (auto ready = CheckOutput(option, path, inputs); !ready) return Error(ready.error());
   }
-  if (file->is_of_files && (options.runs != 1 || options.verbose ||
-                            !(options.trace + options.log + options.verdict.junit).empty())) {
+  if (auto ready = CheckSearchOptions(search, inputs); !ready) return Error(ready.error());
+  const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
+                          (search.runs == 1 || search.limits.duration == 0);
+  if (file->is_of_files &&
+      (search.runs > 1 || options.verbose || !(options.trace + options.log).empty())) {
     return Error(
-        "--runs, --trace, --junit, --world-log and -v are for one plan; each row of the table gets "
-        "its own");
+        "--runs, --trace, --world-log and -v are for one plan; each row of the table gets its own");
   }
-  if (options.debug.any() && (file->is_of_files || options.runs != 1)) {
+  if (options.debug.any() && (file->is_of_files || !is_one_run)) {
     return Error(
-        "--gdb and --core are for one run; expected a plan, and --seed in place of --runs");
+        "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
   }
   if (!builds) return Error(builds.error());
   SayNotes(*file, *builds);
-  plan.seed = options.seed.value_or(plan.seed);
+  plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();
-  if (file->is_of_files)
-    return TryEachFailure(*file, *builds, {options.verdict.clause, options.jobs, options.folder});
-  return options.runs == 1 ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
+  if (file->is_of_files) return TryEachFailure(*file, *builds, search);
+  return is_one_run ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
 }
 
 }  // namespace
 
 Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<ClusterOptions>();
-  options->folder = findings_folder;
+  options->search.findings = findings_folder;
   CommandLine& cluster =
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
@@ -326,32 +360,27 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
                  "optionally sbd's settings, to try each single failure")
       .Required();
-  AddBuildOptions(cluster, options->builds);
-  AddVerdictOptions(cluster, options->verdict);
-  cluster.AddOption("--seed", "N", options->seed,
-                    "Seed of random delays and losses, instead of the plan's");
+  cluster.SetForms({.usual = kRunCluster});
+  AddSearchOptions(cluster, options->search);
+  AddWritableOption(cluster);
   cluster
-      .AddOption("--runs", "N", options->runs,
-                 "Run this many times, each with a different seed, until something is found")
-      .InRange(1, 1'000'000'000);
-  cluster.AddOption("--trace", "PATH", options->trace,
-                    "Write the events to PATH, for `cmapsim report`");
-  cluster.AddOption("--world-log", "PATH", options->log,
-                    "Write each system call of all nodes to PATH");
-  cluster.AddFlag("-v", options->verbose,
-                  "Also show the daemons' logs, and who is in the CPG group");
+      .AddOption("--trace", "PATH", options->trace,
+                 "Write the events to PATH, for `cmapsim report`")
+      .NotRepeated();
+  cluster
+      .AddOption("--world-log", "PATH", options->log, "Write each system call of all nodes to PATH")
+      .NotRepeated();
+  cluster
+      .AddFlag("-v", options->verbose, "Also show the daemons' logs, and who is in the CPG group")
+      .NotRepeated();
   AddDebugOptions(cluster, options->debug);
-  cluster.AddOption("--jobs", "N", options->jobs, "Without a plan: failures at a time (default: 2)")
-      .InRange(1, 256);
-  cluster.AddOption("--findings", "DIR", options->folder,
-                    "Without a plan: where the plans of the rows go (default: cmapsim-findings)");
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
       "docs/guides/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");
-  return {&cluster, [options] { return StatusFor(options->verdict, Cluster(*options)); }};
+  return {&cluster, [options] { return StatusOfSearch(options->search, Cluster(*options)); }};
 }
 
 }  // namespace tools

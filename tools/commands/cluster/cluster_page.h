@@ -1,19 +1,19 @@
 // `cmapsim report` for clusters.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/shown/picture.h"
+#include "conformance/report/results/result_file.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
 inline namespace tools {
 
-// The page for traces of clusters, and for the results of their searches. Nothing: the first file
-// is neither.
-[[nodiscard]] std::optional<ErrorOr<std::string>> PageOfClusters(
-    const std::vector<std::string>& paths);
+// The page for the results of searches of clusters, and for traces.
+[[nodiscard]] ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
+                                                  std::vector<ShownRun> traces);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -14,7 +14,9 @@
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/findings/finding.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/corosync/nodelist.h"
 
@@ -122,6 +124,19 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   const int rings =
       std::max({plan->rings, RingsIn(ConfigurationFile(own).settings()), RingsIn(source.settings)});
   return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
+}
+
+ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& folder,
+                           std::vector<std::string>& paths) {
+  const std::string& first = paths.front();
+  std::error_code error;
+  if (first != "-" && !first.starts_with("/dev/fd/") && first != "/dev/stdin" &&
+      !std::filesystem::is_other(first, error)) {
+    return {};
+  }
+  const std::string text = FormatClusterPlan(plan);
+  paths = {folder + "/plan-" + Sha256Hex(text).substr(0, 8) + ".yaml"};
+  return WriteFindingFile(paths.front(), text);
 }
 
 void SayNotes(const ClusterPlanFile& file, const Builds& builds) {

@@ -1,7 +1,7 @@
 #include "tools/commands/program/program_search.h"
 
 #include <algorithm>
-#include <cstdio>
+#include <cmath>
 #include <limits>
 #include <utility>
 
@@ -14,13 +14,11 @@
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
 #include "sim/world/environment.h"
-#include "sim/world/files/writable.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/target/identity.h"
-#include "tools/commands/target/own_command.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -55,65 +53,29 @@ void Say(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
 }
 
-// The command that repeats this search from any folder.
-std::string CommandOf(const ProgramSearch& search) {
-  const ProgramLine& options = search.options;
-  std::string command = search.command.cmapsim + " " + search.name + search.words;
-  const auto add_all = [&command](const std::string& name, const std::vector<std::string>& values) {
-    for (const std::string& value : values) command += OptionWord(name, value);
-  };
-  command += PathOptionWord("--plan", options.plan);
-  command += PathOptionWord("--baseline", options.known);
-  command += PathOptionWord("--expectations", options.expectations.file);
-  add_all("--expect-output", options.expectations.output);
-  add_all("--expect-key", options.expectations.keys);
-  add_all("--expect-exit", options.expectations.exits);
-  add_all("--ignore", options.expectations.ignored);
-  command += OptionWord("--check", options.expectations.check);
-  if (options.unfair) command += " --unfair";
-  command += WritableWords() + search.command.run_words;
-  const ProgramLine usual;
-  command += OptionWord("--for", options.duration);
-  if (options.snapshot != usual.snapshot) command += OptionWord("--snapshot", options.snapshot);
-  if (options.cpu_limit != usual.cpu_limit) command += OptionWord("--cpu-limit", options.cpu_limit);
-  if (options.memory_limit != usual.memory_limit)
-    command += OptionWord("--memory-limit", options.memory_limit);
-  if (options.output_limit != usual.output_limit)
-    command += OptionWord("--output-limit", options.output_limit);
-  return command + " -- " + search.command.TextAnywhere();
+Identity IdentityOfSearch(const SearchOptions& common, const ProgramSearch& search) {
+  Identity identity = IdentityOfProgram(search.path);
+  if (search.corosync) {
+    AddDaemon("corosync", search.corosync->build.daemon, search.corosync->build.libraries,
+              identity);
+  }
+  NameSearch(common, identity, search.options.program);
+  return identity;
 }
 
-std::string Findings(size_t count) { return count == 0 ? "no finding" : Count(count, "finding"); }
-
-std::string FormatText(const ProgramResults& results, const ProgramFindings& found) {
-  size_t known = 0;
-  for (const Finding& told : results.findings) known += told.known.empty() ? 0 : 1;
-  return found.head + FormatLibraryCauses(results.of_libraries) +
-         (known == 0 ? "" : "known: " + Findings(known) + "\n") +
-         FormatCauses(results.findings, results.command) + results.outcome + "\n";
-}
-
-ErrorOr<void> WriteReports(const ProgramSearch& search, const ProgramFindings& found,
-                           const ProgramResults& results) {
-  const ProgramLine& options = search.options;
-  if (!options.junit.empty()) {
-    auto written = WriteOutput(options.junit, FormatProgramJunit(results));
-    if (!written) return written;
-  }
-  if (!options.json.empty()) {
-    auto written = WriteOutput(options.json, FormatProgramJson(results));
-    if (!written) return written;
-  }
-  if (options.format == "text") return WriteText(FormatText(results, found));
-  Inform(results.outcome);
-  return WriteOutput(
-      {}, options.format == "json" ? FormatProgramJson(results) : FormatProgramJunit(results));
+std::string FormatText(const ProgramSearch& search, const ProgramFindings& found) {
+  const std::vector<ProgramCause>& causes = found.sorted.causes;
+  const auto known = std::ssize(causes) - std::ranges::count(causes, "", &Finding::known);
+  return found.head + FormatLibraryCauses(found.sorted.of_libraries) +
+         (known == 0 ? "" : "known: " + Count(known, "finding") + "\n") +
+         FormatCauses(causes, search.command);
 }
 
 }  // namespace
 
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
+  line.OnlyFor(kSweepProgram | kFuzzProgram);
   line.AddOption("--plan", "FILE", options.plan,
                  "For programs: initial keys, steps of others, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
@@ -123,10 +85,12 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
       "For programs: give it this variable; NAME alone takes its value here. Repeatable");
   line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
+  line.AllowAlone("--corosync", kMachinesCorosync);
+  AddWritableOption(line);
+  line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable"});
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", "DIR", options.known,
                  "For programs: an earlier directory of findings; only new ones are findings");
-  line.AddOption("--for", "DURATION", options.duration, "How long to search, in real time");
   line.AddOption("--snapshot", "PLACE", options.snapshot,
                  "For programs: where runs fork, so that what comes before is done once: main, "
                  "first-cmap-call, or a function of the program (default: first-cmap-call)");
@@ -136,12 +100,6 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                  "For programs: memory of each process (default: 2GiB)");
   line.AddOption("--output-limit", "SIZE", options.output_limit,
                  "For programs: what one run can print (default: 16MiB)");
-  line.AddChoice("--format", {"text", "json", "junit"}, options.format,
-                 "For programs: form of the report on standard output (default: text)");
-  line.AddOption("--json", "FILE", options.json,
-                 "For programs: also write the report there, as JSON");
-  line.AddOption("--junit", "FILE", options.junit,
-                 "For programs: also write the report there, as JUnit XML");
 }
 
 std::vector<ProgramRunner*> ProgramSearch::runners() const {
@@ -150,8 +108,8 @@ std::vector<ProgramRunner*> ProgramSearch::runners() const {
   return all;
 }
 
-ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const ProgramLine& options,
-                                            int jobs, const PlanChange& change) {
+ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const ProgramLine& options,
+                                            const PlanChange& change) {
   if (options.program.empty()) {
     return Error("a program is required: expected it after --, with its arguments");
   }
@@ -160,24 +118,11 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
   ProgramSearch search;
-  search.name = name;
   search.options = options;
   search.command = {
       options.program.front(), {options.program.begin() + 1, options.program.end()}, OwnCommand()};
   search.path = *file;
-  for (const auto& [option, path] :
-       {std::pair("--junit", options.junit), {"--json", options.json}}) {
-    auto can = CheckOutput(option, path, {options.plan, options.expectations.file});
-    if (!can) return Error(can.error());
-  }
-  if (!options.duration.empty()) {
-    const auto duration = ParseDuration(options.duration);
-    if (!duration || *duration <= 0) {
-      return Error("--for: \"" + options.duration +
-                   "\" is not a duration; expected a whole number and a unit, such as 10m");
-    }
-    search.for_ns = *duration;
-  }
+  if (auto ready = CheckSearchOptions(common, options.program); !ready) return Error(ready.error());
   auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
   search.baseline.expected = std::move(expectations->every_run);
@@ -211,55 +156,46 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   const auto prepared =
       PrepareWorld({options.plan, variables, options.program, *corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
-  auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot, expectations->check);
+  auto worlds = MakeWorldPrograms(*prepared, common.limits.jobs, *bounds, options.snapshot,
+                                  expectations->check);
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);
   search.command.run_words += options.corosync.Words();
   search.baseline.command = options.program;
+  search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();
   return search;
 }
 
-ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& found,
-                          const std::string& folder) {
+ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& search,
+                          const ProgramFindings& found) {
   for (const std::string& sentence : found.baseline.told) Say(search, sentence);
   if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
-  ProgramResults results;
-  results.search = search.name;
-  results.program = search.options.program;
-  results.command = search.command;
-  results.counts = found.counts;
-  results.notes = found.baseline.told;
-  results.seconds = found.seconds;
-  results.findings = std::move(found.causes);
-  results.of_libraries = std::move(found.of_libraries);
-  for (auto* const causes : {&results.findings, &results.of_libraries}) {
+  for (auto* const causes : {&found.sorted.causes, &found.sorted.of_libraries}) {
     for (ProgramCause& cause : *causes) {
-      if (!found.interrupted) LocateInSource(cause, *search.worlds.front());
+      if (!Interrupted()) LocateInSource(cause, *search.worlds.front());
     }
   }
-  NameCauses(results.findings, search.known);
+  NameCauses(found.sorted.causes, search.known);
   const auto written = WriteProgramFindings(
-      search.command, folder + "/" + search.command.Name(found.baseline.run.trace),
-      results.findings, found.whole && found.trouble.empty());
-  results.trouble = found.trouble.empty() && !written ? written.error() : found.trouble;
-  const auto fresh = static_cast<size_t>(std::ranges::count(results.findings, "", &Finding::known));
-  results.outcome = Findings(fresh) + (found.sample.empty() ? "" : " in " + found.sample);
-  results.status = found.interrupted          ? kInterruptedStatus
-                   : !results.trouble.empty() ? kTrouble
-                   : fresh > 0                ? kFinding
-                   : found.complete           ? kConforms
-                                              : kTrouble;
-  const ProgramLine& options = search.options;
-  if (options.format != "text" || !options.json.empty() || !options.junit.empty()) {
-    results.identity = IdentityOfProgram(search.path, CommandOf(search));
-  }
-  if (auto told = WriteReports(search, found, results); !told) return Error(told.error());
-  if (results.trouble.empty()) return results.status;
-  if (!found.interrupted) return Error(results.trouble);
-  Say(search, results.trouble);
-  return results.status;
+      search.command,
+      common.findings + "/" + search.command.Name(found.baseline.run.trace) + found.folder_suffix,
+      found.sorted.causes, found.whole && found.trouble.empty());
+  RecordedSearch record = {
+      .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
+      .outcome = {},
+      .search = common.line->name(),
+      .program = search.options.program,
+      .counts = found.counts,
+      .notes = found.baseline.told,
+      .trouble = found.trouble.empty() && !written ? written.error() : found.trouble,
+      .search_ms = std::llround(found.seconds * 1000),
+      .lacks_faults = !found.complete};
+  RecordCauses(found.sorted, search.command, record);
+  RecordShare(found.share, search.known, record);
+  record.share.of_whole = found.of_whole;
+  return TellSearch(common, std::move(record), FormatText(search, found));
 }
 
 }  // namespace tools

@@ -2,7 +2,7 @@
 //
 //   ProgramSweepLine options;
 //   AddProgramSweepOptions(sweep, options);
-//   if (!options.program.program.empty()) return SweepProgramCommand(options, jobs, folder);
+//   if (!options.program.program.empty()) return SweepProgramCommand(common, options);
 #pragma once
 
 #include <string>
@@ -16,17 +16,16 @@ struct ProgramSweepLine {
   ProgramLine program;
   std::string again;  // a folder of findings: run only these again
   std::string faults = "*";
-  std::string shard;  // "2/4": the second of four parts
   bool pairs = false;
-  bool every_point = false;  // no sample, and also the points that are like others
-  std::string transport;     // "shm" or "socket"; empty: the plan's
+  bool every_point = false;        // no sample, and also the points that are like others
+  std::string transport = "both";  // for a program: the plan's
 };
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);
 
-// Returns the exit status. Findings go into `folder`, in a folder with the program's name.
-[[nodiscard]] ErrorOr<int> SweepProgramCommand(const ProgramSweepLine& options, int jobs,
-                                               const std::string& folder);
+// Returns the exit status. Findings go into a folder with the program's name.
+[[nodiscard]] ErrorOr<int> SweepProgramCommand(const SearchOptions& common,
+                                               const ProgramSweepLine& options);
 
 }  // namespace tools
 }  // namespace cmapsim

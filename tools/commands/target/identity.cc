@@ -22,6 +22,11 @@ namespace {
 // Libraries that belong to corosync, by the beginning of their file's name.
 constexpr std::string_view kShown[] = {"libqb", "libcorosync_common"};
 constexpr std::string_view kShownOfPrograms[] = {"libcmap", "libqb", "libcorosync_common"};
+constexpr std::string_view kShownOfDaemons[] = {
+    "libknet",      "libqb",         "libcorosync_common", "libcmap",
+    "libcpg",       "libquorum",     "libvotequorum",      "libcfg",
+    "libcrmcommon", "libcrmcluster", "libpacemaker",       "libpe_status",
+    "libstonithd"};
 
 constexpr std::string_view kService = "service";
 constexpr std::string_view kFileOfService = "file of service";
@@ -36,36 +41,10 @@ std::vector<FileIdentity> LibrariesOf(const std::string& file, const std::string
   return found;
 }
 
-// The program that a shell command starts, and the files among its arguments, such as a script.
-std::vector<FileIdentity> FilesOfCommand(const std::string& command) {
-  std::vector<FileIdentity> files;
-  std::istringstream words(command);
-  for (std::string word; words >> word;) {
-    const bool program = files.empty();
-    if (program && word.find('=') != std::string::npos) continue;  // a variable
-    if (program && word.find('/') == std::string::npos) {
-      auto found = OutputOf({"sh", "-c", "command -v \"$1\"", "sh", word});
-      if (found) word = found->substr(0, found->find('\n'));
-    }
-    std::error_code error;
-    if (!std::filesystem::is_regular_file(word, error)) continue;
-    files.push_back({.role = std::string(program ? kService : kFileOfService),
-                     .path = std::filesystem::absolute(word, error)});
-  }
-  return files;
-}
-
 std::string KernelName() {
   utsname name = {};
   if (uname(&name) != 0) return "unknown kernel";
   return std::string(name.sysname) + " " + name.release + " " + name.machine;
-}
-
-Identity WithoutFiles(std::string command) {
-  return {.kernel = KernelName(),
-          .version = std::string(kVersion),
-          .commit = CommitOfBuild(),
-          .command = std::move(command)};
 }
 
 void AddVersionsAndHashes(std::span<FileIdentity> files) {
@@ -80,8 +59,45 @@ void AddVersionsAndHashes(std::span<FileIdentity> files) {
 
 }  // namespace
 
-Identity IdentityOfProgram(const std::string& program, std::string command) {
-  Identity identity = WithoutFiles(std::move(command));
+std::vector<FileIdentity> FilesOfCommand(const std::string& command) {
+  std::vector<FileIdentity> files;
+  std::istringstream words(command);
+  for (std::string word; words >> word;) {
+    const bool program = files.empty();
+    if (program && word.find('=') != std::string::npos) continue;  // a variable
+    if (program && word.find('/') == std::string::npos) word = FindInPath(word, "").value_or(word);
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(word, error)) continue;
+    files.push_back({.role = std::string(program ? kService : kFileOfService),
+                     .path = std::filesystem::absolute(word, error)});
+  }
+  return files;
+}
+
+FileIdentity HashedFile(const std::string& role, const std::string& path) {
+  return {role, std::filesystem::absolute(path).lexically_normal(), "", FileSha256(path)};
+}
+
+void AddDaemon(const std::string& role, const std::string& path, const std::string& folders,
+               Identity& identity) {
+  identity.files.push_back(HashedFile(role, path));
+  for (const FileIdentity& library : LibrariesOf(path, folders, kShownOfDaemons)) {
+    const FileIdentity* const other = identity.Find(library.role);
+    if (other != nullptr && other->path == library.path) continue;
+    identity.files.push_back(
+        HashedFile(library.role + (other == nullptr ? "" : " of " + role), library.path));
+  }
+}
+
+Identity IdentityWithoutFiles() {
+  return {.kernel = KernelName(),
+          .version = std::string(kVersion),
+          .commit = CommitOfBuild(),
+          .command = {}};
+}
+
+Identity IdentityOfProgram(const std::string& program) {
+  Identity identity = IdentityWithoutFiles();
   const char* const folders = std::getenv("LD_LIBRARY_PATH");
   identity.files = LibrariesOf(program, folders == nullptr ? "" : folders, kShownOfPrograms);
   identity.files.insert(identity.files.begin(), {.role = "program", .path = program});
@@ -89,8 +105,8 @@ Identity IdentityOfProgram(const std::string& program, std::string command) {
   return identity;
 }
 
-Identity IdentityOf(const TestSetup& setup, bool live, std::string command) {
-  Identity identity = WithoutFiles(std::move(command));
+Identity IdentityOf(const TestSetup& setup, bool live) {
+  Identity identity = IdentityWithoutFiles();
   std::vector<FileIdentity>& files = identity.files;
   if (!setup.driver.empty()) {
     files.push_back({.role = "driver", .path = setup.driver, .sha256 = setup.library.sha256});

@@ -57,6 +57,6 @@ runs_of 110 && fewer=$runs && runs_of 220
 ends_on 2 'not complete: the time was over' sweep --for=1ns sets.yaml
 printf 'cmapsim: 1\nsteps: []\n' >empty.yaml
 ends_on 2 'the plan makes no call' sweep empty.yaml
-ends_on 2 '--json is only for sweeps of programs' sweep --json=result.json sets.yaml
+ends_on 2 '--unfair is only for sweeps of programs' sweep --unfair sets.yaml
 
 finish

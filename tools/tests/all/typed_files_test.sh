@@ -78,7 +78,7 @@ printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sw
 # --- results
 iconv -t UTF-16 "$stored/result.json" >r && matches 2 'r:1: is no JSON: it is UTF-16' report r
 { echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
-matches 2 'results of a program' compare "$stored/program-result.json" "$stored/result.json"
+matches 2 'nothing was compared' compare "$stored/program-result.json" "$stored/result.json"
 
 # --- a corpus with Windows's line ends is read, and stays as it is
 mkdir corpus

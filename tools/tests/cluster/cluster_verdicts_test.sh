@@ -67,7 +67,8 @@ pair 0 'steps: [{cut: a, from: b}]'
 says_last 'the end is not judged: a link works in one direction only'
 call 2 cluster "$work/plan.yaml" --clause='members.*'
 call 0 cluster "$work/plan.yaml" --runs=2
-says_last 'in 2 of them the end is not judged'
+says_last 'the end of 2 runs is not judged'
+says 'a link works in one direction only'
 pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
 says_last 'what the oracles say is not judged'
 

@@ -1,0 +1,109 @@
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "conformance/judge/parts.h"
+#include "conformance/report/shards/merge.h"
+#include "conformance/search/evidence.h"
+
+namespace cmapsim {
+inline namespace report {
+namespace {
+
+// The entries of a clause stay together. Null: the entry is new, and has been inserted.
+template <typename Entry>
+Entry* FindOrInsert(const Entry& entry, std::string Entry::*name, std::vector<Entry>& all) {
+  auto at = std::ranges::find(all, entry.clause, &Entry::clause);
+  for (; at != all.end() && at->clause == entry.clause; ++at) {
+    if ((*at).*name == entry.*name) return &*at;
+  }
+  all.insert(at, entry);
+  return nullptr;
+}
+
+void AddSituation(const SituationMet& met, SituationMet& sum) {
+  sum.verdict = Worse(sum.verdict, met.verdict);
+  sum.compatible = Worse(sum.compatible, met.compatible);
+  sum.cases += met.cases;
+  sum.failing += met.failing;
+  AddCounts(met.outcomes, sum.outcomes);
+  if (sum.known.empty()) sum.known = met.known;
+  sum.mended = (sum.mended || met.mended) && sum.verdict == Verdict::kPass;
+}
+
+void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
+  sum.cases += shard.cases;
+  sum.cases_left_out += shard.cases_left_out;
+  if (sum.unprepared.empty()) sum.unprepared = shard.unprepared;
+  for (const Result& result : shard.results) {
+    Result* const same = FindOrInsert(result, &Result::property, sum.results);
+    if (same == nullptr) continue;
+    if (IsGraver(WorstOf(result), WorstOf(*same))) same->outcome = result.outcome;
+    AddResult(result, *same);
+  }
+  for (const SituationMet& met : shard.situations) {
+    if (auto* const same = FindOrInsert(met, &SituationMet::situation, sum.situations))
+      AddSituation(met, *same);
+  }
+  for (const Cause& cause : shard.causes) {
+    Cause* const same = FindOrInsert(cause, &Cause::clause, sum.causes);
+    if (same == nullptr) continue;
+    same->cases += cause.cases;
+    same->of += cause.of;
+    for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
+  }
+  for (size_t i = 0; i < std::min(shard.dispatch_modes.size(), sum.dispatch_modes.size()); ++i)
+    AddCounts(shard.dispatch_modes[i].generated, sum.dispatch_modes[i].generated);
+}
+
+// Each clause keeps the plan of the first shard in which it has its gravest verdict.
+std::vector<ShownPlan> PlansOf(const std::vector<RecordedTarget>& shards) {
+  std::map<std::string, std::pair<Verdict, const RecordedTarget*>> gravest;
+  for (const RecordedTarget& shard : shards) {
+    for (const auto& [sum, all] : ClausesOf(shard)) {
+      const auto [at, is_new] = gravest.try_emplace(sum.clause, WorstOf(sum), &shard);
+      if (IsGraver(WorstOf(sum), at->second.first)) at->second = {WorstOf(sum), &shard};
+    }
+  }
+  std::vector<ShownPlan> plans;
+  for (const RecordedTarget& shard : shards) {
+    for (ShownPlan plan : shard.plans) {
+      std::erase_if(plan.clauses, [&](auto& clause) { return gravest[clause].second != &shard; });
+      if (!plan.clauses.empty()) plans.push_back(std::move(plan));
+    }
+  }
+  return plans;
+}
+
+// Only the first shard lists what it lacks. The others may have seen the parts of a clause.
+void DropWhatOthersSaw(RecordedTarget& sum) {
+  std::map<std::string, std::vector<int64_t>> seen;
+  for (const auto& [clause, all] : ClausesOf(sum)) seen[clause.clause] = clause.parts;
+  std::vector<search::Lacking> left;
+  for (search::Lacking& lacking : sum.lacking) {
+    const bool lacks_cases = lacking.parts.empty();
+    const std::vector<std::string>& parts = PartsOf(lacking.clause);
+    const std::vector<int64_t>& counts = seen[lacking.clause];
+    for (size_t i = 0; i < std::min(parts.size(), counts.size()); ++i) {
+      if (counts[i] >= kShownWanted) std::erase(lacking.parts, parts[i]);
+    }
+    if (lacks_cases || !lacking.parts.empty()) left.push_back(std::move(lacking));
+  }
+  sum.lacking = std::move(left);
+}
+
+}  // namespace
+
+RecordedTarget MergeChecks(std::vector<RecordedTarget> shards, const std::string& incomplete) {
+  std::vector<ShownPlan> plans = PlansOf(shards);
+  RecordedTarget sum = std::move(shards.front());
+  for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
+  sum.plans = std::move(plans);
+  DropWhatOthersSaw(sum);
+  sum.trouble = incomplete;
+  sum.outcome = OutcomeOf({static_cast<const TargetReport*>(&sum), 1}, sum.asking);
+  return sum;
+}
+
+}  // namespace report
+}  // namespace cmapsim

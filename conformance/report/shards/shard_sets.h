@@ -1,0 +1,40 @@
+// Finds out which results are shards of one search, and what is wrong with each such set.
+//
+//   for (const ShardSet& set : SetsOf(shards)) {
+//     set.members;      // {1, 0}: the second result is the first shard
+//     set.incomplete;   // "shard 3 of 3 is missing"
+//   }
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "conformance/report/identity.h"
+
+namespace cmapsim {
+inline namespace report {
+
+struct GivenResult {
+  std::string path;
+  std::string target;  // a check has several, and each is merged alone
+  const Identity* identity;
+  int64_t runs = 0;
+  int status = 0;
+};
+
+struct ShardSet {
+  std::vector<size_t> members;  // by their index, each shard once
+  std::string incomplete = {};  // names each shard that is missing, unfinished or foreign
+  std::string repeated = {};    // names each shard that was given more than once
+};
+
+// In the order of their first results. A whole search is a set of its own.
+[[nodiscard]] std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results);
+
+// "its libknet differs". Empty: they are shards of one search.
+[[nodiscard]] std::string DifferenceOf(const Identity& shard, const Identity& other);
+
+}  // namespace report
+}  // namespace cmapsim

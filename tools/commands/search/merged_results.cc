@@ -1,0 +1,125 @@
+#include "tools/commands/search/merged_results.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/cluster/runner/records.h"
+#include "conformance/fixed/read_file.h"
+#include "conformance/report/results/compare_ids.h"
+#include "conformance/report/results/program_results.h"
+#include "conformance/report/shards/merge.h"
+#include "conformance/report/shards/shard_sets.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+GivenResult AsGiven(const std::string& path, const RecordedTarget& target) {
+  return {path, target.target.name, &target.identity, target.cases, target.outcome.status};
+}
+GivenResult AsGiven(const std::string& path, const RecordedSearch& search) {
+  return {path, search.search, &search.identity, CountIn(search.counts, "runs"),
+          search.outcome.status};
+}
+
+RecordedTarget Merge(const std::vector<RecordedTarget>& shards, const std::string& incomplete) {
+  return IsOfClusters(shards.front()) ? MergeClusters(shards, incomplete)
+                                      : MergeChecks(shards, incomplete);
+}
+RecordedSearch Merge(const std::vector<RecordedSearch>& shards, const std::string& incomplete) {
+  return MergeSearches(shards, incomplete);
+}
+
+template <typename Record>
+void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultFile::*kind,
+               Relocation* relocation, std::vector<ResultFile>& merged) {
+  std::vector<GivenResult> given;
+  std::vector<std::pair<size_t, const Record*>> records;  // each with its file
+  for (size_t i = 0; i < files.size(); ++i) {
+    for (const Record& record : files[i].*kind) {
+      given.push_back(AsGiven(files[i].path, record));
+      records.emplace_back(i, &record);
+    }
+  }
+  for (const ShardSet& set : SetsOf(given)) {
+    const auto& [file, first] = records[std::ranges::min(set.members)];
+    if (first->identity.shard.count == 1) {
+      (merged[file].*kind).push_back(*first);
+      continue;
+    }
+    std::vector<Record> shards;
+    for (const size_t member : set.members) {
+      shards.push_back(*records[member].second);
+      if (relocation != nullptr) relocation->Move(given[member].path, shards.back());
+    }
+    Record& sum = (merged[file].*kind).emplace_back(Merge(shards, set.incomplete));
+    if (!set.repeated.empty()) sum.outcome.line += "; " + set.repeated;
+    ShardIdentity& shard = sum.identity.shard;
+    sum.identity.command = shard.command;
+    shard = {.search = shard.search, .inputs = shard.inputs, .unfinished = set.incomplete};
+    if (relocation != nullptr) relocation->WritePlans(sum);
+    if (set.members.size() > 1 && merged[file].path == files[file].path)
+      merged[file].path += " and " + Count(set.members.size() - 1, "more shard");
+  }
+}
+
+}  // namespace
+
+ErrorOr<ResultFile> ReadResultFile(const std::string& path) {
+  const auto text = ReadFile(path);
+  if (!text) return Error("results " + path + ": " + text.error());
+  return ReadAnyResults(*text, path);
+}
+
+ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path) {
+  if (path.empty()) return std::vector<RecordedTarget>();
+  const auto text = ReadFile(path);
+  if (!text) return Error("--baseline: results " + path + ": " + text.error());
+  const auto targets = ReadResults(*text, path);
+  if (!targets) return Error("--baseline: " + targets.error());
+  return Joined(MergeShards({{path, *targets}})).targets;
+}
+
+std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Relocation* relocation) {
+  std::vector<ResultFile> merged;
+  merged.reserve(files.size());
+  for (const ResultFile& file : files) merged.push_back({file.path});
+  MergeKind(files, &ResultFile::targets, relocation, merged);
+  MergeKind(files, &ResultFile::searches, relocation, merged);
+  const auto is_empty = [](const ResultFile& one) {
+    return one.targets.empty() && one.searches.empty();
+  };
+  // A file that was empty stays, so that it is noticed.
+  for (size_t i = files.size(); i-- > 0;) {
+    if (is_empty(merged[i]) && !is_empty(files[i]))
+      merged.erase(merged.begin() + static_cast<ptrdiff_t>(i));
+  }
+  return merged;
+}
+
+std::vector<const Identity*> IdentitiesIn(const ResultFile& file) {
+  std::vector<const Identity*> all;
+  all.reserve(file.targets.size() + file.searches.size());
+  for (const RecordedTarget& target : file.targets) all.push_back(&target.identity);
+  for (const RecordedSearch& search : file.searches) all.push_back(&search.identity);
+  return all;
+}
+
+bool HasShards(const std::vector<ResultFile>& files) {
+  return std::ranges::any_of(files, [](const ResultFile& file) {
+    return std::ranges::any_of(IdentitiesIn(file),
+                               [](const Identity* one) { return one->shard.count > 1; });
+  });
+}
+
+ResultFile Joined(const std::vector<ResultFile>& files) {
+  ResultFile all;
+  for (const ResultFile& file : files) {
+    all.targets.insert(all.targets.end(), file.targets.begin(), file.targets.end());
+    all.searches.insert(all.searches.end(), file.searches.begin(), file.searches.end());
+  }
+  return all;
+}
+
+}  // namespace tools
+}  // namespace cmapsim

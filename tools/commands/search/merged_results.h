@@ -1,0 +1,34 @@
+// Reads result files, and takes the shards of a search as that one search.
+//
+//   const std::vector<ResultFile> merged = MergeShards({*ReadResultFile("2.json"), ...});
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/report/results/result_file.h"
+#include "sim/core/error_or.h"
+#include "tools/commands/search/relocation.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+// The error names the file.
+[[nodiscard]] ErrorOr<ResultFile> ReadResultFile(const std::string& path);
+// The targets of --baseline, merged. None for an empty path.
+[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path);
+
+// A merged search stands in the place of its first shard. Its trouble names each shard that is
+// missing, unfinished or foreign, and its last line also those that are repeated.
+[[nodiscard]] std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files,
+                                                  Relocation* relocation = nullptr);
+
+// Those of all results in the file.
+[[nodiscard]] std::vector<const Identity*> IdentitiesIn(const ResultFile& file);
+[[nodiscard]] bool HasShards(const std::vector<ResultFile>& files);
+
+// All results, as if they were of one file.
+[[nodiscard]] ResultFile Joined(const std::vector<ResultFile>& files);
+
+}  // namespace tools
+}  // namespace cmapsim

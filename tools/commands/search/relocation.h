@@ -1,0 +1,44 @@
+// A shard's commands name the files of its worker. This gives them those of this machine.
+//
+//   Relocation relocation("cmapsim-findings");
+//   relocation.Move("results/2.json", shard);     // each shard, before they are merged
+//   relocation.WritePlans(merged);
+//
+// A file is known by its hash. It is looked for where it was relative to the worker's directory,
+// from the working directory and from that of the result file.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "conformance/report/results/result_file.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+class Relocation {
+ public:
+  explicit Relocation(std::string findings) : findings_(std::move(findings)) {}
+
+  // `Record` is a RecordedTarget or a RecordedSearch.
+  template <typename Record>
+  void Move(const std::string& result_path, Record& shard);
+  template <typename Record>
+  void WritePlans(Record& merged);
+
+ private:
+  // Empty: it is not on this machine.
+  std::string Find(const FileIdentity& file, const std::string& directory,
+                   const std::string& result_path);
+  void Note(const std::string& text);
+
+  const std::string findings_;
+  std::map<std::string, std::string> hashes_;  // by path
+  std::set<std::string> moved_;                // the new paths of plans
+  std::set<std::string> said_;
+};
+
+}  // namespace tools
+}  // namespace cmapsim
