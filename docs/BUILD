@@ -2,7 +2,7 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
 # The documents, for the tests that hold them to the truth.
-exports_files(glob(["**/*.md"]))
+exports_files(glob(["**/*.md"]) + ["recipes/spread.sh"])
 
 # What tools/install takes.
 filegroup(
