@@ -132,10 +132,17 @@ TESTS = {
         "//fixtures/wrong/daemon:without_events",
     ],
     "service_command_test": ["//fixtures/services"],
+    "shards_test": [
+        "cluster/cluster_testing.sh",
+        "//docs:recipes/spread.sh",
+        "//fixtures/programs/wrong",
+        "//fixtures/wrong:dec_does_nothing.so",
+    ],
     "small_machine_test": ["//fixtures/clusters"],
     "stored_files_test": ["//fixtures/stored"],
     "terminal_test": ["//fixtures/wrong:callback_twice.so"],
     "typed_files_test": ["//fixtures/stored"],
+    "unfinished_test": ["cluster/cluster_testing.sh"],
     "run_children_test": [
         "//fixtures/programs:ends",
         "//fixtures/programs:family",
@@ -230,6 +237,7 @@ sh_test(
 ) for name in [
     "cluster_failures_test",
     "cluster_pacemaker_test",
+    "cluster_runs_test",
     "cluster_summary_test",
 ]]
 
