@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ranges>
 
 #include "sim/core/process/proc.h"
 #include "sim/core/text.h"
@@ -31,12 +32,14 @@ pid_t OuterPid(int pid, int tid, int memory_fd) {
   struct stat own = {};
   fstat(memory_fd, &own);
   std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator("/proc", error)) {
-    const pid_t outer = ParseNumber<pid_t>(entry.path().filename().string()).value_or(0);
-    if (outer == 0 || InnerNumber(entry.path()) != pid) continue;
+  const std::vector<std::filesystem::path> all(std::filesystem::directory_iterator("/proc", error),
+                                               {});
+  // /proc lists processes by their numbers, and those of a world are among the newest.
+  for (const std::filesystem::path& process : std::views::reverse(all)) {
+    if (!ParseNumber<pid_t>(process.filename().string()) || InnerNumber(process) != pid) continue;
     // If its main thread has exited, Linux shows the process only by the number of another.
     // gdb then gets only that thread.
-    for (const auto& task : std::filesystem::directory_iterator(entry.path() / "task", error)) {
+    for (const auto& task : std::filesystem::directory_iterator(process / "task", error)) {
       if (const int inner = InnerNumber(task.path()); inner != pid && inner != tid) continue;
       struct stat theirs = {};
       if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
