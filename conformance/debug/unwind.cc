@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -39,11 +40,40 @@ std::string Demangled(std::string_view symbol) {
   return status == 0 && text ? text.get() : name;
 }
 
+// libdw keeps its files open, and programs that the command starts are not to inherit them.
+int ClosedOnExec(int fd) {
+  if (fd >= 0) fcntl(fd, F_SETFD, FD_CLOEXEC);
+  return fd;
+}
+
+int FindFileOfProcess(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
+                      char** found, Elf** elf) {
+  return ClosedOnExec(dwfl_linux_proc_find_elf(module, data, name, base, found, elf));
+}
+
+// Whether dwfl_standard_find_debuginfo has a file to try, apart from that of the build id.
+bool HasDebugFile(const std::filesystem::path& file, const char* link) {
+  const std::string name = link != nullptr ? link : file.filename().string() + ".debug";
+  if (IsFile(file.parent_path() / name) || IsFile(file.parent_path() / ".debug" / name))
+    return true;
+  const std::filesystem::path global = "/usr/lib/debug";
+  for (std::string below = file.parent_path().string() + "/"; !below.empty();) {
+    below.erase(0, below.find('/') + 1);
+    if (IsFile(global / below / name) || IsFile(global / below / file.filename())) return true;
+  }
+  return false;
+}
+
 // That of the C library takes longer to unpack than a sweep takes, and explains no finding.
 int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
                          const char* file, const char* link, GElf_Word sum, char** found) {
   if (IsSystemLibrary(BaseNameOf(name))) return -1;
-  return dwfl_standard_find_debuginfo(module, data, name, base, file, link, sum, found);
+  // Where it finds no file, the standard search loads the client of debuginfod and the 30 libraries
+  // of curl, also if no server is set.
+  const bool searches =
+      std::getenv("DEBUGINFOD_URLS") != nullptr || file == nullptr || HasDebugFile(file, link);
+  const auto find = searches ? dwfl_standard_find_debuginfo : dwfl_build_id_find_debuginfo;
+  return ClosedOnExec(find(module, data, name, base, file, link, sum, found));
 }
 
 Dwarf_Word NumberOf(Dwarf_Die& entry, unsigned name) {
@@ -130,17 +160,22 @@ void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, Ca
 
 // dpkg-query takes ten times as long. Empty: no package has the file.
 std::string PackageOf(const std::string& path) {
+  const std::filesystem::path lists = "/var/lib/dpkg/info";
   std::error_code error;
   const std::string real = std::filesystem::canonical(path, error);
   // A package may name it without /usr.
   const std::string line = real.substr(real.starts_with("/usr/") ? 4 : 0) + "\n";
   if (!real.starts_with("/usr/") && !real.starts_with("/lib") && !real.starts_with("/opt/"))
     return {};
-  for (const auto& entry : std::filesystem::directory_iterator("/var/lib/dpkg/info", error)) {
-    if (entry.path().extension() != ".list") continue;
-    const std::string files = ReadWhole(entry.path()).value_or("");
-    if (files.find("\n" + line) == files.npos && files.find("\n/usr" + line) == files.npos)
-      continue;
+  const auto has_it = [&line](const std::filesystem::path& list) {
+    const std::string files = ReadWhole(list).value_or("");
+    return files.find("\n" + line) != files.npos || files.find("\n/usr" + line) != files.npos;
+  };
+  // Many programs begin with the name of their package, as corosync-cmapctl does.
+  std::string_view file = BaseNameOf(real);
+  if (std::string name(TakeTo(file, "-")); has_it(lists / (name + ".list"))) return name;
+  for (const auto& entry : std::filesystem::directory_iterator(lists, error)) {
+    if (entry.path().extension() != ".list" || !has_it(entry.path())) continue;
     const std::string name = entry.path().stem();
     return name.substr(0, name.find(':'));
   }
@@ -165,17 +200,23 @@ void Advise(CallStack& stack) {
   if (own != nullptr && own->source.empty()) stack.advice = AdviceOnLines(own->module);
 }
 
+// The lines of /proc/PID/maps that have code. Only the process itself has a deleted file.
+std::string CodeOf(pid_t pid) {
+  std::string code;
+  const std::string maps = ReadWhole(ProcOf(pid) + "/maps").value_or("");
+  for (std::string_view rest = maps; !rest.empty();) {
+    const std::string_view line = TakeTo(rest, "\n");
+    if (line.find("xp ") != line.npos) code += line;
+  }
+  return code.find("(deleted)") == code.npos ? code : code + ProcOf(pid);
+}
+
+// Reads the stacks of processes that have the same code at the same addresses, as the runs of one
+// program have. libdw takes longer to open their files than to unwind.
 class Unwinder {
  public:
-  explicit Unwinder(const ProcessView& view)
-      : view_(view), memory_(open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC)) {}
-  ~Unwinder() { close(memory_); }
-  Unwinder(const Unwinder&) = delete;
-  Unwinder& operator=(const Unwinder&) = delete;
-
-  CallStack Read() {
-    stack_.program = BaseNameOf(view_.program);
-    if (dwfl_linux_proc_report(session_.get(), view_.pid) != 0) return stack_;
+  explicit Unwinder(pid_t pid) : code_(CodeOf(pid)) {
+    if (dwfl_linux_proc_report(session_.get(), pid) != 0) return;
     dwfl_report_end(session_.get(), nullptr, nullptr);
     static constexpr Dwfl_Thread_Callbacks kThreads = {
         .next_thread = [](Dwfl*, void* self, void** thread) -> pid_t {
@@ -192,13 +233,28 @@ class Unwinder {
             },
         .detach = nullptr,
         .thread_detach = nullptr};
-    if (!dwfl_attach_state(session_.get(), nullptr, view_.pid, &kThreads, this)) return stack_;
+    is_attached_ = dwfl_attach_state(session_.get(), nullptr, pid, &kThreads, this);
+  }
+  Unwinder(const Unwinder&) = delete;
+  Unwinder& operator=(const Unwinder&) = delete;
+
+  [[nodiscard]] bool Fits(pid_t pid) const { return is_attached_ && code_ == CodeOf(pid); }
+
+  CallStack Read(const ProcessView& view) {
+    view_ = view;
+    stack_ = {};
+    stack_.program = BaseNameOf(view_.program);
+    frames_ = 0;
+    has_returned_ = false;
+    if (!is_attached_) return stack_;
+    memory_ = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
     dwfl_getthread_frames(
         session_.get(), 1,
         [](Dwfl_Frame* frame, void* self) -> int {
           return static_cast<Unwinder*>(self)->Take(frame) ? DWARF_CB_OK : DWARF_CB_ABORT;
         },
         this);
+    close(memory_);
     if (stack_.has_left_main) AddMain();
     Advise(stack_);
     return stack_;
@@ -270,14 +326,17 @@ class Unwinder {
     return !is_main && ++frames_ < kMostFrames;
   }
 
-  static constexpr Dwfl_Callbacks kFiles = {.find_elf = &dwfl_linux_proc_find_elf,
+  static constexpr Dwfl_Callbacks kFiles = {.find_elf = &FindFileOfProcess,
                                             .find_debuginfo = &FindDebugInformation,
                                             .section_address = nullptr,
                                             .debuginfo_path = nullptr};
 
-  const ProcessView& view_;
-  const int memory_;
+  const std::string code_;
   Session session_{dwfl_begin(&kFiles), &dwfl_end};
+  bool is_attached_ = false;
+  // Of the stack that is being read.
+  ProcessView view_ = {};
+  int memory_ = -1;
   CallStack stack_;
   int frames_ = 0;
   bool has_returned_ = false;
@@ -285,7 +344,11 @@ class Unwinder {
 
 }  // namespace
 
-CallStack StackOf(const ProcessView& view) { return Unwinder(view).Read(); }
+CallStack StackOf(const ProcessView& view) {
+  thread_local std::optional<Unwinder> t_last;
+  if (!t_last || !t_last->Fits(view.pid)) t_last.emplace(view.pid);
+  return t_last->Read(view);
+}
 
 CallStack StackOf(const WorldStop& stop, const StoppedThread& thread) {
   const auto view = stop.View(thread);
