@@ -27,26 +27,37 @@ int InnerNumber(const std::string& directory) {
   return numbers.empty() ? 0 : static_cast<int>(numbers.back());
 }
 
-// Other worlds have the same numbers, but other memory. 0: it is not found.
-pid_t OuterPid(int pid, int tid, int memory_fd) {
+// Other worlds have the same numbers, but other memory. 0: it is not this process.
+pid_t OuterPidIn(const std::filesystem::path& process, int pid, int tid, int memory_fd) {
+  if (InnerNumber(process) != pid) return 0;
   struct stat own = {};
   fstat(memory_fd, &own);
+  std::error_code error;
+  // If its main thread has exited, Linux shows the process only by the number of another.
+  // gdb then gets only that thread.
+  for (const auto& task : std::filesystem::directory_iterator(process / "task", error)) {
+    if (const int inner = InnerNumber(task.path()); inner != pid && inner != tid) continue;
+    struct stat theirs = {};
+    if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
+        theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
+      return ParseNumber<pid_t>(task.path().filename().string()).value_or(0);
+    }
+  }
+  return 0;
+}
+
+// 0: it is not found.
+pid_t OuterPid(int pid, int tid, int memory_fd) {
+  // Most stops are of the same process as the one before.
+  thread_local std::filesystem::path t_last = "/proc/0";
+  if (const pid_t outer = OuterPidIn(t_last, pid, tid, memory_fd)) return outer;
   std::error_code error;
   const std::vector<std::filesystem::path> all(std::filesystem::directory_iterator("/proc", error),
                                                {});
   // /proc lists processes by their numbers, and those of a world are among the newest.
   for (const std::filesystem::path& process : std::views::reverse(all)) {
-    if (!ParseNumber<pid_t>(process.filename().string()) || InnerNumber(process) != pid) continue;
-    // If its main thread has exited, Linux shows the process only by the number of another.
-    // gdb then gets only that thread.
-    for (const auto& task : std::filesystem::directory_iterator(process / "task", error)) {
-      if (const int inner = InnerNumber(task.path()); inner != pid && inner != tid) continue;
-      struct stat theirs = {};
-      if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
-          theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
-        return ParseNumber<pid_t>(task.path().filename().string()).value_or(0);
-      }
-    }
+    if (!ParseNumber<pid_t>(process.filename().string())) continue;
+    if (const pid_t outer = OuterPidIn(t_last = process, pid, tid, memory_fd)) return outer;
   }
   return 0;
 }
