@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/world/files/layer_files.h"
 #include "sim/world/world_host.h"
 
@@ -85,6 +86,7 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
       parts_(PartsOf(world)),
       elapsed_(world.scheduler.gate == Gate::kShut ? 0
                                                    : world.clock.now - world.init.program_start),
+      lines_(static_cast<uint64_t>(std::ranges::count(TraceOf(world), '\n'))),
       points_(world.program.points),
       counts_{{ProgramName(), world.program.counts}} {
   for (size_t i = 0; i < world.program.programs; ++i) {
@@ -147,6 +149,12 @@ bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
       return named.first != fault.process || first > Occurred(fault, named.second);
     });
   });
+}
+
+bool WorldSnapshot::IsEarlyFor(const StopRequest& request) const {
+  // For kOutput a program gets other buffering. A stop at a line may come before it is written.
+  return !request.Has(StopReason::kOutput) && !request.Has(StopReason::kTime) &&
+         (!request.Has(StopReason::kLine) || request.line > lines_ + 1);
 }
 
 void WorldSnapshot::RemoveNew(const std::string& folder) const {

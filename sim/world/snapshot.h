@@ -26,6 +26,8 @@ class WorldSnapshot {
 
   // Whether no fault of this plan would have struck before, and its horizon is still ahead.
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
+  // Whether a world would not have stopped before, nor have begun otherwise.
+  [[nodiscard]] bool IsEarlyFor(const StopRequest& request) const;
   // False: a run has done to the folder what cannot be undone. `earlier`: as in FileSpec, for the
   // next run.
   [[nodiscard]] bool PutBack(const std::string& earlier);
@@ -53,6 +55,7 @@ class WorldSnapshot {
   std::map<std::string, std::string> spare_files_;  // a second name, by the first
   std::vector<std::pair<int, off_t>> outputs_;
   Nanos elapsed_;
+  uint64_t lines_;  // of the trace
   PointCounts points_;
   std::vector<std::pair<ProgramName, CallCounts>> counts_;  // no name: of the first process
 };

@@ -47,8 +47,8 @@ ErrorOr<void> CheckLimitsForWorld() {
   return {};
 }
 
-SnapshotNews AwaitNews(SnapshotState& snapshot) {
-  const timespec patience = {.tv_sec = 0, .tv_nsec = kLookMs * kMillisecond};
+SnapshotNews AwaitNews(SnapshotState& snapshot, int most_ms) {
+  const timespec patience = {.tv_sec = 0, .tv_nsec = most_ms * kMillisecond};
   syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotNews::kNone, &patience);
   return snapshot.news.exchange(SnapshotNews::kNone);
 }
@@ -119,9 +119,14 @@ ErrorOr<void> World::Fill() {
                                      : Configure(spec_, host_->facts(), *memory_);
   memory_->checkpoint.wanted = checkpoint.into >= 0 ? checkpoint.place + 1 : 0;
   // A checkpoint has the stops of the run that has saved it.
-  memory_->stops.request = spec_.watcher == nullptr ? StopRequest() : spec_.watcher->Request();
-  stops_seen_ = memory_->stops.count;
+  Watch(spec_.watcher);
   return filled;
+}
+
+void World::Watch(WorldWatcher* watcher) {
+  spec_.watcher = watcher;
+  memory_->stops.request = watcher == nullptr ? StopRequest() : watcher->Request();
+  stops_seen_ = memory_->stops.count;
 }
 
 // All in which runs from one snapshot can differ.
@@ -208,7 +213,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
   bool late = false;
   for (auto news = SnapshotNews::kNone; lives_;) {
     const bool tells = spec_.snapshot.place != SnapshotPlace::kNone && news == SnapshotNews::kNone;
-    if (tells) news = AwaitNews(memory.snapshot);
+    if (tells) news = AwaitNews(memory.snapshot, spec_.watcher == nullptr ? kLookMs : 0);
     if (news == SnapshotNews::kBack) break;
     if (news == SnapshotNews::kTaken) {
       snapshot_ = std::make_unique<WorldSnapshot>(memory, host_->facts().directory,
@@ -233,7 +238,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 bool World::AttendToStop() {
   StopState& stops = memory_->stops;
   // Those are many. Other stops are rare and can wait for the next look, but may come in bursts.
-  const bool waits = stops.request.Has(StopReason::kExit) || quick_looks_ > 0;
+  const bool waits = stops.request.Has(StopReason::kExit) || snapshot_ || quick_looks_ > 0;
   quick_looks_ = std::max(quick_looks_ - 1, 0);
   const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};
   if (waits) syscall(SYS_futex, &stops.count, FUTEX_WAIT, stops_seen_, &patience);
@@ -321,13 +326,14 @@ void World::StopForOutput() { memory_->end.how = WorldEnd::kOutput; }
 
 const SharedState& World::shared() const { return SharedOf(*memory_); }
 
-ErrorOr<bool> World::Restore(const Plan& plan, const std::string& earlier) {
+ErrorOr<bool> World::Restore(const Plan& plan, const std::string& earlier, WorldWatcher* watcher) {
   if (!snapshot_->PutBack(earlier)) {
     End();
     return false;
   }
   spec_.bounds.until_ns = plan.horizon_ns;
   if (auto loaded = Load(plan); !loaded) return Error(loaded.error());
+  Watch(watcher);
   SchedulerState& scheduler = memory_->scheduler;
   std::atomic<uint32_t>& go = scheduler.threads[static_cast<size_t>(scheduler.running)].go;
   go = kHasTurn;

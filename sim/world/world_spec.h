@@ -87,7 +87,7 @@ struct WorldSpec {
   Recording recording = {};
   SnapshotSpec snapshot = {};
   CheckpointSpec checkpoint = {};
-  WorldWatcher* watcher = nullptr;  // stops/watcher.h; not for a world with a snapshot
+  WorldWatcher* watcher = nullptr;  // stops/watcher.h; World::Restore takes its own
   bool real_time = false;           // virtual time passes no faster than real time
   int output = -1;                  // descriptors for standard output and error; -1: this process's
   int errors = -1;

@@ -5,6 +5,7 @@
 #include <map>
 #include <mutex>
 #include <numeric>
+#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -261,7 +262,8 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   return {};
 }
 
-ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin) {
+ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin,
+                                                        WorldWatcher* watcher) {
   if (!begin.host || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
     return std::nullopt;
   }
@@ -276,8 +278,9 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
     if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
   }
   if (begin.snapshot() == nullptr || !begin.snapshot()->IsEarlyFor(plan)) return std::nullopt;
+  if (watcher != nullptr && !begin.snapshot()->IsEarlyFor(watcher->Request())) return std::nullopt;
   StayOn(begin.snapshot()->processor());
-  const auto restored = begin.world->Restore(plan);
+  const auto restored = begin.world->Restore(plan, {}, watcher);
   if (!restored) return Error(restored.error());
   std::optional<RunResult> ended;
   if (*restored) {
@@ -307,9 +310,13 @@ WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPlace place, SharedLock& lock
   return is_first ? nullptr : own;
 }
 
-ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
   // The calls of corosync are counted from its spec.
-  const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
+  return jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+  const bool afresh = NeedsNewWorld(plan);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
     SharedLock lock;
     Begin* const found = BeginAt(static_cast<SnapshotPlace>(i), lock);
@@ -393,6 +400,11 @@ ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
 }
 
 RunPlaces WorldProgram::Locate(const Plan& plan, const WantedPlaces& wanted) {
+  for (Begin& begin : std::views::reverse(begins_)) {
+    if (begin.snapshot() == nullptr || NeedsNewWorld(plan)) continue;
+    Locator locator(wanted);
+    if (RunFrom(plan, begin, &locator).value_or(std::nullopt)) return locator.places();
+  }
   Locator locator(wanted);
   prepared_.spec.watcher = &locator;
   static_cast<void>(RunNew(plan, begins_.front()));

@@ -107,12 +107,14 @@ class WorldProgram : public ProgramRunner {
   // `with_main`: a run from there will do.
   [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
                                                  bool with_main);
+  [[nodiscard]] bool NeedsNewWorld(const Plan& plan) const;
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
   // Nothing: the run cannot begin there.
-  [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin);
+  [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin,
+                                                          WorldWatcher* watcher = nullptr);
   // `lock` gets what guards it, if it is shared. Null: another job has a long run there.
   using SharedLock = std::unique_lock<std::timed_mutex>;
   [[nodiscard]] Begin* BeginAt(SnapshotPlace place, SharedLock& lock);
