@@ -195,7 +195,15 @@ void RegisterNodes() {
 
 }  // namespace
 
-Rate RunsOfSweep(const std::string& words) { return RateOf(kSweep + words, kRuns); }
+Rate RunsOfSweep(const std::string& words) {
+  // Only results have the number as a field. To name the software in them takes time of its own.
+  const auto counted = WaitFor(kSweep + words, kRuns);
+  if (!counted) return Error(counted.error());
+  constexpr Unit kCommands = {"commands", [](std::string_view) -> ErrorOr<double> { return 1; }};
+  return RateOf("sweep --findings=$d " + words, kCommands).map([&](double commands) {
+    return commands * counted->count;
+  });
+}
 
 void RegisterWaits() {
   RegisterChecks();
