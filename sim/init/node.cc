@@ -99,6 +99,7 @@ pid_t Node::Fork() {
 }
 
 void Node::StartCorosync(const CorosyncStart& start) {
+  if (std::exchange(has_started_, true)) machine().head_start = 0;
   const pid_t pid = Fork();
   if (pid == 0) BecomeDaemon(start);
   corosync_.Adopt(pid);
@@ -111,7 +112,7 @@ void Node::SaveCoverage() {
     if (thread->state == State::kFree || thread->process == corosync_.pid()) continue;
     kill(thread->process, SIGKILL);
   }
-  machine().frozen_until = machine().head_start = 0;
+  machine().frozen_until = 0;
   kill(corosync_.pid(), SIGPWR);
   corosync_.Apply(ServiceAction::kContinue);
   const Nanos deadline = Now() + kSecond;

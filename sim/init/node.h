@@ -78,6 +78,7 @@ class Node {
 
   const int index_;
   bool has_power_ = true;
+  bool has_started_ = false;  // corosync, at any time
   bool has_coverage_ = false;
   DaemonProcess corosync_;
 };

@@ -19,6 +19,11 @@ says 'found in run 2'
 prints 'beta'
 repeats_it
 
+# Pacemaker elects the node with most processor time. One that has restarted has no more than others.
+pair 0 'first: b
+steps: [{run: bash -c times, on: b, prints: 0m0.100s}, {stop: b}, {after: 1s, start: b},
+  {after: 1s, run: bash -c times | head -1, on: b, prints: 0m0.000s 0m0.000s}]'
+
 # A program that begins with the cluster has other random numbers, and another date.
 for source in 'od -An -N8 -tx8 /dev/urandom' 'date +%s'; do
   plan="programs: ['$source >/run/number']"$'\n''steps: [{after: 1s, on: a, run: "echo n$(cat /run/number)n"'
