@@ -192,6 +192,8 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
       .trouble = found.trouble.empty() && !written ? written.error() : found.trouble,
       .search_ms = std::llround(found.seconds * 1000),
       .lacks_faults = !found.complete};
+  // Its shards do not add up with those of all faults, which --for takes.
+  if (found.is_sample) record.identity.shard.search += " (a sample)";
   RecordCauses(found.sorted, search.command, record);
   RecordShare(found.share, search.known, record);
   record.share.of_whole = found.of_whole;

@@ -74,6 +74,7 @@ struct ProgramFindings {
   std::string trouble;   // why a part is missing
   bool complete = true;  // the whole search was done
   bool whole = false;    // no option left anything out
+  bool is_sample = false;
   double seconds = 0;
   std::string folder_suffix = {};
 };

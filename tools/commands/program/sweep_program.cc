@@ -130,6 +130,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
        .trouble = report->stopped() ? stopped : report->trouble,
        .complete = counts.Complete() && report->pairs.Complete(),
        .whole = !is_sample && !sweep.faults && sweep.shard.total == 1 && options.again.empty(),
+       .is_sample = is_sample,
        .seconds = screen.Seconds()});
 }
 

@@ -48,6 +48,13 @@ sweep 0 ': a sample' 'host.*' --plan="$work/shorter.yaml" -- $member waits
 sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point takes all$'
 [[ $(grep -v '^cmapsim: \|^sweep' <<<"$out" | tail -n 1) =~ $sample && $out != *complete* &&
   ${BASH_REMATCH[1]} -lt ${BASH_REMATCH[2]} ]] || fail "$last" 'no sample in the last line' "$out"
+# --for takes no sample, so the shards with and without it divide different faults.
+shard() { "$cmapsim" sweep --corosync --faults='host.*' --plan="$work/shorter.yaml" --findings="$work" \
+  --shard="$1/50" --json="$work/$1.json" "${@:2}" -- $member waits >/dev/null 2>&1; }
+shard 1
+shard 2 --for=1h
+call 2 report --strict "$work/1.json" "$work/2.json"
+says '2.json is a foreign shard'
 
 # --- real programs
 
