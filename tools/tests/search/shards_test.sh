@@ -52,10 +52,13 @@ prints 'not complete: shard 2 of 3 is missing'
 call 2 report --strict 1.json 3.json
 call 2 compare whole.json 1.json 3.json
 prints 'shard 2 of 3 is missing'
+call 0 compare 1.json 2.json 2.json 3.json whole.json
+prints 'shard 2 of 3 is repeated'
 call 1 report --strict 1.json 2.json 3.json 2.json
 says '1 finding in 3 runs; shard 2 of 3 is repeated'
 call 1 "${fuzz[@]}" --seed=2 --shard=2/3 --json=seed.json given/wrong.yaml
 says 'found in run 2: '
+prints '--shard=2/3'
 call 2 report --strict 1.json seed.json 3.json
 says 'seed.json is a foreign shard: its search is'
 call 1 "${fuzz[@]}" --shard=1/3 --json=dashes.json -- given/wrong.yaml
@@ -66,6 +69,16 @@ echo '# changed' >>given/corosync.conf
 call 1 "${fuzz[@]}" --shard=2/3 --json=file.json given/wrong.yaml
 call 2 report --strict 1.json file.json 3.json
 says 'file.json is a foreign shard: its configuration differs'
+echo 'echo no' >given/step.sh
+printf '%s\n' 'cmapsim: 1' 'configuration: corosync.conf' 'talk: none' \
+  'steps: [{run: sh given/step.sh}]' >given/script.yaml
+for shard in 1 2; do
+  call 0 cluster --runs=2 --shard=$shard/2 --json=$shard.json given/script.yaml
+  echo '# changed' >>given/step.sh
+done
+call 2 report --strict 1.json 2.json
+says '2.json is a foreign shard'
+call 2 cluster --runs=2 --json=/dev/full given/script.yaml
 
 # An id names the first fault of all shards, so the whole may know a finding that a shard does not.
 program=(--faults='service.*' -- corosync-cmapctl -g totem.version)
