@@ -183,10 +183,7 @@ std::string SuitesOf(const TargetReport& report, const CheckResults& check) {
     departures.AddCase(clause.sum.clause,
                        JunitElement("skipped", {{"type", "known departure"}, {"message", known}}));
   }
-  if (!report.trouble.empty()) {
-    suite.AddCase("complete",
-                  JunitElement("error", {{"message", report.trouble}, {"type", "not complete"}}));
-  }
+  if (!report.trouble.empty()) suite.AddCompleteness(report.trouble);
   const std::chrono::duration<double> time = report.search_time + report.shrink_time;
   return suite.Text(time.count()) + departures.Text();
 }

@@ -214,10 +214,6 @@ bool UnitReport::HasNewFinding() const {
   return std::ranges::any_of(found, [](const auto& one) { return one.second.known.empty(); });
 }
 
-bool UnitReport::Good() const {
-  return trouble.empty() && singles.Complete() && pairs.Complete() && !HasNewFinding();
-}
-
 ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
                               const SweepOptions& options) {
   UnitReport report;

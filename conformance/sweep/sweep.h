@@ -64,8 +64,6 @@ struct UnitReport : Swept {
 
   void Add(UnitReport other);
   [[nodiscard]] bool HasNewFinding() const;
-  // Tells whether the sweep is complete, and all its findings are known.
-  [[nodiscard]] bool Good() const;
 };
 
 // Sweeps one plan on one target, over the target's transport. The error says why the plan cannot be

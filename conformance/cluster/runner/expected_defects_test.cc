@@ -10,7 +10,7 @@ namespace {
 
 TEST(ExpectedDefects, ExcuseOnlyARareFindingThatDoesNotComeAgain) {
   const auto counts = [](const std::string& id, const std::vector<int64_t>& numbers,
-                         Repeats repeats, bool is_check = true) {
+                         RepeatedRuns repeats, bool is_check = true) {
     const ClusterSearch search = {
         .plan_of = {}, .fixed_plans = {"a.yaml"}, .expects_known = is_check};
     ClusterCause cause;

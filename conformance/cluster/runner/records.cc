@@ -48,14 +48,9 @@ void RecordCause(const ClusterCause& cause, RecordedTarget& target) {
   plan.replay = cause.replay;
   for (std::string_view rest = cause.trace; !rest.empty();)
     plan.trace.emplace_back(TakeTo(rest, "\n"));
-  RecordedId& id =
-      target.ids.emplace_back(RecordedId{cause.id,
-                                         cause.known,
-                                         cause.is_expected,
-                                         cause.fixed_plans,
-                                         {cause.repeats.runs, cause.repeats.showing},
-                                         {cause.on_baseline.runs, cause.on_baseline.showing},
-                                         cause.is_by_chance});
+  RecordedId& id = target.ids.emplace_back(RecordedId{cause.id, cause.known, cause.is_expected,
+                                                      cause.fixed_plans, cause.repeats,
+                                                      cause.on_baseline, cause.is_by_chance});
   for (size_t i = 0; i < std::min(cause.numbers.size(), kRunsNamed); ++i)
     id.runs.push_back(cause.numbers[i] + 1);
   id.example = cause.example + 1;
@@ -80,8 +75,8 @@ ClusterCause CauseIn(const RecordedTarget& shard, const RecordedId& id, const Ca
   cause.example = id.example - 1;
   cause.fixed_plans = id.fixed_plans;
   cause.is_expected = id.is_expected;
-  cause.repeats = {id.repeats.runs, id.repeats.showing};
-  cause.on_baseline = {id.on_baseline.runs, id.on_baseline.showing};
+  cause.repeats = id.repeats;
+  cause.on_baseline = id.on_baseline;
   cause.is_by_chance = id.is_by_chance;
   return cause;
 }
@@ -146,7 +141,7 @@ RecordedTarget RecordOfClusters(const ClusterResults& results, const Identity& i
     RecordClause(results, clause.id, target);
   for (const ClusterCause& cause : results.causes) RecordCause(cause, target);
   for (const auto& [id, repeats] : results.absent)
-    target.ids.push_back({id, {}, false, {}, {repeats.runs, repeats.showing}, {}});
+    target.ids.push_back({id, {}, false, {}, repeats, {}});
   for (const FailureRow& row : results.rows) {
     ShownPlan plan;
     plan.plan = row.path;
@@ -172,7 +167,7 @@ RecordedTarget MergeClusters(const std::vector<RecordedTarget>& shards,
     for (const RecordedId& id : shard.ids) {
       const auto shown = std::ranges::find(shard.causes, id.id, &Cause::situation);
       if (shown == shard.causes.end()) {
-        sum.absent[id.id] = {id.repeats.runs, id.repeats.showing};
+        sum.absent[id.id] = id.repeats;
         continue;
       }
       ClusterCause cause = CauseIn(shard, id, *shown);

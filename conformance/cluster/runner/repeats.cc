@@ -36,8 +36,9 @@ class Repeater {
 
   // Runs all variations of a plan that has shown the id. With `seeks` it runs the plan itself and
   // its variations, until one shows the id.
-  Repeats Repeat(const std::string& id, const std::string& text, const Builds& builds, bool seeks) {
-    Repeats repeats;
+  RepeatedRuns Repeat(const std::string& id, const std::string& text, const Builds& builds,
+                      bool seeks) {
+    RepeatedRuns repeats;
     const auto plan = ParseClusterPlan(
         text, id,
         [](const std::string&) -> ErrorOr<std::vector<std::string>> { return Error(""); });

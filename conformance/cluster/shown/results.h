@@ -13,12 +13,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Further runs of a finding's plan, with other delays.
-struct Repeats {
-  int64_t runs = 0;
-  int64_t showing = 0;
-};
-
 // All runs with one id.
 struct ClusterCause : Finding {
   std::string plan;  // its text
@@ -30,8 +24,8 @@ struct ClusterCause : Finding {
   int64_t example = 0;                   // the number of the run that its plan comes from
   std::vector<std::string> fixed_plans;  // among them
   bool is_expected = false;              // it is known, and does not count
-  Repeats repeats;
-  Repeats on_baseline;
+  RepeatedRuns repeats;
+  RepeatedRuns on_baseline;
   bool is_by_chance = false;  // it has not come again, and does not count
 
   [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
@@ -48,15 +42,15 @@ struct ClusterResults {
   std::string glob = "*";  // of the ids that count
   int64_t runs = 0;
   std::map<std::string_view, ClauseRuns> clauses = {};
-  std::vector<ClusterCause> causes = {};       // by id
-  int64_t partial = 0;                         // runs whose end was not judged
-  int64_t skipped = 0;                         // runs whose verdict is kSkipped
-  std::string omitted = {};                    // by the last run
-  std::string trouble = {};                    // why some runs were not made, or not judged
-  std::vector<FailureRow> rows = {};           // of the table of failures
-  std::vector<std::string> fixed_plans = {};   // that have run
-  std::map<std::string, Repeats> absent = {};  // ids that only the baseline has
-  std::string baseline_sha256 = {};            // of the daemon of `on_baseline`
+  std::vector<ClusterCause> causes = {};            // by id
+  int64_t partial = 0;                              // runs whose end was not judged
+  int64_t skipped = 0;                              // runs whose verdict is kSkipped
+  std::string omitted = {};                         // by the last run
+  std::string trouble = {};                         // why some runs were not made, or not judged
+  std::vector<FailureRow> rows = {};                // of the table of failures
+  std::vector<std::string> fixed_plans = {};        // that have run
+  std::map<std::string, RepeatedRuns> absent = {};  // ids that only the baseline has
+  std::string baseline_sha256 = {};                 // of the daemon of `on_baseline`
 
   // Returns the results of the clauses that count.
   std::vector<ClauseResult> AddRun(const ClusterTrace& trace);

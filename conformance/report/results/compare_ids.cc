@@ -43,7 +43,7 @@ bool IsCleanIn(const RecordedTarget& other, const RecordedId& record) {
   });
 }
 
-std::string ShareOf(const RecordedTarget& report, const std::string& id, const RecordedRuns& more) {
+std::string ShareOf(const RecordedTarget& report, const std::string& id, const RepeatedRuns& more) {
   const Cause* const cause = FindCauseOfId(report, id);
   std::string text =
       fmt::format("in {} of {}", cause ? cause->cases : 0, Count(report.cases, "run"));
@@ -53,12 +53,12 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
          fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
 }
 
-Change::Kind KindOfNew(const RecordedId& record, const RecordedRuns& on_old, int64_t runs,
+Change::Kind KindOfNew(const RecordedId& record, const RepeatedRuns& on_old, int64_t runs,
                        bool was_clean) {
   using enum Change::Kind;
   if (was_clean && !record.is_expected) return kNewlyFailing;
   if (on_old.showing > 0) return kByDraw;
-  const RecordedRuns& repeats = record.repeats;
+  const RepeatedRuns& repeats = record.repeats;
   if (record.is_expected) {
     const bool is_steady = repeats.runs > 0 && repeats.showing == repeats.runs;
     return on_old.runs > 0 && is_steady ? kNewlyFailing : was_clean ? kNewDeparture : kByDraw;
@@ -72,8 +72,8 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after, c
                     std::vector<Change>& changes) {
   const std::string& id = cause.situation;
   const RecordedId record = RecordOf(after, id);
-  const RecordedRuns on_old =
-      after.baseline_sha256 == before.target.library_sha256 ? record.on_baseline : RecordedRuns();
+  const RepeatedRuns on_old =
+      after.baseline_sha256 == before.target.library_sha256 ? record.on_baseline : RepeatedRuns();
   const Cause* const old = FindCauseOfId(before, id);
   const bool was_clean = IsCleanIn(before, record);
   Change change = {
@@ -96,7 +96,7 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after, co
                    std::vector<Change>& changes) {
   const std::string& id = cause.situation;
   if (std::ranges::count(after.results, cause.clause, &Result::clause) == 0) return;
-  const RecordedRuns repeats = RecordOf(after, id).repeats;
+  const RepeatedRuns repeats = RecordOf(after, id).repeats;
   const bool is_gone =
       repeats.runs > 0 ? repeats.showing == 0 : IsCleanIn(after, RecordOf(before, id));
   changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByDraw,

@@ -26,7 +26,7 @@ RecordedTarget Search(int64_t runs, RecordedId record = {}) {
   return search;
 }
 
-RecordedId With(RecordedRuns repeats, RecordedRuns on_baseline = {}, bool is_fixed = false,
+RecordedId With(RepeatedRuns repeats, RepeatedRuns on_baseline = {}, bool is_fixed = false,
                 bool is_expected = false) {
   return {"", "", is_expected, std::vector<std::string>(is_fixed, "a.yaml"), repeats, on_baseline};
 }

@@ -146,7 +146,7 @@ void Fields(auto& field, ShownPlan& plan) {
   field("c_program", OrNull{plan.c_program});
 }
 
-void Fields(auto& field, RecordedRuns& runs) {
+void Fields(auto& field, RepeatedRuns& runs) {
   field("runs", runs.runs);
   field("showing", runs.showing);
 }

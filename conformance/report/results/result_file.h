@@ -18,6 +18,7 @@
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"
+#include "conformance/search/findings/finding.h"
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
@@ -28,20 +29,14 @@ inline namespace report {
 // change it.
 inline constexpr int64_t kResultFormat = 1;
 
-// Further runs of a finding's plan, with other delays.
-struct RecordedRuns {
-  int64_t runs = 0;
-  int64_t showing = 0;
-};
-
 // What a search of clusters knows of an id, beside its cause. It has none if no run showed it.
 struct RecordedId {
   std::string id;
   std::string known;  // the reason of a known defect
   bool is_expected = false;
   std::vector<std::string> fixed_plans;  // that showed it
-  RecordedRuns repeats;
-  RecordedRuns on_baseline;
+  RepeatedRuns repeats;
+  RepeatedRuns on_baseline;
   bool is_by_chance = false;
   std::vector<int64_t> runs = {};  // the numbers of the first that showed it, from 1
   int64_t example = 0;             // the number of the run that its plan comes from
