@@ -8,7 +8,6 @@ TEXTS = {
     "kDispatchRecordTexts": "//fixtures/expectations:dispatch_matrix_corosync_3_1_7.csv",
     "kErrorCodeTexts": "error_codes.yaml",
     "kExpectationPlanTexts": "//fixtures/plans:expectations",
-    "kRecordedPlanTexts": "//fixtures/plans:recorded",
     "kRecordingTexts": "//fixtures/plans:recordings",
     "kScenarioPlanTexts": "//fixtures/plans:scenarios",
     "kTaskPlanTexts": "//fixtures/plans:tasks",

@@ -1,5 +1,7 @@
 #include "conformance/fixed/abi.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -66,35 +68,37 @@ FixedCase OfVersions(const DynamicSymbols& symbols) {
   return one.Saw(std::string(kVersion));
 }
 
-FixedCase OfFunctions(const std::vector<std::string>& missing) {
-  const FixedCase one = AbiCase("functions");
+// Also a library that does not claim to be like corosync's must not lose a function unnoticed.
+FixedCase OfFunctions(const std::vector<std::string>& missing,
+                      const std::vector<std::string>& known) {
+  const FixedCase one = {.clause = kFunctionsClause, .property = "abi"};
   if (missing.empty()) return one.Saw("all functions");
-  std::string names;
-  for (const std::string& name : missing) names += (names.empty() ? "" : ", ") + name;
-  return one.SawUnlikeCorosync(
+  std::vector<std::string> lost = missing;
+  std::erase_if(lost, [&](const std::string& name) { return std::ranges::count(known, name) > 0; });
+  const std::vector<std::string>& named = lost.empty() ? missing : lost;
+  FixedCase seen = one.Saw(
       std::to_string(missing.size()) + " missing",
-      "expected every function of corosync/cmap.h, " + names +
-          (missing.size() == 1 ? " is" : " are") +
-          " missing: a program that calls one does not start, or ends at the call");
+      fmt::format("expected every function of corosync/cmap.h, {} {} missing: a program that "
+                  "calls one does not start, or ends at the call",
+                  fmt::join(named, ", "), named.size() == 1 ? "is" : "are"),
+      {}, lost.empty() ? Conformity::kConforms : Conformity::kDeparts);
+  if (lost.empty()) seen.tolerated = "The expectations list them under `lacks`.";
+  return seen;
 }
 
 }  // namespace
 
 std::vector<FixedCase> CompareAbi(const DynamicSymbols& symbols,
-                                  const std::vector<std::string>& missing_functions) {
-  return {OfSoname(symbols), OfVersions(symbols), OfFunctions(missing_functions)};
+                                  const std::vector<std::string>& missing_functions,
+                                  const std::vector<std::string>& known) {
+  return {OfSoname(symbols), OfVersions(symbols), OfFunctions(missing_functions, known)};
 }
 
-std::vector<FixedCase> CheckAbi(const TargetInfo& target) {
+std::vector<FixedCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {
   std::string why = "a driver makes the calls, and no library is loaded";
   if (!target.is_driver) {
     const auto symbols = ReadDynamicSymbols(target.library);
-    if (symbols) {
-      std::vector<std::string> missing = target.not_offered;
-      // `not_offered` also names features that a service lacks, such as maps.
-      std::erase_if(missing, [](const std::string& name) { return !name.starts_with("cmap_"); });
-      return CompareAbi(*symbols, missing);
-    }
+    if (symbols) return CompareAbi(*symbols, target.LackingFunctions(), known);
     why = target.library + ": " + symbols.error();
   }
   return {AbiCase("soname").Skipped(why), AbiCase("symbol_versions").Skipped(why),

@@ -15,12 +15,16 @@
 namespace cmapsim {
 inline namespace fixed {
 
+inline constexpr char kFunctionsClause[] = "undocumented.abi.functions";
+
 // Returns a case for each clause undocumented.abi.*. For a driver, which has no library file, all
-// are skipped.
-[[nodiscard]] std::vector<FixedCase> CheckAbi(const TargetInfo& target);
+// are skipped. `known`: the functions that the library is known to lack.
+[[nodiscard]] std::vector<FixedCase> CheckAbi(const TargetInfo& target,
+                                              const std::vector<std::string>& known);
 // Judges the symbols that were read from a file.
 [[nodiscard]] std::vector<FixedCase> CompareAbi(const DynamicSymbols& symbols,
-                                                const std::vector<std::string>& missing_functions);
+                                                const std::vector<std::string>& missing_functions,
+                                                const std::vector<std::string>& known = {});
 
 }  // namespace fixed
 }  // namespace cmapsim

@@ -23,7 +23,8 @@ std::string Told(const DynamicSymbols& symbols, const std::vector<std::string>& 
   std::string told;
   for (const FixedCase& one : CompareAbi(symbols, missing)) {
     const std::string name = one.clause.substr(one.clause.rfind('.') + 1);
-    if (one.unlike_corosync) told += name + ": " + one.detail + "\n";
+    if (one.unlike_corosync || one.seen->conformity == Conformity::kDeparts)
+      told += name + ": " + one.detail + "\n";
     if (!one.tolerated.empty()) told += name + " is tolerated: " + one.detail + "\n";
   }
   return told;

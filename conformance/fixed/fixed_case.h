@@ -74,6 +74,7 @@ struct FixedCaseOptions {
   bool live = false;
   // Further targets of the same kind, to run cases on at the same time.
   std::vector<Target*> others = {};
+  std::vector<std::string> lacks = {};  // the functions that the library is known to lack
 };
 
 // An error means that the target could not be run.

@@ -90,7 +90,7 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   if (!errors) return Error(errors.error());
   all.cases = std::move(*errors);
   const Glob asked = Glob::Checked(options.clause_glob);
-  for (FixedCase& one : CheckAbi(target.info())) {
+  for (FixedCase& one : CheckAbi(target.info(), options.lacks)) {
     if (asked.Matches(one.clause)) all.cases.push_back(std::move(one));
   }
   if (asked.Matches(kRecordedRunsClause)) {

@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace spec {
 extern const EmbeddedTexts kErrorPlanTexts;
+extern const EmbeddedTexts kRecordedPlanTexts;
 }  // namespace spec
 }  // namespace cmapsim
 
@@ -19,7 +20,6 @@ inline namespace fixed {
 extern const EmbeddedTexts kScenarioPlanTexts;
 extern const EmbeddedTexts kExpectationPlanTexts;
 extern const EmbeddedTexts kTaskPlanTexts;
-extern const EmbeddedTexts kRecordedPlanTexts;
 
 std::string ProjectPlan::stem() const {
   const size_t begin = path.rfind('/') + 1;

@@ -77,11 +77,15 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 
 std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const ClauseFilter& asked,
                                  const TargetInfo& target, bool live,
-                                 const std::vector<FixedCase>& fixed) {
+                                 const std::vector<FixedCase>& fixed, bool hopes) {
   std::set<std::string_view> exercised;
+  std::set<std::string_view>
+      offered;  // by a property that calls no function which the target lacks
   std::map<std::string_view, std::vector<const ClauseTally*>> tallies;
   for (const SearchJob& job : jobs) {
     exercised.insert(job.property->clauses.begin(), job.property->clauses.end());
+    if (job.not_offered.empty() || hopes)
+      offered.insert(job.property->clauses.begin(), job.property->clauses.end());
     for (const auto& [clause, tally] : job.tally.clauses()) tallies[clause].push_back(&tally);
   }
   std::set<std::string_view> shown;
@@ -100,6 +104,10 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
       return sum;
     };
     Lacking lacking = {clause.id, evidence({}), {}};
+    const auto is_beyond = [&](Part part) {
+      return !offered.contains(clause.id) && evidence(part) == 0;
+    };
+    if (is_beyond({})) continue;
     if (lacking.cases < kCasesWanted && !shown.contains(clause.id)) {
       all.push_back(std::move(lacking));
       continue;
@@ -107,7 +115,7 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
     const std::vector<std::string>& parts = PartsOf(clause.id);
     for (size_t i = 0; i < parts.size(); ++i) {
       // The service may lack the feature that the part is about.
-      if (IsListed(parts[i], target.not_offered)) continue;
+      if (IsListed(parts[i], target.not_offered) || is_beyond(i)) continue;
       if (evidence(i) < kShownWanted) lacking.parts.push_back(parts[i]);
     }
     if (!lacking.parts.empty()) all.push_back(std::move(lacking));

@@ -13,6 +13,7 @@
 //   clauses that promise nothing (undocumented);
 //   clauses that no run can judge;
 //   functions that the target lacks;
+//   what no case has shown, if each property that exercises it calls such a function;
 //   clauses that need faults, in live runs.
 // Their results say so.
 #pragma once
@@ -34,10 +35,12 @@ inline constexpr int64_t kCasesWanted = 3;  // cases that tell something about t
 inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 
 // Checks the clauses that the user asked for, and those that they are judged as, in the register's
-// order. `live`: the target runs beside a real daemon.
+// order. `live`: the target runs beside a real daemon. `hopes`: also what seems to need a function
+// that the target lacks.
 [[nodiscard]] std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs,
                                                const ClauseFilter& asked, const TargetInfo& target,
-                                               bool live, const std::vector<FixedCase>& fixed = {});
+                                               bool live, const std::vector<FixedCase>& fixed = {},
+                                               bool hopes = false);
 
 // Lets `run` search rounds of further cases, until nothing is lacking or `most` were drawn. Adds
 // their tallies to those of `jobs`, and returns the number of cases that ran.

@@ -66,8 +66,8 @@ class CheckRun {
     if (!trouble_.empty()) CallUnrepeatedFlaky(jobs_);
     AnnounceRepeated();
     if (unannounced_ > 0) {
-      options_.say("and " + Count(unannounced_, "more finding") +
-                   " of these clauses, by other properties; the report has all");
+      options_.show("and " + Count(unannounced_, "more finding") +
+                    " of these clauses, by other properties; the report has all");
     }
     const Clock::time_point searched = Clock::now();
     if (trouble_.empty()) {
@@ -175,9 +175,23 @@ class CheckRun {
     for (size_t i = 0; i < jobs_.size(); ++i) {
       jobs_[i].first = first;
       jobs_[i].cases = counts[i];
+      jobs_[i].not_offered = LackingCallOf(jobs_[i]);
       first += counts[i];
     }
     return RunSearch(jobs_, targets_, options_, weighing_, announce_);
+  }
+
+  // Returns a function that cases of the job call and the target lacks. Empty: there is none.
+  [[nodiscard]] std::string LackingCallOf(const SearchJob& job) const {
+    const std::vector<std::string> lacking = info_.LackingFunctions();
+    for (int64_t i = 0; i < job.cases && !lacking.empty(); ++i) {
+      const Plan plan = CaseOf(job, i);
+      for (const Step* const step : StepsById(plan)) {
+        if (step->by == Actor::kClient && IsListed(FunctionOf(step->op), lacking))
+          return FunctionOf(step->op);
+      }
+    }
+    return {};
   }
 
   void Skip(const Property& property, const std::string& why) {
@@ -201,7 +215,11 @@ class CheckRun {
     CaseOptions search = options_;
     search.shard = {};
     search.progress = {};
-    const auto lacking = [this] { return FindLacking(jobs_, asked_, info_, live()); };
+    const auto lacking = [this] {
+      auto owed = FindLacking(jobs_, asked_, info_, live());
+      // What seems to need a lacking function may only have been rare.
+      return owed.empty() ? FindLacking(jobs_, asked_, info_, live(), {}, /*hopes=*/true) : owed;
+    };
     const auto run = [&](std::vector<SearchJob>& round) {
       return RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
     };
@@ -299,7 +317,8 @@ class CheckRun {
 
   ErrorOr<FixedCases> RunFixedCases() {
     if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
-    FixedCaseOptions fixed = {.clause_glob = options_.clause_glob, .live = live()};
+    FixedCaseOptions fixed = {
+        .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
     for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
     return options_.fixed_cases(*targets_[0], fixed);
   }
@@ -478,7 +497,8 @@ class CheckRun {
     if (!trouble_.empty()) return "the check did not complete";
     if (job.cases_run == 0 && !job.unprepared.empty()) return "not prepared: " + job.unprepared;
     if (job.cases_run == 0 && CasesOfShard(job) > 0) return kLeftOut;
-    return "the situation did not arise in " + Count(job.cases_run, "case");
+    return "the situation did not arise in " + Count(job.cases_run, "case") +
+           (job.not_offered.empty() ? "" : "; not offered: " + job.not_offered);
   }
 
   void AddResults(const std::vector<FixedCase>& fixed_cases, std::vector<Result>& out) const {

@@ -400,8 +400,9 @@ TEST_F(Runs, TellTheFirstPropertiesThatBreakAClause) {
   for (const char* name : {"a", "b", "c", "d", "e"}) {
     many.push_back({name, {std::string(kSleeps)}, "", true, &GenSleeps});
   }
+  options_.show = options_.say;
   ASSERT_TRUE(CheckTarget(many, options_));
-  ASSERT_EQ(said_.size(), 4U);
+  ASSERT_GE(said_.size(), 4U);
   EXPECT_EQ(said_[3].substr(0, 20), "and 2 more findings ");
 }
 

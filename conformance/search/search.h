@@ -35,6 +35,7 @@ struct SearchJob {
   int64_t lost_daemons = 0;     // daemons that were lost between cases, which no trace shows
   std::string unprepared = {};  // a case that could not be prepared, and why; empty: none
   Tally tally;
+  std::string not_offered = {};  // a function that its cases call and the target lacks, if any
 };
 
 using JudgeFn =

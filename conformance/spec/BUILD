@@ -16,6 +16,7 @@ cc_room(
         ":clause_texts",
         ":error_plan_texts",
         ":expectation_texts",
+        ":recorded_plan_texts",
     ],
     deps = ["//sim/plan"],
 )
@@ -41,6 +42,12 @@ embed_texts(
     name = "expectation_texts",
     srcs = ["//fixtures/expectations:corosync.yaml"],
     symbol = "kExpectationTexts",
+)
+
+embed_texts(
+    name = "recorded_plan_texts",
+    srcs = ["//fixtures/plans:recorded"],
+    symbol = "kRecordedPlanTexts",
 )
 
 cc_room_tests(

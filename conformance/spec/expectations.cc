@@ -14,6 +14,7 @@
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/operations.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -122,6 +123,9 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.versions = ReadVersions(fields, "versions");
   e.libqb = ReadVersions(fields, "libqb");
   ReadMended(fields, e);
+  const std::string of = fields.TextOr("of", "library");
+  e.is_of_service = of == "service";
+  if (!e.is_of_service && of != "library") fields.Refuse("of", "expected library or service");
   e.reason = fields.Text("reason");
   e.evidence = fields.Text("evidence");
   e.shows = fields.TextsOrNone("shows");
@@ -137,6 +141,23 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   std::vector<Expectation> all(situations.size(), e);
   for (size_t i = 0; i < all.size(); ++i) all[i].situation = situations[i];
   return all;
+}
+
+std::vector<std::string> ReadLacks(FieldReader& fields) {
+  std::vector<std::string> all;
+  for (size_t i = 0; i < kOperations.size(); ++i) {
+    if (IsOfLibrary(static_cast<Op>(i))) all.push_back(FunctionOf(static_cast<Op>(i)));
+  }
+  const std::vector<std::string_view> functions(all.begin(), all.end());
+  std::vector<std::string> lacks = fields.TextsOrNone("lacks");
+  for (const std::string& name : lacks) {
+    if (std::ranges::count(all, name) > 0) continue;
+    const auto near = NearestWord(name, functions);
+    fields.Refuse("lacks", Quoted(name) + " is no function of cmap.h; " +
+                               (near ? "did you mean " + Quoted(*near) + "?"
+                                     : "expected a list such as [cmap_inc, cmap_dec]"));
+  }
+  return lacks;
 }
 
 }  // namespace
@@ -166,6 +187,23 @@ void Expectations::Add(Expectation expectation) {
   list_.push_back(std::move(expectation));
 }
 
+void Expectations::InheritFromService() {
+  if (target == CorosyncExpectations().target) return;
+  for (Expectation known : CorosyncExpectations().list()) {
+    if (!known.is_of_service) continue;
+    if (const Expectation* const own = Find(known.clause, known.situation)) {
+      std::vector<std::string>& accept = list_[static_cast<size_t>(own - list_.data())].accept;
+      accept.insert(accept.end(), known.accept.begin(), known.accept.end());
+      continue;
+    }
+    // A library may hide the departure, and its version says nothing about the service.
+    known.versions = known.libqb = {};
+    known.mended = known.mended_libqb = {};
+    known.is_inherited = true;
+    Add(std::move(known));
+  }
+}
+
 const Expectation* Expectations::Find(std::string_view clause, const Situation& situation) const {
   const auto of_clause = by_clause_.find(std::hash<std::string_view>()(clause));
   if (of_clause == by_clause_.end()) return nullptr;
@@ -186,6 +224,7 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
   all.compatible = compatible.value_or(true);
   all.version = ReadVersion(fields, "version");
   all.libqb = ReadVersion(fields, "libqb");
+  all.lacks = ReadLacks(fields);
   const std::vector<const YamlNode*> maps = fields.Maps("expectations");
   if (auto error = fields.Finish()) return Error(*error);
   for (const YamlNode* node : maps) {

@@ -9,6 +9,7 @@
 //   compatible: yes             # no: the target does not claim to behave as corosync
 //   version: 3.1.7              # optional: the build under test is of this version
 //   libqb: 2.0.6                # optional: the version of its libqb
+//   lacks: [cmap_inc]           # optional: the functions that the library does not have
 //   expectations:
 //     - clause: cmap_dispatch.one
 //       situation: deleted_tracker.only    # an id of situations.inc; optional: the usual one
@@ -16,6 +17,7 @@
 //       versions: 3.0.0..3.1.10   # optional: those known to show it; a version, a range, or a list
 //       libqb: 1.0.3..2.0.10    # optional: the versions of libqb, if the cause is there
 //       mended: 3.2.0           # optional: the first version without it, or "libqb 2.1.0"
+//       of: service             # optional: the service causes it, with any library
 //       reason: why it departs, in a sentence
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
@@ -63,7 +65,9 @@ struct Expectation {
   std::string evidence;
   // "shm", "socket": simulated, over that transport. "live shm", "live socket": with a real daemon.
   std::vector<std::string> shows;
-  int line = 0;  // the line of the file where it begins
+  bool is_of_service = false;
+  bool is_inherited = false;  // the target's own file does not have it
+  int line = 0;               // the line of the file where it begins
   [[nodiscard]] bool Accepts(std::string_view outcome) const;
   // Tells whether such a build is known to show the departure.
   [[nodiscard]] bool IsRequiredOf(const TestedVersions& build) const;
@@ -76,8 +80,12 @@ struct Expectations {
   bool compatible = true;
   std::string version;
   std::string libqb;
+  std::vector<std::string> lacks;
 
   void Add(Expectation expectation);
+  // Also accepts what corosync's service is known to do with any library. Corosync's own file
+  // stays as it is, so that a departure that it no longer lists fails.
+  void InheritFromService();
   [[nodiscard]] const std::vector<Expectation>& list() const { return list_; }
   // Null: there is no expectation. This must be fast, because each observation needs it.
   [[nodiscard]] const Expectation* Find(std::string_view clause, const Situation& situation) const;

@@ -15,6 +15,7 @@ namespace cmapsim {
 inline namespace spec {
 
 extern const EmbeddedTexts kErrorPlanTexts;
+extern const EmbeddedTexts kRecordedPlanTexts;
 
 namespace {
 
@@ -78,10 +79,12 @@ std::optional<std::string> NotAmong(std::string_view word, const std::vector<std
 
 std::optional<std::string> ProblemOfPlan(std::string_view stem) {
   std::vector<std::string_view> stems;
-  for (const EmbeddedText& plan : kErrorPlanTexts) stems.push_back(StemOf(plan));
+  for (const EmbeddedTexts* const plans : {&kErrorPlanTexts, &kRecordedPlanTexts}) {
+    for (const EmbeddedText& plan : *plans) stems.push_back(StemOf(plan));
+  }
   if (std::find(stems.begin(), stems.end(), stem) != stems.end()) return std::nullopt;
   const auto near = NearestWord(stem, stems);
-  return Quoted(stem) + ": expected a plan of fixtures/plans/errors, without .yaml" +
+  return Quoted(stem) + ": expected a plan of fixtures/plans/errors or recorded, without .yaml" +
          (near ? "; did you mean " + Quoted(*near) + "?" : "");
 }
 

@@ -33,7 +33,8 @@ struct TargetInfo {
   // Calls of the library or its own dependencies that the table of interposed calls lacks: "<call>
   // of <file>". They reach the real host. Only simulated targets have this.
   std::vector<std::string> calls_without_row = {};
-  // Functions of libcmap that the library lacks. Their clauses cannot be judged.
+  // Functions of libcmap that the library lacks, and features that the service lacks. Their clauses
+  // cannot be judged.
   std::vector<std::string> not_offered = {};
   // A driver makes the calls (docs/guides/porting.md), and nobody loads a library.
   bool is_driver = false;
@@ -46,6 +47,11 @@ struct TargetInfo {
   [[nodiscard]] bool live() const { return service != "sim"; }
   [[nodiscard]] bool in_world() const { return live() && !real_time; }
   [[nodiscard]] bool takes_gdb() const { return !is_driver && !real_time; }
+  [[nodiscard]] std::vector<std::string> LackingFunctions() const {
+    std::vector<std::string> functions = not_offered;
+    std::erase_if(functions, [](const std::string& name) { return !name.starts_with("cmap_"); });
+    return functions;
+  }
 };
 
 // Counts daemons that a live target lost outside of the client's run, while it set or restored

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "sim/core/value.h"
@@ -105,6 +106,8 @@ inline constexpr auto kOperations = [] {
 }
 
 [[nodiscard]] constexpr std::string_view OpName(Op op) { return RowOf(op).name; }
+// "cmap_set_int8", for an operation of the library.
+[[nodiscard]] inline std::string FunctionOf(Op op) { return "cmap_" + std::string(OpName(op)); }
 [[nodiscard]] std::optional<Op> ParseOp(std::string_view name);
 [[nodiscard]] std::span<const std::string_view> OpNames();
 

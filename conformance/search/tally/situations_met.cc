@@ -42,8 +42,9 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
   if (const Expectation* known = weighing.KnownOf(clause.id, tally.situation)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // If this version is known to have mended the departure, that is no news.
-    met.mended = !known->IsMendedIn(weighing.build()) && IsMended(tally, *known) &&
-                 clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
+    met.mended = !known->is_inherited && !known->IsMendedIn(weighing.build()) &&
+                 IsMended(tally, *known) && clause.level != ClauseLevel::kUndocumented &&
+                 ShownBy(*known, target);
   }
   return met;
 }

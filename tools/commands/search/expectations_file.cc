@@ -5,11 +5,13 @@
 namespace cmapsim {
 inline namespace tools {
 
-ErrorOr<Expectations> ReadExpectations(const std::string& path) {
+ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service) {
   if (path.empty()) return CorosyncExpectations();
   auto text = ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
-  return LoadExpectations(*text, path);
+  auto expectations = LoadExpectations(*text, path);
+  if (expectations && !is_of_service) expectations->InheritFromService();
+  return expectations;
 }
 
 void TakeVersions(const Expectations& expectations, LibraryFile& library) {

@@ -13,8 +13,9 @@ namespace cmapsim {
 inline namespace tools {
 
 // Reads the expectations from the file, or returns those of corosync 3.1 if `path` is empty. The
-// error names the option.
-[[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path);
+// error names the option. `is_of_service`: the target is a service, and not a library.
+[[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
+                                                     bool is_of_service = false);
 // Versions in the file replace those that the build's packages have.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 
