@@ -1,20 +1,23 @@
 #include "conformance/report/results/update_expectations.h"
 
 #include <algorithm>
+#include <cctype>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <utility>
 
+#include "conformance/fixed/abi.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
-#include "conformance/spec/versions.h"
 
 namespace cmapsim {
 inline namespace report {
 namespace {
 
 constexpr std::string_view kList = "expectations:";
+constexpr std::string_view kLacks = "lacks:";
 
 // The outcomes of all targets for one situation of one clause.
 struct Shown {
@@ -24,7 +27,6 @@ struct Shown {
   bool mended = false;                // it was kept often enough
   std::string detail;                 // of the first finding
   std::string plan;
-  std::string version;
 };
 
 using Place = std::pair<std::string, std::string>;  // a clause and a situation
@@ -41,7 +43,6 @@ void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
              at->second == Verdict::kFail ? shown.failures : shown.passes);
   }
   if (!finding || !shown.plan.empty()) return;
-  shown.version = report.target.version;
   for (const Result& result : report.results) {
     if (result.clause != met.clause || result.situation != met.situation) continue;
     if (!IsBad(report, result)) continue;
@@ -54,10 +55,19 @@ ByPlace WhatWasShown(const std::vector<TargetReport>& reports) {
   ByPlace all;
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
-      Enter(report, met, all[{met.clause, met.situation}]);
+      if (met.clause != kFunctionsClause) Enter(report, met, all[{met.clause, met.situation}]);
     }
   }
   return all;
+}
+
+// Nothing: no report tells which functions the library lacks.
+std::optional<std::vector<std::string>> LacksIn(const std::vector<TargetReport>& reports) {
+  for (const TargetReport& report : reports) {
+    if (std::ranges::count(report.situations, kFunctionsClause, &SituationMet::clause) > 0)
+      return report.target.LackingFunctions();
+  }
+  return {};
 }
 
 // Quotes a text as in JSON, which YAML can read too.
@@ -75,6 +85,7 @@ std::string PlaceWords(const Place& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
+// It names no `versions`, which would require the departure of each case.
 std::string EntryOf(const std::string& indent, const Place& place, const Shown& shown,
                     const std::string& command) {
   const auto& [clause, situation] = place;
@@ -82,7 +93,6 @@ std::string EntryOf(const std::string& indent, const Place& place, const Shown& 
   std::string entry = indent + "- clause: " + clause + "\n";
   if (situation != kUsualSituation) entry += field + "situation: " + situation + "\n";
   entry += field + "accept: " + ListOf(shown.failures) + "\n";
-  if (IsVersion(shown.version)) entry += field + "versions: " + InQuotes(shown.version) + "\n";
   entry += field + "reason: " + InQuotes("Not explained yet. " + shown.detail) + "\n";
   return entry + field + "evidence: " + InQuotes(shown.plan.empty() ? command : shown.plan) + "\n";
 }
@@ -129,12 +139,13 @@ class Updating {
   Updating(std::string_view text, const Expectations& old, ByPlace shown)
       : lines_(LinesOf(text)), old_(old), shown_(std::move(shown)) {}
 
-  ErrorOr<ExpectationsUpdate> Run(const std::string& command) {
+  ErrorOr<ExpectationsUpdate> Run(const std::string& command,
+                                  const std::optional<std::vector<std::string>>& lacks) {
     for (size_t i = 0; i < old_.list().size(); ++i) {
       const auto line = static_cast<size_t>(old_.list()[i].line) - 1;
       const size_t next = i + 1 < old_.list().size()
                               ? static_cast<size_t>(old_.list()[i + 1].line) - 1
-                              : lines_.size();
+                              : EndOfField(line);
       const size_t dash = lines_[line].find_first_not_of(' ');
       if (next <= line || lines_[line][dash] != '-') {
         return Error("line " + std::to_string(line + 1) +
@@ -153,7 +164,11 @@ class Updating {
       update_.changes.push_back("added: " + PlaceWords(place) + ListOf(shown.failures));
       ++left_;
     }
-    Join();
+    WriteList();
+    if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacks(*lacks);
+    for (const std::string& line : lines_) update_.text += line;
+    if (const auto again = LoadExpectations(update_.text, "the new file"); !again)
+      return Error("expected an old file with one field on each line: " + again.error());
     return std::move(update_);
   }
 
@@ -197,20 +212,39 @@ class Updating {
     return true;
   }
 
-  void Join() {
-    bool has_list = false;
-    for (std::string& line : lines_) {
-      if (line.starts_with(kList)) {
-        has_list = true;
-        // An empty list in brackets cannot have entries below it.
-        if (old_.list().empty() || left_ == 0) {
-          line = std::string(kList) + (left_ == 0 ? " []\n" : "\n");
-        }
-      }
-      update_.text += line;
+  // The line of a field of the file, or else that behind the last one.
+  [[nodiscard]] size_t LineOf(std::string_view field) const {
+    const auto is_it = [field](const std::string& line) { return line.starts_with(field); };
+    return static_cast<size_t>(std::ranges::find_if(lines_, is_it) - lines_.begin());
+  }
+
+  // The line of the next field of the file.
+  [[nodiscard]] size_t EndOfField(size_t line) const {
+    while (++line < lines_.size() &&
+           std::isalpha(static_cast<unsigned char>(lines_[line][0])) == 0) {
     }
-    if (!has_list && left_ > 0) update_.text += std::string(kList) + "\n";
-    update_.text += added_;
+    return std::min(line, lines_.size());
+  }
+
+  void WriteList() {
+    const size_t line = LineOf(kList);
+    if (line == lines_.size() && left_ == 0) return;
+    if (line == lines_.size()) lines_.emplace_back();
+    // An empty list in brackets cannot have entries below it.
+    if (old_.list().empty() || left_ == 0)
+      lines_[line] = std::string(kList) + (left_ == 0 ? " []\n" : "\n");
+    lines_[EndOfField(line) - 1] += added_;
+  }
+
+  void WriteLacks(const std::vector<std::string>& lacks) {
+    const size_t line = std::min(LineOf(kLacks), LineOf(kList));
+    std::string text = lacks.empty() ? "" : std::string(kLacks) + "\n";
+    for (const std::string& function : lacks) text += "  - " + function + "\n";
+    for (size_t old = LineOf(kLacks), end = EndOfField(old); old < end; ++old) {
+      if (IsEntrysOwn(lines_[old])) lines_[old].clear();
+    }
+    lines_.insert(lines_.begin() + static_cast<ptrdiff_t>(line), text);
+    update_.changes.push_back("lacks: " + (lacks.empty() ? "nothing" : ListOf(lacks)));
   }
 
   std::vector<std::string> lines_;
@@ -229,7 +263,7 @@ ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
                                                const std::string& command) {
   const auto old = LoadExpectations(text, "expectations");
   if (!old) return Error(old.error());
-  return Updating(text, *old, WhatWasShown(reports)).Run(command);
+  return Updating(text, *old, WhatWasShown(reports)).Run(command, LacksIn(reports));
 }
 
 }  // namespace report

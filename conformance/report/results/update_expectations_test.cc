@@ -74,7 +74,7 @@ TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
 TEST(UpdateExpectationsTest, AddsNewDeparturesWithTheirEvidence) {
   std::string said;
   const std::string entry =
-      "  - clause: cmap_get.value\n    accept: [\"wrong\"]\n    versions: \"1.4.2\"\n"
+      "  - clause: cmap_get.value\n    accept: [\"wrong\"]\n"
       "    reason: \"Not explained yet. it \\\"fails\\\"\"\n"
       "    evidence: \"found/cmap_get.value.yaml\"\n";
   const auto fails = Met("cmap_get.value", "wrong", kFail);

@@ -50,10 +50,12 @@ void TellOf(const Observation& seen, const std::string& note, Result& result) {
 }
 
 // Returns null if there is no room for another outcome.
-OutcomeTally* RoomFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes) {
+// Findings have more, because expectations are written from them.
+OutcomeTally* RoomFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes, bool fails) {
+  constexpr size_t kWithFindings = 128;
   const auto at = std::ranges::find(outcomes, outcome, &OutcomeTally::outcome);
   if (at != outcomes.end()) return &*at;
-  if (outcomes.size() >= SituationMet::kOutcomes) return nullptr;
+  if (outcomes.size() >= (fails ? kWithFindings : SituationMet::kOutcomes)) return nullptr;
   return &outcomes.emplace_back(OutcomeTally{outcome});
 }
 
@@ -102,20 +104,20 @@ SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>&
 void SituationTally::Meet(int64_t case_index, const Observation& seen) {
   cases.Add(case_index);
   if (seen.conformity == Conformity::kConforms) ++kept;
-  if (OutcomeTally* one = RoomFor(seen.outcome, outcomes)) one->cases.Add(case_index);
+  if (OutcomeTally* one = RoomFor(seen.outcome, outcomes, false)) one->cases.Add(case_index);
 }
 
 void SituationTally::Weigh(const std::string& outcome, const Judgement& judgement, bool fails) {
   Worsen(worst, judgement);
-  if (OutcomeTally* one = fails ? RoomFor(outcome, outcomes) : nullptr) {
+  if (OutcomeTally* one = fails ? RoomFor(outcome, outcomes, true) : nullptr) {
     one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
   }
 }
 
 void SituationTally::Add(int64_t case_index, const Observation& seen, const Judgement& judgement,
                          bool fails) {
-  Meet(case_index, seen);
   Weigh(seen.outcome, judgement, fails);
+  Meet(case_index, seen);
   if (fails) failing.Add(case_index);
 }
 
@@ -125,7 +127,7 @@ void SituationTally::Merge(const SituationTally& later) {
   kept += later.kept;
   Worsen(worst, later.worst);
   for (const OutcomeTally& from : later.outcomes) {
-    OutcomeTally* one = RoomFor(from.outcome, outcomes);
+    OutcomeTally* one = RoomFor(from.outcome, outcomes, IsFinding(from.finding));
     if (one == nullptr) continue;
     one->cases.count += from.cases.count;
     one->finding = Worse(one->finding, from.finding);

@@ -109,6 +109,9 @@ TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
   EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
   EXPECT_EQ(met.outcomes.front().outcome, "0");
   EXPECT_EQ(met.cases.count, 100);
+  tally.Add(100, Seen(Conformity::kDeparts, "wrong"), weighing_);
+  EXPECT_EQ(met.outcomes.back().outcome, "wrong") << "but each finding";
+  EXPECT_EQ(met.outcomes.back().cases.count, 1);
 }
 
 TEST_F(Tallies, ATargetWithoutAClaimOfCompatibilityMayDiffer) {
