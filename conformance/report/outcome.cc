@@ -101,13 +101,11 @@ std::string CasesLeftOut(Reports reports) {
   return cases == 0 ? "" : fmt::format("; {} cases {}", cases, kLeftOut);
 }
 
-// The functions that a library or a driver lacks. What a service lacks has other words.
+// The functions that a library or a driver lacks.
 std::vector<std::string> LackingFunctions(Reports reports) {
   std::vector<std::string> functions;
   for (const TargetReport& report : reports) {
-    for (const std::string& name : report.target.not_offered) {
-      if (name.starts_with("cmap_")) AddIfNew(name, functions);
-    }
+    for (const std::string& name : report.target.LackingFunctions()) AddIfNew(name, functions);
   }
   return functions;
 }

@@ -56,7 +56,7 @@ void Progress::Update(int64_t done, int64_t total) {
 
 void Progress::SayFinding(const std::string& line) {
   ++findings_;
-  Say(line);
+  if (!line.empty()) Say(line);
 }
 
 void Progress::Say(const std::string& line) {

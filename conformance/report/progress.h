@@ -39,7 +39,7 @@ class Progress {
   void Update(int64_t done, int64_t total);
   // Prints a line that stays.
   void Say(const std::string& line);
-  // Prints a line that stays, and counts a finding.
+  // Counts a finding, and prints a line that stays, unless it is empty.
   void SayFinding(const std::string& line);
   void End();
 

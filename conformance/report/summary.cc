@@ -94,13 +94,15 @@ class Summary {
     WriteUnmet();
     WriteMended();
     WriteCauses();
-    WriteLacking();
+    // More cases are not generated for a target that fails.
+    if (!fails_) WriteLacking();
     for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
       if (!report.trouble.empty()) {
         out_ += fmt::format("{}: not complete: {}\n", report.target.name, report.trouble);
       }
     }
+    if (fails_ && !check_.identity.command.empty()) WriteNext();
     if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.asking).line + "\n";
     return WrapLines(out_, options_.width);
   }
@@ -160,7 +162,9 @@ class Summary {
       }
     }
     width = narrow ? cell + 1 : width + 2;
-    const std::string codes = FormatCodesSeen(reports_, {.title = width, .cell = cell}, options_);
+    // The causes need the room.
+    const std::string codes =
+        fails_ ? "" : FormatCodesSeen(reports_, {.title = width, .cell = cell}, options_);
     if (rows.empty()) {
       out_ += codes.empty() ? "" : "\n" + codes;
       return;
@@ -283,10 +287,9 @@ class Summary {
                  mended);
       }
     }
-    for (size_t i = 0; i < std::min(mended.size(), kMendedNamed); ++i) out_ += mended[i] + "\n";
-    if (mended.size() > kMendedNamed) {
-      out_ += fmt::format("and {} more fixed (-v)\n", mended.size() - kMendedNamed);
-    }
+    const size_t most = fails_ ? 1 : kMendedNamed;
+    for (size_t i = 0; i < std::min(mended.size(), most); ++i) out_ += mended[i] + "\n";
+    if (mended.size() > most) out_ += fmt::format("and {} more fixed (-v)\n", mended.size() - most);
   }
 
   // Writes each cause once, even if several targets show it.
@@ -310,17 +313,33 @@ class Summary {
     for (const auto& [clause, one] : told) {
       const auto& [cause, targets, debug] = one;
       if (number == kCausesShown) {
-        out_ += fmt::format("\nand {} more (-v)\n", Count(told.size() - number, "cause"));
+        out_ += fmt::format("and {} more (-v)\n", Count(told.size() - number, "cause"));
         break;
       }
-      out_ += fmt::format("\n{}. {}: fails in {} of {} ({})\n", ++number, cause->clause,
-                          cause->cases, Count(cause->of, "case"), targets);
+      if (number == 0) out_ += "\n";
+      out_ += fmt::format("{}. {}: fails in {} of {} ({})\n", ++number, cause->clause, cause->cases,
+                          Count(cause->of, "case"), targets);
       if (!cause->detail.empty()) out_ += fmt::format("   {}\n", cause->detail);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
-      if (!debug.empty()) out_ += fmt::format("   debug: {}\n", debug);
+      if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
       if (!cause->also.empty())
         out_ += "   by the same cases: " + Few(cause->also, kAlsoNamed) + "\n";
     }
+  }
+
+  void WriteNext() {
+    const auto keeps_pages = [](const TargetReport& report) {
+      return std::ranges::none_of(report.results,
+                                  [](const Result& one) { return IsFinding(one.verdict); });
+    };
+    out_ += "\n";
+    if (std::ranges::all_of(reports_, keeps_pages)) {
+      out_ +=
+          "It keeps the manual pages, and only differs from corosync where they are silent; "
+          "`compatible: no` in its expectations allows that.\n";
+    }
+    out_ += "next: fix the first cause, or record what is on purpose, for --expectations: " +
+            check_.identity.command + " --update-expectations=new-expectations.yaml\n";
   }
 
   void WriteLacking() {
@@ -335,6 +354,8 @@ class Summary {
   const CheckResults& check_;
   const std::vector<TargetReport>& reports_;
   const TextOptions& options_;
+  const bool fails_ =
+      std::ranges::any_of(reports_, [](const TargetReport& one) { return IsBad(one); });
   std::string out_;
 };
 

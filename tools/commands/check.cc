@@ -80,6 +80,7 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
   }
   const auto baseline = ReadBaseline(search.baseline);
   if (!baseline) return Error(baseline.error());
+  options.check.is_brief = search.clause == "*" && !options.verbose;
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);

@@ -64,7 +64,8 @@ class Check {
     search_.seed = search_.seed.value_or(1);
     if (auto fits = CheckSearchOptions(search_); !fits) return Error(fits.error());
     if (auto fits = CheckClauseGlob(search_.clause); !fits) return Error(fits.error());
-    auto expectations = ReadExpectations(options_.expectations);
+    auto expectations =
+        ReadExpectations(options_.expectations, !options_.target.service_command.empty());
     if (!expectations) return Error(expectations.error());
     expectations_ = std::move(*expectations);
     TargetOptions target = options_.target;
@@ -216,9 +217,11 @@ class Check {
       runner.findings_folder = findings_;
       runner.shard = search_.limits.shard;
       runner.shrink_deadline = options_.shrink_deadline;
-      runner.announce = [this](const std::string& line) { progress_.SayFinding(line); };
+      runner.announce = [this](const std::string& line) {
+        progress_.SayFinding(std::exchange(has_announced_, true) && options_.is_brief ? "" : line);
+      };
       runner.say = [this](const std::string& line) { progress_.Say(line); };
-      runner.show = runner.say;
+      if (!options_.is_brief) runner.show = runner.say;
       runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
       runner.fixed_cases = &RunFixedCases;
       runner.interrupted = [this] { return search_.limits.Stops(); };
@@ -260,6 +263,7 @@ class Check {
   std::vector<std::string> skipped_;
   std::string unchecked_;  // why a daemon that the user named is skipped
   int64_t few_cases_ = 0;
+  bool has_announced_ = false;
 };
 
 }  // namespace

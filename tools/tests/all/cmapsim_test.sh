@@ -264,7 +264,7 @@ call 0 check --service=sim --transport=shm --cases=5 -v
 
 unset TEST_UNDECLARED_OUTPUTS_DIR
 call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so"
-says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
+says '.handle_identifies by '
 prints 'cmap_initialize.handle_identifies: fails in '
 ends_with 'does not conform: * clauses: *'
 [[ -d cmapsim-findings ]] || fail "$last" 'no folder of findings'
