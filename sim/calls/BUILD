@@ -16,7 +16,10 @@ cc_library(
     srcs = glob(["composed/*.cc"]),
     # With -c opt, and with some distributions' compilers, the C library's headers have inline
     # versions of these functions: there vsyslog is a call of __vsyslog_chk.
-    copts = ["-U_FORTIFY_SOURCE"],
+    copts = [
+        "-U_FORTIFY_SOURCE",
+        "-fno-exceptions",  # see //sim/calls/counted:definitions
+    ],
     visibility = ["//visibility:public"],
     deps = [":calls"],
     alwayslink = 1,

@@ -23,7 +23,11 @@ cc_library(
     srcs = DEFINITIONS,
     # A program may have a malloc of its own: no call of ours is bound to ours when it is compiled.
     apart = ["memory.cc"],
-    copts = ["-U_FORTIFY_SOURCE"],
+    copts = [
+        "-U_FORTIFY_SOURCE",
+        # As in the C library, a thread can end inside a function that is declared noexcept.
+        "-fno-exceptions",
+    ],
     visibility = ["//visibility:public"],
     deps = [
         ":counted",
