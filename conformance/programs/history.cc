@@ -29,7 +29,7 @@ void ReadBegin(const TraceLine& line, Call& call) {
   call.mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
   call.given = FieldIn(line.rest, "value");
   call.handle = FieldIn(line.rest, "handle");
-  call.of_thread = !FieldIn(line.rest, "task").empty();
+  call.thread = FieldIn(line.rest, "task");
 }
 
 void ReadEnd(const TraceLine& line, Call& call) {
@@ -55,11 +55,15 @@ Call& CallerOf(std::string_view request, const std::map<std::string_view, size_t
 
 }  // namespace
 
+std::string TextOfCall(const Call& call) {
+  return FunctionOf(call.op) + (call.key.empty() ? "" : " of " + NameInTrace(call.key));
+}
+
 History HistoryIn(std::string_view trace) {
   History history;
   std::vector<Call>& calls = history.calls;
   std::map<std::string_view, size_t> begun;  // by the call's number
-  while (!trace.empty()) {
+  for (int64_t number = 1; !trace.empty(); ++number) {
     const TraceLine line = TakeLine(trace);
     const std::string_view first = line.Word(0);
     if (line.mark == '|' && first != "service") continue;
@@ -70,17 +74,20 @@ History HistoryIn(std::string_view trace) {
       begun[first] = calls.size();
       calls.emplace_back().op = *op;
       calls.back().begin_ns = now_ns;
+      calls.back().line = number;
       ReadBegin(line, calls.back());
     } else if (line.mark == '<') {
       const auto call = begun.find(first);
       if (call == begun.end()) continue;
       calls[call->second].end_ns = now_ns;
+      calls[call->second].end_line = number;
       ReadEnd(line, calls[call->second]);
       begun.erase(call);
     } else if (line.mark == '|' && !calls.empty()) {
       Call& caller = CallerOf(FieldIn(line.rest, "request"), begun, calls);
       caller.request = NumberIn(line.rest, "nth").value_or(0);
       caller.at_ns = now_ns;
+      ++caller.requests;
     } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
       history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
                                    FieldIn(line.rest, "track")});

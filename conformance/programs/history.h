@@ -26,17 +26,21 @@ struct Call {
   std::string key;          // of a tracker or an iterator: perhaps a prefix
   std::string_view name;    // the key that it passed, as in the trace
   std::string_view handle;  // of its connection, as in the trace
-  bool of_thread = false;   // another thread than the first has made it
+  std::string_view thread;  // that has made it; empty: the first
   int32_t mask = 0;         // of a tracker
   bool changes = false;     // by others, until the next call
   Nanos begin_ns = 0;
-  Nanos end_ns = INT64_MAX;    // INT64_MAX: it never returned
+  Nanos end_ns = INT64_MAX;  // INT64_MAX: it never returned
+  int64_t line = 0;          // of the trace, from 1
+  int64_t end_line = INT64_MAX;
+  int requests = 0;
   int64_t request = 0;         // the last request that it made; 0: none
   Nanos at_ns = 0;             // when the service got that
   std::string_view result;     // a part of the trace
   std::string_view given;      // the value that it set, as in the trace
   std::optional<Value> value;  // what it returned
 
+  [[nodiscard]] bool of_thread() const { return !thread.empty(); }
   [[nodiscard]] bool IsOk() const { return result == "CS_OK"; }
   // Tells whether it returned an error that says nothing about the map.
   [[nodiscard]] bool Failed() const {
@@ -52,6 +56,9 @@ struct Call {
   [[nodiscard]] bool Changes() const { return ChangesKey(op); }
   [[nodiscard]] bool Connected() const { return MakesConnection(op) && IsOk(); }
 };
+
+// "cmap_get of app.limit"
+[[nodiscard]] std::string TextOfCall(const Call& call);
 
 // Of a tracker.
 struct Callback {

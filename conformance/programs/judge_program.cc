@@ -169,9 +169,13 @@ class Judge {
   // A failed cmap_get_string may leave a pointer to freed memory (docs/corosync/findings.md).
   [[nodiscard]] bool FreesLeftovers() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
-    return std::ranges::any_of(run_.history().calls, [](const Call& call) {
-      return call.op == Op::kGetString && !call.result.empty() && !call.IsOk();
-    });
+    const std::vector<Call>& calls = run_.history().calls;
+    const auto last = std::find_if(calls.rbegin(), calls.rend(),
+                                   [](const Call& call) { return call.op == Op::kGetString; });
+    // It allocates after its first reply. A second request need not have reached the service.
+    return last != calls.rend() && !last->result.empty() && !last->IsOk() &&
+           (last->requests > 1 || (last->requests == 1 && last->Failed())) &&
+           !SharedHandleIn(baseline_, trial_, run_);
   }
 
   // Finds the first call with a finalized handle.
@@ -255,8 +259,31 @@ class Judge {
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
-             (!baseline_.statements.IsOfMap(line) || baseline_.words.Says(Topic::kBadHealth, line));
+             (!baseline_.statements.IsOfMap(line) ||
+              baseline_.words.Says(Topic::kBadHealth, line) || TurnsOff(line));
     });
+  }
+
+  // Tells whether the line has 0 in place of the usual 1, and the other lines about the map vanish.
+  [[nodiscard]] bool TurnsOff(const std::string& line) const {
+    const LineShape shape = ShapeOf(line);
+    const LineCounts usual = baseline_.Shown(baseline_.run);
+    const auto was_on = [&](std::string_view number) {
+      const auto at = static_cast<size_t>(number.data() - line.data());
+      return number.starts_with('0') && usual.contains(std::string(line).replace(at, 1, "1"));
+    };
+    if (std::ranges::none_of(shape.numbers, was_on)) return false;
+    std::map<std::string, int64_t> vanished;  // by shape
+    for (const auto& [other, count] : usual) {
+      if (baseline_.statements.IsOfMap(other)) vanished[ShapeOf(other).text] += count;
+    }
+    vanished.erase(shape.text);
+    for (const auto& [other, count] : output_) {
+      if (const auto at = vanished.find(ShapeOf(other).text); at != vanished.end())
+        at->second -= baseline_.statements.IsOfMap(other) ? count : 0;
+    }
+    return !vanished.empty() &&
+           std::ranges::all_of(vanished, [](const auto& one) { return one.second > 0; });
   }
 
   static std::string WithoutDigits(std::string line) {

@@ -30,7 +30,7 @@ inline namespace programs {
   X(kLostChange,  "lost change",       "It ends with status 0 and reports no error, but the service's map lacks what it should have changed.") \
   X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
   X(kUnexpected,  "not as expected",   "A run breaks an --expect-* option or --check.")    \
-  X(kStopped,     "silently stopped",  "It keeps running, but does not react to a change any more.")          \
+  X(kStopped,     "silently stopped",  "It does not react to a change any more.")                             \
   X(kNoRecovery,  "cannot recover",    "The service comes back, but the program does not notice its changes any more.") \
   X(kGivesUp,     "gives up",          "It does not repeat a request that corosync refuses while it synchronises.") \
   X(kVouches,     "misses a standstill", "It keeps sending heartbeats while corosync is frozen.") \
@@ -44,7 +44,7 @@ inline namespace programs {
   X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
   X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
   X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
-  X(kLeftOpen,    "left open",         "It keeps running, and has leaked connections, descriptors or files.")
+  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors or files.")
 // clang-format on
 
 enum class FindingKind : uint8_t {

@@ -14,6 +14,7 @@
 #include "conformance/programs/lines.h"
 #include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -232,6 +233,18 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 }  // namespace
 
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
+  auto finding = FindAny(trial, run, runner);
+  // After other trouble the map may differ, or libqb itself may mix up the replies.
+  const TroubleMeaning meaning = MeaningOf(trial);
+  if (finding && !meaning.surprises && !meaning.service_goes &&
+      (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
+    BlameSharedHandle(baseline_, trial, run, *finding);
+  }
+  return finding;
+}
+
+MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
+                               ProgramRunner& runner) {
   if (baseline_.daemon) {
     auto finding = JudgeProgram(baseline_, trial, run);
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
@@ -249,8 +262,8 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
   if (finding) return finding;
 
-  for (const auto judge :
-       {JudgeFinalState, JudgeFailedRead, JudgeCountedTwice, JudgeLostValue, JudgeServiceGone}) {
+  for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,
+                           JudgeLostValue, JudgeServiceGone}) {
     if (auto found = judge(baseline_, trial, run, twins)) return found;
   }
   return JudgeBurst(baseline_, trial, twins);

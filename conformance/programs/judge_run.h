@@ -33,6 +33,8 @@ class RunJudge {
                                   ProgramRunner& runner);
 
  private:
+  [[nodiscard]] MaybeFinding FindAny(const Trial& trial, const ProgramOutcome& run,
+                                     ProgramRunner& runner);
   [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
                                        ProgramRunner& runner);
   // Returns the baseline of a twin run. Null: the program could not be run.

@@ -106,6 +106,7 @@ struct ProcessPlace {
   CallStack stack;
   Nanos at = 0;
   int process = 0;
+  std::string command = {};  // for a shell; only of a process that the program has started
 };
 
 struct RunPlaces {

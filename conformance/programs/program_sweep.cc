@@ -12,6 +12,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -145,6 +146,7 @@ class ProgramSubject : public SweepSubject {
     if (!baseline_.daemon) {
       AddRepetitions(baseline_, trials);
       AddChanges(baseline_, trials);
+      AddNewKeys(baseline_, trials);
       AddBursts(baseline_, trials);
       AddLostSignals(baseline_, trials);
       AddSilence(baseline_, trials);

@@ -79,7 +79,7 @@ std::string HangIn(const ProgramOutcome& run) {
   for (const Call& call : run.history().calls) {
     if (call.end_ns != INT64_MAX || call.op == Op::kDispatch) continue;
     if (is_deadlock || run.end_ns - call.begin_ns >= kLong) {
-      return "cmap_" + std::string(OpName(call.op));
+      return FunctionOf(call.op);
     }
   }
   // Of the calls of other services a trace has only the requests.

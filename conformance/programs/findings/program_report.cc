@@ -102,6 +102,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
           ".\n";
   if (TroubleText(cause.trial) != cause.fault_in_id())
     text += "The id names one of these, and the plan has another.\n";
+  if (const std::string call = SentenceOnCall(cause); !call.empty())
+    text += "In the script, " + call + ".\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {
@@ -278,6 +280,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
       text += "  " + SentenceOnWrongPlace(cause) + "\n";
     if (const std::string into = SentenceOnInjection(cause); !into.empty())
       text += "  " + into + "\n";
+    if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
     for (const ProcessPlace* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;

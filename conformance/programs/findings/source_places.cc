@@ -27,11 +27,14 @@ bool EndsWhereWrong(FindingKind kind) {
   return kind == kCrash || (kind >= kNoEnd && kind <= kWaits);
 }
 
+std::string FileOf(const CallFrame& frame) {
+  return frame.module.substr(frame.module.rfind('/') + 1);
+}
+
 bool IsInOwnCode(const std::optional<ProcessPlace>& place) {
   const CallFrame* const own = place ? place->stack.OwnFrame() : nullptr;
   return own != nullptr && !place->stack.has_left_main &&
-         (!own->source.empty() ||
-          !IsInRuntime(SiteOf(own->module.substr(own->module.rfind('/') + 1))));
+         (!own->source.empty() || !IsInRuntime(SiteOf(FileOf(*own))));
 }
 
 struct WrongPlace {
@@ -168,6 +171,31 @@ std::string SentenceOnWrongPlace(const ProgramCause& cause) {
   const auto [wrong, verb] = WrongPlaceOf(cause);
   const std::string place = TextOfPlace(wrong);
   return place.empty() ? "" : wrong->stack.program + " " + verb + " in " + place;
+}
+
+std::string SentenceOnCall(const ProgramCause& cause) {
+  const ProcessPlace* const injected = WhereInjected(cause);
+  const std::optional<ProcessPlace>& next = cause.places.next;
+  const auto is_foreign = [](const ProcessPlace* place) {
+    const CallFrame* const own = place == nullptr ? nullptr : place->stack.OwnFrame();
+    return own != nullptr && (!place->command.empty() || IsInRuntime(SiteOf(FileOf(*own))));
+  };
+  if (!is_foreign(injected) && !is_foreign(WhereWrong(cause)) && !is_foreign(PointerTo(next)))
+    return {};
+  // The call in which the run leaves the baseline run, or else the next one, or else the last.
+  const int64_t line =
+      cause.finding.line > 0 ? cause.finding.line : FirstOtherLine(cause.baseline, cause.run);
+  const std::vector<Call>& calls = cause.run.history().calls;
+  const auto call = std::ranges::find_if(calls, [line](const Call& one) {
+    return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
+  });
+  std::string text =
+      calls.empty() ? "" : "the call is " + TextOfCall(call == calls.end() ? calls.back() : *call);
+  for (const ProcessPlace* const place : {injected, WhereWrong(cause)}) {
+    if (place != nullptr && !place->command.empty())
+      return text + (text.empty() ? "the command is " : ", in the command ") + place->command;
+  }
+  return text;
 }
 
 std::string FormatPlaces(const ProgramCause& cause) {

@@ -20,6 +20,9 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
 // "the plan injects its fault into cmap_get, which returns CS_ERR_BUSY". Empty: into no call.
 [[nodiscard]] std::string SentenceOnInjection(const ProgramCause& cause);
+// A place in an interpreter or in a tool tells the author of a script nothing. For those:
+// "the call is cmap_get of app.limit, in the command corosync-cmapctl -g app.limit".
+[[nodiscard]] std::string SentenceOnCall(const ProgramCause& cause);
 // "it crashes in main at client.c:19". Empty: it is not known.
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.

@@ -197,7 +197,10 @@ MaybeFinding JudgeFollowed(const Baseline& baseline, const Between& moment,
                               " again, so that it misses what changed meanwhile",
                           kNeverReads};
   }
-  if (moment.steps.size() > 1) {
+  const auto hears_of_new = [&key](const Call& call) {
+    return (call.mask & kTrackAdd) != 0 && call.Covers(key);
+  };
+  if (moment.steps.size() > 1 && std::ranges::none_of(run.history().calls, hears_of_new)) {
     return ProgramFinding{FindingKind::kStopped,
                           "it tracks " + key +
                               " without CMAP_TRACK_ADD, so that it does not hear " +

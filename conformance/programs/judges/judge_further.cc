@@ -176,9 +176,10 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
   if (owed.empty() || baseline.Done(run) != baseline.Done(*unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
-      "it goes on, but long after the fault it " + NotDone(baseline, owed) + " when " +
-          trial.steps.back().key.value_or(std::string()) +
-          " changes: perhaps a thread, or the part that listens, has ended at the error",
+      std::string(ExitsEarly(baseline, trial, run) ? "it ends as " + run.ending.text + ", and so "
+                                                   : "it goes on, but long after the fault it ") +
+          NotDone(baseline, owed) + " when " + trial.steps.back().key.value_or(std::string()) +
+          " changes",
       "deaf"};
   finding.library = LibraryFault(baseline, trouble, run, finding.kind);
   return finding;

@@ -60,22 +60,26 @@ class ResponseJudge {
   MaybeFinding JudgeLacking(const Response& response) {
     const std::vector<std::string> lacking = Lacking(response.lines, done_);
     if (lacking.empty()) return {};
-    const bool ended = run_.end_ns < response.at_ns;
-    // A long-running program must reconnect to a service that was away, whatever it prints.
-    if (told_ && (ended || !meaning_.service_goes || !response.last())) return {};
+    const bool ended = run_.end_ns < response.at_ns || ExitsEarly(baseline_, trial_, run_);
+    // A long-running program must reconnect to a service that was away, or fail, whatever it prints.
+    if (told_ && (!meaning_.service_goes || !response.last())) return {};
     for (const LineCounts& other : {response.late, response.alone}) {
       if (!other.empty() && Lacking(other, done_).empty()) return {};
     }
     if (std::ranges::count(run_.history().failed_steps, response.at_ns) > 0) return {};
     if (CameAndWent(response) || Overwrote(response)) return {};
     if (!Owes(response)) return {};
-    const Omission omission = ended ? Omission{} : OmissionFor(response);
+    if (ended && told_) return StatusZero(baseline_, run_, "follows no further change");
+    if (ended)
+      return ProgramFinding{FindingKind::kStopped,
+                            "it ends with status " +
+                                std::to_string(run_.ending.status.value_or(0)) +
+                                " and reports no error"};
+    const Omission omission = OmissionFor(response);
     const bool away = meaning_.service_goes || omission.connected_again;
-    const auto kind = away && !ended ? FindingKind::kNoRecovery : FindingKind::kStopped;
-    std::string detail = ended
-                             ? "it ends with status 0 and reports no error"
-                             : "it goes on, but " + NotDone(baseline_, lacking) + " after a change";
-    if (!ended && !response.key.empty()) detail += " of " + response.key;
+    const auto kind = away ? FindingKind::kNoRecovery : FindingKind::kStopped;
+    std::string detail = "it goes on, but " + NotDone(baseline_, lacking) + " after a change";
+    if (!response.key.empty()) detail += " of " + response.key;
     if (omission.text.empty()) return ProgramFinding{kind, std::move(detail)};
     return ProgramFinding{kind, omission.text + ". It" + detail.substr(2), omission.place};
   }

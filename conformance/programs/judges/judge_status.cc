@@ -5,6 +5,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim {
@@ -76,23 +77,35 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
   const auto is_message = [&](const std::string& line) { return IsMessage(baseline.words, line); };
   if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, is_message))) return {};
-  auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
-  said.insert(said.end(), added.begin(), added.end());
   const bool hears = gives_up || (!meaning.service_goes && !meaning.takes_time);
   std::string missing = MissingAnswer(baseline, run, hears);
   if (missing.empty() && (gives_up || baseline.run.end_ns < kSecond) &&
       ChangesNothing(baseline, run)) {
     missing = "makes none of its changes of the map";
   }
+  return missing.empty() ? MaybeFinding() : StatusZero(baseline, run, missing);
+}
+
+MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
+                        const std::string& missing) {
+  auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
+  const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
+  said.insert(said.end(), added.begin(), added.end());
   // The user may expect this message in place of the answer.
   const auto is_expected = [&baseline](const std::string& line) {
     return std::ranges::any_of(baseline.expected.output,
                                [&line](const ExpectedLine& one) { return one.pattern.IsIn(line); });
   };
-  if (said.empty() || missing.empty() || std::ranges::any_of(said, is_expected)) return {};
+  if (said.empty() || run.ending.status != 0 || std::ranges::any_of(said, is_expected)) return {};
   return WrongAnswer("it reports " + QuotedLine(said.front()) + " and " + missing +
                          ", but ends with status 0, which its caller takes for success",
                      kStatusZero, said.front());
+}
+
+bool ExitsEarly(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  const Nanos usual_ns =
+      baseline.signal_ns < 0 ? baseline.run.end_ns : LastSignal(PlanOf(baseline, trial));
+  return run.ending.kind == EndingKind::kExit && run.end_ns + kSecond < usual_ns;
 }
 
 }  // namespace programs

@@ -63,7 +63,7 @@ bool KeepsRhythm(const ProgramOutcome& usual, const ProgramOutcome& run) {
   constexpr Nanos kSame = 100 * kMillisecond;
   std::set<Nanos> times;
   for (const Call& call : usual.history().calls) {
-    if (call.of_thread) return false;
+    if (call.of_thread()) return false;
     if (call.Reads()) times.insert(call.begin_ns);
   }
   return std::ranges::all_of(run.history().calls, [&times](const Call& call) {
@@ -124,8 +124,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   }
 
   const auto found = [&](const std::string& line, const std::string& what) {
-    const std::string call =
-        calls.empty() ? "a request" : "cmap_" + std::string(OpName(failed->op));
+    const std::string call = calls.empty() ? "a request" : FunctionOf(failed->op);
     return ProgramFinding{
         .kind = FindingKind::kWrongAnswer,
         .detail = call + " fails, and it reports no error, but shows " + QuotedLine(line) + what,

@@ -82,6 +82,25 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 [[nodiscard]] MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run);
 
+// The finding for a run that has reported an error and exited with 0. `missing`: what it has not
+// done. Nothing: the user expects that message.
+[[nodiscard]] MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
+                                      const std::string& missing);
+// Tells whether the program has exited long before it does without the trouble.
+[[nodiscard]] bool ExitsEarly(const Baseline& baseline, const Trial& trial,
+                              const ProgramOutcome& run);
+
+// --- judge_threads.cc
+
+// Says which requests of two threads overlap on one handle, if one of them then has an outcome
+// that it never has in the baseline run. libcmap has no lock between a request and its reply.
+[[nodiscard]] std::optional<std::string> SharedHandleIn(const Baseline& baseline,
+                                                        const Trial& trial,
+                                                        const ProgramOutcome& run);
+// Gives the finding that cause, in place of any other, if the run shows it.
+void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                       ProgramFinding& finding);
+
 // --- judge_values.cc: values that the map does not have
 
 // Finds a program that silently shows a wrong value when it could not read a key that changes:

@@ -5,6 +5,11 @@
 #include <utility>
 
 #include "conformance/debug/unwind.h"
+#include "conformance/search/lists.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
+#include "sim/core/shell.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -13,7 +18,13 @@ namespace {
 
 ProcessPlace PlaceAt(const WorldStop& stop) {
   const StoppedThread thread = stop.subject();
-  return {StackOf(stop, thread), stop.moment().at, thread.process};
+  ProcessPlace place = {StackOf(stop, thread), stop.moment().at, thread.process};
+  if (thread.process == stop.first_process()) return place;
+  const auto words = stop.View(thread).and_then(
+      [](const ProcessView& view) { return ReadWhole(ProcOf(view.pid) + "/cmdline"); });
+  for (std::string_view rest = words ? *words : std::string_view(); !rest.empty();)
+    AddListed(place.command, ShellWord(TakeTo(rest, {"\0", 1})), " ");
+  return place;
 }
 
 std::span<const CallFrame> OwnFrames(const CallStack& stack) {

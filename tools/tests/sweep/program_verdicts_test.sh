@@ -45,6 +45,20 @@ reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
 reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
 END
 
+# --- a finding says what the trace shows
+while IFS='|' read -r client faults words; do
+  sweep 1 "$words" --faults="$faults" -- "$clients/${client}_wrong"
+  [[ $out != *'goes on'* && $out != *'forget the pointer'* ]] || fail "$last" 'says more than happens' "$out"
+  sweep 0 'no finding' --faults="$faults" -- "$clients/${client}_right"
+done <<'END'
+exits_when_lost|service kill*|follows no further change, but ends with status 0
+misses_new_key|peer set*|when the key nodelist.node.1.name is new, but does if it starts after that: it tracks without CMAP_TRACK_ADD
+shares_handle|host.send.delay|threads use one handle at once, and can get each other's replies: cmap_get_uint32 of
+hides_failure|service.reply.error*MEMORY|instead it prints "ring_seen 0"
+END
+sweep 1 'the call is cmap_initialize_map, in the command corosync-cmapctl -g totem.version' \
+  --faults='service.reply.error*MEMORY' -- sh -c 'corosync-cmapctl -g totem.version 2>/dev/null; true'
+
 # A complaint that comes with each failed call is no resignation, whatever its words.
 sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- bash -c \
   'exec "$0" app 2> >(sed -u "s/^app: error/cmap has returned/")' $clients/named_leader_wrong

@@ -1,0 +1,64 @@
+#include <algorithm>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/programs/judges/judges.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// An error that the fault has caused says nothing about threads, and neither does a value that a
+// later change has given the key.
+bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& trial,
+                   const ProgramOutcome& run) {
+  if (call.result.empty()) return run.ending.kind == EndingKind::kCrash;
+  const auto only_delays = [](const Fault& fault) { return fault.delay_ns > 0; };
+  if (call.Failed() && !std::ranges::all_of(trial.faults, only_delays)) return false;
+  const auto is_like = [&call](const Call& usual) {
+    return usual.op == call.op && usual.name == call.name;
+  };
+  const auto agrees = [&](const Call& usual) {
+    return is_like(usual) && usual.result == call.result && usual.value == call.value;
+  };
+  const std::vector<Call>& usual = baseline.run.history().calls;
+  const bool is_current = call.value && ValueIn(run.keys, call.name) == FormatValue(*call.value);
+  return std::ranges::any_of(usual, is_like) && std::ranges::none_of(usual, agrees) && !is_current;
+}
+
+}  // namespace
+
+std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial& trial,
+                                          const ProgramOutcome& run) {
+  std::map<std::string_view, const Call*> longest;  // by handle: the request that ends last
+  for (const Call& call : run.history().calls) {
+    if (!SendsRequest(call.op) || call.handle.empty()) continue;
+    const Call*& before = longest[call.handle];
+    if (before != nullptr && before->end_line > call.line && before->thread != call.thread &&
+        (HasFalseReply(*before, baseline, trial, run) ||
+         HasFalseReply(call, baseline, trial, run))) {
+      return TextOfCall(call) + " begins during " + TextOfCall(*before);
+    }
+    if (before == nullptr || before->end_line < call.end_line) before = &call;
+  }
+  return {};
+}
+
+void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                       ProgramFinding& finding) {
+  const auto overlap = SharedHandleIn(baseline, trial, run);
+  if (!overlap) return;
+  // The words of a finding with a place name another cause.
+  const bool is_plain = finding.place.empty() || finding.place == kStatusZero;
+  finding.detail =
+      (is_plain ? finding.detail + ". Two" : "two") +
+      " threads use one handle at once, and can get each other's replies: " + *overlap +
+      "; give each thread a handle of its own, or lock it";
+  finding.place = "shared handle";
+  finding.library.clear();
+}
+
+}  // namespace programs
+}  // namespace cmapsim

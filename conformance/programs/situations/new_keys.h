@@ -1,0 +1,22 @@
+// Finds a program that shows the keys below a prefix and follows their changes, but misses a new one.
+#pragma once
+
+#include <vector>
+
+#include "conformance/programs/baseline.h"
+#include "conformance/programs/judge_program.h"
+#include "conformance/programs/outcome.h"
+#include "conformance/programs/trials/trials.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// Adds a trial for each such prefix, in which a key like one that the program shows appears.
+void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials);
+
+// The program must do something for these keys, if it shows them when it starts after them.
+[[nodiscard]] MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run, const TwinRunner& twins);
+
+}  // namespace programs
+}  // namespace cmapsim
