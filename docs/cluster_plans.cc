@@ -90,6 +90,10 @@ Json Definitions() {
         R"({"type": "string", "pattern": "^([-A-Za-z0-9._/:]|\\\\x[0-9A-Fa-f]{2}){3,255}$"})"},
        {"value", R"({"type": "string", "pattern": ":"})"}},
       {"key", "value"});
+  all["oracle"] = MapSchema(
+      {"string", "boolean", "object"},
+      {{"name", R"({"type": "string", "pattern": "^[A-Za-z][-A-Za-z0-9_.]*$"})"}, {"run", text}},
+      {"run"});
   all["step"] = StepSchema();
   return all;
 }

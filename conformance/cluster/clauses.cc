@@ -137,5 +137,21 @@ ErrorOr<void> CheckClauseGlob(const std::string& glob) {
   return Error("unknown clause " + Quoted(clause) + "; " + Suggestion(clause, ids));
 }
 
+std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
+  const std::string& name = plan.oracles.at(index).name;
+  if (name.empty() && plan.oracles.size() == 1) return kOracleId;
+  return kOracleId + ("/" + (name.empty() ? std::to_string(index + 1) : name));
+}
+
+ErrorOr<void> CheckOracleGlob(const std::string& glob, const ClusterPlan& plan) {
+  if (!glob.starts_with(kOracleId + std::string("/"))) return {};
+  std::string ids;
+  for (size_t i = 0; i < plan.oracles.size(); ++i) {
+    if (MatchesId(glob, IdOfOracle(plan, i))) return {};
+    ids += (i == 0 ? "; expected " : " or ") + IdOfOracle(plan, i);
+  }
+  return Error("--clause=" + glob + ": the plan has no such oracle" + ids);
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

@@ -1,6 +1,8 @@
 // What a cluster promises. `cmapsim explain` and docs/reference/cluster-plans.md show these words.
 #pragma once
 
+#include <algorithm>
+#include <cctype>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -9,6 +11,7 @@
 
 #include "conformance/spec/clause.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -44,6 +47,20 @@ struct ClusterClause {
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
+
+// The text as a part of an id, which also names files.
+[[nodiscard]] inline std::string WordForId(std::string_view text) {
+  std::string word(text);
+  std::ranges::replace_if(
+      word, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_' && c != '.'; }, '-');
+  return word;
+}
+
+inline constexpr char kOracleId[] = "command.expected/oracle";
+// That id, with the oracle's name or number. A plan's only oracle without a name has none.
+[[nodiscard]] std::string IdOfOracle(const ClusterPlan& plan, size_t index);
+// Fails if the glob is about oracles with certain names, and the plan has none of them.
+[[nodiscard]] ErrorOr<void> CheckOracleGlob(const std::string& glob, const ClusterPlan& plan);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -75,10 +75,10 @@ void RoundTimes(ClusterStep& step) {
 }
 
 // From the end: that leaves all before it as it was.
-void DropSteps(Shrinker<ClusterPlan>& shrinker) {
+void DropSteps(Shrinker<ClusterPlan>& shrinker, size_t kept) {
   const std::vector<ClusterStep>& steps = shrinker.best().steps;
-  for (size_t count = std::max<size_t>(steps.size() / 3, 1); count > 0; count /= 2) {
-    for (size_t end = steps.size(); end >= count; end -= count) {
+  for (size_t count = std::max<size_t>((steps.size() - kept) / 3, 1); count > 0; count /= 2) {
+    for (size_t end = steps.size(); end >= kept + count; end -= count) {
       shrinker.Try([&](ClusterPlan& plan) { RemoveSteps(plan, end - count, count); });
     }
   }
@@ -95,9 +95,17 @@ void DropSettings(Shrinker<ClusterPlan>& shrinker) {
   }
 }
 
-void SimplifySteps(Shrinker<ClusterPlan>& shrinker) {
+void DropNodesAndSettings(Shrinker<ClusterPlan>& shrinker) {
+  while (shrinker.Try(&RemoveLastNode)) {
+  }
+  shrinker.Try([](ClusterPlan& plan) { plan.turns = 0; });
+  shrinker.Try([](ClusterPlan& plan) { plan.talk = std::min(plan.talk, Talk::kLittle); });
+  DropSettings(shrinker);
+}
+
+void SimplifySteps(Shrinker<ClusterPlan>& shrinker, size_t kept) {
   const ClusterPlan& best = shrinker.best();
-  for (size_t i = 0; i < best.steps.size(); ++i) {
+  for (size_t i = kept; i < best.steps.size(); ++i) {
     for (int node = 0; node < best.size() && !best.steps[i].changes_links(); ++node) {
       if (std::popcount(best.steps[i].nodes) < 2) break;
       shrinker.Try([&](ClusterPlan& plan) { plan.steps[i].nodes &= ~Only(node); });
@@ -109,22 +117,19 @@ void SimplifySteps(Shrinker<ClusterPlan>& shrinker) {
 }  // namespace
 
 ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
-                              const std::function<bool(const ClusterPlan&)>& shows) {
+                              const std::function<bool(const ClusterPlan&)>& shows,
+                              const std::optional<ClusterPlan>& given) {
   Shrinker<ClusterPlan> shrinker(std::move(first), shows, [&] { return shrinker.tried() >= runs; });
-  shrinker.Repeat([&shrinker] {
-    DropSteps(shrinker);
-    while (shrinker.Try(&RemoveLastNode)) {
-    }
-    shrinker.Try([](ClusterPlan& plan) { plan.turns = 0; });
-    shrinker.Try([](ClusterPlan& plan) { plan.talk = std::min(plan.talk, Talk::kLittle); });
-    DropSettings(shrinker);
-    shrinker.Try([](ClusterPlan& plan) {
-      plan.jitter = 0;
-      if (std::ranges::count(plan.steps, Verb::kJitter, &ClusterStep::verb) == 0) {
-        plan.ordered = false;
-      }
+  const size_t kept = given ? given->steps.size() : 0;
+  shrinker.Repeat([&] {
+    DropSteps(shrinker, kept);
+    if (!given) DropNodesAndSettings(shrinker);
+    shrinker.Try([&](ClusterPlan& plan) {
+      plan.jitter = given ? given->jitter : 0;
+      if (std::ranges::count(plan.steps, Verb::kJitter, &ClusterStep::verb) == 0)
+        plan.ordered = given && given->ordered;
     });
-    SimplifySteps(shrinker);
+    SimplifySteps(shrinker, kept);
   });
   return shrinker.best();
 }

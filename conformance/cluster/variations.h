@@ -29,7 +29,15 @@ struct DrawOptions {
   Timing timing = {};  // of `base`
   int rings = 1;
   uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
+  std::vector<Verb> left_out = {};  // of kDrawnFaults, with `base`
 };
+
+// The kinds of faults that follow the user's steps.
+inline constexpr Verb kDrawnFaults[] = {
+    Verb::kCut,         Verb::kLatency, Verb::kJitter, Verb::kLoss,  Verb::kMtu,
+    Verb::kRate,        Verb::kDown,    Verb::kKill,   Verb::kStop,  Verb::kKillCorosync,
+    Verb::kKillProgram, Verb::kFreeze,  Verb::kPause,  Verb::kClock, Verb::kReload,
+    Verb::kRejoin,      Verb::kFail};
 
 // The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options);
@@ -49,8 +57,10 @@ void DrawCalls(uint64_t seed, ClusterPlan& plan);
                                                   const ClusterTrace& baseline);
 
 // Takes steps, settings and nodes away while `shows` holds. Asks it at most `runs` times.
+// `given`: the user's plan that it was made from, whose steps, settings and nodes stay.
 [[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
-                                            const std::function<bool(const ClusterPlan&)>& shows);
+                                            const std::function<bool(const ClusterPlan&)>& shows,
+                                            const std::optional<ClusterPlan>& given = {});
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <string>
@@ -95,7 +96,8 @@ std::string AnyValue(const NamedField& field, Random& random) {
 
 TEST(ClusterPlans, KeepEachFieldOfEachKindOfStep) {
   const std::string head = "cmapsim: 1\nnodes: [a, b, c]\nrings: 8\ntalk: much\ncib: " +
-                           FileWith("steps.xml", CibWith(Primitive("vip"))) + "\nsteps:\n  - ";
+                           FileWith("steps.xml", CibWith(Primitive("vip"))) +
+                           "\nprograms: [t, u, v, w, x, y, z]\nsteps:\n  - ";
   Random random(1);
   for (size_t i = 0; i < 30 * StepRows().size(); ++i) {
     const StepRow& row = StepRows()[i % StepRows().size()];
@@ -204,8 +206,8 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
   EXPECT_GT(ordered, 300);
   EXPECT_LT(ordered, 400);
   for (const StepRow& row : StepRows()) {
-    const bool is_generated =
-        row.target != StepRow::kPart && row.name() != "run" && row.name() != "reset";
+    const bool is_generated = row.target != StepRow::kPart && row.name() != "run" &&
+                              row.name() != "reset" && !row.name().starts_with("kill_");
     EXPECT_EQ(verbs.contains(row.verb), is_generated) << row.name();
   }
 }
@@ -227,6 +229,23 @@ TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {
       EXPECT_EQ(plan.nodes, base.nodes);
       EXPECT_EQ(plan.steps.at(0), base.steps[0]);
       ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
+    }
+  }
+}
+
+TEST(DrawnClusters, KeepTheUsersEndAndHaveOnlyTheChosenFaults) {
+  const ClusterPlan base = Parsed("cmapsim: 1\nnodes: 3\nprograms: [x, y]\nuntil: 90s");
+  for (const Verb chosen : {Verb::kKillCorosync, Verb::kKillProgram, Verb::kCut}) {
+    DrawOptions options = {.base = base, .timing = RulesOf(base, "").timing};
+    std::ranges::remove_copy(kDrawnFaults, std::back_inserter(options.left_out), chosen);
+    for (uint64_t seed = 0; seed < 30; ++seed) {
+      const ClusterPlan plan = DrawClusterPlan(seed, options);
+      const std::string text = FormatClusterPlan(plan);
+      ASSERT_EQ(Parsed(text), plan) << text;
+      EXPECT_EQ(plan.until, base.until);
+      for (const Verb fault : kDrawnFaults)
+        EXPECT_EQ(std::ranges::count(plan.steps, fault, &ClusterStep::verb) > 0, fault == chosen)
+            << text;
     }
   }
 }

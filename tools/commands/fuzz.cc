@@ -38,6 +38,7 @@ struct FuzzCommandOptions {
   ProgramLine program;
   SearchOptions search;
   std::string corpus;
+  std::string faults = "*";
   std::vector<std::string> cluster;  // its plan, or its files
 };
 
@@ -205,6 +206,9 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   fuzz.AddOption("plan", "PLAN|FILE...", options->cluster,
                  "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "
                  "(default: clusters are generated, too)");
+  fuzz.AddOption("--faults", "GLOB,...", options->faults,
+                 "With your cluster: inject only the steps whose names match, such as 'cut,kill*' "
+                 "(default: *)");
   AddProgramOptions(fuzz, options->program);
   fuzz.AddOption(
       "--corpus", "DIR", options->corpus,
@@ -219,10 +223,10 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   return {&fuzz, [options] {
             SearchOptions& search = options->search;
             return StatusOfSearch(
-                search,
-                search.line->form() == kFuzzClusters
-                    ? FuzzClusters(search, options->program.corosync.build, options->cluster)
-                    : Fuzz(*options));
+                search, search.line->form() == kFuzzClusters
+                            ? FuzzClusters(search, options->program.corosync.build, options->faults,
+                                           options->cluster)
+                            : Fuzz(*options));
           }};
 }
 

@@ -225,6 +225,17 @@ sh_test(
     tags = NO_SANITIZER + ["no-sandbox"],
 )
 
+sh_test(
+    name = "new_library_test",
+    size = "large",
+    srcs = ["check/new_library_test.sh"],
+    data = COMMAND + [
+        "//fixtures/reimplementation:libcmap.so.4",
+        "//fixtures/wrong:libraries",
+    ],
+    tags = NO_SANITIZER,
+)
+
 [sh_test(
     name = name,
     size = "large",
@@ -236,6 +247,7 @@ sh_test(
     tags = NO_SANITIZER + ["no-sandbox"],
 ) for name in [
     "cluster_failures_test",
+    "cluster_invariants_test",
     "cluster_pacemaker_test",
     "cluster_runs_test",
     "cluster_summary_test",

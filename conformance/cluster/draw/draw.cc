@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <bit>
 #include <initializer_list>
+#include <span>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/search/lists.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {
@@ -28,7 +31,6 @@ class Drawer {
       plan_ = *options_.base;
       timing_ = options_.timing;
       wait_ = kSecond;
-      plan_.until = 0;
       given_ = plan_.steps.size();
     } else {
       DrawCluster();
@@ -40,10 +42,11 @@ class Drawer {
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
       DrawOrder(has_own_jitter);
-      if (!plan_.cib.empty()) return WithDrawnFailures(std::move(plan_), options_.rings, seed_);
+      if (!plan_.cib.empty())
+        return WithDrawnFailures(std::move(plan_), options_.rings, seed_, options_.left_out);
       random_ = Random(seed_);
     }
-    for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());
+    for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
     if (Chance(85)) Add({.verb = Verb::kHeal});
     if (dead_ != 0 && Chance(50)) Start(dead_);
     if (options_.base) return std::move(plan_);
@@ -163,6 +166,7 @@ class Drawer {
 
   Episode DrawEpisode() {
     if (has_options_ && Chance(50)) return &Drawer::MovePartition;
+    if (options_.base && Chance(30)) return Pick({&Drawer::KillCorosync, &Drawer::KillProgram});
     return Pick({&Drawer::Partition,         &Drawer::Partition,     &Drawer::Partition,
                  &Drawer::MovePartition,     &Drawer::CutOddly,      &Drawer::CutOddly,
                  &Drawer::SpoilLinks,        &Drawer::SpoilLinks,    &Drawer::LoseAndEnd,
@@ -174,6 +178,11 @@ class Drawer {
 
   void Add(ClusterStep step) {
     if (plan_.talk == Talk::kNone && step.has(StepRow::kNeedsTalk)) return;
+    if (IsListed(step.verb, options_.left_out)) {
+      when_ = Phase::kNone;
+      at_ = 0;
+      return;
+    }
     // As the reader of plans has it.
     if (step.changes_links() && step.nodes == plan_.all() && step.others == 0) step.nodes = 0;
     step.wait = std::exchange(wait_, 0);
@@ -365,6 +374,29 @@ class Drawer {
     if (!MaybeStrike(nodes, 50)) Wait(Lasting());
   }
 
+  // What a unit with `Restart=` does at once, an administrator does later, or never.
+  void MaybeRestart(NodeSet node) {
+    Wait(Chance(40) ? Between(0, kSecond) : Lasting());
+    if (Chance(25)) return;
+    Start(node);
+    if (!MaybeStrike(node, 20)) Wait(Lasting());
+  }
+
+  void KillCorosync() {
+    const NodeSet node = One();
+    End(Verb::kKillCorosync, node);
+    MaybeRestart(node);
+  }
+
+  void KillProgram() {
+    const NodeSet node = One();
+    const size_t programs = plan_.ProgramsOf(std::countr_zero(node)).size();
+    if (programs == 0) return KillCorosync();
+    const auto program = 1 + static_cast<int>(random_.Below(programs));
+    Add({.verb = Verb::kKillProgram, .nodes = node, .program = program});
+    MaybeRestart(node);
+  }
+
   void StartOutdated() {
     if (options_.base) return Restart();
     const NodeSet node = One();
@@ -418,6 +450,21 @@ class Drawer {
   void Play(Episode episode) {
     MaybeSay();
     (this->*episode)();
+  }
+
+  // Takes back the episodes in which only kinds are injected that the user has left out.
+  void PlayWithFault() {
+    constexpr int kMostTries = 2000;
+    const auto before = std::tuple(plan_.steps, wait_, dead_);
+    for (int tries = 0; tries < kMostTries; ++tries) {
+      Play(DrawEpisode());
+      const auto is_fault = [](const ClusterStep& step) {
+        return IsListed(step.verb, kDrawnFaults);
+      };
+      const auto added = std::span(plan_.steps).subspan(std::get<0>(before).size());
+      if (options_.left_out.empty() || std::ranges::any_of(added, is_fault)) return;
+      std::tie(plan_.steps, wait_, dead_) = before;
+    }
   }
 
   Random random_;

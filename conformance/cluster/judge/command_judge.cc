@@ -123,7 +123,7 @@ class CommandJudge : public EventJudge {
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
       verdicts_.LeaveOut({now}, Omission::kAsked, "command.expected", "what the oracles say",
-                         "they run beside each corosync of a cluster that has come back");
+                         "the cluster does not recover before the end");
     }
   }
 
@@ -141,6 +141,7 @@ class CommandJudge : public EventJudge {
     bool blamed = false;   // for a crash or a sanitizer's report
     std::set<int> signals = {};
     std::string output = {};
+    std::vector<std::string> last_lines = {};    // of an oracle
     std::optional<MissingProgram> missing = {};  // the last one
     SanitizerLines sanitizer = {};
   };
@@ -155,7 +156,7 @@ class CommandJudge : public EventJudge {
   [[nodiscard]] std::string TextOf(const Key& key) const {
     if (key.source == Source::kService) return std::string(kServices.at(key.index).program);
     if (key.source == Source::kProgram) return plan_.ProgramsOf(key.node).at(key.index);
-    return key.source == Source::kOracle ? plan_.oracles.at(key.index)
+    return key.source == Source::kOracle ? plan_.oracles.at(key.index).command
                                          : plan_.steps.at(key.index).command;
   }
   // With `prints` and `status`.
@@ -209,6 +210,11 @@ class CommandJudge : public EventJudge {
     Report(key, command.sanitizer.Take(event, line), command);
     OnMessage(event, key, line);
     if (!WantedOf(key).prints.empty()) command.output += line + "\n";
+    constexpr size_t kMostLines = 10;
+    if (key.source != Source::kOracle || line.empty()) return;
+    if (command.last_lines.size() == kMostLines)
+      command.last_lines.erase(command.last_lines.begin());
+    command.last_lines.push_back(line);
   }
 
   // In a pipe, a list or the background, the status does not show that a program is missing.
@@ -292,12 +298,15 @@ class CommandJudge : public EventJudge {
     const ClusterStep wanted = WantedOf(key);
     const std::string text = Quoted(TextOf(key));
     const std::string id =
-        key.source == Source::kStep ? "command.expected/step" : "command.expected/oracle";
+        key.source == Source::kStep ? "command.expected/step" : IdOfOracle(plan_, key.index);
+    const std::vector<std::string>& lines = commands_[key].last_lines;
     if (commands_[key].output.find(wanted.prints) == std::string::npos) {
       verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints));
     } else if (wanted.status >= 0 && status != wanted.status) {
       verdicts_.Find(event, id,
-                     fmt::format("{} ends with status {}, not {}", text, status, wanted.status));
+                     fmt::format("{} ends with status {}, not {}{}", text, status, wanted.status,
+                                 lines.empty() ? "" : ": " + lines.back()),
+                     0, lines.size() > 1 ? lines : std::vector<std::string>());
     }
   }
 

@@ -173,6 +173,10 @@ class DaemonJudge : public EventJudge {
       if (!step.is_on(i)) continue;
       has_daemon = has_daemon || home.daemon.runs;
       if (step.row().target == StepRow::kInterface) home.down = home.daemon.was_down = true;
+      if (step.has(StepRow::kKillsDaemon)) {
+        home.daemon.signals.insert(SIGKILL);
+        home.daemon.stops = true;
+      }
       if (step.has(StepRow::kRestoresLinks)) home.down = false;
       if (step.has(StepRow::kReloadsSections)) {
         home.file += step.sections;

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,6 +13,7 @@
 #include <variant>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/missing_program.h"
 #include "conformance/cluster/judge/recovery_log.h"
@@ -166,14 +166,6 @@ void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdic
 // A client can notice what a daemon does before the first process has read it in the log. So the
 // verdict on the client waits this long.
 inline constexpr Nanos kLogDelay = 100 * kMillisecond;
-
-// The text as a part of an id, which also names files.
-[[nodiscard]] inline std::string WordForId(std::string_view text) {
-  std::string word(text);
-  std::ranges::replace_if(
-      word, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_' && c != '.'; }, '-');
-  return word;
-}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "conformance/search/lists.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {
@@ -32,7 +33,9 @@ void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& f
 }
 
 std::optional<ClusterStep> RepairOf(const ClusterStep& step) {
-  if (step.verb == Verb::kKill) return ClusterStep{.verb = Verb::kStart, .nodes = step.nodes};
+  if (step.verb == Verb::kKill || step.verb == Verb::kKillCorosync ||
+      step.verb == Verb::kKillProgram)
+    return ClusterStep{.verb = Verb::kStart, .nodes = step.nodes};
   if (step.verb == Verb::kCut) return ClusterStep{.verb = Verb::kHeal};
   if (step.part.starts_with('/')) return ClusterStep{.verb = Verb::kRepair, .part = step.part};
   return std::nullopt;
@@ -72,9 +75,18 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
   return failures;
 }
 
-ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed) {
+ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed,
+                              const std::vector<Verb>& left_out) {
   Random random(seed);
-  const std::vector<ClusterFailure> failures = SingleFailures(plan, rings, {});
+  std::vector<ClusterStep> failures;
+  for (const ClusterFailure& one : SingleFailures(plan, rings, {})) failures.push_back(one.step);
+  for (int node = 0; node < std::popcount(plan.members()); ++node) {
+    failures.push_back({.verb = Verb::kKillCorosync, .nodes = Only(node)});
+    for (int program = 1; program <= std::ssize(plan.ProgramsOf(node)); ++program)
+      failures.push_back({.verb = Verb::kKillProgram, .nodes = Only(node), .program = program});
+  }
+  std::erase_if(failures, [&](const ClusterStep& step) { return IsListed(step.verb, left_out); });
+  if (failures.empty()) return plan;
   // The second failure comes while the cluster deals with the first, or after that.
   const auto add = [&](ClusterStep step) {
     constexpr uint64_t kLongest[] = {1'000, 15'000, 15'000, 90'000};
@@ -82,10 +94,9 @@ ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed) {
     step.wait = static_cast<Nanos>(100 + random.Below(longest)) * kMillisecond;
     plan.steps.push_back(std::move(step));
   };
-  plan.until = 0;
   std::vector<ClusterStep> repairs;
   for (uint64_t left = 2 + random.Below(3); left > 0; --left) {
-    const ClusterStep& step = failures[random.Below(failures.size())].step;
+    const ClusterStep& step = failures[random.Below(failures.size())];
     add(step);
     const std::optional<ClusterStep> repair = RepairOf(step);
     if (repair && random.Below(3) == 0) {

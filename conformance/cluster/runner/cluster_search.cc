@@ -131,7 +131,8 @@ class Searcher {
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
       const Found& found = *all[static_cast<size_t>(i)];
-      const ClusterPlan plan = ShrinkFor(found.id, found.smallest, builds_, settings_.shrink_runs);
+      const ClusterPlan plan =
+          ShrinkFor(found.id, found.smallest, builds_, settings_.shrink_runs, search_.given);
       return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
     };
     auto done = InProcesses(std::ssize(all), settings_.limits.jobs, shrink,
@@ -190,7 +191,7 @@ class Searcher {
 }  // namespace
 
 ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
-                      int runs) {
+                      int runs, const std::optional<ClusterPlan>& given) {
   const auto shows = [&](const ErrorOr<ClusterRun>& run) {
     return run && !WasInterrupted() &&
            std::ranges::count(run->trace.findings(), id, &ev::Finding::id) > 0;
@@ -198,14 +199,15 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
   CheckpointStore store;
   ClusterPlan best = plan;
   ClusterPlan sure = plan;  // the last that has shown it from nothing, as people will run it
-  best = ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
+  const auto still_shows = [&](const ClusterPlan& smaller) {
     if (WasInterrupted()) return false;
     const auto run = RunCluster(smaller, builds, {.start = {&store, CommonPlace(smaller, best)}});
     if (!shows(run)) return false;
     best = smaller;
     if (!run->start.place) sure = smaller;
     return true;
-  });
+  };
+  best = ShrinkClusterPlan(plan, runs, still_shows, given);
   return best == sure || WasInterrupted() || shows(RunCluster(best, builds)) ? best : sure;
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,7 @@ struct ClusterSearch {
   std::function<ClusterPlan(int64_t)> plan_of;
   std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
   bool expects_known = false;                 // known defects do not count
+  std::optional<ClusterPlan> given = {};      // the user's plan, with which all others begin
 };
 
 struct ClusterSearchSettings {
@@ -58,7 +60,8 @@ struct ClusterSearchEnd {
 
 // Makes the plan smaller while it shows a finding with this id.
 [[nodiscard]] ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan,
-                                    const Builds& builds, int runs);
+                                    const Builds& builds, int runs,
+                                    const std::optional<ClusterPlan>& given = {});
 
 }  // namespace cluster
 }  // namespace cmapsim

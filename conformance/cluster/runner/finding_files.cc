@@ -1,6 +1,10 @@
 #include "conformance/cluster/runner/finding_files.h"
 
+#include <algorithm>
 #include <cstdio>
+#include <map>
+#include <optional>
+#include <span>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/shown/picture.h"
@@ -10,6 +14,36 @@
 
 namespace cmapsim {
 inline namespace cluster {
+namespace {
+
+// Where a program of the user's runs when an invariant is found broken, if possible on a node of
+// the finding. Empty: it is another finding, or none runs.
+std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& finding) {
+  const auto& found = finding.As<ev::Finding>();
+  const bool is_oracle = MatchesId(kOracleId, found.id);
+  std::optional<Nanos> checked;
+  std::map<std::pair<int, int>, int> running;  // by node and program
+  for (const ClusterEvent& event : std::span(trace.events.data(), &finding)) {
+    if (event.kind == EventKind::kKill)
+      std::erase_if(running, [&](const auto& one) { return one.first.first == event.node; });
+    if (const auto* end = event.If<ev::Status>(); end != nullptr && end->source == Source::kProgram)
+      --running[{event.node, end->index}];
+    const auto* const runs = event.If<ev::Runs>();
+    if (runs != nullptr && runs->source == Source::kProgram) ++running[{event.node, runs->index}];
+    if (is_oracle ? runs != nullptr && runs->source == Source::kOracle
+                  : event.kind == EventKind::kTwice && event.at == finding.at) {
+      checked = event.at;
+    }
+  }
+  std::erase_if(running, [](const auto& one) { return one.second <= 0; });
+  if (!checked || running.empty()) return {};
+  const auto is_elsewhere = [&](const auto& one) { return !Has(found.nodes, one.first.first); };
+  const auto [node, index] = std::ranges::min_element(running, {}, is_elsewhere)->first;
+  return FormatSeconds(*checked - trace.formed()) + "s,node=" + trace.NameOf(node) +
+         ",program=" + std::to_string(index + 1);
+}
+
+}  // namespace
 
 std::string FormatTraceAndLogs(const ClusterTrace& trace) {
   constexpr size_t kMostLog = 2'000'000;
@@ -37,6 +71,7 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
 }
 
 std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {
+  if (std::string place = PlaceOfInvariant(trace, finding); !place.empty()) return place;
   const std::string_view clause = ClauseOfId(finding.As<ev::Finding>().id);
   const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
   std::string process;

@@ -55,13 +55,16 @@ OWN(files, GIVEN(ReadCommonFiles), FilesText(plan), R"({"$ref": "#/definitions/f
     "A map from paths to the nodes' initial files.")
 PLAIN(shared, Texts("a directory", &CheckPath), "Directories that the nodes share.")
 PLAIN(programs, Texts("a command"), "Commands that start on each node whenever its corosync has started.")
-PLAIN(oracles, Texts("a command"),
-      "Commands that run beside each corosync when the cluster has recovered, and must exit with 0.")
+OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
+    R"({"anyOf": [{"$ref": "#/definitions/oracle"},
+                  {"type": "array", "items": {"$ref": "#/definitions/oracle"}}]})",
+    "Your invariants: commands that run beside each corosync when the cluster has recovered, and must "
+    "exit with 0. `{name: NAME, run: COMMAND}` gives one a name.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
 PLAIN(allow, Texts("a clause", &CheckGlob), "Globs of ids that are remarks instead of findings.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),
     R"({"type": ["array", "null"], "items": {"$ref": "#/definitions/step"}})", "The list of steps.")
-PLAIN(until, Instant(), "The minimum duration of the run.")
+OWN(until, GIVEN(ReadUntil), UntilText(plan), Instant().schema, "The minimum duration of the run.")
 
 #undef PLAIN
 #undef OWN

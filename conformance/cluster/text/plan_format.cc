@@ -104,6 +104,23 @@ std::string KeysText(const ClusterPlan& plan) {
   return text;
 }
 
+std::string OraclesText(const ClusterPlan& plan) {
+  std::vector<std::string> texts;
+  for (const auto& [command, name] : plan.oracles) {
+    texts.push_back(name.empty() ? FormatScalar(command)
+                                 : fmt::format("{{name: {}, run: {}}}", FormatScalar(name),
+                                               FormatScalar(command)));
+  }
+  return texts.empty() ? "" : Flow(texts);
+}
+
+// A search may have added steps beyond it. Then it says nothing, and the parser refuses it.
+std::string UntilText(const ClusterPlan& plan) {
+  Nanos earliest = 0;
+  for (const ClusterStep& step : plan.steps) earliest = std::max(earliest, step.after) + step.wait;
+  return plan.until == 0 || plan.until < earliest ? "" : FormatDuration(plan.until);
+}
+
 // Adds those that the step needs or has.
 void AddStepFields(const ClusterPlan& plan, const ClusterStep& step,
                    std::span<const NamedField> fields, std::string& text) {

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/units.h"
@@ -67,6 +68,7 @@ class ClusterReader {
   void ReadCorosync(const YamlNode& node) {
     plan_.corosync = units::Sections().read(node, reading_);
   }
+  void ReadUntil(const YamlNode& node) { plan_.until = units::Instant().read(node, reading_); }
   void ReadCommonFiles(const YamlNode& node) { ReadFiles(node, plan_.files, /*may_choose=*/true); }
   void ReadHosts(const YamlNode& node) {
     for (const YamlNode& child : ReadList(node, "a list of names")) ReadNode(child, false);
@@ -155,6 +157,31 @@ class ClusterReader {
       CheckFirstValue(map.Needed("value"), *parsed);
       plan_.keys.push_back({ReadFirstKeyName(map.Needed("key")), value});
       source_.keys.push_back(child.line);
+    }
+  }
+
+  void ReadOracles(const YamlNode& node) {
+    static constexpr std::string_view kNames[] = {"name", "run"};
+    constexpr size_t kLongestName = 80;
+    const bool is_list = node.kind == YamlNode::Kind::kList;
+    for (const YamlNode& child : is_list ? std::span(node.children) : std::span(&node, 1)) {
+      if (child.kind != YamlNode::Kind::kMap) {
+        plan_.oracles.push_back({ReadText(child, "a command")});
+        continue;
+      }
+      const FieldMap map(child, kNames, "an oracle");
+      const YamlNode* const named = map["name"];
+      const std::string name = named == nullptr ? "" : ReadText(*named, "a name");
+      // It is a part of an id, and the numbers are those of the oracles without a name.
+      if (named != nullptr && (WordForId(name) != name || name.size() > kLongestName ||
+                               std::isalpha(static_cast<unsigned char>(name[0])) == 0)) {
+        FailExpected(
+            *named,
+            "a name such as one-leader: a letter, and then up to 79 letters, digits, -, _ or .");
+      }
+      if (named != nullptr && std::ranges::count(plan_.oracles, name, &PlannedOracle::name) > 0)
+        Fail(*named, "another oracle has this name; expected one of its own");
+      plan_.oracles.push_back({ReadText(map.Needed("run"), "a command"), name});
     }
   }
 
@@ -288,6 +315,10 @@ class ClusterReader {
     if (step.has(StepRow::kIsCommand) && step.nodes == 0) step.nodes = Only(0);
     if (step.has(StepRow::kNeedsTalk) && plan_.talk == Talk::kNone)
       Fail(*map[row.name()], "nobody is in the CPG group; expected `talk: little` or `talk: much`");
+    const auto has_program = [&](int i) { return std::ssize(plan_.ProgramsOf(i)) >= step.program; };
+    if (const NodeSet with = plan_.Where(has_program) & plan_.members();
+        with == 0 || (step.program > 0 && (step.nodes & ~with) != 0))
+      Fail(*map[row.name()], "there is no such program; expected its place in `programs`, from 1");
     if (step.changes_links()) ReadEnds(*map[row.name()], map, step);
   }
 

@@ -319,6 +319,7 @@ std::string ExpectationsSchema() {
                            "Those of libqb, where the cause is there.")},
        {"mended", Described({{"type", {"string", "number"}}},
                             "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
+       {"of", Described({{"enum", {"library", "service"}}}, "What causes it.")},
        {"reason", kText},
        {"evidence", Described(kText, "The path of a plan that shows it.")},
        {"shows", Described(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
@@ -330,6 +331,8 @@ std::string ExpectationsSchema() {
                         {"compatible", {{"enum", {"yes", "no", true, false}}}},
                         {"version", {{"type", {"string", "number"}}}},
                         {"libqb", {{"type", {"string", "number"}}}},
+                        {"lacks", Described(AnyOf({kText, ArrayOf(kText)}),
+                                            "The functions that the library does not have.")},
                         {"expectations", ArrayOf(expectation)}},
                        {"target"}));
   return schema.dump(1) + "\n";

@@ -453,7 +453,8 @@ class ClusterSteps {
     Note(kNoNode, ev::Calm());
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {
       for (NodeSteps& node : nodes_) {
-        if (node.runs()) node.Run(plan_.oracles[i], Source::kOracle, static_cast<int>(i), true);
+        if (node.runs())
+          node.Run(plan_.oracles[i].command, Source::kOracle, static_cast<int>(i), true);
       }
     }
     AwaitCommands();

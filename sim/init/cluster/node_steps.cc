@@ -44,6 +44,14 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
   switch (step.verb) {
     case Verb::kKill:
       return Kill(step.loses_unsynced);
+    case Verb::kKillCorosync:
+      if (!runs()) return;
+      next_start_.reset();
+      stops_ = true;
+      kill(node_.corosync().pid(), SIGKILL);
+      return;
+    case Verb::kKillProgram:
+      return KillProgram(step.program - 1);
     case Verb::kStart:
       return Start(step);
     case Verb::kStop:
@@ -165,7 +173,12 @@ void NodeSteps::Start(const ClusterStep& step) {
     next_start_ = step;
     return;
   }
-  if (served_) services_.Start();
+  if (served_) {
+    services_.Start();
+    for (const int index : std::exchange(killed_programs_, {}))
+      Run(scenario_.plan.ProgramsOf(index_).at(static_cast<size_t>(index)), Source::kProgram, index,
+          false);
+  }
   if (runs()) return;
   step.sections.empty() ? NoteEdits() : Configure(step.sections);
   if (Has(unlisted_, index_)) return;
@@ -213,10 +226,26 @@ void NodeSteps::EndProbe() {
 
 void NodeSteps::StartPrograms() {
   services_.Start();
+  killed_programs_.clear();
   int number = 0;
   for (const std::string& program : scenario_.plan.ProgramsOf(index_)) {
     services_.StartLog(/*follows_controller=*/false);
     Run(program, Source::kProgram, number++, false);
+  }
+}
+
+void NodeSteps::KillProgram(int index) {
+  const PlannedCommand command = {
+      .exists = true, .source = static_cast<int>(Source::kProgram), .index = index};
+  // A process may start another one between two signals.
+  for (;;) {
+    const std::vector<const Thread*> threads = node_.Threads();
+    const auto left = std::ranges::find_if(
+        threads, [&](const Thread* one) { return one->command == command && !one->runs_init; });
+    if (left == threads.end()) return;
+    killed_programs_.insert(index);
+    Note(index_, ev::Signal{Source::kProgram, index, SIGKILL, (*left)->program.data()});
+    kill((*left)->process, SIGKILL);
   }
 }
 

@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -92,6 +93,7 @@ class NodeSteps {
   void StartProbe();
   void EndProbe();
   void StartPrograms();
+  void KillProgram(int index);
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
   // Writes corosync.conf again, with the present nodelist and these sections at its end.
@@ -120,6 +122,7 @@ class NodeSteps {
   pid_t reloader_ = -1;
   bool has_old_nodelist_ = false;  // the daemon, until it is asked to reload
   std::vector<pid_t> awaited_;
+  std::set<int> killed_programs_;
   Phase phase_ = Phase::kNone;
   bool served_ = false;  // this daemon has been ready
   bool stops_ = false;

@@ -49,6 +49,14 @@ struct PlannedKey {
   bool operator==(const PlannedKey&) const = default;
 };
 
+// An invariant of the user's.
+struct PlannedOracle {
+  std::string command;
+  std::string name = {};  // may be empty
+
+  bool operator==(const PlannedOracle&) const = default;
+};
+
 // A primitive of the CIB.
 struct PlannedResource {
   std::string id;
@@ -100,7 +108,7 @@ struct ClusterPlan {
   std::vector<PlannedFile> files;
   std::vector<std::string> shared;
   std::vector<std::string> programs;
-  std::vector<std::string> oracles;
+  std::vector<PlannedOracle> oracles;
   std::vector<std::string> once;
   std::vector<std::string> allow;
   std::vector<ClusterStep> steps;

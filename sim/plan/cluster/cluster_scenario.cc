@@ -47,6 +47,7 @@ class Words {
     for (Element& element : list) Visit(element);
   }
   void Visit(PlannedKey& key) { (*this)(key.key, key.value); }
+  void Visit(PlannedOracle& oracle) { Visit(oracle.command); }
   void Visit(PlannedFile& file) { (*this)(file.path, file.content, file.mode); }
   void Visit(PlannedNode& node) {
     (*this)(node.programs, node.later, node.build, node.member, node.files, node.listed);

@@ -55,6 +55,7 @@ struct StepRow {
     kNeedsTalk = 1 << 10,
     kIsCommand = 1 << 11,  // only its recorded effects count
     kListsNodes = 1 << 12,
+    kKillsDaemon = 1 << 13,
   };
 
   Verb verb;

@@ -18,6 +18,7 @@ FIELD(int64_t, bits_per_second, 0, Rate())
 FIELD(int64_t, messages, 0, Number("N", 1, 100'000))
 FIELD(int64_t, message_bytes, 0, Number("BYTES", 12, 8 << 20))  // 0: many sizes
 FIELD(int, build, -1, Choice("build", kBuilds))                 // -1: as before
+FIELD(int, program, 0, Number("N", 1, INT32_MAX))               // from 1
 FIELD(std::string, sections, , Sections())
 FIELD(std::string, command, , Text("COMMAND", "a command"))
 FIELD(std::string, calls, , Calls())

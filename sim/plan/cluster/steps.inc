@@ -31,9 +31,14 @@ STEP(Kill, "kill", kMachine, kIsFailure | kEndsSilently, nodes, MAY("unsynced", 
 STEP(Stop, "stop", kDaemon, kIsFailure | kLeavesCleanly, nodes, ,
      "corosync gets SIGTERM, and leaves the cluster. With `cib`, pacemaker, the plan's `programs`, "
      "sbd and the quorum device end first, in this order.")
+STEP(KillCorosync, "kill_corosync", kDaemon, kIsFailure | kKillsDaemon, nodes, ,
+     "Only corosync gets SIGKILL. The node and its programs keep running.")
+STEP(KillProgram, "kill_program", kDaemon, kJustifiesFencing, program, ON,
+     "All processes of the Nth of the node's `programs` get SIGKILL; the common ones come first.")
 STEP(Start, "start", kMachine, kIsFailure | kStartsDaemon, nodes,
      MAY("corosync", sections) MAY("build", build),
-     "Starts corosync unless it is running. `corosync` and `build` reconfigure the node first.")
+     "Starts corosync unless it is running, and what `kill_program` has killed. `corosync` and `build` "
+     "reconfigure the node first.")
 STEP(Freeze, "freeze", kMachine, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
      "Nothing runs on the node, but its clock advances.")
 STEP(Pause, "pause", kDaemon, kIsFailure | kSuspends, nodes, NEEDS("for", duration),

@@ -174,6 +174,7 @@ ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
     DebugPlace found = ParseDebugPlace(DebugPlaceOf(trace, *finding)).value_or(place);
     if (!place.node.empty()) found.node = place.node;
     if (!place.node.empty() || !place.process.empty()) found.process = place.process;
+    if (place.program > 0 || !place.process.empty()) found.program = place.program;
     return found;
   }
   if (place.kind != DebugPlace::kFault && place.kind != DebugPlace::kLine) return place;
@@ -341,6 +342,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
         "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
   }
   if (!builds) return Error(builds.error());
+  if (auto named = CheckOracleGlob(search.clause, plan); !named) return Error(named.error());
   SayNotes(*file, *builds);
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();

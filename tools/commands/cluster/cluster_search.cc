@@ -33,7 +33,7 @@ std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
   std::vector<std::pair<std::string, std::string>> named = {{"configuration", plan.configuration},
                                                             {"cib", plan.cib}};
   std::vector<std::string> commands;
-  for (const std::string& command : plan.oracles) AddIfNew(command, commands);
+  for (const PlannedOracle& oracle : plan.oracles) AddIfNew(oracle.command, commands);
   for (const ClusterStep& step : plan.steps) AddIfNew(step.command, commands);
   for (const PlannedFile& file : plan.files) named.emplace_back("file", file.from);
   for (int i = 0; i < plan.size(); ++i) {

@@ -1,11 +1,18 @@
 #include "tools/commands/cluster/searches.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdio>
+#include <span>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/search/lists.h"
+#include "sim/core/match/glob.h"
 #include "sim/core/random.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/exit_status.h"
@@ -36,15 +43,41 @@ ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
   return DrawClusterPlan(seed_of(run), options);
 }
 
+// `globs`: with commas between them.
+ErrorOr<void> SelectFaults(std::string_view globs, DrawOptions& draw) {
+  const auto name_of = [](Verb verb) { return ClusterStep{verb}.row().name(); };
+  draw.left_out.assign(std::begin(kDrawnFaults), std::end(kDrawnFaults));
+  std::vector<std::string_view> names;
+  for (const Verb verb : kDrawnFaults) names.push_back(name_of(verb));
+  do {
+    const std::string_view text = TakeTo(globs, ",");
+    const auto glob = Glob::Parse(text);
+    if (!glob) return Error(glob.error());
+    if (std::ranges::none_of(names, [&](std::string_view name) { return glob->Matches(name); }))
+      return Error("no kind of fault matches " + Quoted(text) + "; expected one of " +
+                   JoinWords(names));
+    std::erase_if(draw.left_out, [&](Verb verb) { return glob->Matches(name_of(verb)); });
+  } while (!globs.empty());
+  const std::vector<ClusterStep> steps = DrawClusterPlan(1, draw).steps;
+  const auto is_fault = [](const ClusterStep& step) { return IsListed(step.verb, kDrawnFaults); };
+  if (draw.left_out.empty() ||
+      std::ranges::any_of(std::span(steps).subspan(draw.base->steps.size()), is_fault))
+    return {};
+  return Error("none of these is injected into this plan; expected other kinds");
+}
+
 ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   if (!corosync.empty()) options.builds.corosync = corosync;
   return CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
 }
 
-ErrorOr<ClusterPlanFile> ReadWithNotes(const std::vector<std::string>& paths,
+ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
+                                       const std::vector<std::string>& paths,
                                        const Builds& builds) {
   auto file = ReadClusterPlan(paths, builds);
-  if (file) SayNotes(*file, builds);
+  if (!file) return file;
+  if (auto named = CheckOracleGlob(options.clause, file->plan); !named) return Error(named.error());
+  SayNotes(*file, builds);
   return file;
 }
 
@@ -62,15 +95,16 @@ ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFi
 }  // namespace
 
 ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
-                          std::vector<std::string>& files) {
+                          const std::string& faults, std::vector<std::string>& files) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
+  if (files.empty() && faults != "*") return Error("--faults: expected your plan beside it");
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
   DrawOptions draw = DrawOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
-    const auto file = ReadWithNotes(files, *builds);
+    const auto file = ReadWithNotes(options, files, *builds);
     if (!file) return Error(file.error());
     const auto configuration = ConfigurationFor(file->plan, *builds);
     if (!configuration) return Error(configuration.error());
@@ -80,6 +114,8 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     draw.timing = RulesOf(file->plan, *configuration).timing;
     draw.rings = file->rings;
     source = file->source;
+    if (auto selected = SelectFaults(faults, draw); !selected)
+      return Error("--faults=" + faults + ": " + selected.error());
     // The runs that share a checkpoint stay together, if each shard still gets some.
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
@@ -89,7 +125,8 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
                          .runs = runs,
                          .is_open_ended = true,
                          .source = source,
-                         .plan_of = [&](int64_t run) { return NthDrawn(seed, run, draw); }});
+                         .plan_of = [&](int64_t run) { return NthDrawn(seed, run, draw); },
+                         .given = draw.base});
 }
 
 ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
@@ -97,7 +134,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(files, *builds);
+  const auto file = ReadWithNotes(options, files, *builds);
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
   TakeInterrupt();
@@ -147,7 +184,7 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
                            const std::string& plan) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes({plan}, *builds);
+  const auto file = ReadWithNotes(options, {plan}, *builds);
   if (!file) return Error(file.error());
   const auto trace = FirstRun(options, *file, *builds);
   if (!trace) return Error(trace.error());

@@ -12,7 +12,7 @@ inline namespace tools {
 
 // `files` is the variable of the command line. A plan from a pipe gets a file, which it then names.
 [[nodiscard]] ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
-                                        std::vector<std::string>& files);
+                                        const std::string& faults, std::vector<std::string>& files);
 [[nodiscard]] ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
                                         std::vector<std::string>& files);
 [[nodiscard]] ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync);

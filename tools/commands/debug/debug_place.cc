@@ -39,6 +39,7 @@ bool Take(std::string_view word, DebugPlace& place) {
     (name == "node" ? place.node : place.process) = value;
     return !value.empty();
   }
+  if (name == "program") return (place.program = ParseNumber<int>(value).value_or(0)) > 0;
   if (place.kind != DebugPlace::kWrong) return false;
   if (name == "clause") return !(place.clause = value).empty();
   if (name == "line") {
@@ -64,7 +65,7 @@ ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text) {
     if (Take(word, place)) continue;
     return Error(Quoted(word) +
                  " is invalid; expected one of crash, fault, end, a time such as 90s or 12.5s, "
-                 "and line=N, and optionally ,node=NAME and ,process=NAME");
+                 "and line=N, and optionally ,node=NAME and ,process=NAME or ,program=N");
   } while (!text.empty());
   return place;
 }

@@ -23,6 +23,7 @@ struct DebugPlace {
   int64_t line = 0;
   std::string node = {};
   std::string process = {};  // the name of its program, or its number
+  int program = 0;           // among a cluster's `programs`, from 1; 0: any process
   std::string clause = {};   // with kWrong: the one that a library's plan breaks
 };
 

@@ -16,6 +16,7 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/plan/host_calls.h"
+#include "sim/trace/command_effects.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/output.h"
 
@@ -132,7 +133,9 @@ StopRequest Debugger::Request() {
 
 bool Debugger::Fits(const StoppedThread& thread) const {
   return !thread.is_own && (place().node.empty() || thread.node_name == place().node) &&
-         (place().process.empty() || IsNamed(thread, place().process));
+         (place().process.empty() || IsNamed(thread, place().process)) &&
+         (place().program == 0 ||
+          thread.command == std::pair(static_cast<int>(Source::kProgram), place().program - 1));
 }
 
 // Only a whole run shows whether the process survives this signal. --gdb=crash takes one that it
@@ -155,8 +158,9 @@ bool Debugger::IsPlace(const WorldStop& stop) {
       return place().kind == DebugPlace::kWrong || place().kind == DebugPlace::kEnd;
     case StopReason::kExit:
       return place().kind == DebugPlace::kEnd && Fits(subject) &&
-             (!place().process.empty() || (cluster_ ? IsNamed(subject, cluster_->daemon)
-                                                    : subject.process == stop.first_process()));
+             (!place().process.empty() || place().program > 0 ||
+              (cluster_ ? IsNamed(subject, cluster_->daemon)
+                        : subject.process == stop.first_process()));
     case StopReason::kSpin:
     case StopReason::kHang:
     case StopReason::kFailure:
@@ -169,7 +173,7 @@ bool Debugger::IsPlace(const WorldStop& stop) {
 ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
   const StoppedThread subject = stop.subject();
   const bool is_at_time = stop.reason() == StopReason::kTime;
-  const bool has_named = !place().node.empty() || !place().process.empty();
+  const bool has_named = !place().node.empty() || !place().process.empty() || place().program > 0;
   if (!is_at_time && Fits(subject) && (subject.of_program || stop.reason() != StopReason::kLine))
     return subject;
   std::vector<StoppedThread> threads = stop.Threads();
