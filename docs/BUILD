@@ -71,6 +71,7 @@ sh_test(
 ) for name in [
     "check-a-build",
     "find-a-defect",
+    "test-a-cluster-program",
     "your-cluster",
 ]]
 
