@@ -54,7 +54,6 @@ equivalent:
 # No check detects these, but a client may be able to see them. They count against the rate.
 open:
   handles.Remove.operator.db05250a: Two threads that finalize one handle at one instant both get CS_OK.
-  messages.PutName.constant.3456a6b4: A name of one character is sent without it.
   messages.Understand.operator.2a59ce56: A value without bytes has another pointer.
   ring.TakeBack.operator.1ce9ed8e: A request that fails can take an earlier one out of the ring, too.
   ring.~Ring.constant.2c341d34: The ring says that fewer sides hold it than do.
