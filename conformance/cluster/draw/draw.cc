@@ -48,7 +48,8 @@ class Drawer {
     }
     for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
     if (Chance(85)) Add({.verb = Verb::kHeal});
-    if (dead_ != 0 && Chance(50)) Start(dead_);
+    // Oracles see what a program does without its corosync only if that stays away.
+    if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     DrawOrder(has_own_jitter);
     if (!udpu_ && Chance(35)) DrawEncryption();
@@ -377,7 +378,7 @@ class Drawer {
   // What a unit with `Restart=` does at once, an administrator does later, or never.
   void MaybeRestart(NodeSet node) {
     Wait(Chance(40) ? Between(0, kSecond) : Lasting());
-    if (Chance(25)) return;
+    if (Chance(50)) return;
     Start(node);
     if (!MaybeStrike(node, 20)) Wait(Lasting());
   }

@@ -54,7 +54,9 @@ OWN(keys, GIVEN(ReadKeys), KeysText(plan), R"({"type": "array", "items": {"$ref"
 OWN(files, GIVEN(ReadCommonFiles), FilesText(plan), R"({"$ref": "#/definitions/files"})",
     "A map from paths to the nodes' initial files.")
 PLAIN(shared, Texts("a directory", &CheckPath), "Directories that the nodes share.")
-PLAIN(programs, Texts("a command"), "Commands that start on each node whenever its corosync has started.")
+PLAIN(programs, Texts("a command"),
+      "Commands that start on each node whenever its corosync has started; "
+      "one that still runs then starts again when it ends.")
 OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     R"({"anyOf": [{"$ref": "#/definitions/oracle"},
                   {"type": "array", "items": {"$ref": "#/definitions/oracle"}}]})",

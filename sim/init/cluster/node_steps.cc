@@ -175,9 +175,8 @@ void NodeSteps::Start(const ClusterStep& step) {
   }
   if (served_) {
     services_.Start();
-    for (const int index : std::exchange(killed_programs_, {}))
-      Run(scenario_.plan.ProgramsOf(index_).at(static_cast<size_t>(index)), Source::kProgram, index,
-          false);
+    due_programs_.merge(std::exchange(killed_programs_, {}));
+    StartDuePrograms();
   }
   if (runs()) return;
   step.sections.empty() ? NoteEdits() : Configure(step.sections);
@@ -227,25 +226,38 @@ void NodeSteps::EndProbe() {
 void NodeSteps::StartPrograms() {
   services_.Start();
   killed_programs_.clear();
-  int number = 0;
-  for (const std::string& program : scenario_.plan.ProgramsOf(index_)) {
+  for (int index = 0; index < std::ssize(scenario_.plan.ProgramsOf(index_)); ++index)
+    due_programs_.insert(index);
+  StartDuePrograms();
+}
+
+// No supervisor starts a second copy, so one that has outlived its corosync has to end first.
+void NodeSteps::StartDuePrograms() {
+  std::erase_if(due_programs_, [this](int index) {
+    if (ThreadOfProgram(index) != nullptr) return false;
     services_.StartLog(/*follows_controller=*/false);
-    Run(program, Source::kProgram, number++, false);
+    Run(scenario_.plan.ProgramsOf(index_).at(static_cast<size_t>(index)), Source::kProgram, index,
+        false);
+    return true;
+  });
+}
+
+const Thread* NodeSteps::ThreadOfProgram(int index) const {
+  const PlannedCommand command = {
+      .exists = true, .source = static_cast<int>(Source::kProgram), .index = index};
+  for (const Thread* const thread : node_.Threads()) {
+    if (thread->command == command && !thread->runs_init) return thread;
   }
+  return nullptr;
 }
 
 void NodeSteps::KillProgram(int index) {
-  const PlannedCommand command = {
-      .exists = true, .source = static_cast<int>(Source::kProgram), .index = index};
+  due_programs_.erase(index);
   // A process may start another one between two signals.
-  for (;;) {
-    const std::vector<const Thread*> threads = node_.Threads();
-    const auto left = std::ranges::find_if(
-        threads, [&](const Thread* one) { return one->command == command && !one->runs_init; });
-    if (left == threads.end()) return;
+  while (const Thread* const left = ThreadOfProgram(index)) {
     killed_programs_.insert(index);
-    Note(index_, ev::Signal{Source::kProgram, index, SIGKILL, (*left)->program.data()});
-    kill((*left)->process, SIGKILL);
+    Note(index_, ev::Signal{Source::kProgram, index, SIGKILL, left->program.data()});
+    kill(left->process, SIGKILL);
   }
 }
 
@@ -358,6 +370,7 @@ void NodeSteps::NoteChild(pid_t pid, int status) {
   std::erase(awaited_, pid);
   reloaded_keys_.NoteChild(pid);
   if (pid == reloader_) reloader_ = -1;
+  if (served_ && !stops_ && !services_.shuts_down()) StartDuePrograms();
   if (pid != probe_) return;
   probe_ = -1;
   if (state_.leaves && served_) StartProbe();

@@ -93,6 +93,9 @@ class NodeSteps {
   void StartProbe();
   void EndProbe();
   void StartPrograms();
+  void StartDuePrograms();
+  // Null: the program does not run.
+  [[nodiscard]] const Thread* ThreadOfProgram(int index) const;
   void KillProgram(int index);
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
@@ -123,6 +126,7 @@ class NodeSteps {
   bool has_old_nodelist_ = false;  // the daemon, until it is asked to reload
   std::vector<pid_t> awaited_;
   std::set<int> killed_programs_;
+  std::set<int> due_programs_;  // each starts when its earlier processes have ended
   Phase phase_ = Phase::kNone;
   bool served_ = false;  // this daemon has been ready
   bool stops_ = false;
