@@ -144,7 +144,10 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
 }
 
 ErrorOr<void> CheckOracleGlob(const std::string& glob, const ClusterPlan& plan) {
-  if (!glob.starts_with(kOracleId + std::string("/"))) return {};
+  // No other id of this clause has three parts.
+  const bool has_name =
+      ClauseOfId(glob) == ClauseOfId(kOracleId) && std::ranges::count(glob, '/') > 1;
+  if (!has_name && glob.find("/oracle") == glob.npos) return {};
   std::string ids;
   for (size_t i = 0; i < plan.oracles.size(); ++i) {
     if (MatchesId(glob, IdOfOracle(plan, i))) return {};

@@ -98,7 +98,10 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
                           const std::string& faults, std::vector<std::string>& files) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  if (files.empty() && faults != "*") return Error("--faults: expected your plan beside it");
+  if (files.empty()) {
+    if (faults != "*") return Error("--faults: expected your plan beside it");
+    if (auto named = CheckOracleGlob(options.clause, {}); !named) return Error(named.error());
+  }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
   DrawOptions draw = DrawOptionsFor(*builds);
@@ -156,6 +159,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
 ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
+  if (auto named = CheckOracleGlob(options.clause, {}); !named) return Error(named.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const DrawOptions draw = DrawOptionsFor(*builds);
   std::vector<ClusterPlan> fixed;

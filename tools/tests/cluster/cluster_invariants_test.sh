@@ -14,6 +14,11 @@ pair 0 "$oracles"$'\nallow: command.expected/oracle'
 pair 1 "$oracles"$'\nallow: command.expected/oracle/agree' --clause=command.expected/oracle
 pair 2 "$oracles" --clause=command.expected/oracle/agre
 says 'the plan has no such oracle; expected command.expected/oracle/agree or'
+for glob in command.expected/oracle command.expected/oracel/agree '*/oracle/agree'; do
+  pair 2 'talk: none' --clause="$glob"
+  says 'the plan has no such oracle'
+done
+call 2 fuzz --cluster --clause=command.expected/oracle
 pair 2 'oracles: [{name: a, run: x}, {name: a, run: y}]'
 says 'plan.yaml:5:37: another oracle has this name'
 
@@ -29,6 +34,15 @@ steps:
   - {start: a}
   - {after: 9s, run: corosync-quorumtool -s, prints: 'Nodes:            2'}"
 prints 'a corosync ends by SIGKILL'
+# A program that outlives its corosync gets no second copy, and starts again when it has ended.
+for step in stop kill_corosync; do
+  pair 0 "programs: 'echo start >>/run/starts; sleep 8'
+steps:
+  - {after: 1s, $step: a}
+  - {after: 2s, start: a}
+  - {after: 7s, run: 'echo has \$(wc -l </run/starts)', prints: has 1}
+  - {after: 30s, run: 'echo has \$(wc -l </run/starts)', prints: has 2}"
+done
 pair 2 "$programs"$'\nsteps: [{kill_program: 3}]'
 says 'there is no such program'
 
