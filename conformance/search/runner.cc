@@ -351,7 +351,7 @@ class CheckRun {
       result.plan = found.path;
     }
     options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
-                      ClockNote() + ": " + result.plan);
+                      ClockNote() + (result.plan.empty() ? "" : ": " + result.plan));
   }
 
   // Writes the trace beside the finding's plan. Null: the plan could not be run.

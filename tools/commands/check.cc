@@ -13,6 +13,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
+#include "sim/host/process/imports.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
@@ -61,7 +62,10 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
 // Writes new expectations from this run, and prints each change.
 ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckOutcome& outcome) {
   const std::string& input = options.check.expectations;
-  const auto text = input.empty() ? std::string(CorosyncExpectationsText()) : ReadFile(input);
+  const std::string& own = options.check.default_expectations;
+  const auto text = !input.empty() ? ReadFile(input)
+                    : own.empty()  ? std::string(CorosyncExpectationsText())
+                                   : own;
   if (!text) return Error("--expectations=" + input + ": " + text.error());
   const std::string& path = options.update_expectations;
   const auto update = UpdateExpectations(*text, outcome.reports, outcome.identity.command);
@@ -69,6 +73,14 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   for (const std::string& change : update->changes) Inform(change);
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
+}
+
+// Each build of corosync's libcmap calls libqb.
+bool IsReimplementation(const std::string& library) {
+  const auto symbols = ReadDynamicSymbols(library);
+  return symbols && std::ranges::none_of(symbols->imports, [](const std::string& name) {
+           return name.starts_with("qb_");
+         });
 }
 
 ErrorOr<int> Run(CheckCommandOptions& options) {
@@ -81,6 +93,9 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
   const auto baseline = ReadBaseline(search.baseline);
   if (!baseline) return Error(baseline.error());
   options.check.is_brief = search.clause == "*" && !options.verbose;
+  // Its first file must not excuse the defects of corosync's library.
+  if (!options.update_expectations.empty() && IsReimplementation(options.check.target.library))
+    options.check.default_expectations = "target: this library\n";
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);

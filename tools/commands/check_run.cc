@@ -65,7 +65,8 @@ class Check {
     if (auto fits = CheckSearchOptions(search_); !fits) return Error(fits.error());
     if (auto fits = CheckClauseGlob(search_.clause); !fits) return Error(fits.error());
     auto expectations =
-        ReadExpectations(options_.expectations, !options_.target.service_command.empty());
+        ReadExpectations(options_.expectations, !options_.target.service_command.empty(),
+                         options_.default_expectations);
     if (!expectations) return Error(expectations.error());
     expectations_ = std::move(*expectations);
     TargetOptions target = options_.target;
@@ -91,6 +92,7 @@ class Check {
     if (auto cleared = ClearFindings(findings_); !cleared) return Error(cleared.error());
     CheckOutcome outcome = CheckAll(planned);
     outcome.identity = identity.get();
+    if (!outcome.reports.empty()) NameRegained(outcome.reports.front().target);
     NameWhatWasFound();
     NameSearch(search_, outcome.identity);
     WriteIndex(outcome);
@@ -106,6 +108,14 @@ class Check {
   }
 
  private:
+  // The entry would hide that the function is lost again.
+  void NameRegained(const TargetInfo& target) {
+    for (const std::string& function : expectations_.lacks) {
+      if (!IsListed(function, target.LackingFunctions()))
+        progress_.Say("fixed: " + function + " is there; take it out of `lacks`");
+    }
+  }
+
   [[nodiscard]] bool IsLiveAlone() const {
     return options_.service == "corosync" || options_.service == "served" || IsOther();
   }

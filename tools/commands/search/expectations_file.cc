@@ -5,9 +5,10 @@
 namespace cmapsim {
 inline namespace tools {
 
-ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service) {
-  if (path.empty()) return CorosyncExpectations();
-  auto text = ReadFile(path);
+ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service,
+                                       const std::string& default_text) {
+  if (path.empty() && default_text.empty()) return CorosyncExpectations();
+  auto text = path.empty() ? default_text : ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
   auto expectations = LoadExpectations(*text, path);
   if (expectations && !is_of_service) expectations->InheritFromService();

@@ -12,10 +12,11 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Reads the expectations from the file, or returns those of corosync 3.1 if `path` is empty. The
-// error names the option. `is_of_service`: the target is a service, and not a library.
+// Reads the expectations from the file, or else from `default_text`, or else returns those of
+// corosync 3.1. The error names the option. `is_of_service`: the target is a service, and not a library.
 [[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
-                                                     bool is_of_service = false);
+                                                     bool is_of_service = false,
+                                                     const std::string& default_text = {});
 // Versions in the file replace those that the build's packages have.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 

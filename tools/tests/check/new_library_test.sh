@@ -15,6 +15,11 @@ prints 'cmap_iter_next are missing'
 call 0 "${less[@]}" --expectations="$work/new.yaml"
 [[ ${out##*$'\n'} == 'conforms; not offered: cmap_inc, cmap_iter_next' ]] || fail "$last" "$out"
 call 0 "${less[@]}" --cases=50 --expectations="$work/mine.yaml" --clause='cmap_i*'
+call 0 "${check[@]}" --library=fixtures/reimplementation/libcmap.so.4 --cases=50 --expectations="$work/new.yaml"
+says 'fixed: cmap_inc is there'
+printf '%s\n' 'expectations:' '  - {clause: undocumented.abi.functions, accept: [1 missing, 2 missing], reason: r, evidence: e}' |
+  cat "$work/mine.yaml" - >"$work/counted.yaml"
+call 1 "${less[@]}" --cases=50 --expectations="$work/counted.yaml"
 sed -i /cmap_iter_next/d "$work/new.yaml"
 call 1 "${less[@]}" --cases=50 --expectations="$work/new.yaml"
 prints 'cmap_iter_next is missing'
@@ -34,6 +39,7 @@ call 1 "${own[@]}"
 next=$(sed -n 's/^next: .*: \(.*\)=new-expectations.yaml$/\1/p' <<<"$out")
 ends 1 bash -c "$cmapsim${next#cmapsim}=$work/own.yaml --findings=$work/findings --shrink-seconds=0"
 call 0 "${own[@]}" --expectations="$work/own.yaml"
+! grep -q crash "$work/own.yaml" || fail "$next" "excuses the crashes of corosync's library"
 
 # --- so it is for wrong libraries, whatever the seed, the version and the old file
 RANDOM=${CMAPSIM_SEED:-1}
