@@ -264,7 +264,7 @@ class Judge {
     });
   }
 
-  // Tells whether the line has 0 in place of the usual 1, and the other lines about the map vanish.
+  // Tells whether the line has 0 in place of the usual 1, and other lines about the map vanish.
   [[nodiscard]] bool TurnsOff(const std::string& line) const {
     const LineShape shape = ShapeOf(line);
     const LineCounts usual = baseline_.Shown(baseline_.run);
@@ -282,8 +282,7 @@ class Judge {
       if (const auto at = vanished.find(ShapeOf(other).text); at != vanished.end())
         at->second -= baseline_.statements.IsOfMap(other) ? count : 0;
     }
-    return !vanished.empty() &&
-           std::ranges::all_of(vanished, [](const auto& one) { return one.second > 0; });
+    return std::ranges::any_of(vanished, [](const auto& one) { return one.second > 0; });
   }
 
   static std::string WithoutDigits(std::string line) {

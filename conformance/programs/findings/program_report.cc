@@ -103,7 +103,7 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   if (TroubleText(cause.trial) != cause.fault_in_id())
     text += "The id names one of these, and the plan has another.\n";
   if (const std::string call = SentenceOnCall(cause); !call.empty())
-    text += "In the script, " + call + ".\n";
+    text += "At the finding, " + call + ".\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {

@@ -182,15 +182,14 @@ std::string SentenceOnCall(const ProgramCause& cause) {
   };
   if (!is_foreign(injected) && !is_foreign(WhereWrong(cause)) && !is_foreign(PointerTo(next)))
     return {};
-  // The call in which the run leaves the baseline run, or else the next one, or else the last.
+  // The call in which the run leaves the baseline run, or else the next one.
   const int64_t line =
       cause.finding.line > 0 ? cause.finding.line : FirstOtherLine(cause.baseline, cause.run);
   const std::vector<Call>& calls = cause.run.history().calls;
   const auto call = std::ranges::find_if(calls, [line](const Call& one) {
     return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
   });
-  std::string text =
-      calls.empty() ? "" : "the call is " + TextOfCall(call == calls.end() ? calls.back() : *call);
+  std::string text = call == calls.end() ? "" : "the call is " + TextOfCall(*call);
   for (const ProcessPlace* const place : {injected, WhereWrong(cause)}) {
     if (place != nullptr && !place->command.empty())
       return text + (text.empty() ? "the command is " : ", in the command ") + place->command;

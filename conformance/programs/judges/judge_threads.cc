@@ -28,6 +28,13 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
   return std::ranges::any_of(usual, is_like) && std::ranges::none_of(usual, agrees) && !is_current;
 }
 
+// This also shows if the baseline run has swapped the replies, too.
+bool HasValueOf(const Call& other, const Call& call, const ProgramOutcome& run) {
+  if (!call.Reads() || !other.Reads() || !call.value) return false;
+  const std::string value = FormatValue(*call.value);
+  return value == ValueIn(run.keys, other.name) && value != ValueIn(run.keys, call.name);
+}
+
 }  // namespace
 
 std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial& trial,
@@ -37,7 +44,8 @@ std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial&
     if (!SendsRequest(call.op) || call.handle.empty()) continue;
     const Call*& before = longest[call.handle];
     if (before != nullptr && before->end_line > call.line && before->thread != call.thread &&
-        (HasFalseReply(*before, baseline, trial, run) ||
+        (HasValueOf(call, *before, run) || HasValueOf(*before, call, run) ||
+         HasFalseReply(*before, baseline, trial, run) ||
          HasFalseReply(call, baseline, trial, run))) {
       return TextOfCall(call) + " begins during " + TextOfCall(*before);
     }

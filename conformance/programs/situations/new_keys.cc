@@ -62,6 +62,17 @@ Trial CopyOf(const Baseline& baseline, const std::string& prefix, const std::str
   return trial;
 }
 
+// A program that tracks only keys that it knew before the iteration does not follow the prefix.
+bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vector<Call>& calls) {
+  bool knew = false;
+  for (const Call& call : calls) {
+    if (call.op != Op::kTrackAdd || !call.Covers(key)) continue;
+    if (call.IsPrefix() || call.line > iteration.line) return false;
+    knew = true;
+  }
+  return knew;
+}
+
 // Each with the response that it is made from.
 std::vector<std::pair<Trial, const Response*>> NewKeysOf(const Baseline& baseline) {
   std::vector<std::pair<Trial, const Response*>> all;
@@ -71,7 +82,8 @@ std::vector<std::pair<Trial, const Response*>> NewKeysOf(const Baseline& baselin
     if (call.op != Op::kIterInit || all.size() == kMostPrefixes ||
         !prefixes.insert(call.key).second)
       continue;
-    if (const Response* const response = ResponseBelow(baseline, call.key))
+    const Response* const response = ResponseBelow(baseline, call.key);
+    if (response != nullptr && !KnewKeyBefore(call, response->key, baseline.run.history().calls))
       all.emplace_back(CopyOf(baseline, call.key, response->key), response);
   }
   return all;

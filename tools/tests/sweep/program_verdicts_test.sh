@@ -56,6 +56,8 @@ misses_new_key|peer set*|when the key nodelist.node.1.name is new, but does if i
 shares_handle|host.send.delay|threads use one handle at once, and can get each other's replies: cmap_get_uint32 of
 hides_failure|service.reply.error*MEMORY|instead it prints "ring_seen 0"
 END
+sweep 0 'no finding' --faults='peer set*' -- "$clients/misses_new_key_right" nodelist.node.0.name
+sweep 1 'threads use one handle at once' --faults=host.send.delay -- "$clients/shares_handle_wrong" together
 sweep 1 'the call is cmap_initialize_map, in the command corosync-cmapctl -g totem.version' \
   --faults='service.reply.error*MEMORY' -- sh -c 'corosync-cmapctl -g totem.version 2>/dev/null; true'
 
