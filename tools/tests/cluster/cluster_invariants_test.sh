@@ -15,7 +15,7 @@ pair 1 "$oracles"$'\nallow: command.expected/oracle/agree' --clause=command.expe
 pair 2 "$oracles" --clause=command.expected/oracle/agre
 says 'the plan has no such oracle; expected command.expected/oracle/agree or'
 for glob in command.expected/oracle command.expected/oracel/agree '*/oracle/agree'; do
-  pair 2 'talk: none' --clause="$glob"
+  pair 2 'until: 1s' --clause="$glob"
   says 'the plan has no such oracle'
 done
 call 2 fuzz --cluster --clause=command.expected/oracle
