@@ -18,8 +18,8 @@ struct ClusterFailure {
 // `placed`: where the resources run before. One that is not there fails wherever it runs.
 [[nodiscard]] std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
                                                          const ResourceStates& placed);
-// Adds two to four of them to the plan's steps, or kills of corosync and of the plan's programs, and
-// repairs some.
+// Adds two to four of them to the plan's steps, or kills of corosync and of the plan's programs,
+// and repairs some.
 [[nodiscard]] ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed,
                                             const std::vector<Verb>& left_out = {});
 

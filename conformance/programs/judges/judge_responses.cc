@@ -61,7 +61,7 @@ class ResponseJudge {
     const std::vector<std::string> lacking = Lacking(response.lines, done_);
     if (lacking.empty()) return {};
     const bool ended = run_.end_ns < response.at_ns || ExitsEarly(baseline_, trial_, run_);
-    // A long-running program must reconnect to a service that was away, or fail, whatever it prints.
+    // Whatever it prints, a long-running program must reconnect to a lost service, or fail.
     if (told_ && (!meaning_.service_goes || !response.last())) return {};
     for (const LineCounts& other : {response.late, response.alone}) {
       if (!other.empty() && Lacking(other, done_).empty()) return {};

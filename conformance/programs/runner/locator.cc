@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "conformance/debug/unwind.h"
-#include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
 #include "sim/core/shell.h"
@@ -23,7 +22,7 @@ ProcessPlace PlaceAt(const WorldStop& stop) {
   const auto words = stop.View(thread).and_then(
       [](const ProcessView& view) { return ReadWhole(ProcOf(view.pid) + "/cmdline"); });
   for (std::string_view rest = words ? *words : std::string_view(); !rest.empty();)
-    AddListed(place.command, ShellWord(TakeTo(rest, {"\0", 1})), " ");
+    place.command += (place.command.empty() ? "" : " ") + ShellWord(TakeTo(rest, {"\0", 1}));
   return place;
 }
 

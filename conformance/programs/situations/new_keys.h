@@ -1,4 +1,4 @@
-// Finds a program that shows the keys below a prefix and follows their changes, but misses a new one.
+// Finds a program that shows and follows the keys below a prefix, but misses a new one.
 #pragma once
 
 #include <vector>

@@ -57,7 +57,7 @@ kinds=$(sed -n '/^steps:/,$p' "$work"/found/*/resource.once.yaml | grep -o '[a-z
 [[ $kinds == kill_corosync ]] || fail "$last" "injects $kinds"
 call 1 "${fuzz[@]}" --faults=cut,kill_program
 small=$(grep -v '^#' "$work"/found/*/resource.once.yaml)
-[[ $small == *'"c"'* || $small == *'b, c'* ]] && [[ $small == *'token_coefficient'*'run: true'*'until: 100s' && $small != *cut:* ]] ||
+[[ $small == *'b, c'*'token_coefficient'*'run: true'*'until: 100s' && $small != *cut:* ]] ||
   fail "$last" 'the shrunk plan is not the one of the user' "$small"
 call 2 "${fuzz[@]}" --faults=cutt
 says 'no kind of fault matches "cutt"'

@@ -19,7 +19,7 @@ says 'found in run 2'
 prints 'beta'
 repeats_it
 
-# Pacemaker elects the node with most processor time. One that has restarted has no more than others.
+# Pacemaker elects the node with most processor time. A restarted one has no more than others.
 pair 0 'first: b
 steps: [{run: bash -c times, on: b, prints: 0m0.100s}, {stop: b}, {after: 1s, start: b},
   {after: 1s, run: bash -c times | head -1, on: b, prints: 0m0.000s 0m0.000s}]'
