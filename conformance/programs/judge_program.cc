@@ -213,7 +213,7 @@ class Judge {
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
   [[nodiscard]] bool GivesUp(std::optional<int> signal) const {
-    if (signal != SIGABRT && signal != SIGTRAP) return false;
+    if (const int number = signal.value_or(0); number != SIGABRT && number != SIGTRAP) return false;
     // A daemon's log may be elsewhere.
     const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
     return says && !DamagedMemory(baseline_, run_);

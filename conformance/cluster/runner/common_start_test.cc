@@ -121,8 +121,8 @@ TEST_F(CommonStartTest, ProgramsKeepWhatTheyHold) {
   EXPECT_EQ(outcome.start.place, 2) << outcome.start.obstacle;
   for (const char* const line :
        {"threads ([14, 5], 1, b'state.py\\x00')",
-        "sockets ([], [True], b'over tcp', True, (b'echo', '/run/held.socket', 0), "
-        "[True, True, False])",
+        ("sockets ([], [True], b'over tcp', True, (b'echo', '/run/held.socket', 0), "
+         "[True, True, False])"),
         "locks 6", "files ([b'23', b'45', b'01'], b'still here', ('0o100640', 2, 2.0, 23), True)",
         "memory (1792, b'abc', b'x\\x00', 3145728)", "users 47"}) {
     EXPECT_THAT(outcome.trace, HasSubstr(line));

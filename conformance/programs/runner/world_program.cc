@@ -5,7 +5,6 @@
 #include <map>
 #include <mutex>
 #include <numeric>
-#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -400,7 +399,8 @@ ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
 }
 
 RunPlaces WorldProgram::Locate(const Plan& plan, const WantedPlaces& wanted) {
-  for (Begin& begin : std::views::reverse(begins_)) {
+  for (size_t i = begins_.size(); i-- > 0;) {
+    Begin& begin = begins_[i];
     if (begin.snapshot() == nullptr || NeedsNewWorld(plan)) continue;
     Locator locator(wanted);
     if (RunFrom(plan, begin, &locator).value_or(std::nullopt)) return locator.places();

@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include "sim/core/process/proc.h"
 #include "sim/core/text.h"
@@ -52,10 +51,10 @@ pid_t OuterPid(int pid, int tid, int memory_fd) {
   thread_local std::filesystem::path t_last = "/proc/0";
   if (const pid_t outer = OuterPidIn(t_last, pid, tid, memory_fd)) return outer;
   std::error_code error;
-  const std::vector<std::filesystem::path> all(std::filesystem::directory_iterator("/proc", error),
-                                               {});
+  std::vector<std::filesystem::path> all(std::filesystem::directory_iterator("/proc", error), {});
   // /proc lists processes by their numbers, and those of a world are among the newest.
-  for (const std::filesystem::path& process : std::views::reverse(all)) {
+  std::ranges::reverse(all);
+  for (const std::filesystem::path& process : all) {
     if (!ParseNumber<pid_t>(process.filename().string())) continue;
     if (const pid_t outer = OuterPidIn(t_last = process, pid, tid, memory_fd)) return outer;
   }

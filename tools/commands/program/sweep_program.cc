@@ -26,7 +26,7 @@ namespace {
 ErrorOr<Plan> ReadBaselinePlan(const std::string& finding) {
   auto plan = ReadProgramPlan(finding + "/plan.yaml");
   if (!plan) return plan;
-  const auto trial = ReadProgramPlan(finding + "/" + std::string(kTrialFile));
+  auto trial = ReadProgramPlan(finding + "/" + std::string(kTrialFile));
   if (!trial) return trial;
   const auto drop = [](auto& all, const auto& last) {
     all.resize(all.size() - std::min(all.size(), last.size()));
@@ -49,7 +49,7 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& folder, Transport tran
   auto ids = IsFinding(folder) ? std::set<std::string>{"."} : ReadFindingIds(folder);
   if (!ids) return Error("--again=" + ids.error());
   for (const std::string& id : *ids) {
-    const auto plan = ReadProgramPlan(folder + "/" + id + "/" + std::string(kTrialFile));
+    const auto plan = ReadProgramPlan(std::filesystem::path(folder) / id / kTrialFile);
     if (!plan) return Error("--again: " + plan.error());
     if (plan->transport == transport) {
       trials.push_back(TrialIn(*plan));
