@@ -70,7 +70,7 @@ ErrorOr<int64_t> LineAt(const DebugPlace& place, const std::vector<TraceLine>& t
 
 std::string FunctionCalledIn(const TraceLine& line) {
   const auto op = line.mark == '>' ? ParseOp(line.Word(1)) : std::nullopt;
-  return op && IsOfLibrary(*op) ? "cmap_" + std::string(OpName(*op)) : "";
+  return op && IsOfLibrary(*op) ? FunctionOf(*op) : "";
 }
 
 bool ShowsCrash(const TraceLine& line) {
