@@ -47,6 +47,7 @@ std::string_view PackageOf(std::string_view program) {
       {"libnss3-tools", "certutil"},
       {"crmsh", "crm"},
       {"pcs", "pcs"},
+      {"procps", "pkill"},
       {"sbd", "sbd"},
       {"corosync-qdevice", "corosync-qdevice corosync-qdevice-tool"},
       {"corosync-qnetd", "corosync-qnetd corosync-qnetd-tool"},
@@ -85,10 +86,10 @@ class CommandJudge : public EventJudge {
       case EventKind::kSystemLog:
         return KeepError(event.As<ev::SystemLog>().line, errors_logged_[event.node]);
       case EventKind::kSbdStaysOut:
-        commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused =
-            true;
-        return verdicts_.Remark(
-            event, "stays out: with SBD_STARTMODE=clean, sbd does not start after fencing");
+        return LeaveOutSbd(event, "with SBD_STARTMODE=clean, sbd does not start after fencing");
+      case EventKind::kSbdTimesOut:
+        return LeaveOutSbd(event, "systemd ends the start of sbd after " +
+                                      FormatDuration(event.As<ev::SbdTimesOut>().timeout));
       case EventKind::kFenceResult:
         // pacemaker ends when it hears that its node was fenced, which is wrong after a boot.
         if (const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
@@ -180,6 +181,11 @@ class CommandJudge : public EventJudge {
     Command& command = commands_[key];
     command = {.running = command.running + 1, .excused = command.running > 0};
     has_oracles_ = has_oracles_ || key.source == Source::kOracle;
+  }
+
+  void LeaveOutSbd(const ClusterEvent& event, const std::string& why) {
+    commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused = true;
+    verdicts_.Remark(event, "stays out: " + why);
   }
 
   // `unnoticed`: programs may have noticed it before the first process did.
@@ -286,7 +292,11 @@ class CommandJudge : public EventJudge {
       return;
     // pacemaker takes its corosync with it then, so that excuses nothing.
     const bool stays_down = key.source == Source::kService && status == kPacemakerStaysDown;
-    if (stays_down && !Has(fenced_alive_, key.node)) return Blame(event);
+    if (stays_down && !Has(fenced_alive_, key.node)) {
+      // That is its decision and no defect, so its call stack explains nothing.
+      verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
+      return Blame(event);
+    }
     const bool told = std::ranges::any_of(command.signals, [&](int signal) {
       return signal == SIGTERM || signal == SIGINT || signal == SIGQUIT || signal == SIGKILL ||
              status == kBySignal + signal;

@@ -122,6 +122,7 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   StackSetup setup;
   std::string sbd_file;
   for (const auto& [name, value] : plan.sbd) {
+    if (name == kSbdStartTimeout) continue;
     setup.variables.push_back((name == "msgwait" ? "CMAPSIM_MSGWAIT" : name) + "=" + value);
     if (name != "msgwait") sbd_file += fmt::format("{}=\"{}\"\n", name, value);
   }

@@ -108,6 +108,7 @@ void NodeSteps::InjectIntoParts(const ClusterStep& step) {
 
 void NodeSteps::Stop() {
   next_start_.reset();
+  services_.CancelRestarts();
   if (scenario_.plan.cib.empty()) return StopCorosync();
   if (!has_power() || stops_ || services_.shuts_down()) return;
   Note(index_, ev::Shutdown());
@@ -128,7 +129,12 @@ void NodeSteps::AttendToServices() {
     if (const auto step = runs() ? std::nullopt : std::exchange(next_start_, std::nullopt))
       Start(*step);
   }
-  if (services_.TakeRestart()) Start({.verb = Verb::kStart});
+  const SystemdUnit* const unit = services_.TakeRestart();
+  if (unit == nullptr) return;
+  if (unit->corosync == SystemdUnit::kIndependent) return services_.Start();
+  if (unit->corosync == SystemdUnit::kRequiresIt) return StartWanted({.verb = Verb::kStart});
+  Stop();
+  Start({.verb = Verb::kStart});
 }
 
 void NodeSteps::Call(const ClusterStep& step, int number) {
@@ -166,6 +172,11 @@ bool NodeSteps::NeedsReload() const {
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
+  services_.WantAll();
+  StartWanted(step);
+}
+
+void NodeSteps::StartWanted(const ClusterStep& step) {
   node_.PowerOn();
   is_reset_ = StatusOfNode(index_).is_killed = false;
   if (!planned_.member) return StartPrograms();

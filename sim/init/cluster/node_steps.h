@@ -84,6 +84,8 @@ class NodeSteps {
   // The daemon's thread that has not waited for the longest time, or null.
   [[nodiscard]] const Thread* SpinningThread(uint64_t idle_calls) const;
   void Start(const ClusterStep& step);
+  // corosync, the programs, and only the services that are wanted.
+  void StartWanted(const ClusterStep& step);
   void Stop();
   void StopCorosync();
   void InjectIntoParts(const ClusterStep& step);

@@ -73,6 +73,7 @@ struct PlannedResource {
   std::optional<NodeSet> runs_on = {};  // in the end
   std::optional<NodeSet> promoted_on = {};
   std::optional<Nanos> longest_outage = {};
+  int reached_from = -1;  // the host of its clients; -1: they reach each node
 
   [[nodiscard]] bool is_fence_device() const { return agent.starts_with("stonith:"); }
   [[nodiscard]] bool IsNamedBy(std::string_view name) const {
@@ -153,6 +154,11 @@ struct ClusterPlan {
   [[nodiscard]] const PlannedResource* FindResource(std::string_view id) const {
     const auto found = std::ranges::find(resources, id, &PlannedResource::id);
     return found == resources.end() ? nullptr : &*found;
+  }
+  // A value of `sbd`. Empty: it has none.
+  [[nodiscard]] std::string OfSbd(std::string_view key) const {
+    const auto found = std::ranges::find(sbd, key, &PlannedKey::key);
+    return found == sbd.end() ? "" : found->value;
   }
   [[nodiscard]] bool loses_unsynced() const {
     return std::ranges::any_of(steps, &ClusterStep::loses_unsynced);

@@ -35,6 +35,15 @@ struct ServiceCommand {
 // The exit status after which systemd does not start pacemaker again.
 inline constexpr int kPacemakerStaysDown = 100;
 
+// How long an operation of a stand-in takes, and a fence device until the power is off.
+inline constexpr Nanos kStandInTime = 100 * kMillisecond;
+inline constexpr Nanos kPowerSwitchTime = kSecond;
+
+// systemd's default for the start and for the stop of a unit.
+inline constexpr Nanos kUsualUnitTimeout = 90 * kSecond;
+// The key in ClusterPlan::sbd that stands for a drop-in of sbd.service, in seconds.
+inline constexpr char kSbdStartTimeout[] = "TimeoutStartSec";
+
 inline constexpr char kFirstCib[] = "/var/lib/pacemaker/first-cib.xml";
 inline constexpr char kSbdHasStarted[] = "/run/sbd.started";
 inline constexpr char kCertificateDirectory[] = "/var/lib/cmapsim-certificates";

@@ -90,8 +90,10 @@ EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why
 EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, ""))
 EVENT(PoisonPill, "pill", )         // sbd has read on its disk that it must reset the node
 EVENT(SbdStaysOut, "stays-out", )   // it has found such a message at its start
+EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ended its start
 
 // Of the judge.
+EVENT(ReachedFrom, "reached-from", NAME(id, ""))  // the clients of the resource are on this host
 EVENT(Name, "name", NAME(name, ""))  // of the node, in a file
 EVENT(Finding, "finding", NUMBER(NodeSet, nodes) NAME(id, " ") TEXT(text, ""))
 EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))  // by the plan, or by votequorum(5)

@@ -15,6 +15,7 @@
 #include "sim/init/cluster/cluster_state.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/virtual_time.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -34,8 +35,6 @@ enum OcfStatus : uint8_t {
   kOcfNotRunning = 7,
   kOcfPromoted = 8,
 };
-
-constexpr Nanos kStandInTime = 100 * kMillisecond;
 
 std::string Variable(const std::string& name, const std::string& otherwise = {}) {
   const char* const value = std::getenv(name.c_str());

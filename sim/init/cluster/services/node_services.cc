@@ -7,54 +7,76 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/core/text.h"
+#include "sim/init/cluster/cluster_state.h"
+#include "sim/init/cluster/recorder.h"
 #include "sim/init/cluster/services/system_log.h"
 
 namespace cmapsim {
 inline namespace init {
-namespace {
-
-// As in pacemaker.service, and systemd's default for other units.
-constexpr int kMostRestarts = 5;
-constexpr Nanos kStopOfPacemaker = 1800 * kSecond;
-constexpr Nanos kStopOfOthers = 90 * kSecond;
-
-}  // namespace
 
 void NodeServices::StartLog(bool follows_controller) {
   if (!std::exchange(has_log_, true)) StartSystemLog(node_, follows_controller);
 }
 
-void NodeServices::StartOne(Service service) {
-  if (!HasService(plan_, node_.index(), service) || ProcessOf(service) != 0) return;
+void NodeServices::StartOne(const SystemdUnit& unit) {
+  const Service service = unit.service;
+  State& state = StateOf(service);
+  if (!std::exchange(state.is_wanted, false) || state.process != 0) return;
+  const Nanos now = TheClock().now;
+  if (state.starts == 0 || now > state.counted_since + unit.start_interval)
+    state = {.counted_since = now};
+  ++state.starts;
   StartLog(/*follows_controller=*/true);
   if (service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/true);
   if (service == Service::kSbd) {
     const OnNode here(node_.index());
     unlink(kSbdHasStarted);
+    const auto seconds = ParseNumber<uint32_t>(plan_.OfSbd(kSbdStartTimeout));
+    sbd_timeout_ = seconds ? *seconds * kSecond : unit.start_timeout;
+    // A plan is about a cluster that runs, however it came to.
+    if (TheCluster().steps_taken == 0) sbd_timeout_ = 0;
+    sbd_started_ = now;
   }
-  ProcessOf(service) = run_(service);
+  state.process = run_(service);
+}
+
+void NodeServices::WantAll() {
+  is_stopped_ = false;
+  for (const SystemdUnit& unit : kUnits) {
+    StateOf(unit.service).is_wanted = HasService(plan_, node_.index(), unit.service);
+    StateOf(unit.service).restart_at = 0;
+  }
 }
 
 void NodeServices::Start() {
   if (shuts_down()) return;
-  for (const Service service : {Service::kQnetd, Service::kQdevice, Service::kSbd})
-    StartOne(service);
-  awaits_sbd_ = HasService(plan_, node_.index(), Service::kSbd);
-  if (!awaits_sbd_) StartOne(Service::kPacemaker);
+  awaits_sbd_ = awaits_sbd_ || StateOf(Service::kSbd).is_wanted;
+  for (const SystemdUnit& unit : kUnits) {
+    if (unit.service != Service::kPacemaker || !awaits_sbd_) StartOne(unit);
+  }
 }
 
-std::vector<pid_t> NodeServices::ProcessesToEnd() const {
-  const Service service = stage_ == Stage::kPacemaker ? Service::kPacemaker
-                          : stage_ == Stage::kSbd     ? Service::kSbd
-                                                      : Service::kQdevice;
+void NodeServices::CancelRestarts() {
+  is_stopped_ = true;
+  for (State& state : states_) state.restart_at = 0;
+}
+
+std::optional<Service> NodeServices::ServiceOfStage() const {
+  if (stage_ == Stage::kPrograms) return std::nullopt;
+  return stage_ == Stage::kPacemaker ? Service::kPacemaker
+         : stage_ == Stage::kSbd     ? Service::kSbd
+                                     : Service::kQdevice;
+}
+
+std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service) const {
   std::set<pid_t> found;
   for (const Thread* const thread : node_.Threads()) {
     const PlannedCommand& command = thread->command;
     if (!command.exists || thread->runs_init) continue;
     const auto source = static_cast<Source>(command.source);
-    if (stage_ == Stage::kPrograms
-            ? source == Source::kProgram
-            : source == Source::kService && static_cast<Service>(command.index) == service) {
+    if (service ? source == Source::kService && static_cast<Service>(command.index) == *service
+                : source == Source::kProgram) {
       found.insert(thread->process);
     }
   }
@@ -63,27 +85,35 @@ std::vector<pid_t> NodeServices::ProcessesToEnd() const {
 
 void NodeServices::EnterNextStage() {
   stage_ = static_cast<Stage>(static_cast<int>(stage_) + 1);
-  stage_ends_ = TheClock().now + (stage_ == Stage::kPacemaker ? kStopOfPacemaker : kStopOfOthers);
   if (stage_ == Stage::kDown) return;
-  for (const pid_t process : ProcessesToEnd()) {
+  const std::optional<Service> service = ServiceOfStage();
+  stage_ends_ = TheClock().now + (service ? UnitOf(*service).stop_timeout : kUsualUnitTimeout);
+  for (const pid_t process : ProcessesOf(service)) {
     kill(process, SIGTERM);
-    if (stage_ != Stage::kPrograms) return;  // a daemon ends its children itself
+    if (service) return;  // a daemon ends its children itself
   }
 }
 
 void NodeServices::BeginShutdown() {
   awaits_sbd_ = false;
-  restart_at_ = 0;
   EnterNextStage();
 }
 
-void NodeServices::GoOn() {
-  if (awaits_sbd_ && node_.HasFile(kSbdHasStarted)) {
+void NodeServices::AwaitSbd() {
+  if (node_.HasFile(kSbdHasStarted)) {
     awaits_sbd_ = false;
-    StartOne(Service::kPacemaker);
+    return StartOne(UnitOf(Service::kPacemaker));
   }
+  if (sbd_timeout_ == 0 || TheClock().now < sbd_started_ + sbd_timeout_) return;
+  awaits_sbd_ = false;
+  Note(node_.index(), ev::SbdTimesOut{sbd_timeout_});
+  for (const pid_t process : ProcessesOf(Service::kSbd)) kill(process, SIGTERM);
+}
+
+void NodeServices::GoOn() {
+  if (awaits_sbd_) AwaitSbd();
   while (shuts_down() && stage_ != Stage::kDown) {
-    const std::vector<pid_t> left = ProcessesToEnd();
+    const std::vector<pid_t> left = ProcessesOf(ServiceOfStage());
     if (!left.empty() && TheClock().now < stage_ends_) return;
     for (const pid_t process : left) kill(process, SIGKILL);
     EnterNextStage();
@@ -91,23 +121,30 @@ void NodeServices::GoOn() {
 }
 
 void NodeServices::NoteChild(pid_t pid, int status) {
-  if (pid == ProcessOf(Service::kPacemaker)) {
-    NotePacemaker(node_.index(), /*runs=*/false);
-    const int code = WEXITSTATUS(status);
-    if (code != 0 && code != kPacemakerStaysDown && !shuts_down() && restarts_++ < kMostRestarts) {
-      restart_at_ = TheClock().now + kSecond;
-    }
+  for (const SystemdUnit& unit : kUnits) {
+    State& state = StateOf(unit.service);
+    if (pid != state.process) continue;
+    state.process = 0;
+    if (unit.service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/false);
+    if (unit.service == Service::kSbd) awaits_sbd_ = false;
+    const Nanos at = TheClock().now + unit.restart_delay;
+    const bool is_limited =
+        state.starts >= unit.most_starts && at <= state.counted_since + unit.start_interval;
+    if (!is_stopped_ && !shuts_down() && !is_limited && unit.RestartsAfter(WEXITSTATUS(status)))
+      state.restart_at = at;
   }
-  if (pid == ProcessOf(Service::kSbd)) awaits_sbd_ = false;
-  std::ranges::replace(processes_, pid, 0);
 }
 
 void NodeServices::NotePowerOff() {
-  if (ProcessOf(Service::kPacemaker) != 0) NotePacemaker(node_.index(), /*runs=*/false);
-  processes_ = {};
+  if (StateOf(Service::kPacemaker).process != 0) NotePacemaker(node_.index(), /*runs=*/false);
+  states_ = {};
   has_log_ = awaits_sbd_ = false;
-  restart_at_ = restarts_ = 0;
   stage_ = Stage::kUp;
+}
+
+bool NodeServices::is_starting() const {
+  return awaits_sbd_ ||
+         std::ranges::any_of(states_, [](const State& state) { return state.restart_at != 0; });
 }
 
 bool NodeServices::TakeEndOfShutdown() {
@@ -116,10 +153,17 @@ bool NodeServices::TakeEndOfShutdown() {
   return true;
 }
 
-bool NodeServices::TakeRestart() {
-  if (restart_at_ == 0 || TheClock().now < restart_at_) return false;
-  restart_at_ = 0;
-  return true;
+const SystemdUnit* NodeServices::TakeRestart() {
+  for (const SystemdUnit& unit : kUnits) {
+    State& state = StateOf(unit.service);
+    if (state.restart_at == 0 || TheClock().now < state.restart_at) continue;
+    state.restart_at = 0;
+    state.is_wanted = true;
+    if (unit.corosync != SystemdUnit::kIndependent)
+      StateOf(Service::kSbd).is_wanted = HasService(plan_, node_.index(), Service::kSbd);
+    return &unit;
+  }
+  return nullptr;
 }
 
 }  // namespace init
