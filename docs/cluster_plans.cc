@@ -83,7 +83,8 @@ Json Definitions() {
                                          {"host", text},
                                          {"runs_on", texts},
                                          {"promoted_on", texts},
-                                         {"longest_outage", Duration().schema}});
+                                         {"longest_outage", Duration().schema},
+                                         {"reached_from", text}});
   all["key"] = MapSchema(
       "object",
       {{"key",
@@ -126,7 +127,7 @@ A `corosync.conf` has at most 1 MiB, and at most 16 levels of sections.
 
 ## Steps
 
-Each step can also have `after`, `when`, `at`, `nth` and `wait`, which say [when it runs](../guides/cluster.md#when-a-step-runs).
+Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](../guides/cluster.md#when-a-step-runs).
 
 | step | meaning |
 |---|---|

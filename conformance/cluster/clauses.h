@@ -47,6 +47,10 @@ struct ClusterClause {
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
+// Whether an entry of a plan's `allow` is about rows of the table of failures. No id has a space.
+[[nodiscard]] inline bool IsGlobOfRows(const std::string& glob) {
+  return glob == "none" || glob.find(' ') != glob.npos;
+}
 
 // The text as a part of an id, which also names files.
 [[nodiscard]] inline std::string WordForId(std::string_view text) {

@@ -18,6 +18,7 @@ std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
     step.when = Phase::kNone;
     step.at = 0;
     step.nth = 1;
+    step.settled = false;
     if (std::ranges::find(troubles, step) == troubles.end()) troubles.push_back(step);
   }
   return troubles;

@@ -1,6 +1,7 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "conformance/cluster/outages.h"
 
@@ -46,6 +47,10 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   bool changes = false;
   if (event.kind == EventKind::kResource) {
     changes = Change(event.node, event.As<ev::Resource>());
+  } else if (const auto* clients = event.If<ev::ReachedFrom>()) {
+    clients_[clients->id] = event.node;
+  } else if (const auto* reach = event.If<ev::Reach>()) {
+    reach_[event.node] = reach->nodes;
   } else if (const auto* held = event.If<ev::Held>(); held && held->is_frozen) {
     frozen_until_[event.node] = std::max(frozen_until_[event.node], held->until);
   } else if (event.kind == EventKind::kKill) {
@@ -98,9 +103,30 @@ void ResourceStates::Place(Nanos at) {
       placement.serving |= instance.serves ? Only(key.first) & active : 0;
       placement.promoted |= instance.leads ? Only(key.first) & active : 0;
     }
-    if (placement.serving != state.now().serving || placement.promoted != state.now().promoted)
+    if (clients_.contains(id)) placement.unreached = placement.serving & ~reach_[clients_[id]];
+    const Placement& last = state.now();
+    if (placement.serving != last.serving || placement.promoted != last.promoted ||
+        placement.unreached != last.unreached)
       state.placements.push_back(placement);
   }
+}
+
+int BusiestNode(const ClusterTrace& trace, NodeSet among) {
+  ResourceStates states;
+  const Nanos formed = trace.formed();
+  for (const ClusterEvent& event : trace.events) {
+    if (event.at <= formed) states.Take(event);
+  }
+  const auto load = [&](int node) {
+    return std::ranges::count_if(states.all(), [&](const auto& one) {
+      return Has(one.second.Wanted(one.second.now()), node);
+    });
+  };
+  int busiest = std::countr_zero(among);
+  for (; among != 0; among &= among - 1) {
+    if (load(std::countr_zero(among)) > load(busiest)) busiest = std::countr_zero(among);
+  }
+  return busiest;
 }
 
 std::string FormatTimesAway(const ClusterTrace& trace) {

@@ -19,6 +19,7 @@ struct Placement {
   Nanos since = 0;
   NodeSet serving = 0;  // it has started and has not begun to stop, and the node is not frozen
   NodeSet promoted = 0;
+  NodeSet unreached = 0;  // of those, the nodes from which its clients are cut off
 };
 
 struct Outages {
@@ -44,7 +45,7 @@ struct ResourceState {
   [[nodiscard]] const Placement& now() const { return placements.back(); }
   // The nodes on which clients find it.
   [[nodiscard]] NodeSet Wanted(const Placement& placement) const {
-    return most_promoted > 0 ? placement.promoted : placement.serving;
+    return (most_promoted > 0 ? placement.promoted : placement.serving) & ~placement.unreached;
   }
   // The time before its first start does not count.
   [[nodiscard]] Outages OutagesIn(Nanos begin, Nanos end) const;
@@ -69,7 +70,12 @@ class ResourceStates {
 
   std::map<std::string, ResourceState> all_;
   std::map<int, Nanos> frozen_until_;
+  std::map<std::string, int> clients_;  // the host of each resource with `reached_from`
+  std::map<int, NodeSet> reach_;
 };
+
+// Of these nodes, the first of those that serve the most resources at time 0.
+[[nodiscard]] int BusiestNode(const ClusterTrace& trace, NodeSet among);
 
 // "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
 [[nodiscard]] std::string FormatTimesAway(const ClusterTrace& trace);

@@ -16,6 +16,7 @@
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -175,14 +176,15 @@ class StackReader {
         if ((name == "file") != reads_file) continue;
         if (reads_file) {
           ReadSbdFile(value, variables);
-        } else if (name == "msgwait") {
+        } else if (name == "msgwait" || name == kSbdStartTimeout) {
           const auto seconds = ParseNumber<uint32_t>(value.text);
           variables[name] = std::to_string(seconds ? *seconds : ReadTime(value) / kSecond);
         } else if (name.starts_with("SBD_") && name.find('=') == name.npos) {
           variables[name] = IsNull(value) ? "" : ReadScalar(value, "a value");
         } else {
-          FailExpected(node.children[i],
-                       "file, msgwait, or a variable of sbd(8) such as SBD_DEVICE");
+          FailExpected(
+              node.children[i],
+              "file, msgwait, TimeoutStartSec, or a variable of sbd(8) such as SBD_DEVICE");
         }
       }
     }
@@ -264,9 +266,15 @@ class StackReader {
     return ReadNodeSet(plan_, node, plan_.members());
   }
 
+  [[nodiscard]] int ReadMachine(const YamlNode& node) const {
+    const NodeSet machines = ReadNodeSet(plan_, node, plan_.all());
+    if (!std::has_single_bit(machines)) FailExpected(node, "one node or host");
+    return std::countr_zero(machines);
+  }
+
   void ReadResource(const YamlNode& node, PlannedResource& resource) const {
     static constexpr std::string_view kOfResources[] = {"agent", "runs_on", "promoted_on",
-                                                        "longest_outage"};
+                                                        "longest_outage", "reached_from"};
     static constexpr std::string_view kOfDevices[] = {"agent", "host"};
     static constexpr std::string_view kAgents[] = {"stand-in", "real"};
     using Names = std::span<const std::string_view>;
@@ -283,13 +291,10 @@ class StackReader {
       }
     }
     if (is_device) {
-      if (const YamlNode* host = map["host"]) {
-        const NodeSet hosts = ReadNodeSet(plan_, *host, plan_.all());
-        if (!std::has_single_bit(hosts)) FailExpected(*host, "one node or host");
-        resource.host = std::countr_zero(hosts);
-      }
+      if (const YamlNode* host = map["host"]) resource.host = ReadMachine(*host);
       return;
     }
+    if (const YamlNode* host = map["reached_from"]) resource.reached_from = ReadMachine(*host);
     if (const YamlNode* nodes = map["runs_on"]) resource.runs_on = ReadPlaces(*nodes);
     if (const YamlNode* nodes = map["promoted_on"]) {
       if (!resource.is_promotable)

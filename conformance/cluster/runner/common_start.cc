@@ -16,6 +16,8 @@ namespace {
 // All that a run depends on up to the place.
 ClusterPlan PlanUpTo(int place, ClusterPlan plan) {
   plan.steps.resize(static_cast<size_t>(place));
+  // The last step has only waited for its moment.
+  if (place > 0) plan.steps.back() = plan.steps.back().Moment();
   plan.oracles.clear();
   plan.allow.clear();
   plan.until = 0;

@@ -24,7 +24,7 @@ OWN(resources, , ResourcesText(plan),
     "A map from CIB ids to what is expected of them. A group or a clone stands for its primitives.")
 OWN(sbd, , SbdText(plan),
     R"js({"type": ["string", "object", "boolean"],
-          "propertyNames": {"pattern": "^(file|msgwait|SBD_.*)$"}})js",
+          "propertyNames": {"pattern": "^(file|msgwait|TimeoutStartSec|SBD_.*)$"}})js",
     "The path of sbd's settings, a map of them, `true` for Debian's, or `false`.")
 OWN(disks, , plan.disks.empty() ? "" : FormatScalars(plan.disks), Texts("").schema,
     "Paths below `/dev` of up to eight disks of 64 MiB, which all nodes share.")
@@ -63,7 +63,9 @@ OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     "Your invariants: commands that run beside each corosync when the cluster has recovered, and must "
     "exit with 0. `{name: NAME, run: COMMAND}` gives one a name.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
-PLAIN(allow, Texts("a clause", &CheckGlob), "Globs of ids that are remarks instead of findings.")
+PLAIN(allow, Texts("a clause", &CheckGlob),
+      "Globs of ids that are remarks instead of findings, and of rows of the table of failures, such "
+      "as `alpha dies`, that may be `down` or `unstable`.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),
     R"({"type": ["array", "null"], "items": {"$ref": "#/definitions/step"}})", "The list of steps.")
 OWN(until, GIVEN(ReadUntil), UntilText(plan), Instant().schema, "The minimum duration of the run.")

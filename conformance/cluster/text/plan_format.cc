@@ -78,6 +78,8 @@ std::string ResourcesText(const ClusterPlan& plan) {
       fields.push_back("promoted_on: " + FormatNodeList(plan, *resource.promoted_on));
     if (resource.longest_outage)
       fields.push_back("longest_outage: " + FormatDuration(*resource.longest_outage));
+    if (resource.reached_from >= 0)
+      fields.push_back("reached_from: " + FormatScalar(plan.NameOf(resource.reached_from)));
     if (!fields.empty())
       text += fmt::format("\n  {}: {{{}}}", FormatScalar(resource.id), fmt::join(fields, ", "));
   }

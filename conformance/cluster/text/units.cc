@@ -9,6 +9,7 @@
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/sections_parse.h"
+#include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/cluster/client_calls.h"
@@ -140,7 +141,11 @@ void CheckOwnPath(const YamlNode& node, const std::string& path) {
 }
 
 void CheckGlob(const YamlNode& node, const std::string& glob) {
-  if (auto known = CheckClauseGlob(glob); !known) Fail(node, known.error());
+  if (IsGlobOfRows(glob)) {
+    if (const auto parsed = Glob::Parse(glob); !parsed) Fail(node, parsed.error());
+  } else if (auto known = CheckClauseGlob(glob); !known) {
+    Fail(node, known.error());
+  }
 }
 
 Unit<int64_t> Number(const std::string& form, int least, int most) {

@@ -114,7 +114,7 @@ class ClusterSteps {
 
   void Prepare() {
     if (scenario_.needs_certificates) At(0).RunService(Service::kCertificates, /*awaited=*/true);
-    const bool has_disks = std::ranges::count(plan_.sbd, "SBD_DEVICE", &PlannedKey::key) != 0;
+    const bool has_disks = !plan_.OfSbd("SBD_DEVICE").empty();
     if (has_disks) At(0).RunService(Service::kSbdDisks, /*awaited=*/true);
     AwaitCommands();
   }
@@ -254,7 +254,9 @@ class ClusterSteps {
       }
       awaited_ = nullptr;
     }
-    const bool follows_forming = number == 0 && step.after == 0 && step.when == Phase::kNone;
+    if (step.settled) AwaitRest(kQuietAtStart, /*outlasts_watchdogs=*/true);
+    const bool follows_forming =
+        number == 0 && step.after == 0 && step.when == Phase::kNone && !step.settled;
     Pass((follows_forming ? formed_ : TheClock().now) + step.wait);
   }
 

@@ -30,11 +30,10 @@ struct NamedField {
   bool is_needed = false;
 };
 // Each step can have these, and waits for them in this order.
-inline constexpr NamedField kMomentFields[] = {{"after", ClusterField::after},
-                                               {"when", ClusterField::when},
-                                               {"at", ClusterField::at},
-                                               {"nth", ClusterField::nth},
-                                               {"wait", ClusterField::wait}};
+inline constexpr NamedField kMomentFields[] = {
+    {"after", ClusterField::after},     {"when", ClusterField::when},
+    {"at", ClusterField::at},           {"nth", ClusterField::nth},
+    {"settled", ClusterField::settled}, {"wait", ClusterField::wait}};
 
 struct StepRow {
   // A part is a resource, a fence device or a disk.
@@ -105,6 +104,10 @@ struct ClusterStep {
   [[nodiscard]] NodeSet Unlisted(NodeSet before) const {
     if (!changes_nodelist()) return before;
     return has(StepRow::kListsNodes) ? before & ~nodes : before | nodes;
+  }
+  // A step that comes at the same moment, and has nothing else of this one.
+  [[nodiscard]] ClusterStep Moment() const {
+    return {.after = after, .when = when, .at = at, .nth = nth, .settled = settled, .wait = wait};
   }
   [[nodiscard]] bool is_on(int node) const { return nodes == 0 || Has(nodes, node); }
   bool operator==(const ClusterStep&) const = default;

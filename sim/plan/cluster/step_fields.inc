@@ -5,6 +5,7 @@ FIELD(Nanos, after, 0, Instant())
 FIELD(Phase, when, Phase::kNone, Choice("phase", kPhaseNames))
 FIELD(NodeSet, at, 0, Nodes(Among::kMembers))  // whose phase; 0: anybody's
 FIELD(int, nth, 1, Number("N", 1, INT32_MAX))
+FIELD(bool, settled, false, Truth())
 FIELD(Nanos, wait, 0, Duration())
 
 FIELD(NodeSet, nodes, 0, Nodes(Among::kTargets))  // 0: all

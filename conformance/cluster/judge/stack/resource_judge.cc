@@ -35,7 +35,14 @@ struct FencingFailures {
 
 class ResourceJudge : public EventJudge {
  public:
-  using EventJudge::EventJudge;
+  explicit ResourceJudge(Judging& all) : EventJudge(all) {
+    for (const PlannedResource& resource : plan_.resources) {
+      if (resource.reached_from < 0) continue;
+      const ClusterEvent clients({0, resource.reached_from}, ev::ReachedFrom{resource.id});
+      states_.Take(clients);
+      verdicts_.Note(clients);
+    }
+  }
 
   void Take(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
