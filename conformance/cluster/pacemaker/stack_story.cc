@@ -66,8 +66,16 @@ std::string StackStory::EndWishes(const ClusterTrace& trace, NodeSet nodes,
 
 std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.Take(event);
-  if (event.kind == EventKind::kRest)
-    return EndWishes(trace, ~NodeSet{0}, "the run ends, and pacemaker has logged no reason");
+  if (event.kind == EventKind::kQuorum) members_[event.node] = QuorumIn(event).members;
+  if (const auto* const end = event.If<ev::Rest>()) {
+    const bool are_back = std::ranges::all_of(wishes_, [&](const auto& wish) {
+      return !wish.second || Has(members_[wish.first.first], wish.first.second);
+    });
+    return EndWishes(trace, ~NodeSet{0},
+                     are_back && end->rest == Rest::kAtRest
+                         ? "that node is a member, and pacemaker is idle again"
+                         : "the run ends, and pacemaker has logged no reason");
+  }
   if (event.node == kNoNode) return {};
   const std::string node = trace.NameOf(event.node);
   switch (event.kind) {
