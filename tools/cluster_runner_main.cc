@@ -24,15 +24,16 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// `mode`: cluster, sweep or fuzz.
+// `mode`: cluster, table, sweep or fuzz.
 std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& command,
                                  const std::string& mode, const std::vector<std::string>& given) {
-  std::vector<std::string> words = {command, mode};
+  std::vector<std::string> words = {command, mode == "table" ? "cluster" : mode};
   if (mode == "cluster") {
     words.push_back("--trace=" +
                     fs::path(bazel.FindingsFolder()).replace_filename("cluster.trace").string());
   } else {
-    words.insert(words.end(), {"--cluster", "--jobs=1", "--output=" + bazel.FindingsFolder(),
+    words.insert(words.end(), {mode == "table" ? "--each-failure" : "--cluster", "--jobs=1",
+                               "--output=" + bazel.FindingsFolder(),
                                "--shard=" + std::to_string(bazel.shard_index + 1) + "/" +
                                    std::to_string(bazel.shard_total)});
   }
@@ -44,7 +45,7 @@ std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& comm
 
 int Main(int argc, char** argv) {
   TakeSigpipe();
-  if (argc < 4) return FailWith("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
+  if (argc < 4) return FailWith("expected CMAPSIM cluster|table|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
   const std::string mode = argv[2];

@@ -45,7 +45,7 @@ _cmap_cluster_test = rule(
     test = True,
     attrs = dict(FOR_USER, **{
         "plan": attr.label(allow_single_file = True, mandatory = True),
-        "mode": attr.string(values = ["run", "sweep", "fuzz"]),
+        "mode": attr.string(values = ["run", "table", "sweep", "fuzz"]),
         "runs": attr.int(),
         "corosync": attr.string(),
         "other": attr.string(),
@@ -76,7 +76,8 @@ def cmap_cluster_test(
       name: of the test.
       plan: a label of a cluster's plan (docs/guides/cluster.md). Its commands run in the test's runfiles:
         name your programs in `data`.
-      mode: "run" (the plan as it is), "sweep" (each failure at each phase) or "fuzz" (generated
+      mode: "run" (the plan as it is), "table" (the table of failures for its cluster; add "--strict"
+        to `options` to fail if a row is down), "sweep" (each failure at each phase) or "fuzz" (generated
         failures after the plan's steps; `--runs_per_test=N` generates others in each run).
       runs: the number of runs of all shards together, with "fuzz".
       shards: the number of shards into which a search is split.
@@ -89,7 +90,7 @@ def cmap_cluster_test(
       **kwargs: the attributes of every test: size, timeout, data, flaky, visibility and so on.
     """
     if shards and mode == "run":
-        fail("shards split a search; expected mode = \"sweep\" or \"fuzz\"")
+        fail("shards split a search; expected mode = \"table\", \"sweep\" or \"fuzz\"")
     is_path = corosync.startswith("/") or other.startswith("/")
     _cmap_cluster_test(
         name = name,

@@ -13,6 +13,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/table/remedies.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
 #include "conformance/programs/judge_program.h"
@@ -99,6 +100,21 @@ std::string ListProgramFindings(const std::string& word, const Glob& glob) {
   return text;
 }
 
+std::string ExplainRemedy(const RemedyRow& remedy) {
+  return std::string(remedy.id) + ", for a cluster's configuration\n  " + std::string(remedy.help) +
+         "\n";
+}
+
+std::string ListRemedies(const std::string& word, const Glob& glob) {
+  std::string text;
+  for (const RemedyRow& remedy : RemedyRows()) {
+    if (glob.Matches(remedy.id) || remedy.id.starts_with(word + ".") ||
+        remedy.id.ends_with("." + word))
+      text += ExplainRemedy(remedy);
+  }
+  return WrapLines(text, 80);
+}
+
 // `word`: a glob of clauses, their first part such as "quorum", or the id of a finding.
 std::string ListClusterClauses(const std::string& word) {
   constexpr size_t kWidth = 80;
@@ -119,6 +135,9 @@ std::string ListClusterClauses(const std::string& word) {
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), word, "")) {
       text += "\nknown in corosync " + VersionWords(known->versions) + "\n  " + known->reason +
               "\n  plan: " + known->evidence + "\n";
+    }
+    for (const RemedyRow& remedy : RemedyRows()) {
+      if (NamesClause(remedy.clauses, clause.id)) text += "\n" + ExplainRemedy(remedy);
     }
     text += "\nto count only its findings:\n  cmapsim cluster --clause=" + std::string(clause.id) +
             " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";
@@ -147,6 +166,7 @@ std::string Unknown(const std::string& word) {
   }
   for (const Clause& clause : clauses) known.push_back(clause.id);
   for (const ClusterClause& clause : ClusterClauses()) known.push_back(clause.id);
+  for (const RemedyRow& remedy : RemedyRows()) known.push_back(remedy.id);
   for (const FaultRow& row : FaultTable()) {
     if (row.OfCall()) known.push_back(row.name);
   }
@@ -188,7 +208,8 @@ int Run(const std::string& word) {
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
   } else if (text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
-                    ListProgramFindings(word, *glob) + ListFaults(*glob);
+                    ListRemedies(word, *glob) + ListProgramFindings(word, *glob) +
+                    ListFaults(*glob);
              text.empty()) {
     return FailWith(Unknown(word));
   }
@@ -202,10 +223,10 @@ Command AddExplain(CommandLine& line) {
   auto word = std::make_shared<std::string>();
   CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
   explain
-      .AddOption(
-          "clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
-          "Id of a clause or a situation, or name of a fault, a finding or a cluster's step; a "
-          "glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
+      .AddOption("clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
+                 "Id of a clause or a situation, or name of a fault, a finding, a remedy or a "
+                 "cluster's step; a "
+                 "glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
       .Required();
   explain.SetFooter(
       "Examples:\n"

@@ -177,6 +177,13 @@ bool IsTrueInCib(std::string_view text) {
   return std::ranges::count(kWords, LowerCase(text)) != 0;
 }
 
+bool IsAgentOfBoard(std::string_view agent) {
+  constexpr std::string_view kBoards[] = {"ipmi", "_ilo", "drac",  "redfish",
+                                          "_imm", "irmc", "riloe", "_rsa"};
+  return agent.starts_with("stonith:") &&
+         std::ranges::any_of(kBoards, [&](auto name) { return agent.find(name) != agent.npos; });
+}
+
 bool KeepsItsFenceAgent(const PlannedResource& resource) {
   return resource.agent == "stonith:fence_watchdog" || resource.agent == "stonith:fence_nothing" ||
          (resource.is_real && resource.is_fence_device());

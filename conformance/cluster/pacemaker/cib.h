@@ -39,9 +39,17 @@ struct Cib {
                                       std::string_view name);
 // The `method` of fence_cmapsim that stands in for an agent such as "stonith:fence_scsi".
 [[nodiscard]] std::string_view MethodOfFenceAgent(std::string_view agent);
+// Whether the agent is that of a board within a machine, such as IPMI or iLO.
+[[nodiscard]] bool IsAgentOfBoard(std::string_view agent);
+// By which a fence device names its nodes. The last two are those of Linux-HA's agents.
+inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pcmk_host_map",
+                                                           "hostname", "hostlist"};
 // Whether fence_cmapsim does not take its place: the plan says so, or it is no real agent anyway.
 [[nodiscard]] bool KeepsItsFenceAgent(const PlannedResource& resource);
 [[nodiscard]] std::string LowerCase(std::string_view text);
+[[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
+  return role == "Promoted" || role == "Master";
+}
 [[nodiscard]] bool IsTrueInCib(std::string_view text);
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);

@@ -19,7 +19,6 @@ int ScoreIn(const std::string& text) {
 }
 
 std::string WithoutInstance(const std::string& id) { return id.substr(0, id.find(':')); }
-bool IsPromotedRole(const std::string& role) { return role == "Promoted" || role == "Master"; }
 
 bool FindPrimitive(const XmlElement& element, const std::string& id,
                    std::vector<const XmlElement*>& path) {

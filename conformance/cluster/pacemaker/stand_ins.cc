@@ -150,7 +150,10 @@ class CibRewriter {
     const std::string method(MethodOfFenceAgent(resource.agent));
     primitive.Set("type", method == "storage" ? "fence_cmapsim_storage" : "fence_cmapsim");
     // The user's agent may have parameters with the names of ours.
-    added.insert(added.end(), {{"method", method}, {"host", ""}, {"duration", "1"}, {"fails", ""}});
+    added.insert(added.end(), {{"method", method},
+                               {"host", ""},
+                               {"duration", std::to_string(kPowerSwitchTime / kSecond)},
+                               {"fails", ""}});
     const bool has_hosts = !(given("pcmk_host_list") + given("pcmk_host_map")).empty();
     if (has_hosts && given("pcmk_host_check") != "none")
       added.emplace_back("pcmk_host_check", "static-list");
@@ -210,7 +213,7 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
         KeepsItsFenceAgent(*device) || device->agent == "stonith:fence_cmapsim") {
       return;
     }
-    for (const char* const name : {"pcmk_host_list", "pcmk_host_map", "hostname", "hostlist"}) {
+    for (const std::string_view name : kHostListParameters) {
       if (!ValueInSets(element, "instance_attributes", name).empty()) return;
     }
     notes.push_back(
@@ -219,12 +222,7 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                     plan.cib, element.line, device->id));
   });
   const auto is_in_its_node = [](const PlannedResource& device) {
-    constexpr std::string_view kControllers[] = {"ipmi", "_ilo", "drac",  "redfish",
-                                                 "_imm", "irmc", "riloe", "_rsa"};
-    return device.is_fence_device() && device.host < 0 && !device.is_real &&
-           std::ranges::any_of(kControllers, [&](std::string_view name) {
-             return device.agent.find(name) != std::string::npos;
-           });
+    return IsAgentOfBoard(device.agent) && device.host < 0 && !device.is_real;
   };
   if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
       device != plan.resources.end()) {

@@ -11,6 +11,7 @@
 #include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -41,6 +42,19 @@ std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& find
   const auto [node, index] = std::ranges::min_element(running, {}, is_elsewhere)->first;
   return FormatSeconds(*checked - trace.formed()) + "s,node=" + trace.NameOf(node) +
          ",program=" + std::to_string(index + 1);
+}
+
+// No debugger helps with what pacemaker does because of its CIB.
+bool IsOfConfiguration(const ClusterTrace& trace, const ClusterEvent& finding) {
+  const std::string& id = finding.As<ev::Finding>().id;
+  if (trace.First(EventKind::kCoordinator) == nullptr) return false;
+  if (NamesClause("fencing.*,resource.*", ClauseOfId(id)))
+    return PlaceOfInvariant(trace, finding).empty();
+  return id == "program.exit/pacemakerd" &&
+         std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
+           const auto* const end = event.If<ev::Status>();
+           return end != nullptr && event.at == finding.at && end->status == kPacemakerStaysDown;
+         });
 }
 
 }  // namespace
@@ -89,6 +103,7 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
 
 std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
                            const std::string& options, const std::string& plan) {
+  if (IsOfConfiguration(trace, finding)) return {};
   return OwnCommand() + " cluster --gdb=" + ShellWord(DebugPlaceOf(trace, finding)) + options +
          " " + AbsoluteWord(plan);
 }

@@ -20,6 +20,7 @@ inline namespace cluster {
 
 // The value of --gdb that stops at the finding, which is an event of the trace.
 [[nodiscard]] std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding);
+// Empty: it is a fault of the configuration.
 [[nodiscard]] std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
                                          const std::string& options, const std::string& plan);
 

@@ -109,9 +109,22 @@ void AddCounts(const RecordedTarget& shard, ClusterResults& sum) {
     runs.failing += met->failing;
     if (met->failing == 0 && met->cases < shard.cases) runs.why = result->detail;
   }
-  for (const RecordedRow& row : shard.rows) {
-    sum.rows.push_back({row.failure, row.course, row.outage, row.verdict, row.is_ok, row.number,
-                        row.has_finding, row.plan.plan, row.plan.text, row.plan.replay});
+}
+
+void AddTable(const FailureTable& more, FailureTable& sum) {
+  sum.rows.insert(sum.rows.end(), more.rows.begin(), more.rows.end());
+  sum.margins.insert(sum.margins.end(), more.margins.begin(), more.margins.end());
+  sum.notes = more.notes;
+  sum.is_strict = more.is_strict;
+  // Each shard has tried a remedy with its own rows. The one that helped least stands for all.
+  const auto rank = [](const Remedy& one) { return std::pair(one.failing_runs, one.runs); };
+  for (const Remedy& remedy : more.remedies) {
+    const auto known = std::ranges::find(sum.remedies, remedy.id, &Remedy::id);
+    if (known == sum.remedies.end()) {
+      sum.remedies.push_back(remedy);
+    } else if (rank(remedy) > rank(*known)) {
+      *known = remedy;
+    }
   }
 }
 
@@ -142,14 +155,7 @@ RecordedTarget RecordOfClusters(const ClusterResults& results, const Identity& i
   for (const ClusterCause& cause : results.causes) RecordCause(cause, target);
   for (const auto& [id, repeats] : results.absent)
     target.ids.push_back({id, {}, false, {}, repeats, {}});
-  for (const FailureRow& row : results.rows) {
-    ShownPlan plan;
-    plan.plan = row.path;
-    plan.text = row.plan;
-    plan.replay = row.replay;
-    target.rows.push_back({row.number, row.failure, row.course, row.outage, row.verdict, row.is_ok,
-                           row.has_finding, plan});
-  }
+  target.table = results.table;
   return target;
 }
 
@@ -162,7 +168,9 @@ RecordedTarget MergeClusters(const std::vector<RecordedTarget>& shards,
   std::map<std::string, ClusterCause> causes;
   for (const RecordedTarget& shard : shards) {
     // Each shard of a table says so, if the cluster has findings without any failure.
-    if (!sum.rows.empty() && !shard.rows.empty() && shard.rows.front().number == 0) continue;
+    const std::vector<FailureRow>& rows = shard.table.rows;
+    if (!sum.table.rows.empty() && !rows.empty() && rows.front().number == 0) continue;
+    AddTable(shard.table, sum.table);
     AddCounts(shard, sum);
     for (const RecordedId& id : shard.ids) {
       const auto shown = std::ranges::find(shard.causes, id.id, &Cause::situation);
@@ -181,7 +189,7 @@ RecordedTarget MergeClusters(const std::vector<RecordedTarget>& shards,
     sum.causes.push_back(std::move(cause));
   }
   std::ranges::sort(sum.fixed_plans);
-  std::ranges::sort(sum.rows, {}, &FailureRow::number);
+  std::ranges::sort(sum.table.rows, {}, &FailureRow::number);
   return RecordOfClusters(sum, first.identity);
 }
 
@@ -201,8 +209,13 @@ std::string JunitOfClusters(const ClusterResults& results, const Identity& ident
     }
     suite.AddCase(SelectedId(clause.id, results.glob), elements);
   }
-  const bool lacks_rows = !results.rows.empty() && results.skipped > 0;
-  suite.AddCompleteness(lacks_rows ? results.LastLine() : results.WhyNotComplete());
+  for (const FailureRow& row : results.table.rows) {
+    if (!results.table.is_strict || !row.fails_if_strict()) continue;
+    suite.AddCase(row.failure,
+                  JunitElement("failure", {{"message", row.course}, {"type", row.verdict}},
+                               "# replay: " + row.replay + "\n" + row.plan));
+  }
+  suite.AddCompleteness(results.lacks_rows() ? results.LastLine() : results.WhyNotComplete());
   return JunitDocument(suite.Text());
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <map>
 #include <utility>
 
@@ -11,7 +12,7 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "conformance/search/lists.h"
-#include "sim/core/text.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -50,6 +51,31 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
     if (const int count = counts[sentence]; count > 1) sentence += fmt::format(" {} times", count);
   }
   return sentences;
+}
+
+// They have power, but their pacemaker has ended for good, or could not start.
+NodeSet NodesThatStayOut(const ClusterTrace& trace) {
+  const auto is_pacemaker = [](const auto* event) {
+    return event != nullptr && event->source == Source::kService &&
+           static_cast<Service>(event->index) == Service::kPacemaker;
+  };
+  NodeSet nodes = 0;
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const end = event.If<ev::Status>();
+    if (event.kind == EventKind::kKill || is_pacemaker(event.If<ev::Runs>()))
+      nodes &= ~Only(event.node);
+    if (event.kind == EventKind::kSbdTimesOut || event.kind == EventKind::kSbdStaysOut ||
+        (is_pacemaker(end) && end->status == kPacemakerStaysDown))
+      nodes |= Only(event.node);
+  }
+  return nodes;
+}
+
+bool HasFailedCommand(const ClusterTrace& trace) {
+  return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
+    const auto* const end = event.If<ev::Status>();
+    return end != nullptr && end->source == Source::kStep && end->status != 0;
+  });
 }
 
 // What is worth telling only if nothing else has happened.
@@ -94,6 +120,8 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
     if (stopped == 0) return {};
     return {"is", "are", "stopped on " + trace.NamesOf(stopped)};
   }
+  if (last == 0 && state.now().unreached != 0)
+    return {"is", "are", "out of reach on " + trace.NamesOf(state.now().unreached)};
   if (last == 0) return Nowhere(state.now().serving != 0);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
@@ -144,22 +172,15 @@ bool HasUnsettledRing(const ClusterTrace& trace) {
          });
 }
 
-std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
-  std::vector<std::string> lines = {""};
-  while (!text.empty()) {
-    const std::string_view word = TakeTo(text, " ");
-    if (!lines.back().empty() && lines.back().size() + 1 + word.size() > width)
-      lines.emplace_back();
-    lines.back().append(lines.back().empty() ? "" : " ").append(word);
-  }
-  return lines;
-}
-
 }  // namespace
 
 FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
-                        const std::string& glob) {
+                        const std::string& glob, bool must_serve) {
   std::vector<std::string> sentences = PowerEventsOf(trace);
+  if (const NodeSet out = NodesThatStayOut(trace); out != 0) {
+    sentences.push_back(trace.NamesOf(out) + (std::has_single_bit(out) ? " stays" : " stay") +
+                        " out of the cluster");
+  }
   const ResourceStates states(trace);
   std::map<Course, std::vector<std::string>> by_course;
   const QuorumCourse quorum = CourseOfQuorum(trace);
@@ -207,7 +228,11 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::vector<std::string_view> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
-  if (VerdictOfRun(ResultsOfClauses(trace, glob)) == Verdict::kSkipped) clauses = {"not judged"};
+  // The commands of a table cause its failures.
+  const bool lacks_failure = !failure.empty() && clauses.empty() && HasFailedCommand(trace);
+  if (lacks_failure) sentences.emplace_back("the command of the row fails");
+  const bool is_judged =
+      !lacks_failure && VerdictOfRun(ResultsOfClauses(trace, glob)) != Verdict::kSkipped;
   const ClusterEvent* const rest = trace.First(EventKind::kRest);
   const bool is_unstable =
       rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
@@ -215,48 +240,38 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.
   const bool is_down = worst.lasts || (!has_quorum && states.all().empty());
-  const bool is_ok = clauses.empty() && !is_down && !is_unstable;
-  if (clauses.empty()) clauses.emplace_back(is_down ? "down" : is_unstable ? "unstable" : "ok");
-  return {failure, sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
-          worst.lasts          ? "lasts"
-          : worst.longest == 0 ? "none"
-                               : FormatTenths(worst.longest),
-          fmt::format("{}", fmt::join(clauses, " ")), is_ok};
+  const Severity severity = !is_judged    ? Severity::kNotJudged
+                            : is_down     ? Severity::kDown
+                            : is_unstable ? Severity::kUnstable
+                                          : Severity::kOk;
+  if (clauses.empty() || !is_judged) clauses = {kVerdictsOfRows.at(static_cast<size_t>(severity))};
+  const int64_t longest = (worst.longest + kMillisecond - 1) / kMillisecond;
+  FailureRow row = {failure,
+                    sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
+                    FormatOutage(longest, worst.lasts),
+                    fmt::format("{}", fmt::join(clauses, " ")),
+                    longest,
+                    worst.lasts};
+  if (!must_serve || row.severity() >= Severity::kDown) return row;
+  FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);
+  if (!waiting.outage_lasts) return row;
+  waiting.course += ", until that is undone";
+  waiting.verdict = kVerdictsOfRows.at(static_cast<size_t>(Severity::kDown));
+  return waiting;
 }
 
-std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width) {
-  std::vector<std::array<std::string_view, 4>> cells = {
-      {"failure", "what happened", "outage", "verdict"}};
-  for (const FailureRow& row : rows)
-    cells.push_back({row.failure, row.course, row.outage, row.verdict});
-  std::array<size_t, 4> widths = {};
-  for (const auto& row : cells) {
-    for (size_t i = 0; i < row.size(); ++i) widths.at(i) = std::max(widths.at(i), row.at(i).size());
-  }
-  constexpr size_t kLongestClause = 16;
-  constexpr size_t kNarrowest = 24;
-  widths[0] = std::min(widths[0], kNarrowest);
-  widths[3] = std::min(widths[3], kLongestClause);
-  const size_t others = widths[0] + widths[2] + widths[3] + 6;
-  widths[1] = std::min(widths[1], std::max(width, others + kNarrowest) - others);
-  std::string text;
-  for (const auto& row : cells) {
-    std::array<std::vector<std::string>, 4> lines;
-    size_t height = 0;
-    for (size_t i = 0; i < row.size(); ++i) {
-      lines.at(i) = LinesOfCell(row.at(i), widths.at(i));
-      height = std::max(height, lines.at(i).size());
-    }
-    for (size_t line = 0; line < height; ++line) {
-      for (size_t i = 0; i < row.size(); ++i)
-        text += fmt::format("{:{}}  ", line < lines.at(i).size() ? lines.at(i)[line] : "",
-                            widths.at(i));
-      text.erase(text.find_last_not_of(' ') + 1);
-      text += '\n';
-    }
-  }
-  return text;
+std::string FormatOutage(int64_t milliseconds, bool lasts) {
+  return lasts ? "lasts" : milliseconds == 0 ? "none" : FormatTenths(milliseconds * kMillisecond);
 }
+
+ClusterTrace BeforeLastStep(ClusterTrace trace) {
+  const auto last = std::find_if(trace.events.rbegin(), trace.events.rend(),
+                                 [](auto& event) { return event.kind == EventKind::kStep; });
+  if (last != trace.events.rend()) trace.events.erase(last.base(), trace.events.end());
+  return trace;
+}
+
+NodeSet QuorateInEnd(const ClusterTrace& trace) { return CourseOfQuorum(trace).quorate; }
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -1,35 +1,25 @@
-// The table of what a cluster does at each single failure.
+// What a run of a cluster amounts to, as a row of the table of failures.
 //
-//   FormatFailureTable({RowOfFailure("alpha dies", trace, "*")}, 80)
+//   RowOfFailure("alpha dies", trace, "*").course == "beta fences alpha; vip moves to beta"
 #pragma once
 
-#include <cstdint>
 #include <string>
-#include <vector>
 
 #include "conformance/cluster/clause_results.h"
+#include "conformance/search/findings/failure_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-struct FailureRow {
-  std::string failure;
-  std::string course;  // what happened
-  std::string outage;
-  std::string verdict;
-  bool is_ok = false;
-  // Only in a table.
-  int64_t number = 0;  // 0: the row without a failure
-  bool has_finding = false;
-  std::string path = {};  // of its plan
-  std::string plan = {};
-  std::string replay = {};
-};
-
-// `failure`: empty if the run is no row of a table. `glob`: of the ids that count.
+// `failure`: empty if the run is no row of a table. `glob`: of the ids that count. `must_serve`:
+// the row is also down if it is so just before its last step.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
-                                      const std::string& glob);
-[[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
+                                      const std::string& glob, bool must_serve = false);
+// "none", "3.2 s" or "lasts"
+[[nodiscard]] std::string FormatOutage(int64_t milliseconds, bool lasts);
+
+[[nodiscard]] ClusterTrace BeforeLastStep(ClusterTrace trace);
+[[nodiscard]] NodeSet QuorateInEnd(const ClusterTrace& trace);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -20,12 +20,12 @@ constexpr std::string_view kPageHead = R"(<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>cmapsim: clusters</title>
+<title>TITLE</title>
 <style>
 :root { color-scheme: light dark; --ground: #f7f8f8; --text: #1c2327; --muted: #5a666e;
   --line: #cfd6da; --quorate: #b5e0c6; --alone: #f3dfae; --split: #b3211b; --on-split: #fff;
   --forming: #6a3fa0; --step: #1d5fa8; --off: #2b3338; --runs: #c4dcf5; }
-@media (prefers-color-scheme: dark) { :root { --ground: #13171a; --text: #e4e9ec; --muted: #9ba8b0;
+@media screen and (prefers-color-scheme: dark) { :root { --ground: #13171a; --text: #e4e9ec; --muted: #9ba8b0;
   --line: #39444b; --quorate: #1f5238; --alone: #5a4410; --split: #ff9188; --on-split: #13171a;
   --forming: #c3a2f0; --step: #7db4f0; --off: #c9d1d6; --runs: #1f4468; } }
 body { margin: 0 auto; padding: 1.5rem; max-width: 75rem; background: var(--ground);
@@ -56,9 +56,15 @@ path.finding { fill: var(--split); stroke: var(--ground); }
 .key span { white-space: nowrap; margin-right: 1.2em; font-size: .85rem; }
 .key i { display: inline-block; width: 1.4em; height: .9em; margin-right: .35em; }
 .key .forming, .key .held { height: .3em; } .key .got { width: 1px; }
+.verdict { font-size: 1.15rem; }
 </style>
-<h1>Clusters over virtual time</h1>
-<p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
+<svg width="0" height="0" style="position: absolute" aria-hidden="true"><marker id="head"
+  viewBox="0 0 4 4" refX="3" refY="2" markerWidth="4" markerHeight="4" orient="auto">
+<path d="M0 0L4 2L0 4z"/></marker></svg>
+)";
+
+constexpr std::string_view kKey =
+    R"(<p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
 <span><i class="split"></i>split brain, or a resource that is down or runs on too many nodes</span>
 <span><i class="off"></i>off</span> <span><i class="runs"></i>a resource runs</span>
 <span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>frozen</span>
@@ -72,18 +78,6 @@ constexpr double kTop = 44;
 constexpr double kLane = 54;
 constexpr double kBand = 28;
 
-std::string Html(std::string_view text) {
-  std::string html;
-  for (const char c : text) {
-    if (std::string_view("<>&\"'").find(c) != std::string_view::npos) {
-      html += fmt::format("&#{};", static_cast<int>(c));
-    } else {
-      html += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-    }
-  }
-  return html;
-}
-
 bool ChangesLinks(const ClusterEvent& event) {
   const auto* const step = event.If<ev::Step>();
   const StepRow* const row = step ? FindStepRow(step->verb) : nullptr;
@@ -92,18 +86,20 @@ bool ChangesLinks(const ClusterEvent& event) {
 
 class Picture {
  public:
-  explicit Picture(const ClusterTrace& trace)
+  Picture(const ClusterTrace& trace, const PictureView& view)
       : trace_(trace),
         begin_(trace.formed()),
+        from_(std::max(view.from, begin_)),
+        zoom_(view.zoom),
         end_(std::max(trace.events.empty() ? 0 : trace.events.back().at, begin_ + kSecond)),
         lanes_(trace.names.size()),
         resources_(trace),
         has_links_(std::ranges::any_of(trace.events, &ChangesLinks)) {
     // What is found at the last instant needs some room.
-    end_ += (end_ - begin_) / 25;
+    end_ = view.to > from_ ? std::min(view.to, end_) : end_ + (end_ - begin_) / 25;
   }
 
-  std::string Draw() {
+  DrawnPicture Draw() {
     DrawAxis();
     for (const ClusterEvent& event : trace_.events) Take(event);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
@@ -115,13 +111,11 @@ class Picture {
     }
     EndLinks(end_);
     DrawResources();
-    return fmt::format(
-        R"(<figure><svg viewBox="0 0 {} {}" role="img" aria-label="A lane for each node">)"
-        R"(<marker id="head" viewBox="0 0 4 4" refX="3" refY="2" markerWidth="4" markerHeight="4")"
-        R"( orient="auto"><path d="M0 0L4 2L0 4z"/></marker>)"
-        "\n{}{}{}</svg></figure>\n<ol>\n{}</ol>\n{}",
-        kWidth, Bottom() + 20, below_, above_, fences_, steps_,
-        course_.empty() ? "" : "<ul>\n" + course_ + "</ul>\n");
+    return {
+        fmt::format(R"(<figure><svg viewBox="0 0 {} {}" style="width: {}00%" role="img")"
+                    " aria-label=\"A lane for each node\">\n{}{}{}</svg></figure>\n",
+                    width(), Bottom() + 20, zoom_, below_, above_, fences_),
+        "<ol>\n" + steps_ + "</ol>\n" + (course_.empty() ? "" : "<ul>\n" + course_ + "</ul>\n")};
   }
 
  private:
@@ -140,9 +134,13 @@ class Picture {
     NodeSet shown = 0;
   };
 
+  [[nodiscard]] double width() const { return kWidth * zoom_; }
+  [[nodiscard]] bool Shows(Nanos since, Nanos until) const {
+    return until > from_ && since <= end_;
+  }
   [[nodiscard]] double X(Nanos at) const {
-    const auto passed = static_cast<double>(std::clamp(at, begin_, end_) - begin_);
-    return kLeft + passed / static_cast<double>(end_ - begin_) * (kWidth - kLeft - 10);
+    const auto passed = static_cast<double>(std::clamp(at, from_, end_) - from_);
+    return kLeft + passed / static_cast<double>(end_ - from_) * (width() - kLeft - 10);
   }
   [[nodiscard]] static double Y(int64_t node) { return kTop + static_cast<double>(node) * kLane; }
   // Below the nodes come the links, and then the resources.
@@ -157,8 +155,9 @@ class Picture {
   void DrawAxis() {
     const double bottom = Bottom();
     Nanos unit = kSecond;
-    for (int i = 0; (end_ - begin_) / unit > 14; ++i) unit = i % 3 == 1 ? unit / 2 * 5 : unit * 2;
-    for (Nanos at = 0; at <= end_ - begin_; at += unit) {
+    for (int i = 0; (end_ - from_) / zoom_ / unit > 14; ++i)
+      unit = i % 3 == 1 ? unit / 2 * 5 : unit * 2;
+    for (Nanos at = (from_ - begin_ + unit - 1) / unit * unit; at <= end_ - begin_; at += unit) {
       below_ += fmt::format(R"(<path class="grid" d="M{0:.1f} {1}V{2}"/>)"
                             R"(<text class="muted" x="{0:.1f}" y="{3}" text-anchor="middle">)"
                             "{4} s</text>\n",
@@ -181,7 +180,7 @@ class Picture {
 
   [[nodiscard]] std::string Box(std::string_view look, Nanos from, Nanos to, double y,
                                 double height, const std::string& title) const {
-    if (to <= begin_) return {};
+    if (!Shows(from, to)) return {};
     return fmt::format(R"(<rect class="{}" x="{:.1f}" y="{}" width="{:.1f}" height="{}">)"
                        "<title>{}, {} to {} s</title></rect>",
                        look, X(from), y, std::max(X(to) - X(from) - 1, 1.5), height, Html(title),
@@ -202,7 +201,7 @@ class Picture {
 
   void Band(std::string_view look, Nanos from, Nanos to, double y, const std::string& text,
             const std::string& title_prefix = {}) {
-    if (to <= begin_) return;
+    if (!Shows(from, to)) return;
     below_ += Box(look, from, to, y, kBand, title_prefix + text);
     below_ += Label(X(from), y, std::max(X(to) - X(from) - 3, 0.0), text);
   }
@@ -221,7 +220,7 @@ class Picture {
 
   void EndCoordinator(int node, Nanos at) {
     const Nanos since = std::exchange(At(node).coordinator_since, -1);
-    if (since < 0 || at <= begin_) return;
+    if (since < 0 || !Shows(since, at)) return;
     below_ += Box("dc", since, at, Y(node) + kBand + 5, 11, "is the DC");
     if (X(at) - X(since) < 20) return;
     below_ += fmt::format(R"(<text class="dc" x="{:.1f}" y="{}">DC</text>)", X(since) + 3,
@@ -264,7 +263,8 @@ class Picture {
     const int target = event.As<ev::Fence>().target;
     const bool fails = effect == FenceEffect::kFails;
     const bool fences = FencesNode(effect);
-    if (event.at < begin_ || target < 0 || target >= std::ssize(lanes_) || !(fails || fences))
+    if (!Shows(event.at, event.at + 1) || target < 0 || target >= std::ssize(lanes_) ||
+        !(fails || fences))
       return;
     const double x = X(event.at);
     const double side = target > event.node ? -1 : 1;
@@ -277,15 +277,16 @@ class Picture {
         fails ? " failed" : "", x + 3 * side, from, x + 24 * side, (from + to) / 2, x + 3 * side,
         to, Html(text));
     // A label that has no room on the left stands on the right, one line higher.
-    const double width = 7.5 * static_cast<double>(text.size());
-    const bool is_left = side < 0 && x - 24 - width > 0;
-    const double left = is_left ? x - 24 - width : std::min(x + 24, kWidth - width);
+    const double length = 7.5 * static_cast<double>(text.size());
+    const bool is_left = side < 0 && x - 24 - length > 0;
+    const double left = is_left ? x - 24 - length : std::min(x + 24, width() - length);
     const double y = Y(std::max<int64_t>(event.node, target)) - (side < 0 && !is_left ? 16 : 3);
     if (left < label_ends_[y]) return;
-    label_ends_[y] = left + width;
-    fences_ += fmt::format(R"(<text class="fence" x="{:.1f}" y="{}" text-anchor="{}">{}</text>)"
-                           "\n",
-                           is_left ? left + width : left, y, is_left ? "end" : "start", Html(text));
+    label_ends_[y] = left + length;
+    fences_ +=
+        fmt::format(R"(<text class="fence" x="{:.1f}" y="{}" text-anchor="{}">{}</text>)"
+                    "\n",
+                    is_left ? left + length : left, y, is_left ? "end" : "start", Html(text));
   }
 
   void TakeOfStack(const ClusterEvent& event, Lane& lane) {
@@ -323,6 +324,8 @@ class Picture {
       EndLinks(event.at);
       if (step.verb != "heal" || step.details != "all") links_ = text;
     }
+    steps_ += fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(text));
+    if (event.at > end_) return;
     const double x = X(event.at);
     above_ += fmt::format(R"(<line class="step" x1="{0:.1f}" x2="{0:.1f}" y1="{1}" y2="{2}"/>)", x,
                           kTop - 18, Bottom() - 8);
@@ -339,7 +342,6 @@ class Picture {
     above_ += fmt::format(R"(<text class="step" x="{:.1f}" y="{}"><title>{}</title>{}</text>)"
                           "\n",
                           left, row == 0 ? 24 : 11, Html(text), Html(shown));
-    steps_ += fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(text));
   }
 
   void DrawFinding(const ClusterEvent& event, const ev::Finding& finding) {
@@ -353,7 +355,8 @@ class Picture {
 
   void Take(const ClusterEvent& event) {
     if (const auto* step = event.If<ev::Step>()) DrawStep(event, *step);
-    if (const auto* finding = event.If<ev::Finding>()) DrawFinding(event, *finding);
+    if (const auto* finding = event.If<ev::Finding>(); finding && event.at <= end_)
+      DrawFinding(event, *finding);
     if (const std::string sentence = story_.Take(trace_, event);
         !sentence.empty() && event.at >= begin_)
       course_ +=
@@ -361,7 +364,7 @@ class Picture {
     if (event.node == kNoNode || event.node >= std::ssize(lanes_)) return;
     Lane& lane = At(event.node);
     TakeOfStack(event, lane);
-    if (event.kind == EventKind::kGot && event.at >= begin_) {
+    if (event.kind == EventKind::kGot && Shows(event.at, event.at + 1)) {
       below_ += fmt::format(R"(<path class="got" d="M{:.1f} {}v7"/>)", X(event.at),
                             Y(event.node) + kBand + 6);
     }
@@ -385,7 +388,9 @@ class Picture {
   }
 
   const ClusterTrace& trace_;
-  const Nanos begin_;
+  const Nanos begin_;  // the time 0 of the labels
+  const Nanos from_;
+  const int zoom_;
   Nanos end_;
   std::vector<Lane> lanes_;
   const ResourceStates resources_;
@@ -405,25 +410,57 @@ class Picture {
 
 }  // namespace
 
+std::string Html(std::string_view text) {
+  std::string html;
+  for (const char c : text) {
+    if (std::string_view("<>&\"'").find(c) != std::string_view::npos) {
+      html += fmt::format("&#{};", static_cast<int>(c));
+    } else {
+      html += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+    }
+  }
+  return html;
+}
+
+std::string PageHead(std::string_view title) {
+  std::string head(kPageHead);
+  constexpr std::string_view kPlace = "TITLE";
+  return head.replace(head.find(kPlace), kPlace.size(), Html(title));
+}
+
+std::string_view PictureKey() { return kKey; }
+
+DrawnPicture DrawPicture(const ClusterTrace& trace, const PictureView& view) {
+  return Picture(trace, view).Draw();
+}
+
+std::string FormatRemarks(const ClusterTrace& trace) {
+  std::string page;
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const found = event.If<ev::Finding>();
+    const std::string text = found ? " " + found->text + " (" + found->id + ")" : RemarkIn(event);
+    if (text.empty()) continue;
+    page +=
+        fmt::format(R"(<p class="{}">{} s: {} {}</p>)"
+                    "\n",
+                    found ? "finding" : "muted", FormatSeconds(event.at - trace.formed()),
+                    event.node == kNoNode ? "" : Html(trace.NameOf(event.node)) + ":", Html(text));
+  }
+  return page;
+}
+
 std::string FormatClusterPage(const std::vector<std::string>& remarks,
                               const std::vector<ShownRun>& runs) {
-  std::string page(kPageHead);
+  std::string page =
+      PageHead("cmapsim: clusters") + "<h1>Clusters over virtual time</h1>\n" + std::string(kKey);
   for (const std::string& remark : remarks) page += "<p>" + Html(remark) + "</p>\n";
   for (const ShownRun& run : runs) {
     page += "<h2>" + Html(run.title) + "</h2>\n";
-    for (const ClusterEvent& event : run.trace.events) {
-      const auto* const found = event.If<ev::Finding>();
-      const std::string text = found ? " " + found->text + " (" + found->id + ")" : RemarkIn(event);
-      if (text.empty()) continue;
-      page += fmt::format(R"(<p class="{}">{} s: {} {}</p>)"
-                          "\n",
-                          found ? "finding" : "muted", FormatSeconds(event.at - run.trace.formed()),
-                          event.node == kNoNode ? "" : Html(run.trace.NameOf(event.node)) + ":",
-                          Html(text));
-    }
+    page += FormatRemarks(run.trace);
     if (const std::string away = FormatTimesAway(run.trace); !away.empty())
       page += "<p>" + Html(away) + "</p>\n";
-    page += Picture(run.trace).Draw();
+    const DrawnPicture picture = DrawPicture(run.trace);
+    page += picture.figure + picture.events;
     std::vector<ClauseResult> results = ResultsOfClauses(run.trace, "*");
     // An older trace does not say which clauses were left out, so none is listed as held.
     std::erase_if(results, [](const ClauseResult& one) { return one.verdict == Verdict::kPass; });

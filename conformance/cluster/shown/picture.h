@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
@@ -15,6 +16,25 @@ struct ShownRun {
   std::string replay;  // a command; may be empty
   ClusterTrace trace;
 };
+
+// A part of a run, in the times of its trace. By default it is the whole run.
+struct PictureView {
+  Nanos from = 0;
+  Nanos to = 0;
+  int zoom = 1;  // the picture is so many times as wide as the page
+};
+struct DrawnPicture {
+  std::string figure;
+  std::string events;  // the lists of the steps and of what has happened, in the whole run
+};
+
+// The parts of a page, as HTML.
+[[nodiscard]] std::string Html(std::string_view text);
+[[nodiscard]] std::string PageHead(std::string_view title);
+[[nodiscard]] std::string_view PictureKey();
+[[nodiscard]] DrawnPicture DrawPicture(const ClusterTrace& trace, const PictureView& view = {});
+// With the findings.
+[[nodiscard]] std::string FormatRemarks(const ClusterTrace& trace);
 
 // `remarks` stand above the runs.
 [[nodiscard]] std::string FormatClusterPage(const std::vector<std::string>& remarks,

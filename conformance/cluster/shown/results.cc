@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/shown/table_text.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -23,18 +24,6 @@ std::string LineOfSearch(const ClusterResults& results) {
          (expected == 0 ? "" : ", beside " + Count(expected, "known defect")) +
          (rare == 0 ? "" : "; " + Count(rare, "rare finding") + " did not come again") +
          (results.partial == 0 ? "" : partial);
-}
-
-std::string LineOfTable(const ClusterResults& results) {
-  const std::vector<FailureRow>& rows = results.rows;
-  const bool has_none = rows.front().number == 0;
-  const std::string count = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
-  const auto failing = std::ranges::count(rows, true, &FailureRow::has_finding);
-  return (has_none && rows.front().has_finding
-              ? "the cluster has findings without any failure, so none was tried"
-          : failing == 0 ? "nothing found in " + count
-                         : fmt::format("findings in {} of {}", failing, count)) +
-         (results.skipped == 0 ? "" : fmt::format("; not judged: {}", results.skipped));
 }
 
 }  // namespace
@@ -63,19 +52,25 @@ int64_t ClusterResults::findings() const {
 }
 
 std::string ClusterResults::WhyNotComplete() const {
-  if (!trouble.empty() || runs == 0 || skipped < runs || !rows.empty()) return trouble;
+  if (!trouble.empty() || runs == 0 || skipped < runs || !table.rows.empty()) return trouble;
   return "in each run, " + omitted;
 }
 
+bool ClusterResults::lacks_rows() const {
+  return std::ranges::count(table.rows, Severity::kNotJudged, &FailureRow::severity) > 0;
+}
+
 int ClusterResults::status() const {
-  if (findings() > 0) return 1;
-  // A table promises each of its rows.
-  return !WhyNotComplete().empty() || (!rows.empty() && skipped > 0) ? 2 : 0;
+  const std::vector<FailureRow>& rows = table.rows;
+  if (findings() > 0 ||
+      (table.is_strict && std::ranges::any_of(rows, &FailureRow::fails_if_strict)))
+    return 1;
+  return !WhyNotComplete().empty() || lacks_rows() ? 2 : 0;
 }
 
 std::string ClusterResults::LastLine() const {
   const std::string why = WhyNotComplete();
-  return (rows.empty() ? LineOfSearch(*this) : LineOfTable(*this)) +
+  return (table.rows.empty() ? LineOfSearch(*this) : LastLineOfTable(table)) +
          (why.empty() ? "" : "; not complete: " + why);
 }
 

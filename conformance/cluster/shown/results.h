@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/cluster/clause_results.h"
-#include "conformance/cluster/shown/failure_table.h"
+#include "conformance/search/findings/failure_rows.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {
@@ -47,7 +47,7 @@ struct ClusterResults {
   int64_t skipped = 0;                              // runs whose verdict is kSkipped
   std::string omitted = {};                         // by the last run
   std::string trouble = {};                         // why some runs were not made, or not judged
-  std::vector<FailureRow> rows = {};                // of the table of failures
+  FailureTable table = {};                          // without rows: it is another search
   std::vector<std::string> fixed_plans = {};        // that have run
   std::map<std::string, RepeatedRuns> absent = {};  // ids that only the baseline has
   std::string baseline_sha256 = {};                 // of the daemon of `on_baseline`
@@ -59,6 +59,8 @@ struct ClusterResults {
   [[nodiscard]] int64_t findings() const;
   // Empty: it is complete.
   [[nodiscard]] std::string WhyNotComplete() const;
+  // A table promises a verdict for each of its rows.
+  [[nodiscard]] bool lacks_rows() const;
   [[nodiscard]] int status() const;
   [[nodiscard]] std::string LastLine() const;
 };

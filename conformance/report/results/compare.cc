@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "conformance/report/results/compare_ids.h"
+#include "conformance/report/results/compare_rows.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -360,7 +361,9 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     whole = whole && target.trouble.empty();
     comparison.trouble = whole ? "" : "the new check is not complete";
     NoteDifferences(*old, target, comparison);
-    if (IsOfClusters(target)) {
+    if (!old->table.rows.empty() && !target.table.rows.empty()) {
+      CompareRows(*old, target, comparison);
+    } else if (IsOfClusters(target)) {
       std::ranges::move(CompareIds(*old, target), std::back_inserter(comparison.changes));
     } else {
       Pair(*old, target, comparison).Run();

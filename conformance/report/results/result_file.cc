@@ -164,17 +164,42 @@ void Fields(auto& field, RecordedId& id) {
   field("rank", id.rank, Key::kLater);
 }
 
-void Fields(auto& field, RecordedRow& row) {
+void Fields(auto& field, FailureRow& row) {
   field("number", row.number);
   field("failure", row.failure);
+  field("node", row.node, Key::kIfSet);
   field("happened", row.course);
   field("outage", row.outage);
+  field("longest_outage_ms", row.longest_outage_ms, Key::kLater);
+  field("outage_lasts", row.outage_lasts, Key::kLater);
   field("verdict", row.verdict);
-  field("ok", row.is_ok);
-  field("has_finding", row.has_finding);
-  field("plan", row.plan.plan);
-  field("text", row.plan.text);
-  field("replay", row.plan.replay);
+  field("ok", row.severity() == Severity::kOk);
+  field("has_finding", row.severity() == Severity::kFinding);
+  field("allowed", row.is_allowed, Key::kIfSet);
+  field("runs", row.runs, Key::kLater);
+  field("worst_runs", row.worst_runs, Key::kLater);
+  field("remedies", row.remedies, Key::kIfSet);
+  field("plan", row.path);
+  field("text", row.plan);
+  field("replay", row.replay);
+  field("trace", row.trace, Key::kLater);
+}
+
+void Fields(auto& field, Remedy& remedy) {
+  field("id", remedy.id);
+  field("cause", remedy.cause);
+  field("pcs", remedy.pcs);
+  field("crm", remedy.crm);
+  field("lines", remedy.lines);
+  field("runs", remedy.runs);
+  field("failing_runs", remedy.failing_runs);
+  field("outcome", remedy.outcome);
+}
+
+void Fields(auto& field, Margin& margin) {
+  field("what", margin.what);
+  field("safe_ms", margin.safe_ms);
+  field("fenced_ms", margin.fenced_ms);
 }
 
 void Fields(auto& field, RecordedTarget& report) {
@@ -231,7 +256,11 @@ void Fields(auto& field, RecordedTarget& report) {
   field("cases_partial", report.partial, Key::kIfSet);
   field("cases_skipped", report.skipped, Key::kIfSet);
   field("omitted", report.omitted, Key::kIfSet);
-  field("rows", report.rows, Key::kIfSet);
+  field("rows", report.table.rows, Key::kIfSet);
+  field("remedies", report.table.remedies, Key::kIfSet);
+  field("margins", report.table.margins, Key::kIfSet);
+  field("notes", report.table.notes, Key::kIfSet);
+  field("strict", report.table.is_strict, Key::kIfSet);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
   field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);
   field("wall",

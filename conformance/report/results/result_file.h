@@ -18,6 +18,7 @@
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"
+#include "conformance/search/findings/failure_rows.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
@@ -43,18 +44,6 @@ struct RecordedId {
   int64_t rank = 0;                // of that run
 };
 
-// A row of the table of failures.
-struct RecordedRow {
-  int64_t number = 0;  // 0: the row without a failure
-  std::string failure;
-  std::string course;
-  std::string outage;
-  std::string verdict;
-  bool is_ok = false;
-  bool has_finding = false;
-  ShownPlan plan = {};
-};
-
 // A target's report, with what its file adds. The detail of a result ends with its reason here.
 struct RecordedTarget : TargetReport {
   // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
@@ -71,7 +60,7 @@ struct RecordedTarget : TargetReport {
   int64_t partial = 0;                        // runs whose end was not judged
   int64_t skipped = 0;                        // runs that left out what was asked for
   std::string omitted = {};                   // by the last run
-  std::vector<RecordedRow> rows = {};
+  FailureTable table = {};
 
   // Null: the file has no trace of the plan.
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;

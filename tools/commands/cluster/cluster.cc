@@ -15,7 +15,9 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
+#include "conformance/cluster/runner/remedy_trial.h"
 #include "conformance/cluster/shown/failure_table.h"
+#include "conformance/cluster/shown/table_text.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
@@ -42,6 +44,7 @@ namespace {
 struct ClusterOptions {
   std::vector<std::string> files;
   SearchOptions search;
+  TableOptions table;
   DebugOptions debug;
   std::string trace;
   std::string log;
@@ -76,7 +79,22 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
         MatchesId(options.search.clause, event.As<ev::Finding>().id))
       AddIfNew(DebugCommandOf(trace, event, replay.words, replay.plan), commands);
   }
+  std::erase(commands, "");
   for (const std::string& command : commands) Inform("cmapsim: debug: " + command);
+}
+
+// Each is tried with this one run.
+void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const ClusterTrace& trace,
+                 const Builds& builds) {
+  if ((plan.cib.empty() && plan.sbd.empty()) || options.debug.any() || Interrupted()) return;
+  const auto files = UserFilesOf(plan, builds);
+  if (!files || options.search.clause != "*") return;
+  const std::vector<Changes> found = Diagnose(*files, plan, trace);
+  for (const Changes& changes : found) {
+    const Remedy remedy = TryRemedy(changes, {{plan}}, builds, {});
+    std::fputs(FormatRemedy(remedy, "", &Fitted).c_str(), stderr);
+  }
+  if (found.empty() && !trace.findings().empty()) Inform("cmapsim: no remedy is known");
 }
 
 // For JSON and JUnit.
@@ -109,8 +127,8 @@ void SayResults(const ClusterOptions& options, const ClusterRun& run,
 }
 
 // Writes the trace and the last line, and returns the exit status.
-ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, const Builds& builds,
-                      const Replay& replay) {
+ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, const ClusterRun& run,
+                      const Builds& builds, const Replay& replay) {
   const ClusterTrace& trace = run.trace;
   if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
@@ -132,6 +150,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   SayDebugCommands(options, trace, replay);
   SayKnown(trace.findings(options.search.clause), builds);
   SayResults(options, run, results);
+  SayRemedies(options, plan, trace, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   std::string left_out = FormatOmissions(trace, results);
@@ -239,7 +258,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
                         ? TellClusters(search, ResultsOfRun(options, file.plan, *run, replay),
                                        IdentityOfClusters(search, builds, file.plan), "")
                         : kConforms;
-  const auto status = Conclude(options, *run, builds, replay);
+  const auto status = Conclude(options, file.plan, *run, builds, replay);
   return told ? status : told;
 }
 
@@ -259,7 +278,7 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
          std::to_string(number) + (saved ? "; this repeats it:" : ""));
   if (saved)
     Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
-  auto status = Conclude(options, run, builds, {builds.words, saved ? path : "-"});
+  auto status = Conclude(options, plan, run, builds, {builds.words, saved ? path : "-"});
   if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
   // The search has seen something that this run lacks.
   if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
@@ -332,12 +351,15 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   if (auto ready = CheckSearchOptions(search, inputs); !ready) return Error(ready.error());
   const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
                           (search.runs == 1 || search.limits.duration == 0);
-  if (file->is_of_files &&
-      (search.runs > 1 || options.verbose || !(options.trace + options.log).empty())) {
+  const bool is_table = file->is_of_files || options.table.each_failure;
+  if (is_table && (options.verbose || !(options.trace + options.log).empty()))
     return Error(
-        "--runs, --trace, --world-log and -v are for one plan; each row of the table gets its own");
+        "--trace, --world-log and -v are for one plan; each row of the table gets its own");
+  if (!is_table && (options.table.strict || options.table.margins)) {
+    return Error(
+        "--strict and --margins are for the table of failures; expected --each-failure, too");
   }
-  if (options.debug.any() && (file->is_of_files || !is_one_run)) {
+  if (options.debug.any() && (is_table || !is_one_run)) {
     return Error(
         "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
   }
@@ -346,7 +368,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   SayNotes(*file, *builds);
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();
-  if (file->is_of_files) return TryEachFailure(*file, *builds, search);
+  if (is_table) return TryEachFailure(*file, *builds, search, options.table);
   return is_one_run ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
 }
 
@@ -364,6 +386,15 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .Required();
   cluster.SetForms({.usual = kRunCluster});
   AddSearchOptions(cluster, options->search);
+  cluster.AddFlag("--each-failure", options->table.each_failure,
+                  "Make the table of failures for the plan's cluster, in place of its steps");
+  cluster.AddFlag(
+      "--strict", options->table.strict,
+      "Exit with 1 if a row of the table is down or unstable, unless the plan allows it");
+  cluster.AddFlag(
+      "--margins", options->table.margins,
+      "With the table, find the longest pause and cut, and the slowest sbd disk, that end "
+      "without fencing");
   AddWritableOption(cluster);
   cluster
       .AddOption("--trace", "PATH", options->trace,

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "tools/commands/cluster/table_page.h"
+
 namespace cmapsim {
 inline namespace tools {
 
@@ -13,16 +15,19 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
   std::vector<std::string> remarks;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& report : file.targets) {
+      const std::vector<FailureRow>& rows = report.table.rows;
+      if (!rows.empty() && files.size() == 1 && file.targets.size() == 1 && traces.empty())
+        return FormatTablePage(report);
       const TargetInfo& target = report.target;
       remarks.push_back(
           fmt::format("corosync {}, {}: {}", target.version, target.library, report.outcome.line));
-      for (const RecordedRow& row : report.rows) {
+      for (const FailureRow& row : rows) {
         remarks.push_back(fmt::format("{}: {}; outage: {}; verdict: {}", row.failure, row.course,
-                                      row.outage, row.verdict));
+                                      row.outage, row.CountedVerdict()));
       }
       for (const RecordedId& id : report.ids) {
         const auto cause = std::ranges::find(report.causes, id.id, &Cause::situation);
-        if (cause == report.causes.end() || id.runs.empty() || !report.rows.empty()) continue;
+        if (cause == report.causes.end() || id.runs.empty() || !rows.empty()) continue;
         remarks.push_back(fmt::format("{}: in {} of {} runs, first in run {}", id.id, cause->cases,
                                       report.cases, id.runs.front()));
       }

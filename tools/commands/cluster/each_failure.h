@@ -1,4 +1,4 @@
-// `cmapsim cluster` without a plan: tries each single failure, and prints a table.
+// `cmapsim cluster` with the files of a cluster, or with --each-failure: prints the table.
 #pragma once
 
 #include "tools/commands/cluster/plan_file.h"
@@ -7,9 +7,15 @@
 namespace cmapsim {
 inline namespace tools {
 
+struct TableOptions {
+  bool each_failure = false;
+  bool strict = false;
+  bool margins = false;
+};
+
 // Returns the exit status.
 [[nodiscard]] ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
-                                          const SearchOptions& options);
+                                          const SearchOptions& options, const TableOptions& table);
 
 }  // namespace tools
 }  // namespace cmapsim

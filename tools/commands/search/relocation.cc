@@ -30,8 +30,7 @@ struct KeptPlan {
 std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
   std::vector<KeptPlan> plans;
   for (ShownPlan& plan : target.plans) plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
-  for (RecordedRow& row : target.rows)
-    plans.push_back({&row.plan.plan, &row.plan.text, {&row.plan.replay}});
+  for (FailureRow& row : target.table.rows) plans.push_back({&row.path, &row.plan, {&row.replay}});
   return plans;
 }
 

@@ -92,7 +92,9 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--runs", "N", o.runs,
                       "Run this many times until something is found; after the first run the "
-                      "moment of the steps, the DC and the random numbers vary")
+                      "moment of the steps, the DC and the random numbers vary. In a table: the "
+                      "runs of each "
+                      "row that may race (default: 100 more in all)")
            .InRange(1, kMostRuns);
      }},
     {kFuzzers | kRunCluster,

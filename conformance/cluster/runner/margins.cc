@@ -1,0 +1,112 @@
+#include "conformance/cluster/runner/margins.h"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+#include <functional>
+
+#include "conformance/cluster/runner/in_processes.h"
+#include "conformance/cluster/table/rows.h"
+#include "conformance/cluster/variations.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr int64_t kFinestMs = 100;
+constexpr int64_t kLargestMs = 180'000;
+// A value is safe only if it is so at each of these moments. Their checkpoints all fit the store.
+constexpr int64_t kMoments = 4;
+
+using Fault = std::function<std::vector<ClusterStep>(NodeSet node, Nanos value)>;
+
+class Bisection {
+ public:
+  Bisection(const UserFiles& files, const std::vector<int>& nodes, const Builds& builds,
+            const SearchLimits& limits)
+      : files_(files), nodes_(nodes), builds_(builds), limits_(limits) {}
+
+  // To a twentieth. The middle is geometric, since margins range from a second to minutes.
+  ErrorOr<Margin> Find(const std::string& what, const Fault& fault) {
+    Margin margin = {what};
+    for (int64_t value = kLargestMs; value > margin.safe_ms && value != margin.fenced_ms;) {
+      const auto fences = Fences(fault, value * kMillisecond);
+      if (!fences) return Error(what + ": " + fences.error());
+      (*fences ? margin.fenced_ms : margin.safe_ms) = value;
+      if (margin.fenced_ms * 20 <= margin.safe_ms * 21) break;
+      const auto product = std::max(margin.safe_ms, kFinestMs) * margin.fenced_ms;
+      value = std::llround(std::sqrt(static_cast<double>(product)) / kFinestMs) * kFinestMs;
+    }
+    return margin;
+  }
+
+ private:
+  ErrorOr<bool> Fences(const Fault& fault, Nanos value) {
+    const auto work = [&](int64_t moment) -> std::string {
+      const NodeSet node = Only(nodes_[static_cast<size_t>(moment) % nodes_.size()]);
+      ClusterPlan plan = PlannedRow{.name = {}, .steps = fault(node, value)}.PlanOf(files_.plan);
+      plan.boot = kNeverBoots;
+      const auto run =
+          RunCluster(VariedPlan(plan, files_.timing, moment), builds_, {.start = {&store_, 1}});
+      if (!run) return run.error();
+      const bool fences = run->trace.First(EventKind::kFenceWanted) != nullptr ||
+                          run->trace.First(EventKind::kPower) != nullptr;
+      return fences ? kFenced : run->trouble ? run->trouble->line : kSafe;
+    };
+    std::string last;
+    const auto done = InProcesses(kMoments, limits_.jobs, work,
+                                  [&](int64_t, auto& result) { return (last = result) == kSafe; });
+    if (!done) return Error(done.error());
+    if (limits_.Stops()) return Error(SearchLimits::WhyStopped());
+    if (last != kSafe && last != kFenced) return Error(last);
+    return last == kFenced;
+  }
+
+  // The results of a run. Any other says why it is not judged.
+  static constexpr char kSafe[] = "0";
+  static constexpr char kFenced[] = "1";
+
+  const UserFiles& files_;
+  const std::vector<int>& nodes_;
+  const Builds& builds_;
+  const SearchLimits& limits_;
+  CheckpointStore store_;
+};
+
+}  // namespace
+
+ErrorOr<std::vector<Margin>> FindMargins(const UserFiles& files, const std::vector<int>& nodes,
+                                         const Builds& builds, const SearchLimits& limits) {
+  using Steps = std::vector<ClusterStep>;
+  const ClusterPlan& plan = files.plan;
+  const Fault pause = [](NodeSet node, Nanos value) -> Steps {
+    return {{.verb = Verb::kFreeze, .nodes = node, .duration = value}};
+  };
+  const Fault cut = [](NodeSet node, Nanos value) -> Steps {
+    return {{.verb = Verb::kCut, .nodes = node}, {.verb = Verb::kHeal, .wait = value}};
+  };
+  const Fault slow = [&](NodeSet, Nanos value) {
+    Steps steps;
+    for (const std::string& disk : plan.disks)
+      steps.push_back({.verb = Verb::kSlow, .duration = value, .part = disk});
+    // A step without an effect, so that sbd's round of two reads has ended once.
+    steps.push_back({.verb = Verb::kHeal, .wait = 3 * value});
+    return steps;
+  };
+  std::vector<std::pair<std::string, const Fault*>> wanted = {
+      {"the longest pause of a node without fencing", &pause}};
+  if (plan.size() > 1) wanted.emplace_back("the longest cut without fencing", &cut);
+  if (!plan.OfSbd("SBD_DEVICE").empty())
+    wanted.emplace_back("the slowest sbd disk without fencing", &slow);
+  Bisection bisection(files, nodes, builds, limits);
+  std::vector<Margin> margins;
+  for (const auto& [what, fault] : wanted) {
+    const auto margin = bisection.Find(what, *fault);
+    if (!margin) return Error(margin.error());
+    margins.push_back(*margin);
+  }
+  return margins;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

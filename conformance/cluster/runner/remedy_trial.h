@@ -1,0 +1,32 @@
+// Tries a remedy: runs plans again with a changed copy of the user's files. That copy is only in
+// memory, because a CIB has passwords.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/cluster/table/remedies.h"
+#include "conformance/search/limits.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct TrialRun {
+  ClusterPlan plan;  // without the change
+  bool must_serve = false;
+  // Null: the run has shown the cause. Otherwise it shows what the change costs, beside this row.
+  const FailureRow* control = nullptr;
+};
+
+[[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
+// Of a run. With `must_serve`, also of the time before its last step.
+[[nodiscard]] std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
+                                               const ClusterTrace& trace, bool must_serve);
+
+// The remedy with its outcome. It is not tried if it is no setting, or if the limits stop it.
+[[nodiscard]] Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs,
+                               const Builds& builds, SearchLimits limits);
+
+}  // namespace cluster
+}  // namespace cmapsim

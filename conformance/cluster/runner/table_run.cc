@@ -1,0 +1,356 @@
+#include "conformance/cluster/runner/table_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/outages.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/cluster_search.h"
+#include "conformance/cluster/runner/finding_files.h"
+#include "conformance/cluster/runner/margins.h"
+#include "conformance/cluster/runner/remedy_trial.h"
+#include "conformance/cluster/shown/failure_table.h"
+#include "conformance/cluster/table/rows.h"
+#include "conformance/cluster/variations.h"
+#include "conformance/search/lists.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/match/glob.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+auto RankOf(const FailureRow& row) {
+  return std::tuple(row.severity(), row.outage_lasts, row.longest_outage_ms);
+}
+
+struct RowRun {
+  int64_t number;  // from 1
+  ClusterPlan plan;
+  std::string result;  // FormatTraceAndLogs
+  FailureRow row;
+
+  [[nodiscard]] ClusterTrace trace() const {
+    return ParseClusterTrace(TraceIn(result)).value_or(ClusterTrace());
+  }
+};
+
+struct RowRuns {
+  PlannedRow planned;
+  std::string file;
+  std::vector<FailureRow> all = {};
+  // The first run, and each that was the worst so far, or had a new finding.
+  std::vector<RowRun> kept = {};
+  std::vector<std::string> ids = {};
+  bool may_race = false;
+
+  [[nodiscard]] const RowRun& worst() const {
+    return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
+  }
+  // That run's row, with the counts, the outages and the clauses of all.
+  [[nodiscard]] FailureRow Summary() const {
+    FailureRow row = worst().row;
+    row.runs = std::ssize(all);
+    row.worst_runs = std::ranges::count(all, row.severity(), &FailureRow::severity);
+    const auto [least, most] = std::ranges::minmax(all, {}, [](const FailureRow& one) {
+      return std::pair(one.outage_lasts, one.longest_outage_ms);
+    });
+    row.outage_lasts = most.outage_lasts;
+    row.longest_outage_ms = most.longest_outage_ms;
+    row.outage = most.outage;
+    if (least.outage != most.outage) {
+      const std::string from = FormatTenths(least.longest_outage_ms * kMillisecond);
+      row.outage = most.outage_lasts ? least.outage + " or lasts"
+                                     : from.substr(0, from.find(' ')) + " to " + most.outage;
+    }
+    std::vector<std::string_view> clauses;
+    for (const std::string& id : ids) AddIfNew(ClauseOfId(id), clauses);
+    if (!clauses.empty()) row.verdict = fmt::format("{}", fmt::join(clauses, " "));
+    return row;
+  }
+};
+
+class TableRun {
+ public:
+  TableRun(const TableSettings& settings, const UserFiles& files, const Builds& builds)
+      : settings_(settings), files_(files), builds_(builds) {}
+
+  ErrorOr<TableEnd> Run() {
+    results_.glob = settings_.clause;
+    results_.seed = files_.plan.seed;
+    AddRow({"none"});
+    const ClusterPlan plain = PlanOf(rows_[0]);
+    const auto first =
+        RunCluster(plain, builds_, {.source = settings_.source, .start = {&store_, 0}});
+    if (!first) return Error(first.error());
+    const bool is_sound = first->trace.findings(settings_.clause).empty();
+    if (first->trouble && is_sound) {
+      end_.trouble = first->trouble;
+      for (const Changes& changes : Diagnose(files_, plain, first->trace))
+        results_.table.remedies.push_back(TryRemedy(changes, {{plain}}, builds_, settings_.limits));
+      return end_;
+    }
+    // Each shard needs this run, and the first one has its row.
+    const bool is_first_shard = settings_.limits.shard.index == 0;
+    if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
+    if (is_sound) {
+      const std::vector<PlannedRow> planned = RowsOfTable(files_, settings_.rings, first->trace);
+      for (const PlannedRow& row : planned) AddRow(row);
+      if (auto known = CheckAllowedRows(); !known) return Error(known.error());
+      RunFirstPass();
+      if (results_.trouble.empty()) Repeat(RepeatsOfRows(planned, settings_.runs));
+    }
+    for (const RowRuns& row : rows_) {
+      if (!row.kept.empty()) Conclude(row);
+    }
+    for (auto& [id, cause] : causes_) results_.causes.push_back(std::move(cause));
+    for (const auto& [id, found] : diagnosed_) TryChanges(found);
+    if (is_sound && is_first_shard && settings_.finds_margins && results_.trouble.empty()) {
+      progress_.Say("margins ...");
+      auto margins =
+          FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
+      if (!margins) Stop(margins.error());
+      if (margins) results_.table.margins = std::move(*margins);
+    }
+    if (WasInterrupted()) results_.trouble = kInterrupted;
+    return end_;
+  }
+
+ private:
+  struct Diagnosed {
+    Changes changes;
+    std::vector<std::pair<const RowRuns*, const RowRun*>> runs;  // one for each row
+  };
+
+  // All shards give a row the same file.
+  void AddRow(const PlannedRow& row) { rows_.push_back({row, names_.Of(row.name)}); }
+  [[nodiscard]] ClusterPlan PlanOf(const RowRuns& row) const {
+    return row.planned.PlanOf(files_.plan);
+  }
+
+  // All rows with one variation form their cluster alike, and so share its checkpoint. But each has
+  // its own moment, or rows that cut the same link would all be the same sample of a race.
+  [[nodiscard]] ClusterPlan Varied(const RowRuns& row, int64_t variation) const {
+    const int64_t own = variation * std::ssize(rows_) + (&row - rows_.data());
+    ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, variation);
+    plan.steps = VariedPlan(PlanOf(row), files_.timing, own).steps;
+    return plan;
+  }
+
+  [[nodiscard]] static bool Allows(const std::string& glob, const RowRuns& row) {
+    return IsGlobOfRows(glob) && Glob::Checked(glob).Matches(row.planned.name);
+  }
+
+  [[nodiscard]] ErrorOr<void> CheckAllowedRows() const {
+    std::vector<std::string_view> names;
+    for (const RowRuns& row : rows_) names.emplace_back(row.planned.name);
+    for (const std::string& glob : files_.plan.allow) {
+      if (!IsGlobOfRows(glob) || std::ranges::any_of(rows_, std::bind_front(&Allows, glob)))
+        continue;
+      return Error(settings_.source.file + ": `allow` names " + Quoted(glob) +
+                   ", which is no row of this table; " + Suggestion(glob, names));
+    }
+    return {};
+  }
+
+  [[nodiscard]] std::string ResultOf(const ClusterPlan& plan) {
+    const auto run = RunCluster(plan, builds_, {.source = settings_.source, .start = {&store_, 0}});
+    return run ? FormatTraceAndLogs(run->trace) : run.error();
+  }
+
+  void RunFirstPass() {
+    progress_.Begin("failures");
+    const auto row_of = [&](int64_t i) -> RowRuns& { return rows_[static_cast<size_t>(i) + 1]; };
+    const auto take = [&](int64_t i, const std::string& result) {
+      if (!Take(row_of(i), PlanOf(row_of(i)), result)) return false;
+      const FailureRow& row = row_of(i).all.back();
+      progress_.Say(
+          fmt::format("{}: {}; outage: {}; {}", row.failure, row.course, row.outage, row.verdict));
+      return true;
+    };
+    const auto work = [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); };
+    Stop(RunShard(settings_.limits, std::ssize(rows_) - 1, /*is_open_ended=*/false, progress_, work,
+                  take));
+  }
+
+  // The runs with one variation follow each other, because they share their checkpoint.
+  void Repeat(const std::vector<int64_t>& most) {
+    struct Repeat {
+      int64_t variation;  // 0: just after the monitor
+      RowRuns* row;
+    };
+    std::vector<Repeat> repeats;
+    for (size_t i = 0; i < most.size(); ++i) {
+      RowRuns& row = rows_[i + 1];
+      if (row.kept.empty() || most[i] == 0) continue;
+      const ClusterTrace first = row.kept[0].trace();
+      const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
+      if (has_monitor) repeats.push_back({0, &row});
+      row.may_race = MayRace(row.planned, first);
+      for (int64_t variation = 1; row.may_race && variation <= most[i] - (has_monitor ? 1 : 0);
+           ++variation)
+        repeats.push_back({variation, &row});
+    }
+    std::ranges::stable_sort(repeats, {}, &Repeat::variation);
+    const auto plan_of = [&](int64_t i) {
+      const auto [variation, row] = repeats[static_cast<size_t>(i)];
+      return variation == 0
+                 ? AfterMonitor(PlanOf(*row), row->kept[0].trace()).value_or(PlanOf(*row))
+                 : Varied(*row, variation);
+    };
+    const auto work = [&](int64_t i) { return ResultOf(plan_of(i)); };
+    const auto take = [&](int64_t i, const std::string& result) {
+      return Take(*repeats[static_cast<size_t>(i)].row, plan_of(i), result);
+    };
+    SearchLimits limits = settings_.limits;
+    limits.shard = {};
+    if (repeats.empty()) return;
+    progress_.Begin("other moments");
+    Stop(RunShard(limits, std::ssize(repeats), /*is_open_ended=*/false, progress_, work, take));
+  }
+
+  void Stop(const std::string& why) {
+    if (!why.empty()) results_.trouble = why;
+  }
+
+  // `result`: a trace, or why there is none. Returns whether the table goes on.
+  bool Take(RowRuns& runs, const ClusterPlan& plan, const std::string& result) {
+    const auto trace = ParseClusterTrace(TraceIn(result));
+    if (!trace) {
+      Stop(runs.planned.name + ": " + result);
+      return false;
+    }
+    const FailureRow& row = runs.all.emplace_back(
+        RowOfFailure(runs.planned.name, *trace, settings_.clause, runs.planned.must_serve));
+    bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
+    for (const ev::Finding& finding : trace->findings(settings_.clause))
+      is_news = AddIfNew(finding.id, runs.ids) || is_news;
+    if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, row});
+    return true;
+  }
+
+  void Conclude(const RowRuns& runs) {
+    FailureRow row = runs.Summary();
+    row.number = &runs - rows_.data();
+    if (runs.planned.node != kNoNode) row.node = files_.plan.NameOf(runs.planned.node);
+    row.is_allowed =
+        row.fails_if_strict() &&
+        std::ranges::any_of(files_.plan.allow, [&](auto& glob) { return Allows(glob, runs); });
+    std::vector<std::string> told;  // ids
+    Save(runs, runs.worst(), row, told);
+    for (const RowRun& run : runs.kept) {
+      const auto is_new = [&](const ev::Finding& one) { return !IsListed(one.id, told); };
+      if (std::ranges::any_of(run.trace().findings(settings_.clause), is_new))
+        Save(runs, run, row, told);
+    }
+    results_.table.rows.push_back(std::move(row));
+  }
+
+  void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
+            std::vector<std::string>& told) {
+    const ClusterTrace trace = run.trace();
+    const bool is_worst = &run == &runs.worst();
+    const std::string path =
+        settings_.folder + "/" + runs.file + (is_worst ? "" : fmt::format("-run-{}", run.number));
+    const std::string plan = FormatClusterPlan(run.plan);
+    const std::string replay =
+        OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");
+    const std::string head = Commented(row.failure + ": " + run.row.course + "\nreplay: " + replay);
+    const auto written = WriteRunFiles(path, run.result, row.failure, replay).and_then([&] {
+      return WriteFindingFile(path + ".yaml", head + plan);
+    });
+    if (!written) Stop(written.error());
+    if (is_worst) {
+      results_.AddRun(trace);
+      std::tie(row.path, row.plan, row.replay) = std::tuple(path + ".yaml", plan, replay);
+      for (std::string_view rest = TraceIn(run.result); !rest.empty();)
+        row.trace.emplace_back(TakeTo(rest, "\n"));
+    }
+    if (row.severity() != Severity::kOk)
+      end_.saved.push_back({row.failure, trace, written ? path : "", replay});
+    // The first row that shows an id is its example.
+    for (ClusterCause& found : CausesOfRun(trace, settings_.clause, plan, replay)) {
+      if (!AddIfNew(found.id, told)) continue;
+      found.path = path + ".yaml";
+      found.example = row.number;
+      found.detail = row.failure + ": " + found.detail;
+      ClusterCause& cause = causes_.try_emplace(found.id, found).first->second;
+      cause.numbers.push_back(row.number);
+      cause.runs = std::ssize(cause.numbers);
+    }
+    if (row.is_allowed) return;
+    for (Changes& changes : DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve)) {
+      if (!AddIfNew(changes.shown.id, row.remedies)) continue;
+      Diagnosed& found = diagnosed_[changes.shown.id];
+      if (found.runs.empty()) found.changes = std::move(changes);
+      found.runs.emplace_back(&runs, &run);
+    }
+  }
+
+  // With the runs that have shown the cause, at other moments too. Rows in which a node
+  // dies or is cut off show what it costs.
+  void TryChanges(const Diagnosed& found) {
+    constexpr size_t kMostRuns = 8;
+    constexpr size_t kMostControls = 3;
+    std::vector<TrialRun> trial;
+    std::vector<const RowRuns*> racing;
+    for (const auto& [row, run] : found.runs) {
+      if (trial.size() == kMostRuns / 2) break;
+      trial.push_back({run->plan, row->planned.must_serve});
+      if (row->may_race) racing.push_back(row);
+    }
+    for (size_t i = 0; !racing.empty() && trial.size() < kMostRuns; ++i) {
+      const RowRuns& row = *racing[i % racing.size()];
+      const auto variation = static_cast<int64_t>(kMostRepeats + i / racing.size());
+      trial.push_back({Varied(row, variation), row.planned.must_serve});
+    }
+    std::vector<const RowRuns*> controls;
+    for (const RowRuns& row : rows_) {
+      const std::vector<ClusterStep>& steps = row.planned.steps;
+      if (steps.size() == 1 && row.planned.boards.empty() && !row.kept.empty() &&
+          (steps[0].verb == Verb::kKill || steps[0].is_partition()) &&
+          row.worst().row.severity() == Severity::kOk)
+        controls.push_back(&row);
+    }
+    std::ranges::stable_partition(controls,
+                                  [](auto* row) { return row->all[0].longest_outage_ms > 0; });
+    controls.resize(std::min(controls.size(), kMostControls));
+    for (const RowRuns* const row : controls)
+      trial.push_back({PlanOf(*row), false, row->all.data()});
+    progress_.Say(found.changes.shown.id + " ...");
+    results_.table.remedies.push_back(TryRemedy(found.changes, trial, builds_, settings_.limits));
+  }
+
+  const TableSettings& settings_;
+  const UserFiles& files_;
+  const Builds& builds_;
+  CheckpointStore store_;
+  FileNames names_;
+  Progress progress_{stderr};
+  std::vector<RowRuns> rows_;  // by number; those of other shards have no runs
+  std::map<std::string, ClusterCause> causes_;
+  InOrder<std::string, Diagnosed> diagnosed_;
+  TableEnd end_;
+  ClusterResults& results_ = end_.results;
+};
+
+}  // namespace
+
+ErrorOr<TableEnd> RunTable(const TableSettings& settings, const ClusterPlan& plan,
+                           const Builds& builds) {
+  return UserFilesOf(PlannedRow{}.PlanOf(plan), builds).and_then([&](UserFiles files) {
+    files.plan.allow = plan.allow;
+    return TableRun(settings, files, builds).Run();
+  });
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,45 @@
+// Runs the table of failures: each row once, then again where the moment may matter, and then with
+// the remedies for what has failed.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/cluster/shown/results.h"
+#include "conformance/search/limits.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct TableSettings {
+  std::string clause = "*";
+  SearchLimits limits = {};
+  int64_t runs = 0;  // of each row that is repeated; 0: the default
+  int rings = 1;
+  bool finds_margins = false;
+  std::string folder = {};  // for the plans and the traces
+  PlanSource source = {};
+};
+
+// A run of a row whose verdict is not `ok`: its worst, or one with another finding.
+struct SavedRun {
+  std::string failure;
+  ClusterTrace trace;
+  std::string path;  // without an ending; empty: it could not be written
+  std::string replay;
+};
+
+struct TableEnd {
+  ClusterResults results;
+  std::vector<SavedRun> saved = {};
+  // Why the cluster is not judged even without a failure. The table then has no rows.
+  std::optional<ClusterTrouble> trouble = {};
+};
+
+// The plan's own steps are left out. Tells its progress on standard error.
+[[nodiscard]] ErrorOr<TableEnd> RunTable(const TableSettings& settings, const ClusterPlan& plan,
+                                         const Builds& builds);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,185 @@
+#include "conformance/cluster/shown/table_text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "conformance/cluster/outages.h"
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr size_t kMostNamedRows = 8;
+
+std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
+  std::vector<std::string> lines = {""};
+  while (!text.empty()) {
+    const std::string_view word = TakeTo(text, " ");
+    if (!lines.back().empty() && lines.back().size() + 1 + word.size() > width)
+      lines.emplace_back();
+    lines.back().append(lines.back().empty() ? "" : " ").append(word);
+  }
+  return lines;
+}
+
+std::string WithWord(std::string_view text, std::string_view word, std::string_view other) {
+  std::string changed;
+  while (!text.empty()) {
+    const std::string_view next = text.substr(0, std::max<size_t>(text.find_first_of(" ,;"), 1));
+    changed += next == word ? other : next;
+    text.remove_prefix(next.size());
+  }
+  return changed;
+}
+
+std::string WithoutNode(const FailureRow& row, const std::string& text) {
+  return WithWord(text, row.node, "that node");
+}
+
+bool SaysTheSame(const FailureRow& one, const FailureRow& other) {
+  return !one.node.empty() && !other.node.empty() && one.outage == other.outage &&
+         one.CountedVerdict() == other.CountedVerdict() &&
+         WithoutNode(one, one.failure) == WithoutNode(other, other.failure) &&
+         WithoutNode(one, one.course) == WithoutNode(other, other.course);
+}
+
+std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& is_named) {
+  std::erase_if(rows, [&](const FailureRow& row) { return !is_named(row); });
+  for (FailureRow& row : rows)
+    row = {.failure = row.failure, .course = {}, .outage = {}, .verdict = {}, .node = row.node};
+  std::vector<std::string> names;
+  for (const FailureRow& row : MergedRows(rows)) names.push_back(row.failure);
+  return names;
+}
+
+}  // namespace
+
+std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows) {
+  std::vector<std::pair<const FailureRow*, std::vector<std::string>>> groups;
+  for (const FailureRow& row : rows) {
+    auto same =
+        std::ranges::find_if(groups, [&](auto& one) { return SaysTheSame(*one.first, row); });
+    if (same == groups.end()) same = groups.insert(same, {&row, {}});
+    same->second.push_back(row.node);
+  }
+  std::vector<FailureRow> merged;
+  for (auto& [first, nodes] : groups) {
+    FailureRow& row = merged.emplace_back(*first);
+    if (nodes.size() == 1) continue;
+    const std::string last = std::move(nodes.back());
+    nodes.pop_back();
+    row.failure =
+        WithWord(row.failure, row.node, fmt::format("{} or {}", fmt::join(nodes, ", "), last));
+    row.course = WithoutNode(row, row.course);
+  }
+  return merged;
+}
+
+std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width) {
+  std::vector<std::array<std::string, 4>> cells = {
+      {"failure", "what happened", "outage", "verdict"}};
+  for (const FailureRow& row : MergedRows(rows))
+    cells.push_back({row.failure, row.course, row.outage, row.CountedVerdict()});
+  std::array<size_t, 4> widths = {};
+  for (const auto& row : cells) {
+    for (size_t i = 0; i < row.size(); ++i) widths.at(i) = std::max(widths.at(i), row.at(i).size());
+  }
+  constexpr size_t kLongestClause = 17;
+  constexpr size_t kNarrowest = 20;
+  widths[0] = std::min(widths[0], std::max(width * 3 / 10, kNarrowest));
+  widths[3] = std::min(widths[3], std::max(width * 2 / 9, kLongestClause));
+  const size_t others = widths[0] + widths[2] + widths[3] + 6;
+  widths[1] = std::min(widths[1], std::max(width, others + kNarrowest) - others);
+  std::string text;
+  for (const auto& row : cells) {
+    std::array<std::vector<std::string>, 4> lines;
+    size_t height = 0;
+    for (size_t i = 0; i < row.size(); ++i) {
+      lines.at(i) = LinesOfCell(row.at(i), widths.at(i));
+      height = std::max(height, lines.at(i).size());
+    }
+    for (size_t line = 0; line < height; ++line) {
+      for (size_t i = 0; i < row.size(); ++i)
+        text += fmt::format("{:{}}  ", line < lines.at(i).size() ? lines.at(i)[line] : "",
+                            widths.at(i));
+      text.erase(text.find_last_not_of(' ') + 1);
+      text += '\n';
+    }
+  }
+  return text;
+}
+
+std::string RowsOfRemedy(const FailureTable& table, const std::string& id) {
+  const auto has_it = [&](const FailureRow& row) {
+    if (!id.empty()) return IsListed(id, row.remedies);
+    return row.remedies.empty() && (row.severity() == Severity::kFinding ||
+                                    (row.severity() == Severity::kDown && !row.is_allowed));
+  };
+  return Few(NamesOfRows(table.rows, has_it), id.empty() ? kMostNamedRows : 2);
+}
+
+std::string FormatTrial(const Remedy& remedy) {
+  if (remedy.runs == 0) return "not tried" + (remedy.outcome.empty() ? "" : ": " + remedy.outcome);
+  return (remedy.failing_runs == 0            ? "tried, and it helps: "
+          : remedy.failing_runs < remedy.runs ? "tried, and it is not enough: "
+                                              : "tried, and it does not help: ") +
+         remedy.outcome;
+}
+
+std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
+                         std::string (*fit)(const std::string&)) {
+  std::string text =
+      fit(remedy.id + (rows.empty() ? "" : " (" + rows + ")") + ": " + remedy.cause + "\n");
+  for (const auto* const commands : {&remedy.pcs, &remedy.crm}) {
+    if (!commands->empty()) text += fmt::format("  {}\n", fmt::join(*commands, " && "));
+  }
+  for (const std::string& line : remedy.lines) text += "  " + line + "\n";
+  return text + fit("  " + FormatTrial(remedy) + "\n");
+}
+
+std::string FormatMargin(const Margin& margin) {
+  const std::string safe = FormatTenths(margin.safe_ms * kMillisecond);
+  const std::string fenced = FormatTenths(margin.fenced_ms * kMillisecond);
+  return margin.what + ": " +
+         (margin.fenced_ms == 0 ? "at least " + safe
+          : margin.safe_ms == 0 ? "less than " + fenced
+                                : safe + "; " + fenced + " ends with fencing");
+}
+
+std::string FormatRepeats(const FailureTable& table) {
+  int64_t runs = 0;
+  for (const FailureRow& row : table.rows) runs += row.runs - 1;
+  if (runs == 0) return "each row has run once, at one moment";
+  const auto rows = std::ranges::count_if(table.rows, [](auto& row) { return row.runs > 1; });
+  return fmt::format("{} of {} at other moments; a row shows its worst run",
+                     Count(runs, "more run"), Count(rows, "row"));
+}
+
+std::string LastLineOfTable(const FailureTable& table) {
+  const std::vector<FailureRow>& rows = table.rows;
+  const auto count = [&](Severity severity) {
+    return std::ranges::count(rows, severity, &FailureRow::severity);
+  };
+  const bool has_none = rows.front().number == 0;
+  if (has_none && rows.front().severity() == Severity::kFinding)
+    return "the cluster has findings without any failure, so none was tried";
+  const std::string failures = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
+  std::string line = count(Severity::kFinding) > 0
+                         ? fmt::format("findings in {} of {}", count(Severity::kFinding), failures)
+                     : count(Severity::kDown) > 0 ? "no finding in " + failures
+                                                  : "nothing found in " + failures;
+  for (const Severity severity : {Severity::kDown, Severity::kUnstable, Severity::kNotJudged}) {
+    if (count(severity) == 0) continue;
+    const auto has_it = [&](const FailureRow& row) { return row.severity() == severity; };
+    line += fmt::format("; {}: {} ({})", kVerdictsOfRows.at(static_cast<size_t>(severity)),
+                        count(severity), Few(NamesOfRows(rows, has_it), kMostNamedRows));
+  }
+  return line;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

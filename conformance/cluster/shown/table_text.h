@@ -1,0 +1,30 @@
+// The table of failures as text.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/search/findings/failure_rows.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// Rows that say the same for several nodes become one: "alpha or beta dies".
+[[nodiscard]] std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows);
+[[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
+
+// The merged names of the rows with this remedy. An empty id: those that need one and have none.
+[[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);
+// Its commands come in lines that `fit` has not wrapped. `rows`: may be empty.
+[[nodiscard]] std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
+                                       std::string (*fit)(const std::string&));
+// "tried, and it helps: ..."
+[[nodiscard]] std::string FormatTrial(const Remedy& remedy);
+[[nodiscard]] std::string FormatMargin(const Margin& margin);
+// "70 more runs have repeated 21 rows at other moments"
+[[nodiscard]] std::string FormatRepeats(const FailureTable& table);
+// "findings in 2 of 27 failures; down: 1 (alpha dies)"
+[[nodiscard]] std::string LastLineOfTable(const FailureTable& table);
+
+}  // namespace cluster
+}  // namespace cmapsim

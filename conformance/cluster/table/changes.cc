@@ -1,0 +1,161 @@
+#include "conformance/cluster/table/changes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/core/shell.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// It is added if it is missing.
+XmlElement& ChildOf(XmlElement& parent, const std::string& name) {
+  const auto found = std::ranges::find(parent.children, name, &XmlElement::name);
+  return found != parent.children.end() ? *found : parent.children.emplace_back(XmlElement{name});
+}
+
+XmlElement& SectionOf(XmlElement& cib, const std::string& name) {
+  return ChildOf(ChildOf(cib, "configuration"), name);
+}
+
+void SetPair(XmlElement& owner, const std::string& kind, const std::string& name,
+             const std::string& value) {
+  for (XmlElement& set : owner.children) {
+    if (set.name == kind)
+      std::erase_if(set.children, [&](const XmlElement& pair) { return pair.Get("name") == name; });
+  }
+  if (value.empty()) return;
+  const std::string id = "remedy-" + owner.Get("id") + "-" + name;
+  owner.children.push_back(
+      {kind, {{"id", id}}, {{"nvpair", {{"id", id + "-pair"}, {"name", name}, {"value", value}}}}});
+}
+
+void ChangePrimitive(XmlElement& cib, const std::string& id, const auto& change) {
+  cib.ForEach([&](XmlElement& element) {
+    if (element.name == "primitive" && element.Get("id") == id) change(element);
+  });
+}
+
+std::string WordsOf(const Parameters& parameters) {
+  std::string words;
+  for (const auto& [name, value] : parameters)
+    words += " " + name + "=" + (value.empty() ? "" : ShellWord(value));
+  return words;
+}
+
+}  // namespace
+
+void Changes::SetParameters(const FenceDevice& device, const Parameters& parameters) {
+  Parameters changed;
+  for (const auto& pair : parameters) {
+    if (device.Parameter(pair.first) == pair.second) continue;
+    changed.push_back(pair);
+    ChangePrimitive(cib, device.id(), [&](XmlElement& primitive) {
+      SetPair(primitive, "instance_attributes", pair.first, pair.second);
+    });
+    shown.crm.push_back("crm resource param " + ShellWord(device.id()) +
+                        (pair.second.empty()
+                             ? " delete " + pair.first
+                             : " set " + pair.first + " " + ShellWord(pair.second)));
+  }
+  if (!changed.empty())
+    shown.pcs.push_back("pcs stonith update " + ShellWord(device.id()) + WordsOf(changed));
+}
+
+void Changes::SetProperty(const std::string& name, const std::string& value) {
+  SetPair(SectionOf(cib, "crm_config"), "cluster_property_set", name, value);
+  shown.pcs.push_back("pcs property set" + WordsOf({{name, value}}));
+  shown.crm.push_back("crm configure property" + WordsOf({{name, value}}));
+}
+
+void Changes::RemoveConstraint(const std::string& id) {
+  std::erase_if(SectionOf(cib, "constraints").children,
+                [&](const XmlElement& constraint) { return constraint.Get("id") == id; });
+  shown.pcs.push_back("pcs constraint delete " + ShellWord(id));
+  shown.crm.push_back("crm configure delete " + ShellWord(id));
+}
+
+void Changes::AddMonitor(const std::string& resource, const std::string& role, int seconds) {
+  const std::string interval = std::to_string(seconds) + "s";
+  XmlElement operation = {"op",
+                          {{"id", "remedy-" + resource + "-monitor-" + interval},
+                           {"name", "monitor"},
+                           {"interval", interval}}};
+  // Each schema knows the older names of the roles.
+  if (!role.empty()) operation.Set("role", role == "Promoted" ? "Master" : "Slave");
+  ChangePrimitive(cib, resource, [&](XmlElement& primitive) {
+    ChildOf(primitive, "operations").children.push_back(operation);
+  });
+  shown.pcs.push_back(fmt::format("pcs resource op add {} monitor interval={}{}",
+                                  ShellWord(resource), interval,
+                                  role.empty() ? "" : " role=" + role));
+  shown.crm.push_back(fmt::format("crm configure monitor {}{} {}", ShellWord(resource),
+                                  role.empty() ? "" : ":" + role, interval));
+}
+
+void Changes::AddDevice(const std::string& id, const std::string& agent,
+                        const Parameters& parameters) {
+  XmlElement primitive = {"primitive", {{"id", id}, {"class", "stonith"}, {"type", agent}}};
+  for (const auto& [name, value] : parameters)
+    SetPair(primitive, "instance_attributes", name, value);
+  SectionOf(cib, "resources").children.push_back(std::move(primitive));
+  shown.pcs.push_back(fmt::format("pcs stonith create {} {}{}", id, agent, WordsOf(parameters)));
+  shown.crm.push_back(fmt::format("crm configure primitive {} stonith:{} params{}", id, agent,
+                                  WordsOf(parameters)));
+}
+
+void Changes::AddLevels(
+    const std::vector<std::pair<std::string, std::vector<std::string>>>& levels) {
+  XmlElement& topology = SectionOf(cib, "fencing-topology");
+  std::string crm = "crm configure fencing_topology";
+  for (const auto& [node, devices] : levels) {
+    crm += " " + ShellWord(node + ":");
+    for (size_t i = 0; i < devices.size(); ++i) {
+      topology.children.push_back(
+          {"fencing-level",
+           {{"id", fmt::format("remedy-level-{}", topology.children.size())},
+            {"target", node},
+            {"index", std::to_string(i + 1)},
+            {"devices", devices[i]}}});
+      shown.pcs.push_back(fmt::format("pcs stonith level add {} {} {}", i + 1, ShellWord(node),
+                                      ShellWord(devices[i])));
+      crm += " " + ShellWord(devices[i]);
+    }
+  }
+  shown.crm.push_back(crm);
+}
+
+void Changes::SetQuorum(const std::string& name, const std::string& value) {
+  sections += fmt::format("quorum {{\n  {}: {}\n}}\n", name, value);
+  shown.lines.push_back(fmt::format("in quorum {{ }} of each corosync.conf: {}: {}", name, value));
+}
+
+void Changes::SetSbd(const std::string& key, const std::string& value, const std::string& line) {
+  sbd.push_back({key, value});
+  if (!line.empty()) shown.lines.push_back(line);
+}
+
+ClusterPlan Changes::AppliedTo(ClusterPlan plan, const std::string& cib_path) const {
+  if (!sections.empty()) plan.corosync += "\n" + sections;
+  plan.boot = boot.value_or(plan.boot);
+  for (const PlannedKey& changed : sbd) {
+    std::erase_if(plan.sbd, [&](const PlannedKey& one) { return one.key == changed.key; });
+    plan.sbd.push_back(changed);
+  }
+  if (plan.cib.empty()) return plan;
+  plan.cib = cib_path;
+  for (const PlannedResource& resource : ReadCib(cib_path).value_or(Cib()).resources) {
+    const auto known = std::ranges::find(plan.resources, resource.id, &PlannedResource::id);
+    if (known == plan.resources.end()) {
+      plan.resources.push_back(resource);
+    } else {
+      known->monitor = resource.monitor;
+    }
+  }
+  return plan;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

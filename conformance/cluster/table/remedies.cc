@@ -1,0 +1,460 @@
+#include "conformance/cluster/table/remedies.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/shown/failure_table.h"
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+#include "sim/core/typed_text.h"
+#include "sim/plan/cluster/services.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct RunEvidence {
+  const UserFiles& files;
+  const ClusterPlan& plan;
+  const ClusterTrace& trace;
+  NodeSet quorate = QuorateInEnd(trace);
+  std::vector<const PlannedResource*> down = {};  // in the end
+  NodeSet unfenced = 0;                           // their fencing has failed, and never succeeded
+  NodeSet racing = 0;                             // each has fenced one that has fenced it
+
+  [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
+  [[nodiscard]] int members() const { return std::popcount(plan.members()); }
+  [[nodiscard]] bool is_diskless() const {
+    return !plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty();
+  }
+  [[nodiscard]] std::string Place(const XmlElement& element) const {
+    return fmt::format("{}:{}: ", FileName(plan.cib, "the CIB"), element.line);
+  }
+  [[nodiscard]] std::string PlaceOfProperty(std::string_view name) const {
+    return Place(*files.cib.All("nvpair", "name", name).at(0));
+  }
+  [[nodiscard]] static std::string FileName(const std::string& path, const char* otherwise) {
+    return path.empty() ? otherwise : std::filesystem::path(path).filename().string();
+  }
+  [[nodiscard]] std::string configuration() const {
+    return FileName(plan.configuration, "corosync.conf");
+  }
+};
+
+namespace {
+
+// More than a fence device takes to switch the power, and than two nodes differ in detecting a cut.
+constexpr std::string_view kRaceDelay = "10s";
+
+int64_t SecondsAbove(Nanos duration) { return duration / kSecond + 1; }
+int64_t NumberOfSbd(const ClusterPlan& plan, std::string_view key) {
+  return ParseNumber<uint32_t>(plan.OfSbd(key)).value_or(0);
+}
+void SetVariable(Changes& changes, const std::string& name, const std::string& value) {
+  changes.SetSbd(name, value,
+                 fmt::format("in sbd's settings on each node: {}=\"{}\"", name, value));
+}
+
+// It stands for whatever device the site has.
+std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& changes,
+                           Parameters more = {}) {
+  std::string id = "pdu";
+  for (bool is_taken = true; is_taken;) {
+    is_taken = std::ranges::any_of(run.plan.resources, [&](auto& r) { return r.IsNamedBy(id); });
+    if (is_taken) id += "2";
+  }
+  std::string outlets;
+  for (int node = 0; node < run.members(); ++node) {
+    if (Has(nodes, node))
+      AddListed(outlets, fmt::format("{}:{}", run.plan.NameOf(node), node + 1), ";");
+  }
+  more.insert(more.begin(), {{"ip", "ADDRESS"}, {"pcmk_host_map", outlets}});
+  changes.AddDevice(id, "fence_apc_snmp", more);
+  return id;
+}
+
+std::string FenceRace(const RunEvidence& run, Changes& changes) {
+  if (run.racing == 0 || !run.Finds("fencing.all-off")) return {};
+  const int winner = BusiestNode(run.trace, run.racing);
+  const std::string& name = run.plan.NameOf(winner);
+  std::string place;
+  for (const FenceDevice& device : run.files.devices) {
+    const bool is_its = Has(device.targets, winner);
+    if (is_its && place.empty()) place = run.Place(device.primitive);
+    const std::string delay =
+        (device.targets == Only(winner) ? "" : name + ":") + std::string(kRaceDelay);
+    changes.SetParameters(
+        device, {{"pcmk_delay_base", is_its ? delay : ""}, {"pcmk_delay_max", ""}, {"delay", ""}});
+  }
+  if (changes.shown.pcs.empty()) return {};
+  return place +
+         "the delays of the fence devices let the nodes fence each other at once; a fixed " +
+         "delay for fencing " + name + " lets that node win";
+}
+
+std::string FenceLoop(const RunEvidence& run, Changes& changes) {
+  if (!run.Finds("fencing.loop") || run.racing == 0) return {};
+  if (run.files.Property("no-quorum-policy") == "ignore") {
+    changes.SetProperty("no-quorum-policy", "stop");
+    if (run.members() == 2 && run.plan.qnetd < 0) {
+      if (run.files.Setting("quorum.two_node") != "1") changes.SetQuorum("two_node", "1");
+      if (run.files.Setting("quorum.wait_for_all") == "0") changes.SetQuorum("wait_for_all", "1");
+    }
+    return run.PlaceOfProperty("no-quorum-policy") +
+           "with no-quorum-policy=ignore, a node that boots alone fences the others";
+  }
+  if (run.files.Setting("quorum.wait_for_all") != "1" && run.plan.qnetd < 0) {
+    changes.SetQuorum("wait_for_all", "1");
+    return run.configuration() +
+           ": without wait_for_all, a node that boots alone is quorate, and fences the others";
+  }
+  changes.boot = kNeverBoots;
+  changes.shown.pcs = {"pcs cluster disable --all"};
+  changes.shown.crm = {"crm cluster disable --all"};
+  return "the cluster starts at boot, and a node that boots fences the one that it cannot reach";
+}
+
+std::string TwoNodes(const RunEvidence& run, Changes& changes) {
+  const bool is_all_off = run.is_diskless() && run.Finds("fencing.all-off");
+  const bool lacks_quorum = run.quorate == 0 && run.racing == 0 &&
+                            (run.plan.cib.empty() || !run.down.empty()) &&
+                            run.files.Setting("quorum.two_node") != "1";
+  const bool has_device = !run.files.Setting("quorum.device.model").empty();
+  if (run.members() != 2 || has_device || !(is_all_off || lacks_quorum)) return {};
+  if (!run.is_diskless() && run.plan.watchdog == 0) {
+    changes.SetQuorum("two_node", "1");
+    return run.configuration() + ": without two_node or a quorum device, one of two nodes is " +
+           "never quorate";
+  }
+  changes.is_setting = false;
+  changes.shown.pcs = {"pcs quorum device add model net host=HOST algorithm=ffsplit"};
+  changes.shown.crm = {"crm cluster init qdevice --qnetd-hostname=HOST"};
+  return run.configuration() +
+         ": two nodes that fence by their watchdogs need a quorum device on a third machine";
+}
+
+NodeSet FenceableNodes(const UserFiles& files) {
+  NodeSet nodes = 0;
+  for (const FenceDevice& device : files.devices) nodes |= device.targets;
+  return nodes;
+}
+
+std::vector<std::string> StrangersOf(const FenceDevice& device, const ClusterPlan& plan) {
+  std::vector<std::string> names = device.hosts;
+  for (const PlannedNode& node : plan.nodes)
+    std::erase_if(names, [&](auto& name) { return LowerCase(name) == LowerCase(node.name); });
+  return names;
+}
+
+std::string NoFencing(const RunEvidence& run, Changes& changes) {
+  const std::string enabled = run.files.Property("stonith-enabled");
+  const bool is_off = !enabled.empty() && !IsTrueInCib(enabled);
+  const bool has_other_means =
+      !run.plan.sbd.empty() ||
+      std::ranges::count_if(run.plan.resources, &PlannedResource::is_fence_device) >
+          std::ssize(run.files.devices);
+  const NodeSet lacking = has_other_means ? 0 : run.plan.members() & ~FenceableNodes(run.files);
+  const bool has_strangers = std::ranges::any_of(
+      run.files.devices, [&](auto& device) { return !StrangersOf(device, run.plan).empty(); });
+  // Without any device, pacemaker starts nothing.
+  const bool shows = is_off
+                         ? run.Finds("resource.once")
+                         : !has_strangers && ((run.unfenced & lacking) != 0 ||
+                                              (lacking == run.plan.members() && !run.down.empty()));
+  if (!shows) return {};
+  const std::string delay = run.plan.NameOf(0) + ":" + std::string(kRaceDelay);
+  const bool may_race = lacking == run.plan.members() && run.members() == 2;
+  if (lacking != 0) {
+    AddPowerSwitch(run, lacking, changes,
+                   may_race ? Parameters{{"pcmk_delay_base", delay}} : Parameters());
+  }
+  if (is_off) changes.SetProperty("stonith-enabled", "true");
+  const std::string no_device =
+      "no device fences " + run.trace.NamesOf(lacking) + "; a power switch is one example";
+  if (!is_off) return run.Place(*run.files.cib.All("resources").at(0)) + no_device;
+  return run.PlaceOfProperty("stonith-enabled") + "fencing is switched off" +
+         (lacking == 0 ? "" : ", and " + no_device);
+}
+
+std::string HostList(const RunEvidence& run, Changes& changes) {
+  NodeSet lacking = run.plan.members() & ~FenceableNodes(run.files);
+  if ((run.unfenced & lacking) == 0) return {};
+  std::string cause;
+  for (const FenceDevice& device : run.files.devices) {
+    const auto is_given = [&](std::string_view name) { return !device.Parameter(name).empty(); };
+    const std::vector<std::string> strangers = StrangersOf(device, run.plan);
+    if (strangers.empty() || lacking == 0) continue;
+    const std::string parameter(*std::ranges::find_if(kHostListParameters, is_given));
+    std::string list = device.Parameter(parameter);
+    size_t at = 0;
+    for (const std::string& stranger : strangers) {
+      if (lacking == 0 || (at = list.find(stranger, at)) == list.npos) break;
+      const NodeSet alike = lacking & run.plan.Where([&](int node) {
+        const std::string& name = run.plan.NameOf(node);
+        return (stranger + " " + device.id()).find(name.substr(0, name.find('.'))) != name.npos;
+      });
+      const int node = std::countr_zero(alike != 0 ? alike : lacking);
+      lacking &= ~Only(node);
+      list.replace(at, stranger.size(), run.plan.NameOf(node));
+      at += run.plan.NameOf(node).size();
+    }
+    changes.SetParameters(device, {{parameter, list}});
+    AddListed(cause,
+              fmt::format("{}{} of {} names {}, which is no node", run.Place(device.primitive),
+                          parameter, device.id(), fmt::join(strangers, " and ")),
+              "; ");
+  }
+  return cause.empty() ? cause : cause + "; the node that is meant is a guess";
+}
+
+std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
+  std::string cause;
+  bool shows = false;
+  for (const XmlElement* const ban : run.files.cib.All("rsc_location", "score", "-INFINITY")) {
+    if (!ban->Get("id").starts_with("cli-ban-")) continue;
+    const NodeSet nodes =
+        run.plan.Where([&](int i) { return run.plan.NameOf(i) == ban->Get("node"); });
+    const auto is_banned = [&](const PlannedResource* one) {
+      return one->IsNamedBy(ban->Get("rsc"));
+    };
+    shows = shows || ((nodes & run.quorate) != 0 && std::ranges::any_of(run.down, is_banned));
+    changes.RemoveConstraint(ban->Get("id"));
+    AddListed(cause, run.Place(*ban) + "a move or a ban has left " + ban->Get("id") + " behind",
+              "; ");
+  }
+  return shows && run.unfenced == 0 ? cause : "";
+}
+
+std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
+  InOrder<std::string, std::vector<std::string>> levels;
+  NodeSet nodes = 0;
+  std::string place;
+  for (const FenceDevice& device : run.files.devices) {
+    if (!device.is_board) continue;
+    const int node = std::countr_zero(device.targets);
+    nodes |= device.targets;
+    levels[run.plan.NameOf(node)].push_back(device.id());
+    if (Has(run.unfenced, node) && run.plan.FindResource(device.id())->host == node)
+      place = run.Place(device.primitive);
+  }
+  if (place.empty()) return {};
+  const std::string added = AddPowerSwitch(run, nodes, changes);
+  for (auto& [node, devices] : levels) devices.push_back(added);
+  if (run.files.cib.All("fencing-level").empty()) {
+    changes.AddLevels(levels);
+  } else {
+    changes.is_setting = false;
+    changes.shown.lines = {"add " + added + " as the last fencing level of each node"};
+  }
+  return place + "a node that loses its power cannot be fenced through its own board; add a " +
+         "second device, such as a power switch or sbd";
+}
+
+// With a fifth to spare.
+void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
+  const int64_t needed = delay * 6 / 5 + 5;
+  const int64_t given = NumberOfSbd(run.plan, kSbdStartTimeout);
+  if (needed <= (given != 0 ? given : kUsualUnitTimeout / kSecond)) return;
+  changes.SetSbd(kSbdStartTimeout, std::to_string(needed),
+                 fmt::format("in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: "
+                             "TimeoutStartSec={}",
+                             needed));
+}
+
+std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
+  if (const ClusterEvent* const late = run.trace.First(EventKind::kSbdTimesOut)) {
+    const int64_t seconds = NumberOfSbd(run.plan, "SBD_DELAY_START");
+    const int64_t delay = seconds > 1 ? seconds : NumberOfSbd(run.plan, "msgwait");
+    SetStartTimeout(run, delay, changes);
+    if (changes.sbd.empty()) return {};
+    return fmt::format(
+        "SBD_DELAY_START waits {} s, but systemd's start timeout is assumed to be {}; if "
+        "sbd.service "
+        "has a longer one, a plan can say so with `sbd: {{TimeoutStartSec: N}}`",
+        delay, FormatDuration(late->As<ev::SbdTimesOut>().timeout));
+  }
+  std::map<int, Nanos> off_since;
+  NodeSet booted = 0;
+  Nanos fencing = 0;  // the longest that has ended after a boot
+  for (const ClusterEvent& event : run.trace.events) {
+    if (event.kind == EventKind::kKill) off_since[event.node] = event.at;
+    if (event.kind == EventKind::kKill) booted &= ~Only(event.node);
+    if (event.kind == EventKind::kStart && off_since.contains(event.node))
+      booted |= Only(event.node);
+    const auto* const result = event.If<ev::FenceResult>();
+    if (result != nullptr && result->succeeds && Has(booted, result->target))
+      fencing = std::max(fencing, event.at - off_since[result->target]);
+  }
+  if (fencing == 0 || !run.Finds("program.exit/pacemakerd")) return {};
+  Nanos spare = 10 * kSecond;
+  for (const FenceDevice& device : run.files.devices)
+    spare = std::max(spare, ParseInterval(device.Parameter("pcmk_delay_max")));
+  const int64_t delay = SecondsAbove(fencing + spare);
+  if (run.plan.sbd.empty()) {
+    changes.boot = std::max<Nanos>(run.plan.boot, 0) + delay * kSecond;
+    changes.shown.lines = {
+        fmt::format("in [Service] of /etc/systemd/system/corosync.service.d/delay.conf: "
+                    "ExecStartPre=/bin/sleep {} and TimeoutStartSec={}",
+                    delay, delay + kUsualUnitTimeout / kSecond)};
+  } else {
+    SetVariable(changes, "SBD_DELAY_START", std::to_string(delay));
+    SetStartTimeout(run, delay, changes);
+  }
+  return fmt::format(
+      "{}a node is back before its fencing has ended, which takes {} s",
+      run.plan.sbd.empty() ? "" : "SBD_DELAY_START is off or too short: ", SecondsAbove(fencing));
+}
+
+std::string SlowDisk(const RunEvidence& run, Changes& changes) {
+  constexpr Nanos kUsualIoTimeout = 3 * kSecond;  // of `sbd -I`
+  Nanos delay = 0;
+  for (const ClusterStep& step : run.plan.steps) {
+    if (step.verb == Verb::kSlow && IsListed(step.part, run.plan.disks))
+      delay = std::max(delay, step.duration);
+  }
+  // A round of sbd reads the disk's header, and then the node's slot.
+  const int64_t now = NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT");
+  const int64_t timeout = std::max(now, 3 * SecondsAbove(delay));
+  const bool is_reset = std::ranges::any_of(run.trace.events, [](const ClusterEvent& event) {
+    const auto* const power = event.If<ev::Power>();
+    return power != nullptr && power->cause != PowerCause::kStep &&
+           power->cause != PowerCause::kFenced && !power->is_asked;
+  });
+  const bool is_short = 2 * delay + kSecond >= now * kSecond || delay >= kUsualIoTimeout;
+  if (delay == 0 || now == 0 || !is_short || !(is_reset || run.unfenced != 0)) return {};
+  SetVariable(changes, "SBD_WATCHDOG_TIMEOUT", std::to_string(timeout));
+  const std::string options = run.plan.OfSbd("SBD_OPTS");
+  SetVariable(
+      changes, "SBD_OPTS",
+      fmt::format("{}{}-I {}", options, options.empty() ? "" : " ", SecondsAbove(delay) + 1));
+  changes.SetSbd("msgwait", std::to_string(2 * timeout),
+                 fmt::format("with the cluster stopped: sbd -d DISK -1 {} -4 {} create", timeout,
+                             2 * timeout));
+  // A message takes about ten reads and writes, and then msgwait.
+  const int64_t fencing = 2 * timeout + 12 * SecondsAbove(delay);
+  const Nanos given = ParseInterval(run.files.Property("stonith-timeout"));
+  if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : 60 * kSecond))
+    changes.SetProperty("stonith-timeout", fmt::format("{}s", fencing));
+  return fmt::format(
+      "a read of sbd's disk takes {}, too long for SBD_WATCHDOG_TIMEOUT={} and the timeout of `sbd "
+      "-I`",
+      FormatDuration(delay), now);
+}
+
+std::string NoMonitor(const RunEvidence& run, Changes& changes) {
+  if (!run.Finds("resource.nowhere/unnoticed")) return {};
+  std::vector<std::string> ids;
+  std::string place;
+  for (const XmlElement* const primitive : run.files.cib.All("primitive")) {
+    const PlannedResource* const resource = run.plan.FindResource(primitive->Get("id"));
+    if (resource == nullptr || resource->is_fence_device()) continue;
+    std::set<bool> monitored;  // by whether it is promoted
+    std::set<Nanos> intervals;
+    for (const XmlElement* const operation : primitive->All("op", "name", "monitor")) {
+      const Nanos interval = ParseInterval(operation->Get("interval"));
+      intervals.insert(interval);
+      if (interval != 0) monitored.insert(IsPromotedRole(operation->Get("role")));
+    }
+    for (const bool promoted : {true, false}) {
+      if (monitored.contains(promoted) || (promoted && !resource->is_promotable)) continue;
+      int seconds = 10;
+      while (!intervals.insert(seconds * kSecond).second) ++seconds;  // each must have its own
+      const char* const role = promoted ? "Promoted" : "Unpromoted";
+      changes.AddMonitor(resource->id, resource->is_promotable ? role : "", seconds);
+      ids.push_back(resource->is_promotable ? resource->id + " as " + role : resource->id);
+      if (place.empty()) place = run.Place(*primitive);
+    }
+  }
+  return ids.empty() ? "" : place + "no recurring monitor watches " + Few(ids, 5);
+}
+
+constexpr RemedyRow kRemedyRows[] = {
+    {"remedy.fence-race", "fencing.all-off", "all nodes off",
+     "Two nodes fence each other at once. A random delay only makes that rarer. A fixed "
+     "pcmk_delay_base for fencing one of them lets that one win, and delays its own failover.",
+     FenceRace},
+    {"remedy.fence-loop", "fencing.loop", "a fence loop",
+     "A fenced node boots, cannot reach the other one, and fences it. With wait_for_all, and "
+     "without "
+     "no-quorum-policy=ignore, it waits instead.",
+     FenceLoop},
+    {"remedy.two-nodes", "resource.nowhere", "no quorum",
+     "One of two nodes has no majority. They need two_node, or a quorum device if they fence by "
+     "their watchdogs.",
+     TwoNodes},
+    {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
+     "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
+     "not "
+     "fail over.",
+     NoFencing},
+    {"remedy.host-list", "fencing.fails", "failed fencing",
+     "pcmk_host_list or pcmk_host_map names no node of the cluster. Both take the names that "
+     "corosync has; pcmk_host_map gives the device's own name after a colon.",
+     HostList},
+    {"remedy.leftover-ban", "resource.nowhere", "down",
+     "A move or a ban has left a constraint cli-ban-*, which keeps a resource from the only node "
+     "that is left.",
+     LeftoverBan},
+    {"remedy.only-ipmi", "fencing.fails", "failed fencing",
+     "An IPMI board loses its power with its node, so nothing confirms the fencing, and nothing "
+     "fails over. A second fencing level needs a device with its own power, or sbd.",
+     OnlyBoard},
+    {"remedy.early-boot", "program.exit", "a node that stays out",
+     "A node that boots before its fencing has ended hears that it was fenced, and pacemaker stops "
+     "there. SBD_DELAY_START must outlast the fencing, and systemd's TimeoutStartSec of "
+     "sbd.service "
+     "must outlast that.",
+     EarlyBoot},
+    {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
+     "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
+     "timeout, msgwait, `sbd -I` and stonith-timeout must grow together.",
+     SlowDisk},
+    {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
+     "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
+     "promotable "
+     "one needs a monitor for each role, with different intervals.",
+     NoMonitor},
+};
+
+}  // namespace
+
+std::span<const RemedyRow> RemedyRows() { return kRemedyRows; }
+
+std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
+                              const ClusterTrace& trace) {
+  RunEvidence run = {files, plan, trace};
+  const ResourceStates states(trace);
+  for (const PlannedResource& resource : plan.resources) {
+    const auto state = states.all().find(resource.id);
+    const bool runs = state != states.all().end() && state->second.Wanted(state->second.now()) != 0;
+    if (!runs && resource.is_enabled && !resource.is_fence_device()) run.down.push_back(&resource);
+  }
+  std::set<std::pair<int, int>> fences;
+  for (const ClusterEvent& event : trace.events) {
+    if (const auto* const result = event.If<ev::FenceResult>()) {
+      run.unfenced &= ~Only(result->target);
+      if (!result->succeeds) run.unfenced |= Only(result->target);
+    }
+    const auto* const fence = event.If<ev::Fence>();
+    if (fence == nullptr || !FencesNode(fence->effect) || fence->target == event.node) continue;
+    fences.emplace(event.node, fence->target);
+    if (fences.contains({fence->target, event.node}))
+      run.racing |= Only(event.node) | Only(fence->target);
+  }
+  std::vector<Changes> found;
+  for (const RemedyRow& row : kRemedyRows) {
+    Changes changes = {files.cib, {std::string(row.id)}};
+    changes.shown.cause = row.diagnose(run, changes);
+    if (!changes.shown.cause.empty()) found.push_back(std::move(changes));
+  }
+  return found;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

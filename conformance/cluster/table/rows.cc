@@ -1,0 +1,283 @@
+#include "conformance/cluster/table/rows.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <map>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/pacemaker/failures.h"
+#include "conformance/search/lists.h"
+#include "sim/core/shell.h"
+#include "sim/plan/cluster/part_faults.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+using Steps = std::vector<ClusterStep>;
+
+// What a row is about.
+struct Subject {
+  const UserFiles& files;
+  std::string name = {};  // of a node, or of a primitive, a group or a clone
+  int node = 0;           // or where that resource is
+  const PlannedResource* resource = nullptr;
+  NodeSet unpromoted = 0;
+
+  [[nodiscard]] const ClusterPlan& plan() const { return files.plan; }
+  [[nodiscard]] ClusterStep Step(Verb verb, Nanos duration = 0) const {
+    return {.verb = verb, .nodes = Only(node), .duration = duration};
+  }
+  // The command may have {node} and {name}.
+  [[nodiscard]] ClusterStep Run(const std::string& command) const {
+    ClusterStep step = Step(Verb::kRun);
+    step.command = fmt::format(fmt::runtime(command), fmt::arg("name", ShellWord(name)),
+                               fmt::arg("node", ShellWord(plan().NameOf(node))));
+    return step;
+  }
+};
+
+ClusterStep Settled(ClusterStep step) {
+  step.settled = true;
+  return step;
+}
+
+ClusterStep HealAfter(Nanos wait) { return {.verb = Verb::kHeal, .wait = wait}; }
+
+bool HasPeers(const Subject& one) { return std::popcount(one.plan().members()) > 1; }
+bool HasCib(const Subject& one) { return !one.plan().cib.empty(); }
+
+void AddBoards(const Subject& one, PlannedRow& row) {
+  for (const FenceDevice& device : one.files.devices) {
+    if (device.is_board && device.targets == Only(one.node)) row.boards.push_back(device.id());
+  }
+  if (!row.boards.empty() && HasPeers(one)) row.steps = {one.Step(Verb::kKill)};
+}
+
+void FailSwitch(const Subject& one, PlannedRow& row) {
+  const ClusterPlan& plan = one.plan();
+  if (!HasPeers(one)) return;
+  ClusterStep cut = {.verb = Verb::kCut, .nodes = plan.all()};
+  for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
+  row.steps = {cut, HealAfter(std::max(30 * kSecond, 2 * one.files.timing.detect))};
+  // Watchdogs are meant to reset each node without quorum.
+  if (plan.watchdog != 0 || !plan.sbd.empty() ||
+      IsListed(one.files.Property("no-quorum-policy"), std::array{"suicide", "fence"}))
+    row.allow.emplace_back("fencing.all-off");
+}
+
+void Move(const Subject& one, PlannedRow& row) {
+  const bool is_promotable = one.resource->is_promotable;
+  if (!HasPeers(one) || (!is_promotable && !one.files.cib.All("clone", "id", one.name).empty()))
+    return;
+  const std::string words = " --quiet --resource={name} --node={node}";
+  row.steps = {one.Run("crm_resource --ban" + words + (is_promotable ? " --promoted" : "")),
+               Settled(one.Run("crm_resource --clear" + words))};
+}
+
+void FailStop(const Subject& one, PlannedRow& row) {
+  // Only a recovery stops it.
+  if (one.resource->monitor == 0) return;
+  ClusterStep crash = one.Step(Verb::kFail);
+  crash.part = one.resource->id;
+  row.steps = {crash, crash};
+  row.steps[0].operation = "stop";
+  if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");
+}
+
+struct RowKind {
+  enum For : uint8_t { kCluster, kTypicalNodes, kResources };
+
+  For subjects;
+  std::string_view name;
+  // It leaves the steps empty if the cluster has no such row.
+  void (*fill)(const Subject& one, PlannedRow& row);
+  std::string_view allow = {};  // with spaces between them
+};
+
+// They follow the single failures of pacemaker/failures.h.
+constexpr RowKind kRowKinds[] = {
+    {RowKind::kTypicalNodes, "{} goes to standby and back",
+     [](const Subject& one, PlannedRow& row) {
+       const std::string command = "crm_attribute --node={node} --name=standby --update=";
+       if (HasCib(one)) row.steps = {one.Run(command + "on"), Settled(one.Run(command + "off"))};
+     }},
+    {RowKind::kTypicalNodes, "{} shuts down and returns",
+     [](const Subject& one, PlannedRow& row) {
+       row.steps = {one.Step(Verb::kStop), Settled(one.Step(Verb::kStart))};
+     }},
+    {RowKind::kCluster, "the cluster restarts",
+     [](const Subject& one, PlannedRow& row) {
+       const NodeSet all = one.plan().members();
+       row.steps = {{.verb = Verb::kStop, .nodes = all},
+                    Settled({.verb = Verb::kStart, .nodes = all})};
+     },
+     "resource.outage"},
+    {RowKind::kResources, "{} is moved and cleared", Move},
+    {RowKind::kTypicalNodes, "{} loses power and IPMI", AddBoards,
+     "fencing.fails resource.nowhere/fencing"},
+    {RowKind::kTypicalNodes, "{} pauses for 2 s",
+     [](const Subject& one, PlannedRow& row) {
+       row.steps = {one.Step(Verb::kFreeze, 2 * kSecond)};
+     }},
+    {RowKind::kTypicalNodes, "{} pauses for 10 s",
+     [](const Subject& one, PlannedRow& row) {
+       row.steps = {one.Step(Verb::kFreeze, 10 * kSecond)};
+     }},
+    {RowKind::kTypicalNodes, "{} is cut off for 10 s",
+     [](const Subject& one, PlannedRow& row) {
+       if (HasPeers(one)) row.steps = {one.Step(Verb::kCut), HealAfter(10 * kSecond)};
+     }},
+    {RowKind::kTypicalNodes, "{} dies and returns",
+     [](const Subject& one, PlannedRow& row) {
+       row.steps = {one.Step(Verb::kKill), Settled(one.Step(Verb::kStart))};
+     }},
+    {RowKind::kCluster, "the switch fails and returns", FailSwitch, "resource.outage"},
+    {RowKind::kTypicalNodes, "corosync is killed on {}",
+     [](const Subject& one, PlannedRow& row) { row.steps = {one.Step(Verb::kKillCorosync)}; }},
+    {RowKind::kTypicalNodes, "controld is killed on {}",
+     [](const Subject& one, PlannedRow& row) {
+       // Linux keeps 15 letters of a program's name.
+       if (HasCib(one)) row.steps = {one.Run("pkill -KILL -x pacemaker-contr")};
+     }},
+    {RowKind::kTypicalNodes, "sbd is killed on {}",
+     [](const Subject& one, PlannedRow& row) {
+       if (!one.plan().sbd.empty()) row.steps = {one.Run("pkill -KILL -x sbd")};
+     }},
+    {RowKind::kResources, "the stop of {} fails", FailStop, "resource.nowhere/failed-stop"},
+    {RowKind::kResources, "{} fails where unpromoted",
+     [](const Subject& one, PlannedRow& row) {
+       if (one.unpromoted == 0) return;
+       row.steps = {{.verb = Verb::kFail,
+                     .nodes = one.unpromoted & -one.unpromoted,
+                     .part = one.resource->id}};
+     }},
+};
+
+// For each group or clone its last primitive that runs, and each other primitive that runs.
+std::vector<Subject> ResourceSubjects(const UserFiles& files, const ResourceStates& placed) {
+  InOrder<std::string, const PlannedResource*> outermost;
+  for (const PlannedResource& resource : files.plan.resources) {
+    const auto state = placed.all().find(resource.id);
+    if (state == placed.all().end() || state->second.Wanted(state->second.now()) == 0) continue;
+    outermost[resource.parents.empty() ? resource.id : resource.parents.front()] = &resource;
+  }
+  std::vector<Subject> subjects;
+  for (const auto& [name, resource] : outermost) {
+    const ResourceState& state = placed.all().at(resource->id);
+    const Placement& now = state.now();
+    subjects.push_back({files, name, std::countr_zero(state.Wanted(now)), resource,
+                        resource->is_promotable ? now.serving & ~now.promoted : 0});
+  }
+  return subjects;
+}
+
+}  // namespace
+
+ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
+  plan.steps = steps;
+  // The run without a failure rests for as long as the others do, and so saves their checkpoint.
+  plan.until = steps.empty() ? kSecond : 0;
+  if (!steps.empty()) plan.steps[0].after = kSecond;
+  std::erase_if(plan.allow, &IsGlobOfRows);
+  for (const std::string& id : allow) AddIfNew(id, plan.allow);
+  for (PlannedResource& resource : plan.resources) {
+    if (resource.host < 0 && IsListed(resource.id, boards)) resource.host = node;
+  }
+  return plan;
+}
+
+std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest) {
+  int coordinator = 0;
+  for (const ClusterEvent& event : at_rest.events) {
+    if (const auto* const dc = event.If<ev::Coordinator>(); dc && dc->is_it)
+      coordinator = event.node;
+  }
+  const NodeSet others = plan.members() & ~Only(coordinator);
+  if (others == 0) return {coordinator};
+  const int other = BusiestNode(at_rest, others);
+  return {std::min(coordinator, other), std::max(coordinator, other)};
+}
+
+std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
+                                    const ClusterTrace& at_rest) {
+  const ClusterPlan& plan = files.plan;
+  const ResourceStates placed(at_rest);
+  std::vector<PlannedRow> rows;
+  for (const auto& [name, step] : SingleFailures(plan, rings, placed)) {
+    const bool is_of_node =
+        step.nodes != 0 && step.others == 0 && plan.FindResource(step.part) == nullptr;
+    rows.push_back({name, is_of_node ? std::countr_zero(step.nodes) : kNoNode, {step}});
+  }
+  std::map<RowKind::For, std::vector<Subject>> subjects;
+  subjects[RowKind::kCluster].push_back({files});
+  for (const int node : TypicalNodes(plan, at_rest))
+    subjects[RowKind::kTypicalNodes].push_back({files, plan.NameOf(node), node});
+  subjects.emplace(RowKind::kResources, ResourceSubjects(files, placed));
+  for (const RowKind& kind : kRowKinds) {
+    for (const Subject& one : subjects[kind.subjects]) {
+      PlannedRow row = {fmt::format(fmt::runtime(kind.name), one.name),
+                        kind.subjects == RowKind::kTypicalNodes ? one.node : kNoNode};
+      for (std::string_view rest = kind.allow; !rest.empty();)
+        row.allow.emplace_back(TakeTo(rest, " "));
+      kind.fill(one, row);
+      if (row.steps.empty()) continue;
+      row.must_serve = row.steps.back().settled && kind.subjects != RowKind::kCluster;
+      rows.push_back(std::move(row));
+    }
+  }
+  return rows;
+}
+
+std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs) {
+  std::vector<int64_t> repeats(rows.size(), std::max<int64_t>(runs - 1, 0));
+  // A race is most likely after a cut, and most other rows do not use their share.
+  constexpr int kRounds = 3;
+  constexpr int64_t kForCut = 3;
+  int64_t left = runs == 0 ? kMostRepeats : 0;
+  const auto deal = [&](int64_t share, const auto& gets) {
+    for (size_t i = 0; i < rows.size(); ++i) {
+      const int64_t given = gets(rows[i]) ? std::min(share, left) : 0;
+      repeats[i] += given;
+      left -= given;
+    }
+  };
+  for (int round = 0; round < kRounds; ++round) {
+    deal(kForCut, [](const PlannedRow& row) { return row.cuts_links(); });
+    deal(1, [](const PlannedRow& row) { return !row.cuts_links(); });
+  }
+  return repeats;
+}
+
+bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
+  // A node that goes on so soon after may be quicker than its fencing at another moment.
+  constexpr Nanos kSoon = 30 * kSecond;
+  std::map<int, Nanos> acts_from;
+  for (const ClusterEvent& event : first.events) {
+    if (event.kind == EventKind::kKill) acts_from[event.node] = INT64_MAX;
+    if (event.kind == EventKind::kStart) acts_from[event.node] = 0;
+    if (const auto* const held = event.If<ev::Held>()) acts_from[event.node] = held->until;
+    const auto* const fence = event.If<ev::Fence>();
+    const bool is_fenced = fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
+    if (is_fenced && acts_from[fence ? fence->target : event.node] < event.at + kSoon) return true;
+  }
+  return row.cuts_links();
+}
+
+std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first) {
+  if (plan.steps.size() != 1 || !CrashesResource(plan, plan.steps[0], plan.steps[0].part))
+    return std::nullopt;
+  // Up to the monitor that has detected the failure, the run is the same without it.
+  for (const ClusterEvent& event : first.events) {
+    const auto* const failed = event.If<ev::OperationFails>();
+    if (failed == nullptr || failed->operation != "monitor" || event.at < first.formed()) continue;
+    plan.steps[0].after = ((event.at - first.formed()) / kClusterTick + 2) * kClusterTick;
+    return plan;
+  }
+  return std::nullopt;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,49 @@
+// The rows of a cluster's table of failures, and how often each runs.
+//
+//   for (const PlannedRow& row : RowsOfTable(cluster, first_run)) RunCluster(row.PlanOf(plan), ...);
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/table/user_files.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct PlannedRow {
+  std::string name;
+  int node = kNoNode;  // that fails, if it is one
+  std::vector<ClusterStep> steps = {};
+  std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks
+  std::vector<std::string> boards = {};  // fence devices that lose their power with the node
+  bool must_serve = false;               // also while the cluster waits for the last step
+
+  [[nodiscard]] bool cuts_links() const {
+    return !steps.empty() && steps.front().has(StepRow::kCutsLinks);
+  }
+  [[nodiscard]] ClusterPlan PlanOf(ClusterPlan plan) const;
+};
+
+// `at_rest`: a run without any failure, which says where the DC and the resources are.
+[[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
+                                                  const ClusterTrace& at_rest);
+
+// The DC and one other node, if possible one with resources.
+[[nodiscard]] std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest);
+
+// For each row, its most runs after the first pass. They follow from the rows alone, so that all
+// shards agree. `runs`: of --runs, or 0.
+inline constexpr int64_t kMostRepeats = 100;
+[[nodiscard]] std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs);
+
+// Whether the outcome may depend on the moment. `first`: the row's first run.
+[[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);
+// If the plan's only step lets a resource fail: the same just after its monitor.
+[[nodiscard]] std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first);
+
+}  // namespace cluster
+}  // namespace cmapsim

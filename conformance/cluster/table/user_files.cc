@@ -1,0 +1,57 @@
+#include "conformance/cluster/table/user_files.h"
+
+#include <bit>
+
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resource,
+                     const ClusterPlan& plan) {
+  FenceDevice device = {primitive, {}};
+  for (const std::string_view name : kHostListParameters) {
+    const std::string list = device.Parameter(name);
+    for (std::string_view rest = list; !rest.empty();) {
+      std::string_view entry = TakeTo(rest, name == "pcmk_host_map" ? "; \t" : ",; \t");
+      if (!entry.empty()) AddIfNew(TakeTo(entry, ":="), device.hosts);
+    }
+    if (!device.hosts.empty() && name == "pcmk_host_map") break;
+  }
+  // pacemaker ignores the case of these names.
+  device.targets = plan.members() & plan.Where([&](int node) {
+    const auto is_it = [&](auto& host) { return LowerCase(host) == LowerCase(plan.NameOf(node)); };
+    return device.hosts.empty() || std::ranges::any_of(device.hosts, is_it);
+  });
+  device.is_board = IsAgentOfBoard(resource.agent) && std::has_single_bit(device.targets) &&
+                    !KeepsItsFenceAgent(resource);
+  return device;
+}
+
+}  // namespace
+
+std::string UserFiles::Property(std::string_view name) const {
+  const auto sections = cib.All("crm_config");
+  return sections.empty() ? "" : ValueInSets(*sections[0], "cluster_property_set", name);
+}
+
+ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& configuration) {
+  UserFiles files = {plan, RulesOf(plan, configuration).timing,
+                     ConfigurationFile(configuration).Keys()};
+  if (plan.cib.empty()) return files;
+  auto cib = ReadCib(plan.cib);
+  if (!cib) return Error(cib.error());
+  files.cib = std::move(cib->root);
+  for (const XmlElement* const primitive : files.cib.All("primitive")) {
+    const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
+    const std::string_view method = resource ? MethodOfFenceAgent(resource->agent) : "";
+    if ((method == "power" || method == "sbd") && resource->agent != "stonith:fence_watchdog")
+      files.devices.push_back(DeviceOf(*primitive, *resource, plan));
+  }
+  return files;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

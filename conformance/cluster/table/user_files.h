@@ -1,0 +1,47 @@
+// What the rows of a table and its remedies need to know of the user's files.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/cluster/settings.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// One that switches power, or writes to sbd's disks.
+struct FenceDevice {
+  XmlElement primitive;
+  std::vector<std::string> hosts;  // as it lists them; empty: it has no list
+  NodeSet targets = 0;
+  bool is_board = false;  // it is built into its only target, as IPMI is
+
+  [[nodiscard]] std::string id() const { return primitive.Get("id"); }
+  [[nodiscard]] std::string Parameter(std::string_view name) const {
+    return ValueInSets(primitive, "instance_attributes", name);
+  }
+};
+
+struct UserFiles {
+  ClusterPlan plan;
+  Timing timing = {};
+  std::map<std::string, std::string> settings = {};  // of corosync.conf
+  XmlElement cib = {};                               // without a name if the plan has none
+  std::vector<FenceDevice> devices = {};
+
+  // Empty: it is not set.
+  [[nodiscard]] std::string Setting(const std::string& key) const {
+    return settings.contains(key) ? settings.at(key) : "";
+  }
+  [[nodiscard]] std::string Property(std::string_view name) const;
+};
+
+// `configuration`: the text of the nodes' corosync.conf.
+[[nodiscard]] ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan,
+                                               const std::string& configuration);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,71 @@
+#include "conformance/report/results/compare_rows.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace report {
+namespace {
+
+std::string Described(const FailureRow* row) {
+  if (row == nullptr) return "no such row";
+  return fmt::format("{}; outage: {}; {}", row->CountedVerdict(), row->outage, row->course);
+}
+
+bool HasNewClause(const FailureRow& now, const FailureRow& old) {
+  const auto known = SplitAt(old.verdict, ' ');
+  return now.severity() == Severity::kFinding &&
+         std::ranges::any_of(SplitAt(now.verdict, ' '),
+                             [&](const auto& clause) { return !IsListed(clause, known); });
+}
+
+// Any change of a CIB moves the moments of a run a little.
+bool IsLonger(const FailureRow& one, const FailureRow& other) {
+  if (one.outage_lasts || other.outage_lasts) return !other.outage_lasts;
+  return one.longest_outage_ms > other.longest_outage_ms * 11 / 10 + 1000;
+}
+
+}  // namespace
+
+void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
+  using enum Change::Kind;
+  const auto find = [](const RecordedTarget& target, const FailureRow& row) {
+    const auto found = std::ranges::find(target.table.rows, row.failure, &FailureRow::failure);
+    return found == target.table.rows.end() ? nullptr : &*found;
+  };
+  for (const FailureRow& now : after.table.rows) {
+    const FailureRow* const old = find(before, now);
+    const auto add = [&](Change::Kind kind, const std::string& detail) {
+      out.changes.push_back({kind, after.target.name, now.failure, "", Described(old),
+                             Described(&now), detail, now.path});
+    };
+    // A row that was not judged says nothing.
+    const Severity was =
+        old == nullptr || old->severity() == Severity::kNotJudged ? Severity::kOk : old->severity();
+    if (now.severity() == Severity::kNotJudged) {
+      add(kNotReached, "");
+      out.trouble = "the new table has a row that is not judged";
+    } else if (now.severity() > was || (old != nullptr && HasNewClause(now, *old))) {
+      add(now.is_allowed ? kOutcomeChanged : kNewlyFailing, "the row became worse");
+    } else if (now.severity() < was) {
+      // Fewer runs may only have missed a race.
+      add(old->worst_runs < old->runs && now.runs < old->runs ? kByDraw : kFixed, "");
+    } else if (old != nullptr && IsLonger(now, *old)) {
+      add(kOutcomeChanged, "the row became worse: its outage is longer");
+    } else if (old != nullptr && IsLonger(*old, now)) {
+      add(kOutcomeChanged, "its outage is shorter");
+    }
+  }
+  std::vector<std::string> gone;
+  for (const FailureRow& old : before.table.rows) {
+    if (find(after, old) == nullptr) gone.push_back(old.failure);
+  }
+  if (!gone.empty()) out.notes.push_back("only in the old table: " + Few(gone, 8));
+}
+
+}  // namespace report
+}  // namespace cmapsim

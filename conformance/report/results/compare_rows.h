@@ -1,0 +1,13 @@
+// Compares two tables of failures row by row, so that a change of a CIB can be reviewed.
+#pragma once
+
+#include "conformance/report/results/compare.h"
+
+namespace cmapsim {
+inline namespace report {
+
+// A worse verdict is newly failing, unless the plan allows it. A longer outage is a changed outcome.
+void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out);
+
+}  // namespace report
+}  // namespace cmapsim

@@ -1,0 +1,81 @@
+// The results of a cluster's table of failures, as it is printed, recorded and compared.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace search {
+
+// From the best to the worst.
+enum class Severity : uint8_t { kOk, kUnstable, kDown, kNotJudged, kFinding };
+inline constexpr std::array<std::string_view, 4> kVerdictsOfRows = {"ok", "unstable", "down",
+                                                                    "not judged"};
+
+struct FailureRow {
+  std::string failure;
+  std::string course;   // what happened
+  std::string outage;   // of all its runs: "none", "0.5 to 9.1 s", "lasts"
+  std::string verdict;  // one of kVerdictsOfRows, or the clauses of its findings
+  int64_t longest_outage_ms = 0;
+  bool outage_lasts = false;
+  // Only in a table.
+  int64_t number = 0;     // 0: the row without a failure
+  std::string node = {};  // that fails, if it is one
+  int64_t runs = 1;
+  int64_t worst_runs = 1;                  // those with its severity
+  bool is_allowed = false;                 // to be down or unstable
+  std::vector<std::string> remedies = {};  // ids
+  // Of its worst run.
+  std::string path = {};
+  std::string plan = {};
+  std::string replay = {};
+  std::vector<std::string> trace = {};
+
+  [[nodiscard]] Severity severity() const {
+    return static_cast<Severity>(std::ranges::find(kVerdictsOfRows, verdict) -
+                                 kVerdictsOfRows.begin());
+  }
+  [[nodiscard]] bool fails_if_strict() const {
+    return !is_allowed && (severity() == Severity::kDown || severity() == Severity::kUnstable);
+  }
+  // "down, 4 of 10"
+  [[nodiscard]] std::string CountedVerdict() const {
+    const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);
+    return verdict + (runs > 1 ? count : "") + (is_allowed ? ", allowed" : "");
+  }
+};
+
+struct Remedy {
+  std::string id;
+  std::string cause = {};  // with its place in the user's files
+  // The change: commands of either tool, and what to write into other files.
+  std::vector<std::string> pcs = {};
+  std::vector<std::string> crm = {};
+  std::vector<std::string> lines = {};
+  int64_t runs = 0;  // with the change; 0: it is not tried
+  int64_t failing_runs = 0;
+  std::string outcome = {};  // what these runs show, and what the change costs
+};
+
+// How long a fault can last, or how large it can be, without fencing.
+struct Margin {
+  std::string what;
+  int64_t safe_ms = 0;    // the largest value that was tried without fencing; 0: none
+  int64_t fenced_ms = 0;  // the smallest with fencing; 0: none
+};
+
+struct FailureTable {
+  std::vector<FailureRow> rows = {};
+  std::vector<Remedy> remedies = {};
+  std::vector<Margin> margins = {};
+  std::vector<std::string> notes = {};  // what was replaced, and what the times assume
+  bool is_strict = false;
+};
+
+}  // namespace search
+}  // namespace cmapsim
