@@ -87,6 +87,7 @@ std::string AnyValue(const NamedField& field, Random& random) {
       {"TEXT", {R"("null")", "7"}},
       {"CALLS", {R"("cpg_join g -> CS_OK\nsleep 1s")"}},
       {"NAME", {"vip"}},
+      {"true or false", {"true"}},
       {"OPERATION", {"stop", "migrate_to"}}};
   const std::string form =
       units::VisitField(field.field, [](auto unit, auto) { return unit.form; });

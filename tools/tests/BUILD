@@ -242,6 +242,8 @@ sh_test(
     srcs = ["cluster/{}.sh".format(name)],
     data = COMMAND + [
         "cluster/cluster_testing.sh",
+        "//conformance/report/page:browser.mjs",
+        "//conformance/report/page:table_browser_test.mjs",
         "//fixtures/clusters",
     ],
     tags = NO_SANITIZER + ["no-sandbox"],
@@ -251,6 +253,7 @@ sh_test(
     "cluster_pacemaker_test",
     "cluster_runs_test",
     "cluster_summary_test",
+    "cluster_units_test",
 ]]
 
 test_in_parts(

@@ -53,7 +53,7 @@ ul { font: .85rem/1.6 ui-monospace, monospace; }
 .grid { stroke: var(--line); fill: none; }
 line.step { stroke: var(--step); stroke-dasharray: 3 3; } circle.step, text.step { fill: var(--step); }
 path.finding { fill: var(--split); stroke: var(--ground); }
-.key span { white-space: nowrap; margin-right: 1.2em; font-size: .85rem; }
+.key span { display: inline-block; margin-right: 1.2em; font-size: .85rem; }
 .key i { display: inline-block; width: 1.4em; height: .9em; margin-right: .35em; }
 .key .forming, .key .held { height: .3em; } .key .got { width: 1px; }
 .verdict { font-size: 1.15rem; }

@@ -40,12 +40,27 @@ std::string WithoutNode(const FailureRow& row, const std::string& text) {
   return WithWord(text, row.node, "that node");
 }
 
-bool SaysTheSame(const FailureRow& one, const FailureRow& other) {
-  return !one.node.empty() && !other.node.empty() && one.outage == other.outage &&
-         one.CountedVerdict() == other.CountedVerdict() &&
-         WithoutNode(one, one.failure) == WithoutNode(other, other.failure) &&
-         WithoutNode(one, one.course) == WithoutNode(other, other.course);
-}
+struct RowGroup {
+  const FailureRow* first;
+  std::vector<std::string> nodes = {};
+  // In each row so far, the course is the same, or it is the same about the row's own node.
+  bool is_literal = true;
+  bool is_about_node = true;
+
+  bool Add(const FailureRow& row) {
+    const bool literal = is_literal && row.course == first->course;
+    const bool about_node =
+        is_about_node && WithoutNode(row, row.course) == WithoutNode(*first, first->course);
+    if (row.node.empty() || first->node.empty() || !(literal || about_node) ||
+        row.outage != first->outage || row.CountedVerdict() != first->CountedVerdict() ||
+        WithoutNode(row, row.failure) != WithoutNode(*first, first->failure))
+      return false;
+    is_literal = literal;
+    is_about_node = about_node;
+    nodes.push_back(row.node);
+    return true;
+  }
+};
 
 std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& is_named) {
   std::erase_if(rows, [&](const FailureRow& row) { return !is_named(row); });
@@ -59,22 +74,20 @@ std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& i
 }  // namespace
 
 std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows) {
-  std::vector<std::pair<const FailureRow*, std::vector<std::string>>> groups;
+  std::vector<RowGroup> groups;
   for (const FailureRow& row : rows) {
-    auto same =
-        std::ranges::find_if(groups, [&](auto& one) { return SaysTheSame(*one.first, row); });
-    if (same == groups.end()) same = groups.insert(same, {&row, {}});
-    same->second.push_back(row.node);
+    if (std::ranges::none_of(groups, [&](RowGroup& group) { return group.Add(row); }))
+      groups.push_back({&row, {row.node}});
   }
   std::vector<FailureRow> merged;
-  for (auto& [first, nodes] : groups) {
+  for (auto& [first, nodes, is_literal, is_about_node] : groups) {
     FailureRow& row = merged.emplace_back(*first);
     if (nodes.size() == 1) continue;
     const std::string last = std::move(nodes.back());
     nodes.pop_back();
     row.failure =
         WithWord(row.failure, row.node, fmt::format("{} or {}", fmt::join(nodes, ", "), last));
-    row.course = WithoutNode(row, row.course);
+    if (!is_literal) row.course = WithoutNode(row, row.course);
   }
   return merged;
 }

@@ -180,7 +180,11 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   plan.steps = steps;
   // The run without a failure rests for as long as the others do, and so saves their checkpoint.
   plan.until = steps.empty() ? kSecond : 0;
-  if (!steps.empty()) plan.steps[0].after = kSecond;
+  if (!steps.empty()) {
+    plan.steps[0].after = kSecond;
+    // Without a CIB, time 0 does not wait for the start of sbd.
+    plan.steps[0].settled = plan.cib.empty() && !plan.sbd.empty();
+  }
   std::erase_if(plan.allow, &IsGlobOfRows);
   for (const std::string& id : allow) AddIfNew(id, plan.allow);
   for (PlannedResource& resource : plan.resources) {

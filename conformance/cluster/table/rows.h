@@ -1,6 +1,6 @@
 // The rows of a cluster's table of failures, and how often each runs.
 //
-//   for (const PlannedRow& row : RowsOfTable(cluster, first_run)) RunCluster(row.PlanOf(plan), ...);
+//   for (const PlannedRow& row : RowsOfTable(files, 1, at_rest)) Run(row.PlanOf(files.plan));
 #pragma once
 
 #include <cstdint>

@@ -60,4 +60,5 @@ sh_test(
 exports_files([
     "browser.mjs",
     "browser_test.mjs",
+    "table_browser_test.mjs",
 ])

@@ -6,7 +6,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// A worse verdict is newly failing, unless the plan allows it. A longer outage is a changed outcome.
+// A worse verdict is newly failing, unless it is allowed. Another outage is a changed outcome.
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out);
 
 }  // namespace report

@@ -11,7 +11,7 @@ inline namespace report {
 namespace made_up {
 namespace {
 
-TargetReport SomeReport() {
+TargetReport SavedReport() {
   TargetReport report = Report({});
   report.target.version = "3.1.7";
   report.target.transport = Transport::kSocket;
@@ -39,7 +39,7 @@ nlohmann::json JsonOf(const TargetReport& report) {
 }
 
 TEST(Json, HasTheKeysThatScriptsRelyOn) {
-  const auto json = JsonOf(SomeReport());
+  const auto json = JsonOf(SavedReport());
   ASSERT_EQ(json.size(), 1u);
   const auto& one = json[0];
   EXPECT_EQ(one["target"]["name"], "libcmap, simulated, shm");
@@ -65,7 +65,7 @@ TEST(Json, HasTheKeysThatScriptsRelyOn) {
 }
 
 TEST(Json, CountsResultsByVerdict) {
-  const auto json = JsonOf(SomeReport());
+  const auto json = JsonOf(SavedReport());
   EXPECT_EQ(json[0]["counts"]["fail"], 1);
   EXPECT_EQ(json[0]["counts"]["not reached"], 1);
   EXPECT_EQ(json[0]["counts"]["pass"], 0);
@@ -76,9 +76,9 @@ TEST(Json, CountsResultsByVerdict) {
 }
 
 TEST(Json, OfOneSeedDiffersOnlyInWall) {
-  TargetReport slower = SomeReport();
+  TargetReport slower = SavedReport();
   slower.search_time = std::chrono::milliseconds(99);
-  auto a = JsonOf(SomeReport());
+  auto a = JsonOf(SavedReport());
   auto b = JsonOf(slower);
   EXPECT_NE(a, b);
   a[0].erase("wall");
@@ -89,7 +89,7 @@ TEST(Json, OfOneSeedDiffersOnlyInWall) {
 TEST(Json, OfNothingIsAnEmptyArray) { EXPECT_EQ(FormatJson(RecordsOf({})), "[]\n"); }
 
 TEST(ReadResults, ReadsWhatWasWritten) {
-  TargetReport report = SomeReport();
+  TargetReport report = SavedReport();
   report.search_time = {};
   report.trouble = "interrupted";
   report.situations = {

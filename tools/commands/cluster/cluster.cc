@@ -15,7 +15,7 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
-#include "conformance/cluster/runner/remedy_trial.h"
+#include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/shown/table_text.h"
 #include "conformance/cluster/story.h"
@@ -409,7 +409,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
-      "docs/guides/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
+      "docs/guides/failures.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");

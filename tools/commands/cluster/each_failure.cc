@@ -11,7 +11,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/records.h"
-#include "conformance/cluster/runner/table_run.h"
+#include "conformance/cluster/runner/table/table_run.h"
 #include "conformance/cluster/shown/table_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
@@ -19,6 +19,8 @@
 #include "sim/plan/cluster/services.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/output.h"
+#include "tools/commands/target/identity.h"
+#include "tools/commands/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -51,6 +53,21 @@ std::string AssumedTimes(const ClusterPlan& plan) {
       "the times assume {} for each start, stop and promotion, {} for fencing by power, and {}",
       FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
       plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
+}
+
+// Whoever signs the page wants the version of each program, and each of the user's files.
+Identity IdentityOfTable(const SearchOptions& options, const Builds& builds,
+                         const ClusterPlanFile& file) {
+  Identity identity = IdentityOfClusters(options, builds, file.plan);
+  if (!file.source.sbd_file.empty())
+    identity.shard.inputs.push_back(HashedFile("sbd's settings", file.source.sbd_file));
+  std::vector<std::string> paths;
+  for (const FileIdentity& one : identity.files) paths.push_back(one.path);
+  const std::vector<std::string> versions = PackageVersions(paths);
+  for (size_t i = 0; i < paths.size(); ++i) {
+    if (identity.files[i].version.empty()) identity.files[i].version = versions[i];
+  }
+  return identity;
 }
 
 std::string RemediesOf(const FailureTable& table) {
@@ -98,7 +115,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
   recorded.json = folder + "/table" + options.ShardSuffix() + ".json";
-  const Identity identity = IdentityOfClusters(recorded, builds, plan);
+  const Identity identity = IdentityOfTable(recorded, builds, file);
   if (WriteFindingFile(recorded.json, FormatJson({RecordOfClusters(results, identity)}))) {
     Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(folder));
     Inform("cmapsim: for a page: " + OwnCommand() + " report --output=table.html " +

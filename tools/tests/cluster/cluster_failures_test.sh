@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests `cmapsim cluster` without a plan, the search for several failures, and the large example.
+# Tests the table of failures, the search for several failures, and the large example.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
@@ -8,31 +8,83 @@ examples=$PWD/fixtures/clusters/pacemaker
 
 # has_row PATTERN
 has_row() { grep -qE "^$1\$" "$work/out" || fail "$last" "expected the row: $1" "$out"; }
+# table STATUS PLAN OPTION...: as `pair`.
+table() { pair "$1" "$2" --each-failure --findings="$work/rows" "${@:3}"; }
 
 sed -e '/10.0.0.3/,/nodeid: 3/d' "$examples/shop.conf" | tr '\n' '~' | sed 's/    node {~    }~//' | tr '~' '\n' >"$work/plain.conf"
 sed 's/provider: corosync_votequorum/&\n    two_node: 1/' "$work/plain.conf" >"$work/two.conf"
 
-call 1 cluster "$examples/fence-race.xml" "$work/two.conf" --findings="$work/rows"
+# --- with a CIB: rows, remedies and the page
+
+with_cib 0 "$examples/fence-race.xml" 'hosts: [clients]
+resources: {vip: {reached_from: clients}}' --each-failure --runs=1 --shard=9/99 --findings="$work/clients"
+has_row 'alpha loses clients +vip is out of reach on alpha +lasts +down'
+prints 'no remedy is known for: alpha loses clients'
+
+with_cib 1 "$examples/fence-race.xml" '' --each-failure --runs=2 --findings="$work/rows" --json="$work/table.json"
 has_row 'none +nothing +none +ok'
 has_row 'alpha dies +beta fences alpha; vip moves to beta +[0-9.]+ s +ok'
 has_row 'beta hangs +alpha fences beta +none +ok'
-has_row 'vip fails +vip comes back on alpha +[0-9.]+ s +ok'
-has_row 'beta is cut off +alpha fences beta; beta fences alpha.* lasts +fencing.all-off'
-says_last 'findings in 2 of 7 failures'
-row=("$work"/rows/*/beta-hangs.yaml)
-call 0 cluster "${row[0]}" --trace="$work/again.trace"
-same_files "differs from the row's trace" "${row[0]%.yaml}.trace" "$work/again.trace"
+has_row 'vip fails +vip comes back on alpha +[0-9.]+ to 10.[0-9] s +ok, 2 of 2'
+has_row 'alpha goes to standby and back +vip moves to beta +0.2 s +ok'
+has_row 'alpha loses power and IPMI +fencing of alpha fails.* lasts +down'
+has_row 'the stop of vip fails +beta fences alpha; vip moves to beta .* ok, 2 of 2'
+in_order 'remedy.fence-race' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s' \
+  'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' 'alpha dies: 10.' \
+  'remedy.only-ipmi' 'it helps'
+[[ $out != *debug:* ]] || fail "$last" 'has a command for gdb' "$out"
+says 'the times assume 0.1 s'
+says_last 'alpha loses power and IPMI)'
+! grep -rl example-secret "$work/rows" "$work/table.json" || fail "$last" 'saves a password'
+for name in beta-hangs vip-fails; do
+  row=("$work"/rows/*/"$name.yaml")
+  call 0 cluster "${row[0]}" --trace="$work/again.trace"
+  same_files "differs from the row's trace" "${row[0]%.yaml}.trace" "$work/again.trace"
+done
+says 'downtime: vip 10.'
 
-call 0 cluster "$work/plain.conf" --findings="$work/rows"
-# A row without a finding loses the page of an earlier run.
-for trace in "$work"/rows/*/alpha-dies.trace; do echo old >"${trace%.trace}.html"; done
-before=$(grep -lx old "$work"/rows/*/alpha-dies.html | wc -l)
-call 0 cluster "$work/plain.conf" --findings="$work/rows"
-(($(grep -slx old "$work"/rows/*/alpha-dies.html | wc -l) == before - 1)) || fail "$last" 'an old page stays'
-has_row 'alpha dies +no quorum +lasts +down'
-has_row 'alpha hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
-call 0 cluster "$examples/shop.conf" --findings="$work/rows"
+call 0 report "$work/table.json" --output="$work/table.html"
+if command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null; then
+  TABLE=$work/table.html ends 0 node --test conformance/report/page/table_browser_test.mjs
+else
+  echo 'SKIPPED the page in a browser: there is no chromium-headless-shell; run tools/setup browser'
+fi
+
+# --- without a CIB
+
+call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
+has_row 'alpha or beta dies +no quorum +lasts +down'
+has_row 'alpha or beta hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
+has_row 'alpha or beta shuts down and returns +no quorum, until that is undone +lasts +down'
+in_order 'remedy.two-nodes' 'two_node: 1' 'it helps'
+call 0 cluster "$examples/shop.conf" --runs=1 --shard=10/99 --findings="$work/rows"
 has_row 'alpha loses beta +quorate, but without a working membership.* lasts +down'
+
+# Only the first row, in which a dies.
+first=(--shard=1/99 --strict --json="$work/new.json")
+table 1 '' "${first[@]}" --junit="$work/strict.xml"
+says_last 'no finding in 1 failure; down: 1 (a dies)'
+grep -q 'name="a dies"' "$work/strict.xml" || fail "$last" 'JUnit lacks the row'
+# A row without a finding loses the page of an earlier run.
+page=$(jq -r '.[0].rows[1].plan | sub("yaml$"; "html")' "$work/new.json")
+echo old >"$page"
+table 1 '' "${first[@]}"
+[[ ! -e $page ]] || fail "$last" 'an old page stays'
+table 0 'allow: "? dies"' "${first[@]}"
+has_row 'a dies +no quorum +lasts +down, allowed'
+table 2 'allow: a dyes' "${first[@]}"
+says 'did you mean "a dies"'
+pair 2 '' --strict
+says 'expected --each-failure'
+
+table 2 '' --margins
+says 'has no fencing'
+table 0 'watchdog: 6s' --margins --shard=1/99 --clause='quorum.*'
+has_row 'the longest pause of a node without fencing: [2-5].[0-9] s; [2-6].[0-9] s ends with fencing'
+has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s ends with fencing'
+
+# --- what is refused
+
 printf 'totem {\nversion: 2\ninterface {\nmcastaddr: 239.1.1.1\n}\n}\n' >"$work/old.conf"
 call 2 cluster "$work/old.conf" "$examples/shop.xml"
 says 'old.conf:4: has no nodelist'

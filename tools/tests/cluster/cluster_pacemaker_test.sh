@@ -6,6 +6,12 @@ set -uo pipefail
 source tools/tests/cluster/cluster_testing.sh
 examples=$PWD/fixtures/clusters/pacemaker
 
+# helps CHANGE
+helps() {
+  says "$1"
+  says 'tried, and it helps'
+}
+
 # --- the examples
 
 call 1 cluster "$examples/fence-race.yaml" --trace="$work/race.trace"
@@ -20,6 +26,7 @@ for words in '>alpha fences beta</text>' '>beta fences alpha</text>' 'off: fence
 done
 call 1 cluster "$examples/fence-loop.yaml"
 in_order 'beta boots' 'beta fences alpha' 'alpha boots' 'alpha fences beta' '! fencing.loop'
+helps 'wait_for_all: 1'
 call 0 cluster "$examples/diskless-sbd.yaml"
 in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta considers alpha fenced' 'vip starts on beta'
 call 0 cluster "$examples/sbd-disk.yaml"
@@ -42,8 +49,18 @@ cib: $examples/sbd-disk.xml
 sbd: {SBD_DELAY_START: $delay, msgwait: 40}
 boot: 5s
 steps: [{after: 1s, reset: beta}]"
-  [[ $delay == yes ]] || in_order 'beta ! program.exit/pacemakerd' 'allegedly just fenced'
+  [[ $delay == no ]] || continue
+  in_order 'beta ! program.exit/pacemakerd' 'allegedly just fenced'
+  says 'beta stays out of the cluster'
+  helps 'SBD_DELAY_START="'
+  [[ $out$err != *dbgsym* && $err != *--gdb* ]] || fail "$last" 'debugs a fault of the configuration' "$out$err"
 done
+
+# --- a disk that is slower than sbd's timeouts
+
+with_cib 1 "$examples/sbd-disk.xml" 'sbd: {SBD_PACEMAKER: "no"}
+steps: [{after: 1s, slow: /dev/disk/by-id/scsi-sbd, by: 3s}]'
+helps 'SBD_WATCHDOG_TIMEOUT="12"'
 
 # --- two nodes without two_node, and a fence device that takes only the storage away
 
@@ -52,6 +69,7 @@ $quick
 cib: $examples/fence-race.xml
 steps: [{after: 1s, kill: alpha}]"
 prints '! resource.nowhere/no-quorum: vip runs nowhere'
+helps 'two_node: 1'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
 in_order ': from the storage' 'its own key is gone'
@@ -79,6 +97,7 @@ steps:
   - {run: cibadmin -Q, prints: passwd}
   - {after: 1s, cut: beta}' -v --trace="$work/unfenced.trace"
 prints '! resource.once/running: vip runs on alpha beta'
+says 'pcs property set stonith-enabled=true'
 says 'this pacemaker lacks the schema pacemaker-9.9'
 ! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
 
@@ -123,6 +142,7 @@ says "invalid.xml:$(grep -n speed "$work/invalid.xml" | cut -d : -f 1): does not
 sed '/class="stonith"/,/<\/primitive>/d' "$examples/fence-race.xml" >"$work/no-device.xml"
 with_cib 2 no-device.xml ''
 says 'no STONITH resources'
+helps 'pcs stonith create pdu'
 says_last 'pacemaker has started no resource'
 cluster 2 "nodes: [a, b]
 cib: $examples/fence-race.xml"

@@ -29,7 +29,7 @@ adds_up() {
 }
 # replays STATUS JQ: the command that JQ selects in the merged result.
 replays() { ends "$1" bash -c "$(jq -r "$2" merged.json)"; }
-of_clusters='.[] | [.summary.outcome, .cases, .situations, .causes, [.ids[] | .id, .runs], [.rows[]? | .failure, .verdict]]'
+of_clusters='.[] | [.summary.outcome, .cases, .situations, .causes, [.ids[] | .id, .runs], [.rows[]? | .failure, .verdict, .runs, .outage]]'
 of_sweeps='.[] | [.summary.outcome, .counts, [.findings[], .of_libraries[] | .id, .runs, .faults]]'
 
 mkdir given

@@ -142,6 +142,21 @@ TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
             "down");
 }
 
+TEST(FailureTable, CountsAResourceAsDownWhileItsClientsAreCutOff) {
+  Made cluster(2, "reached_from: b, longest_outage: 5s");
+  cluster.Reach(1, "a").Reach(1, "b").Reach(8, "ab");
+  EXPECT_EQ(RowOf(cluster).outage, "7.0 s");
+  EXPECT_EQ(cluster.AtRest(), "resource.outage/vip");
+}
+
+TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
+  Made cluster(2);
+  cluster.Kill(1, "a").Step(20, "start: a");
+  cluster.Vip(30, "a", kStarted);
+  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*").verdict, "ok");
+  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", true).verdict, "down");
+}
+
 TEST(FailureTable, TellsOneFencingOnce) {
   Made cluster(2);
   cluster.Event(5, "a", ev::Fence{1, FenceEffect::kOff, false, "left"})
@@ -164,7 +179,9 @@ TEST(FailureTable, TellsWhatFollowsAWishToFence) {
   twice.Event(9, "b", ev::Start()).Event(20, "a", ev::FenceWanted{1});
   EXPECT_EQ(RowOf(twice.Event(20, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so 2 times");
-  EXPECT_EQ(RowOf(wants.OfAll(80, ev::Rest())).course,
+  EXPECT_EQ(RowOf(MadeUpCluster(wants).OfAll(80, ev::Rest())).course,
+            "a does not fence b: that node is a member, and pacemaker is idle again");
+  EXPECT_EQ(RowOf(wants.Ring(6, "a", true).OfAll(80, ev::Rest())).course,
             "a does not fence b: the run ends, and pacemaker has logged no reason");
 }
 

@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/table_run.h"
+#include "conformance/cluster/runner/table/table_run.h"
 
 #include <fmt/format.h>
 
@@ -13,8 +13,8 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/cluster_search.h"
 #include "conformance/cluster/runner/finding_files.h"
-#include "conformance/cluster/runner/margins.h"
-#include "conformance/cluster/runner/remedy_trial.h"
+#include "conformance/cluster/runner/table/margins.h"
+#include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/variations.h"

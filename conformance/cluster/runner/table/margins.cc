@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/margins.h"
+#include "conformance/cluster/runner/table/margins.h"
 
 #include <algorithm>
 #include <bit>
@@ -49,8 +49,12 @@ class Bisection {
       const auto run =
           RunCluster(VariedPlan(plan, files_.timing, moment), builds_, {.start = {&store_, 1}});
       if (!run) return run.error();
-      const bool fences = run->trace.First(EventKind::kFenceWanted) != nullptr ||
-                          run->trace.First(EventKind::kPower) != nullptr;
+      const Nanos formed = run->trace.formed();
+      const bool fences = std::ranges::any_of(run->trace.events, [&](const ClusterEvent& event) {
+        return event.at > formed &&
+               (event.kind == EventKind::kFence || event.kind == EventKind::kFenceResult ||
+                event.kind == EventKind::kPower);
+      });
       return fences ? kFenced : run->trouble ? run->trouble->line : kSafe;
     };
     std::string last;

@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/remedy_trial.h"
+#include "conformance/cluster/runner/table/remedy_trial.h"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,44 @@
+#include "conformance/cluster/shown/table_text.h"
+
+#include <gtest/gtest.h>
+
+#include "conformance/cluster/shown/results.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+FailureRow Dies(const std::string& node, const std::string& course, const char* verdict = "ok") {
+  return {.failure = node + " dies",
+          .course = course,
+          .outage = "none",
+          .verdict = verdict,
+          .number = 1,
+          .node = node};
+}
+
+TEST(TableText, MergesRowsThatSayTheSame) {
+  const std::vector<FailureRow> rows =
+      MergedRows({Dies("a", "c fences a; ab"), Dies("b", "c fences b; ab"), Dies("c", "a fences c"),
+                  Dies("d", "c fences d; ab"), Dies("e", "c fences e; ab", "down"),
+                  Dies("f", "quorate: f g"), Dies("g", "quorate: f g")});
+  ASSERT_EQ(rows.size(), 4);
+  EXPECT_EQ(rows[0].failure + ": " + rows[0].course, "a, b or d dies: c fences that node; ab");
+  EXPECT_EQ(rows[3].failure + ": " + rows[3].course, "f or g dies: quorate: f g");
+}
+
+TEST(TableText, NeverCallsDownNothingFound) {
+  ClusterResults results;
+  results.table.rows = {Dies("a", "x"), Dies("b", "x", "down")};
+  EXPECT_EQ(results.LastLine(), "no finding in 2 failures; down: 1 (b dies)");
+  EXPECT_EQ(RowsOfRemedy(results.table, ""), "b dies");
+  EXPECT_EQ(results.status(), 0);
+  results.table.is_strict = true;
+  EXPECT_EQ(results.status(), 1);
+  results.table.rows[1].is_allowed = true;
+  EXPECT_EQ(results.status(), 0);
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

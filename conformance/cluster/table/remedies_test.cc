@@ -1,0 +1,90 @@
+#include "conformance/cluster/table/remedies.h"
+
+#include <gtest/gtest.h>
+
+#include "conformance/cluster/table/table_for_test.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr char kPairOfNodes[] = "nodes: [a, b]";
+
+ClusterEvent Found(const std::string& id) { return At(99, kNoNode, ev::Finding{0, id, ""}); }
+ClusterEvent Fences(int node) { return At(9, node, ev::Fence{1 - node, FenceEffect::kReboot}); }
+
+// The ids, with the commands of pcs and the lines. vip has run on b, and a is quorate.
+std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& events) {
+  const ClusterTrace trace =
+      TraceOf(files, {At(0, 0, ev::Quorum{true, 1}), Runs("vip", 1)}, events);
+  std::string text;
+  for (const Changes& changes : Diagnose(files, files.plan, trace)) {
+    AddListed(text, changes.shown.id, "\n");
+    for (const auto* const lines : {&changes.shown.pcs, &changes.shown.lines}) {
+      for (const std::string& line : *lines) text += "\n" + line;
+    }
+  }
+  return text;
+}
+
+TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
+  const std::vector<ClusterEvent> race = {Fences(0), Fences(1), Found("fencing.all-off/race")};
+  const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
+  EXPECT_EQ(Advice(files, race),
+            "remedy.fence-race\npcs stonith update ipmi-b pcmk_delay_base=10s pcmk_delay_max=");
+  EXPECT_EQ(Advice(FilesWith(kPairOfNodes, CibWith(Board("all", "") + Monitored("vip"))), race),
+            "remedy.fence-race\npcs stonith update all pcmk_delay_base=b:10s");
+  EXPECT_EQ(Advice(files, {Fences(0), Found("fencing.all-off")}), "");
+}
+
+TEST(Remedies, GuessTheNodeThatAHostListMeans) {
+  const UserFiles files = FilesWith(
+      "nodes: [north, south]",
+      CibWith(Board("one", Pair("pcmk_host_map", "south.example:1; far:2")) + Monitored("vip")));
+  EXPECT_EQ(Advice(files, {At(9, 0, ev::FenceResult{1, false})}),
+            "remedy.host-list\npcs stonith update one pcmk_host_map='south:1; north:2'");
+  EXPECT_EQ(Advice(files, {}), "");
+}
+
+TEST(Remedies, BlameABanOnlyIfItKeepsAResourceDown) {
+  const auto with = [](const std::string& id, const std::string& node) {
+    return FilesWith(kPairOfNodes,
+                     CibWith(Boards() + Monitored("vip"),
+                             "<constraints><rsc_location id='" + id + "' node='" + node +
+                                 "' rsc='vip' score='-INFINITY'/></constraints>"));
+  };
+  const ClusterEvent death = At(1, 1, ev::Kill());
+  EXPECT_EQ(Advice(with("cli-ban-$x", "a"), {death}),
+            "remedy.leftover-ban\npcs constraint delete 'cli-ban-$x'");
+  EXPECT_EQ(Advice(with("cli-ban-x", "a"), {}), "");
+  EXPECT_EQ(Advice(with("cli-ban-x", "b"), {death}), "");
+  EXPECT_EQ(Advice(with("on-purpose", "a"), {death}), "");
+}
+
+TEST(Remedies, GiveEachRoleAMonitorWithItsOwnInterval) {
+  const UserFiles files = FilesWith(
+      kPairOfNodes,
+      CibWith(Boards() + Primitive("vip") + "<master id='m'>" + Monitored("db") + "</master>"));
+  EXPECT_EQ(Advice(files, {Found("resource.nowhere/unnoticed")}),
+            "remedy.no-monitor\npcs resource op add vip monitor interval=10s\n"
+            "pcs resource op add db monitor interval=11s role=Promoted");
+  const Changes changes =
+      Diagnose(files, files.plan, TraceOf(files, {}, {Found("resource.nowhere/unnoticed")})).back();
+  const ClusterPlan plan =
+      changes.AppliedTo(files.plan, FileWith("new.xml", FormatXml(changes.cib)));
+  EXPECT_EQ(plan.FindResource("vip")->monitor, 30 * kSecond);
+}
+
+TEST(Remedies, DelaySbdBeyondTheFencingAndSystemdBeyondThat) {
+  const UserFiles files =
+      FilesWith("nodes: [a, b]\nsbd: true", CibWith(Boards() + Monitored("vip")));
+  EXPECT_EQ(Advice(files, {At(1, 1, ev::Kill()), At(61, 1, ev::Start()), Runs("vip", 0),
+                           At(90, 0, ev::FenceResult{1, true}), Found("program.exit/pacemakerd")}),
+            "remedy.early-boot\nin sbd's settings on each node: SBD_DELAY_START=\"100\"\n"
+            "in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: TimeoutStartSec=125");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Tests that the services of a node start again as their systemd units say.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+examples=$PWD/fixtures/clusters/pacemaker
+
+# with_device STEPS
+with_device() {
+  cluster 0 "nodes: [a, b]
+talk: none
+corosync:
+  totem: {transport: udpu, token: 1000}
+  quorum: {device: {model: net, votes: 1, net: {host: 10.0.5.5, tls: 'off', algorithm: ffsplit}}}
+steps:
+$1"
+}
+
+# qdevice brings its corosync back, but not after `stop`. qnetd comes back only after a bad signal.
+with_device '  - {after: 3s, kill_corosync: a}
+  - {after: 3s, run: pkill -KILL corosync-qnetd, on: qnetd}
+  - {after: 6s, run: pgrep -x corosync, on: a, status: 0}
+  - {after: 6s, run: pkill -TERM corosync-qnetd, on: qnetd, status: 0}
+  - {after: 7s, stop: a}
+  - {after: 12s, run: pgrep corosync, on: a, status: 1}
+  - {after: 12s, run: pgrep corosync-qnetd, on: qnetd, status: 1}'
+
+# Five starts in ten seconds are the limit.
+with_device '  - {after: 1s, run: "for i in 1 2 3 4; do pkill -KILL corosync-qnetd; sleep 1; done", on: qnetd}
+  - {after: 6s, run: pkill -KILL corosync-qnetd, on: qnetd, status: 0}
+  - {after: 8s, run: pgrep corosync-qnetd, on: qnetd, status: 1}'
+
+# A start of sbd that outlasts its timeout keeps the node out.
+cluster 0 "nodes: [alpha, beta]
+corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
+cib: $examples/sbd-disk.xml
+sbd: {SBD_DELAY_START: 20, TimeoutStartSec: 15s}
+boot: 5s
+steps: [{after: 1s, reset: beta}]"
+prints 'beta stays out: systemd ends the start of sbd after 15s'
+says 'timeout.conf: TimeoutStartSec=29'
+says 'tried, and it helps'
+
+finish
