@@ -7,6 +7,19 @@
 
 namespace cmapsim {
 inline namespace cluster {
+namespace {
+
+// An instance counts again, unless another one has taken its place.
+void Unfence(int node, ResourceState& state) {
+  for (auto& [key, instance] : state.instances) {
+    const auto counts = [](const auto& one) { return !one.second.is_fenced; };
+    const bool is_replaced = std::ranges::count_if(state.instances, counts) >= state.most ||
+                             (instance.is_promoted && state.now().promoted != 0);
+    if (key.first == node && !is_replaced) instance.is_fenced = false;
+  }
+}
+
+}  // namespace
 
 Outages ResourceState::OutagesIn(Nanos begin, Nanos end) const {
   Outages outages;
@@ -64,6 +77,8 @@ bool ResourceStates::Take(const ClusterEvent& event) {
       for (auto& [key, instance] : state.instances)
         instance.is_fenced = instance.is_fenced || key.first == fence->target;
     }
+  } else if (fence != nullptr && fence->effect == FenceEffect::kStorageOn) {
+    for (auto& [id, state] : all_) Unfence(fence->target, state);
   } else {
     return false;
   }

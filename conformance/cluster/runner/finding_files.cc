@@ -44,12 +44,12 @@ std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& find
          ",program=" + std::to_string(index + 1);
 }
 
-// No debugger helps with what pacemaker does because of its CIB.
+// No debugger helps with what pacemaker and watchdogs do because of their configuration.
 bool IsOfConfiguration(const ClusterTrace& trace, const ClusterEvent& finding) {
   const std::string& id = finding.As<ev::Finding>().id;
+  if (NamesClause("fencing.*", ClauseOfId(id))) return true;
   if (trace.First(EventKind::kCoordinator) == nullptr) return false;
-  if (NamesClause("fencing.*,resource.*", ClauseOfId(id)))
-    return PlaceOfInvariant(trace, finding).empty();
+  if (NamesClause("resource.*", ClauseOfId(id))) return PlaceOfInvariant(trace, finding).empty();
   return id == "program.exit/pacemakerd" &&
          std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
            const auto* const end = event.If<ev::Status>();

@@ -137,9 +137,10 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
 }
 
 struct QuorumCourse {
-  NodeSet quorate = 0;  // in the end
-  NodeSet forming = 0;  // likewise; these have no working membership
-  Nanos missing = 0;    // the longest time in which no node was quorate, apart from frozen ones
+  NodeSet quorate = 0;                  // in the end
+  std::map<int, NodeSet> members = {};  // as each node sees them in the end
+  NodeSet forming = 0;                  // likewise; these have no working membership
+  Nanos missing = 0;  // the longest time in which no node was quorate, apart from frozen ones
 };
 
 QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
@@ -157,6 +158,7 @@ QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
     const bool ends = event.kind == EventKind::kKill || event.kind == EventKind::kEnd;
     if (event.node == kNoNode || (!ends && event.kind != EventKind::kQuorum)) continue;
     course.quorate &= ~Only(event.node);
+    course.members[event.node] = QuorumIn(event).members;
     if (QuorumIn(event).is_quorate) course.quorate |= Only(event.node);
   }
   return course;
@@ -220,6 +222,10 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " +
                           trace.NamesOf(quorum.quorate));
+    } else if (has_quorum &&
+               (quorum.quorate & ~quorum.members.at(std::countr_zero(quorum.quorate))) != 0) {
+      sentences.push_back("split brain, quorate in different partitions: " +
+                          trace.NamesOf(quorum.quorate));
     } else if (has_quorum) {
       sentences.push_back((quorum.missing > 0 ? "no quorum, then quorate: " : "quorate: ") +
                           trace.NamesOf(quorum.quorate));
@@ -228,8 +234,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::vector<std::string_view> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
-  // The commands of a table cause its failures.
-  const bool lacks_failure = !failure.empty() && clauses.empty() && HasFailedCommand(trace);
+  // The commands of such a row cause its failure, and undo it.
+  const bool lacks_failure = must_serve && clauses.empty() && HasFailedCommand(trace);
   if (lacks_failure) sentences.emplace_back("the command of the row fails");
   const bool is_judged =
       !lacks_failure && VerdictOfRun(ResultsOfClauses(trace, glob)) != Verdict::kSkipped;

@@ -24,7 +24,8 @@ struct RunEvidence {
   const ClusterPlan& plan;
   const ClusterTrace& trace;
   NodeSet quorate = QuorateInEnd(trace);
-  std::vector<const PlannedResource*> down = {};  // in the end
+  std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
+  std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
   NodeSet unfenced = 0;                           // their fencing has failed, and never succeeded
   NodeSet racing = 0;                             // each has fenced one that has fenced it
 
@@ -127,14 +128,21 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
                             run.files.Setting("quorum.two_node") != "1";
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
   if (run.members() != 2 || has_device || !(is_all_off || lacks_quorum)) return {};
-  if (!run.is_diskless() && run.plan.watchdog == 0) {
+  const bool has_tie_breaker = run.files.Setting("quorum.auto_tie_breaker") == "1";
+  if (!run.is_diskless() && run.plan.watchdog == 0 && !has_tie_breaker) {
     changes.SetQuorum("two_node", "1");
     return run.configuration() + ": without two_node or a quorum device, one of two nodes is " +
-           "never quorate";
+           "never quorate" +
+           (run.files.devices.empty() ? "; with two_node, only fencing prevents a split brain"
+                                      : "");
   }
   changes.is_setting = false;
   changes.shown.pcs = {"pcs quorum device add model net host=HOST algorithm=ffsplit"};
   changes.shown.crm = {"crm cluster init qdevice --qnetd-hostname=HOST"};
+  if (has_tie_breaker) {
+    return run.configuration() + ": with auto_tie_breaker, only one of the two nodes can go on " +
+           "alone; replace it with a quorum device on a third machine";
+  }
   return run.configuration() +
          ": two nodes that fence by their watchdogs need a quorum device on a third machine";
 }
@@ -162,9 +170,13 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
   const NodeSet lacking = has_other_means ? 0 : run.plan.members() & ~FenceableNodes(run.files);
   const bool has_strangers = std::ranges::any_of(
       run.files.devices, [&](auto& device) { return !StrangersOf(device, run.plan).empty(); });
+  const bool has_failed_stop = std::ranges::any_of(run.trace.events, [](const ClusterEvent& event) {
+    const auto* const failed = event.If<ev::OperationFails>();
+    return failed != nullptr && failed->operation == "stop";
+  });
   // Without any device, pacemaker starts nothing.
   const bool shows = is_off
-                         ? run.Finds("resource.once")
+                         ? run.Finds("resource.once") || (has_failed_stop && !run.down.empty())
                          : !has_strangers && ((run.unfenced & lacking) != 0 ||
                                               (lacking == run.plan.members() && !run.down.empty()));
   if (!shows) return {};
@@ -216,10 +228,12 @@ std::string HostList(const RunEvidence& run, Changes& changes) {
 std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
   std::string cause;
   bool shows = false;
-  for (const XmlElement* const ban : run.files.cib.All("rsc_location", "score", "-INFINITY")) {
+  for (const XmlElement* const ban : run.files.cib.All("rsc_location")) {
     if (!ban->Get("id").starts_with("cli-ban-")) continue;
-    const NodeSet nodes =
-        run.plan.Where([&](int i) { return run.plan.NameOf(i) == ban->Get("node"); });
+    // One with a lifetime has a rule.
+    const auto names = ban->All("expression", "attribute", "#uname");
+    const std::string node = names.empty() ? ban->Get("node") : names[0]->Get("value");
+    const NodeSet nodes = run.plan.Where([&](int i) { return run.plan.NameOf(i) == node; });
     const auto is_banned = [&](const PlannedResource* one) {
       return one->IsNamedBy(ban->Get("rsc"));
     };
@@ -269,8 +283,11 @@ void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
 
 std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
   if (const ClusterEvent* const late = run.trace.First(EventKind::kSbdTimesOut)) {
-    const int64_t seconds = NumberOfSbd(run.plan, "SBD_DELAY_START");
-    const int64_t delay = seconds > 1 ? seconds : NumberOfSbd(run.plan, "msgwait");
+    // By sbd(8), `yes` is msgwait, and without a disk twice the watchdog's timeout.
+    const std::string given = run.plan.OfSbd("SBD_DELAY_START");
+    const int64_t delay = !IsTrueInCib(given) ? ParseInterval(given) / kSecond
+                          : run.is_diskless() ? 2 * NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT")
+                                              : NumberOfSbd(run.plan, "msgwait");
     SetStartTimeout(run, delay, changes);
     if (changes.sbd.empty()) return {};
     return fmt::format(
@@ -348,7 +365,7 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
 }
 
 std::string NoMonitor(const RunEvidence& run, Changes& changes) {
-  if (!run.Finds("resource.nowhere/unnoticed")) return {};
+  bool shows = false;
   std::vector<std::string> ids;
   std::string place;
   for (const XmlElement* const primitive : run.files.cib.All("primitive")) {
@@ -359,7 +376,10 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
     for (const XmlElement* const operation : primitive->All("op", "name", "monitor")) {
       const Nanos interval = ParseInterval(operation->Get("interval"));
       intervals.insert(interval);
-      if (interval != 0) monitored.insert(IsPromotedRole(operation->Get("role")));
+      const std::string enabled =
+          operation->Get("enabled") + ValueInSets(*operation, "meta_attributes", "enabled");
+      if (interval != 0 && (enabled.empty() || IsTrueInCib(enabled)))
+        monitored.insert(IsPromotedRole(operation->Get("role")));
     }
     for (const bool promoted : {true, false}) {
       if (monitored.contains(promoted) || (promoted && !resource->is_promotable)) continue;
@@ -369,9 +389,10 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
       changes.AddMonitor(resource->id, resource->is_promotable ? role : "", seconds);
       ids.push_back(resource->is_promotable ? resource->id + " as " + role : resource->id);
       if (place.empty()) place = run.Place(*primitive);
+      shows = shows || IsListed(resource->id, run.crashed);
     }
   }
-  return ids.empty() ? "" : place + "no recurring monitor watches " + Few(ids, 5);
+  return !shows ? "" : place + "no recurring monitor watches " + Few(ids, 5);
 }
 
 constexpr RemedyRow kRemedyRows[] = {
@@ -431,9 +452,16 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
   RunEvidence run = {files, plan, trace};
   const ResourceStates states(trace);
   for (const PlannedResource& resource : plan.resources) {
-    const auto state = states.all().find(resource.id);
-    const bool runs = state != states.all().end() && state->second.Wanted(state->second.now()) != 0;
-    if (!runs && resource.is_enabled && !resource.is_fence_device()) run.down.push_back(&resource);
+    const auto found = states.all().find(resource.id);
+    const bool has_run = found != states.all().end();
+    const ResourceState state = has_run ? found->second : ResourceState();
+    // What never starts is the matter of a run without steps.
+    const bool counts = has_run || plan.steps.empty() || states.all().empty();
+    if (counts && state.Wanted(state.now()) == 0 && resource.is_enabled &&
+        !resource.is_fence_device())
+      run.down.push_back(&resource);
+    if (std::ranges::any_of(state.instances, [](auto& one) { return one.second.has_crashed; }))
+      run.crashed.push_back(resource.id);
   }
   std::set<std::pair<int, int>> fences;
   for (const ClusterEvent& event : trace.events) {

@@ -63,17 +63,36 @@ TEST(Remedies, BlameABanOnlyIfItKeepsAResourceDown) {
 }
 
 TEST(Remedies, GiveEachRoleAMonitorWithItsOwnInterval) {
+  const ClusterEvent crash = At(1, 1, ev::Resource{ResourceChange::kCrashed, 0, 0, 0, "vip"});
   const UserFiles files = FilesWith(
       kPairOfNodes,
       CibWith(Boards() + Primitive("vip") + "<master id='m'>" + Monitored("db") + "</master>"));
-  EXPECT_EQ(Advice(files, {Found("resource.nowhere/unnoticed")}),
+  EXPECT_EQ(Advice(files, {crash}),
             "remedy.no-monitor\npcs resource op add vip monitor interval=10s\n"
             "pcs resource op add db monitor interval=11s role=Promoted");
   const Changes changes =
-      Diagnose(files, files.plan, TraceOf(files, {}, {Found("resource.nowhere/unnoticed")})).back();
+      Diagnose(files, files.plan, TraceOf(files, {Runs("vip", 1)}, {crash})).back();
   const ClusterPlan plan =
       changes.AppliedTo(files.plan, FileWith("new.xml", FormatXml(changes.cib)));
   EXPECT_EQ(plan.FindResource("vip")->monitor, 30 * kSecond);
+}
+
+TEST(Remedies, LeaveAloneWhatNeverRan) {
+  const UserFiles files = FilesWith("nodes: [a, b]\nsteps: [{kill: a}]",
+                                    CibWith(Boards() + Monitored("vip") + Monitored("idle")), "");
+  const ClusterEvent loss = At(5, 0, ev::Quorum());
+  EXPECT_EQ(Advice(files, {loss}), "");
+  EXPECT_TRUE(Advice(files, {loss, At(6, 1, ev::Kill())}).starts_with("remedy.two-nodes"));
+}
+
+TEST(Remedies, ReadTheDelayOfSbdAsSbdDoes) {
+  for (const std::string delay : {"yes", "120", "2min"}) {
+    const UserFiles files =
+        FilesWith("nodes: [a, b]\nsbd: {SBD_WATCHDOG_TIMEOUT: 60, SBD_DELAY_START: " + delay + "}",
+                  CibWith(Monitored("vip")));
+    EXPECT_TRUE(Advice(files, {At(99, 0, ev::SbdTimesOut{90 * kSecond})}).ends_with("Sec=149"))
+        << delay;
+  }
 }
 
 TEST(Remedies, DelaySbdBeyondTheFencingAndSystemdBeyondThat) {

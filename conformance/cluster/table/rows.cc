@@ -48,6 +48,8 @@ ClusterStep HealAfter(Nanos wait) { return {.verb = Verb::kHeal, .wait = wait}; 
 
 bool HasPeers(const Subject& one) { return std::popcount(one.plan().members()) > 1; }
 bool HasCib(const Subject& one) { return !one.plan().cib.empty(); }
+// With `watchdog`, the step `stop` is that of corosync alone, which ends with a reset.
+bool CanShutDown(const Subject& one) { return one.plan().watchdog == 0; }
 
 void AddBoards(const Subject& one, PlannedRow& row) {
   for (const FenceDevice& device : one.files.devices) {
@@ -63,6 +65,7 @@ void FailSwitch(const Subject& one, PlannedRow& row) {
   for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
   row.steps = {cut, HealAfter(std::max(30 * kSecond, 2 * one.files.timing.detect))};
   // Watchdogs are meant to reset each node without quorum.
+  if (one.files.Setting("quorum.two_node") == "1") return;
   if (plan.watchdog != 0 || !plan.sbd.empty() ||
       IsListed(one.files.Property("no-quorum-policy"), std::array{"suicide", "fence"}))
     row.allow.emplace_back("fencing.all-off");
@@ -84,7 +87,6 @@ void FailStop(const Subject& one, PlannedRow& row) {
   crash.part = one.resource->id;
   row.steps = {crash, crash};
   row.steps[0].operation = "stop";
-  if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");
 }
 
 struct RowKind {
@@ -106,18 +108,19 @@ constexpr RowKind kRowKinds[] = {
      }},
     {RowKind::kTypicalNodes, "{} shuts down and returns",
      [](const Subject& one, PlannedRow& row) {
-       row.steps = {one.Step(Verb::kStop), Settled(one.Step(Verb::kStart))};
+       if (CanShutDown(one)) row.steps = {one.Step(Verb::kStop), Settled(one.Step(Verb::kStart))};
      }},
     {RowKind::kCluster, "the cluster restarts",
      [](const Subject& one, PlannedRow& row) {
        const NodeSet all = one.plan().members();
+       if (!CanShutDown(one)) return;
        row.steps = {{.verb = Verb::kStop, .nodes = all},
                     Settled({.verb = Verb::kStart, .nodes = all})};
      },
      "resource.outage"},
     {RowKind::kResources, "{} is moved and cleared", Move},
     {RowKind::kTypicalNodes, "{} loses power and IPMI", AddBoards,
-     "fencing.fails resource.nowhere/fencing"},
+     "fencing.fails resource.nowhere/fencing resource.outage"},
     {RowKind::kTypicalNodes, "{} pauses for 2 s",
      [](const Subject& one, PlannedRow& row) {
        row.steps = {one.Step(Verb::kFreeze, 2 * kSecond)};
@@ -228,6 +231,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
         row.allow.emplace_back(TakeTo(rest, " "));
       kind.fill(one, row);
       if (row.steps.empty()) continue;
+      if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");
       row.must_serve = row.steps.back().settled && kind.subjects != RowKind::kCluster;
       rows.push_back(std::move(row));
     }

@@ -43,7 +43,7 @@ TEST(TableRows, AreForTheDcAndForTheBusiestOtherNode) {
   EXPECT_EQ(shop.PlanOfRow("sbd is killed on c"), "");
   EXPECT_EQ(shop.PlanOfRow("a loses power and IPMI"),
             "resources:\n  ipmi-a: {host: a}\n"
-            "allow: [quorum.split, fencing.fails, resource.nowhere/fencing]\n"
+            "allow: [quorum.split, fencing.fails, resource.nowhere/fencing, resource.outage]\n"
             "steps:\n  - {after: 1s, kill: a}\n");
 }
 

@@ -16,6 +16,13 @@ std::string Described(const FailureRow* row) {
   return fmt::format("{}; outage: {}; {}", row->CountedVerdict(), row->outage, row->course);
 }
 
+// Its name without its node.
+std::string_view KindOfRow(const FailureRow& row) {
+  const std::string_view name = row.failure;
+  if (name.starts_with(row.node + " ")) return name.substr(row.node.size());
+  return name.ends_with(" " + row.node) ? name.substr(0, name.size() - row.node.size()) : name;
+}
+
 bool HasNewClause(const FailureRow& now, const FailureRow& old) {
   const auto known = SplitAt(old.verdict, ' ');
   return now.severity() == Severity::kFinding &&
@@ -38,7 +45,12 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     return found == target.table.rows.end() ? nullptr : &*found;
   };
   for (const FailureRow& now : after.table.rows) {
-    const FailureRow* const old = find(before, now);
+    const FailureRow* old = find(before, now);
+    // Most rows are for two of the nodes, and a change of the CIB may choose others.
+    for (const FailureRow& other : before.table.rows) {
+      if (old == nullptr && KindOfRow(other) == KindOfRow(now) && find(after, other) == nullptr)
+        old = &other;
+    }
     const auto add = [&](Change::Kind kind, const std::string& detail) {
       out.changes.push_back({kind, after.target.name, now.failure, "", Described(old),
                              Described(&now), detail, now.path});
@@ -54,6 +66,9 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     } else if (now.severity() < was) {
       // Fewer runs may only have missed a race.
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByDraw : kFixed, "");
+    } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
+               was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
+      add(kOutcomeChanged, "the row became worse: each run has its verdict");
     } else if (old != nullptr && IsLonger(now, *old)) {
       add(kOutcomeChanged, "the row became worse: its outage is longer");
     } else if (old != nullptr && IsLonger(*old, now)) {

@@ -31,6 +31,12 @@ TEST(CompareRows, TellsWhichBecameWorse) {
   FailureRow race = RowWith("fencing.all-off");
   race.runs = 10;
   EXPECT_EQ(ChangeOfRow(race, RowWith("ok")), kByDraw);
+  FailureRow of_a = RowWith("down");
+  FailureRow of_b = of_a;
+  of_a.node = "a";
+  of_b.node = "b";
+  of_b.failure = "b dies";
+  EXPECT_EQ(ChangeOfRow(of_a, of_b), std::nullopt);
 }
 
 }  // namespace

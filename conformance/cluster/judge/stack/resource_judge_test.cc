@@ -157,6 +157,15 @@ TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
   EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", true).verdict, "down");
 }
 
+TEST(FailureTable, CountsAResourceAgainWhenItsNodeIsUnfenced) {
+  Made cluster(2);
+  cluster.Event(1, "b", ev::Fence{0, FenceEffect::kStorageOff});
+  Made replaced = cluster;
+  EXPECT_EQ(RowOf(cluster.Event(3, "a", ev::Fence{0, FenceEffect::kStorageOn})).outage, "2.0 s");
+  replaced.Vip(2, "b", kStarted).Event(3, "a", ev::Fence{0, FenceEffect::kStorageOn});
+  EXPECT_EQ(RowOf(replaced).course, "b fences a; vip moves to b");
+}
+
 TEST(FailureTable, TellsOneFencingOnce) {
   Made cluster(2);
   cluster.Event(5, "a", ev::Fence{1, FenceEffect::kOff, false, "left"})

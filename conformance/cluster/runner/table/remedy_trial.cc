@@ -72,7 +72,7 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
     if (!trace) trouble = result;
     if (!trace) return false;
     ++taken;
-    const FailureRow row = RowOfFailure("", *trace, "*", run.must_serve);
+    const FailureRow row = RowOfFailure(remedy.id, *trace, "*", run.must_serve);
     if (run.control != nullptr) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return !limits.Stops();
