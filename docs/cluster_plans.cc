@@ -84,7 +84,8 @@ Json Definitions() {
                                          {"runs_on", texts},
                                          {"promoted_on", texts},
                                          {"longest_outage", Duration().schema},
-                                         {"reached_from", text}});
+                                         {"reached_from", text},
+                                         {"scores", R"({"type": "object"})"}});
   all["key"] = MapSchema(
       "object",
       {{"key",

@@ -18,7 +18,8 @@ struct PlanSource {
   std::vector<Setting> settings = {};  // of all sections in the plan
   std::vector<int> keys = {};          // lines
   std::vector<int> steps = {};
-  std::string sbd_file = {};  // that it names
+  std::string sbd_file = {};            // that it names
+  std::vector<std::string> notes = {};  // on the files that it names
   // Who starts the daemons of a quorum device. The parser takes kCommands if a command seems to,
   // unless it is given kCmapsim.
   enum : uint8_t { kUnknown, kCommands, kCmapsim } device_starter = kUnknown;

@@ -67,20 +67,27 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
 }  // namespace
 
 std::string ClusterStory::Continue(const ClusterTrace& trace) {
-  if (!formed_ && trace.First(EventKind::kFormed) == nullptr) return {};
+  if (!formed_ && trace.First(EventKind::kFormed) == nullptr &&
+      trace.First(EventKind::kNotIdle) == nullptr)
+    return {};
   return Finish(trace);
 }
 
 std::string ClusterStory::Finish(const ClusterTrace& trace) {
-  if (!formed_) formed_ = trace.formed();
+  const bool is_overdue = !formed_ && trace.First(EventKind::kNotIdle) != nullptr;
+  if (!formed_) formed_ = is_overdue ? 0 : trace.formed();
   const auto whole = [&](Nanos at, int node, const std::string& line) {
     return fmt::format("{} {} {}\n", FormatSeconds(at - *formed_), trace.NameOf(node), line);
   };
-  std::string text;
+  std::string text = is_overdue ? fit_(
+                                      "pacemaker takes long to become idle; until then, times "
+                                      "count from the start of the nodes\n")
+                                : "";
   for (; told_ < trace.events.size(); ++told_) {
     const ClusterEvent& event = trace.events[told_];
     if (event.kind == EventKind::kFormed) {
       begun_ = true;
+      formed_ = event.at;
       for (const auto& [node, line] : quorum_) text += fit_(whole(event.at, node, line));
     }
     if (event.kind == EventKind::kStart) quorum_.erase(event.node);

@@ -24,7 +24,7 @@ class ClusterStory {
       : verbose_(verbose), fit_(fit) {}
 
   // The lines of the events that the trace has got since the last call. Times count from the
-  // forming of the cluster, so there are none before that.
+  // forming of the cluster, so there are none before that, unless it takes long.
   [[nodiscard]] std::string Continue(const ClusterTrace& trace);
   // The rest, also of a cluster that has not formed.
   [[nodiscard]] std::string Finish(const ClusterTrace& trace);

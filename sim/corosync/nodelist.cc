@@ -25,8 +25,12 @@ std::optional<IpBytes> ReadIp(const std::string& text) {
 
 }  // namespace
 
-NodeAddress AddressOf(const std::string& text, size_t ring, size_t number) {
+NodeAddress AddressOf(const std::string& text, size_t ring, size_t number, bool is_ipv6) {
   if (const auto ip = ReadIp(text)) return {*ip};
+  if (is_ipv6)
+    return {{0xfd, 0, 0, 0, 0, 0, 0, static_cast<uint8_t>(ring), 0, 0, 0, 0, 0, 0, 0,
+             static_cast<uint8_t>(number)},
+            text};
   // None for the 256th node: there are too many, as the caller says.
   return {ReadIp("10.0." + std::to_string(ring) + "." + std::to_string(number)).value_or(IpBytes()),
           text};
@@ -34,13 +38,16 @@ NodeAddress AddressOf(const std::string& text, size_t ring, size_t number) {
 
 std::vector<ListedNode> NodesOf(std::string_view configuration) {
   std::vector<ListedNode> nodes;
-  for (const auto& section : ConfigurationFile(configuration).Nodes()) {
+  const ConfigurationFile file(configuration);
+  const bool is_ipv6 = file.Keys()["totem.ip_version"] == "ipv6";
+  for (const auto& section : file.Nodes()) {
     ListedNode& node = nodes.emplace_back();
     for (const auto& [key, value] : section.settings) {
       if (key == "name") node.name = value;
       if (key == "nodeid") node.id = ParseNumber<uint32_t>(value).value_or(0);
       if (key.starts_with("ring") && key.ends_with("_addr")) {
-        node.addresses.push_back(AddressOf(value, static_cast<size_t>(key[4] - '0'), nodes.size()));
+        node.addresses.push_back(
+            AddressOf(value, static_cast<size_t>(key[4] - '0'), nodes.size(), is_ipv6));
       }
     }
   }

@@ -23,8 +23,9 @@ struct ListedNode {
   std::vector<NodeAddress> addresses = {};  // by ring
 };
 
-// A name gets the address 10.0.RING.NUMBER.
-[[nodiscard]] NodeAddress AddressOf(const std::string& text, size_t ring, size_t number);
+// A name gets the address 10.0.RING.NUMBER, or fd00:0:0:RING::NUMBER.
+[[nodiscard]] NodeAddress AddressOf(const std::string& text, size_t ring, size_t number,
+                                    bool is_ipv6 = false);
 
 // At least one. Nodes without a name or an id get the one that corosync gives them.
 [[nodiscard]] std::vector<ListedNode> NodesOf(std::string_view configuration);

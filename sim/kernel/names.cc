@@ -82,8 +82,13 @@ long OpenHosts() {
     for (size_t address = 0; address < static_cast<size_t>(node.addresses); ++address) {
       const Ip& ip = node.ips[address];
       const std::string_view name = node.names[address].data();
-      if (!IsIpv4(ip)) continue;
-      for (size_t part = 12; part < ip.size(); ++part) {
+      if (!IsIpv4(ip) && name.empty()) continue;
+      for (size_t part = 0; part < ip.size() && !IsIpv4(ip); ++part) {
+        constexpr std::string_view kDigits = "0123456789abcdef";
+        text << (part != 0 && part % 2 == 0 ? ":" : "") << kDigits.substr(ip[part] / 16, 1)
+             << kDigits.substr(ip[part] % 16, 1);
+      }
+      for (size_t part = 12; part < ip.size() && IsIpv4(ip); ++part) {
         text << (part == 12 ? "" : ".") << uint64_t{ip[part]};
       }
       text << " " << (name.empty() ? node.name.data() : name) << "\n";

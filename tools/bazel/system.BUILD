@@ -65,6 +65,17 @@ cc_library(
 )
 
 cc_library(
+    name = "archive",
+    # The archive: the shared library loads libxml2 and ICU, which takes longer than many a run.
+    linkopts = [
+        "-l:libarchive.a",
+        "-lbz2",
+        "-llzma",
+        "-lz",
+    ],
+)
+
+cc_library(
     name = "expat",
     # The archive: the shared library would ask for glibc 2.36, for this function.
     linkopts = [

@@ -33,7 +33,9 @@ try "$lacks" check --service=corosync --cases=20 --clause='cmap_get.*'
 try "$lacks" check --service=corosync --cases=5 --clause='cmap_get.*' --transport=socket --real-time
 try '' run --corosync --trace=run.trace -- sh -c 'corosync-quorumtool -s'
 
-for plan in "$documents"/fixtures/clusters/{*,pacemaker/fence-delay}.yaml; do
+plans=("$documents"/fixtures/clusters/{*,pacemaker/fence-delay}.yaml)
+[[ $place != debian-13 ]] || plans+=("$documents"/fixtures/clusters/pacemaker/*sbd*.yaml)
+for plan in "${plans[@]}"; do
   plan=${plan#"$documents"/}
   name=$(basename "$plan" .yaml)
   lacks=

@@ -254,6 +254,7 @@ sh_test(
     "cluster_runs_test",
     "cluster_summary_test",
     "cluster_units_test",
+    "cluster_user_files_test",
 ]]
 
 test_in_parts(

@@ -4,10 +4,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <filesystem>
 
 #include "conformance/cluster/pacemaker/references.h"
-#include "sim/core/process/files.h"
+#include "conformance/cluster/text/cluster_files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
@@ -17,6 +16,35 @@ namespace {
 
 constexpr std::string_view kRightForm = "; expected what `pcs cluster cib` or `cibadmin -Q` writes";
 constexpr size_t kMostResources = 1000;
+
+struct RenamedProperty {
+  std::string_view older;
+  std::string_view newer;
+};
+// From lib/common/options.c of pacemaker 3.0.2.
+constexpr RenamedProperty kRenamed[] = {{"stonith-enabled", "fencing-enabled"},
+                                        {"stonith-action", "fencing-action"},
+                                        {"stonith-timeout", "fencing-timeout"},
+                                        {"stonith-watchdog-timeout", "fencing-watchdog-timeout"},
+                                        {"stonith-max-attempts", "fencing-max-attempts"},
+                                        {"fence-reaction", "fencing-reaction"},
+                                        {"stop-orphan-resources", "stop-removed-resources"},
+                                        {"stop-orphan-actions", "cancel-removed-actions"}};
+
+// If both names are set, pacemaker 3 reads the newer one.
+void UseOlderNames(XmlElement& properties) {
+  for (const auto& [older, newer] : kRenamed) {
+    if (properties.All("nvpair", "name", newer).empty()) continue;
+    properties.ForEach([&, &older = older, &newer = newer](XmlElement& element) {
+      std::erase_if(element.children, [&](auto& pair) { return pair.Get("name") == older; });
+      if (element.Get("name") == newer) element.Set("name", std::string(older));
+    });
+  }
+  properties.ForEach([](XmlElement& pair) {
+    if (pair.Get("name") == "no-quorum-policy" && LowerCase(pair.Get("value")) == "fence")
+      pair.Set("value", "suicide");
+  });
+}
 
 class CibReader {
  public:
@@ -138,6 +166,8 @@ class CibReader {
 
 ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   auto root = ParseXml(text, file);
+  if (const std::string advice = root ? "" : AdviceOnShownCib(text); !advice.empty())
+    return Error(file + ": " + advice);
   if (!root) return Error(root.error() + std::string(kRightForm));
   Cib cib = {std::move(*root)};
   // `pcs cluster cib --config` writes only this section.
@@ -146,35 +176,48 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
     return Error(fmt::format("{}:{}: has no <cib> with a <configuration>{}", file, cib.root.line,
                              kRightForm));
   }
-  std::erase_if(cib.root.children, [](const XmlElement& child) { return child.name == "status"; });
-  ResolveReferences(*std::ranges::find(cib.root.children, "configuration", &XmlElement::name));
+  cib.status = std::move(cib.root.NeededChild("status"));
+  std::erase_if(cib.root.children, [](auto& child) { return child.name != "configuration"; });
+  for (XmlElement& node : cib.status.children)
+    std::erase_if(node.children, [](const XmlElement& child) { return child.name == "lrm"; });
+  for (XmlElement& section : cib.root.children[0].children) {
+    if (section.name == "crm_config") UseOlderNames(section);
+  }
+  cib.as_written = cib.root;
+  if (!ResolveReferences(cib.root.children[0]))
+    return Error(file +
+                 ": its references and templates expand to more than 16 MiB, which is the limit");
   return CibReader(cib, file).Read().map([&] { return std::move(cib); });
 }
 
-ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
-  constexpr uintmax_t kLargest = 16 << 20;
-  std::error_code error;
-  const uintmax_t size = std::filesystem::file_size(path, error);
-  if (error == std::errc::not_supported)
-    return Error(path + ": is not a regular file; expected one that can be read again");
-  if (error) return Error(path + ": " + error.message());
-  if (size > kLargest) return Error(path + ": is too large; expected at most 16 MiB");
-  return ReadWhole(path).map_error([&](const std::string& why) { return path + ": " + why; });
+std::string NewerNameOf(const std::string& property) {
+  const auto* const row = std::ranges::find(kRenamed, property, &RenamedProperty::older);
+  return row == std::end(kRenamed) ? property : std::string(row->newer);
+}
+
+void AddNewerNames(XmlElement& root) {
+  root.ForEach([](XmlElement& set) {
+    for (size_t i = set.name == "cluster_property_set" ? set.children.size() : 0; i-- > 0;) {
+      XmlElement pair = set.children[i];
+      const std::string newer = NewerNameOf(pair.Get("name"));
+      if (newer == pair.Get("name")) continue;
+      pair.Set("name", newer);
+      pair.Set("id", pair.Get("id") + "-renamed");
+      set.children.push_back(std::move(pair));
+    }
+  });
 }
 
 ErrorOr<Cib> ReadCib(const std::string& path) {
-  return ReadSettingsFile(path).and_then([&](const auto& text) { return ParseCib(text, path); });
+  return ReadClusterFile(path, ClusterFileKind::kCib).and_then([&](const auto& text) {
+    return ParseCib(text, path);
+  });
 }
 
 std::string LowerCase(std::string_view text) {
   std::string lower(text);
   for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   return lower;
-}
-
-bool IsTrueInCib(std::string_view text) {
-  constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
-  return std::ranges::count(kWords, LowerCase(text)) != 0;
 }
 
 bool IsAgentOfBoard(std::string_view agent) {

@@ -9,6 +9,7 @@
 
 #include "conformance/cluster/pacemaker/xml.h"
 #include "sim/plan/cluster/cluster_plan.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -20,7 +21,9 @@ struct CibNode {
 };
 
 struct Cib {
-  XmlElement root;  // without its status, and with its references resolved
+  XmlElement root;             // as `as_written`, but with its references resolved
+  XmlElement as_written = {};  // without its status, and with the older names of its properties
+  XmlElement status = {};      // without the history of its resources
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
   bool needs_sbd = false;
@@ -31,8 +34,11 @@ struct Cib {
 // The error names the line, and says what to change.
 [[nodiscard]] ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file);
 [[nodiscard]] ErrorOr<Cib> ReadCib(const std::string& path);
-// A regular file of at most 16 MiB. The error has its path.
-[[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
+
+// Of a property that pacemaker 3 has renamed. For any other it is the same.
+[[nodiscard]] std::string NewerNameOf(const std::string& property);
+// Sets each of those under both names, so that each version of pacemaker reads it.
+void AddNewerNames(XmlElement& root);
 
 // The value of an nvpair in one of the element's sets of this kind, such as "meta_attributes".
 [[nodiscard]] std::string ValueInSets(const XmlElement& element, std::string_view kind,
@@ -50,7 +56,6 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
 [[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
   return role == "Promoted" || role == "Master";
 }
-[[nodiscard]] bool IsTrueInCib(std::string_view text);
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
 

@@ -39,7 +39,11 @@ TEST(Cib, NamesTheLineOfWhatItRefuses) {
     EXPECT_EQ(ErrorOf(text).substr(0, begin.size()), begin);
   };
   begins(CibWith("<primitive secret>"), "c.xml:4: is not the XML of a CIB: not well-formed");
-  begins("primitive vip IPaddr2", "c.xml:1: is not the XML of a CIB");
+  begins("primitive vip IPaddr2", "c.xml: is the text of `crm configure show`");
+  std::string references;
+  for (int i = 0; i < 200; ++i) references += "<nvpair id-ref='a'/>";
+  begins(CibWith(Primitive("p", SetOf("meta", Pair("a", std::string(100'000, 'x')) + references))),
+         "c.xml: its references and templates expand to more than 16 MiB");
   begins("<!DOCTYPE cib []><cib/>", "c.xml:1: is not the XML of a CIB: it has a DOCTYPE");
   begins("\n<resources/>", "c.xml:2: has no <cib>");
   begins(CibWith("\n<bundle id='b'/>"), "c.xml:5: a bundle needs containers");

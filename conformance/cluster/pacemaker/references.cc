@@ -10,8 +10,9 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Of elements. References beyond that stay as they are.
-constexpr int kMostCopies = 200'000;
+// The bytes of all copies, with about those of the markup.
+constexpr size_t kMostCopied = 16 << 20;
+constexpr size_t kOfMarkup = 64;
 
 class ReferenceResolver {
  public:
@@ -21,9 +22,10 @@ class ReferenceResolver {
     });
   }
 
-  void Resolve(XmlElement& configuration) {
+  bool Resolve(XmlElement& configuration) {
     Descend(configuration, 0);
     TagTemplates(configuration);
+    return copied_ <= kMostCopied;
   }
 
  private:
@@ -41,6 +43,8 @@ class ReferenceResolver {
     element.ForEach([&](XmlElement& one) {
       one.line = 0;
       ++copies_;
+      copied_ += kOfMarkup + one.name.size();
+      for (const auto& [name, value] : one.attributes) copied_ += name.size() + value.size();
       if (!one.Get("id").empty()) one.Set("id", "cmapsim-copy-" + std::to_string(copies_));
     });
     return element;
@@ -51,7 +55,7 @@ class ReferenceResolver {
                            element.name.ends_with("_attributes");
     const auto found = by_id_.find(element.Get("id-ref"));
     if (found == by_id_.end() || found->second->name != element.name) return;
-    if (!may_refer || copies_ > kMostCopies) return;
+    if (!may_refer || copied_ > kMostCopied) return;
     const std::string name = element.Get("name");
     element = CopyOf(*found->second);
     if (!name.empty()) element.Set("name", name);
@@ -59,15 +63,23 @@ class ReferenceResolver {
 
   void Instantiate(XmlElement& primitive) {
     const auto kind = by_id_.find(primitive.Get("template"));
-    if (kind == by_id_.end() || kind->second->name != "template" || copies_ > kMostCopies) return;
+    if (kind == by_id_.end() || kind->second->name != "template" || copied_ > kMostCopied) return;
     for (const char* const name : {"class", "provider", "type"}) {
       if (!kind->second->Get(name).empty()) primitive.Set(name, kind->second->Get(name));
     }
     primitive.Remove("template");
     of_template_[kind->first].push_back(primitive.Get("id"));
+    const XmlElement own = primitive;
     for (const XmlElement& child : kind->second->children) {
       XmlElement copy = CopyOf(child);
       Replace(copy);
+      // Which of two sets wins differs between the versions of pacemaker, but its own always do.
+      for (const XmlElement& set : own.children) {
+        if (set.name != copy.name || set.Child("rule") != nullptr) continue;
+        std::erase_if(copy.children, [&](const XmlElement& pair) {
+          return pair.name == "nvpair" && !set.All("nvpair", "name", pair.Get("name")).empty();
+        });
+      }
       Inherit(std::move(copy), primitive);
     }
   }
@@ -105,12 +117,13 @@ class ReferenceResolver {
   std::map<std::string, const XmlElement*> by_id_;
   std::map<std::string, std::vector<std::string>> of_template_;
   int copies_ = 0;
+  size_t copied_ = 0;
 };
 
 }  // namespace
 
-void ResolveReferences(XmlElement& configuration) {
-  ReferenceResolver(configuration).Resolve(configuration);
+bool ResolveReferences(XmlElement& configuration) {
+  return ReferenceResolver(configuration).Resolve(configuration);
 }
 
 }  // namespace cluster

@@ -8,7 +8,8 @@ inline namespace cluster {
 
 // Each `id-ref` of attributes and operations becomes a copy. The primitives of a template get what
 // it has, and it becomes a tag of them, which means the same in constraints.
-void ResolveReferences(XmlElement& configuration);
+// Returns false if the copies would take more than 16 MiB; some references then stay.
+bool ResolveReferences(XmlElement& configuration);
 
 }  // namespace cluster
 }  // namespace cmapsim

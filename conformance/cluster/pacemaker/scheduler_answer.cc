@@ -171,7 +171,8 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool p
         promoted != IsPromotedRole(one.Get("rsc-role")))
       continue;
     const auto tickets = status_.All("ticket", "id", one.Get("ticket"));
-    if (!tickets.empty() && tickets[0]->Get("status") != "granted")
+    if (tickets.empty() ? status_.Child("nodes") != nullptr
+                        : tickets[0]->Get("status") != "granted")
       return {"the ticket " + one.Get("ticket") + " is not granted", one.Get("id")};
   }
   return {};

@@ -46,6 +46,9 @@ class SchedulerAnswer {
   [[nodiscard]] bool IgnoresQuorum() const {
     return !IdOfProperty("no-quorum-policy", "ignore").empty();
   }
+  [[nodiscard]] bool NeedsFencing() const {
+    return !IdOfProperty("stonith-enabled", "true").empty();
+  }
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
   // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.

@@ -6,12 +6,15 @@
 #include <array>
 #include <bit>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <optional>
 
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/settings.h"
+#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/text/corosync_2.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
@@ -46,6 +49,26 @@ bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
                              [&](auto& child) { return StartsDaemon(child, daemon); });
 }
 
+// Without a nodeid, corosync takes the IPv4 address, with `clear_node_high_bit` all but one bit.
+bool IsIdOfAddress(const std::string& id, const std::string& address) {
+  in_addr ip = {};
+  const auto number = ParseNumber<uint32_t>(id);
+  return number && inet_pton(AF_INET, address.c_str(), &ip) == 1 &&
+         (*number ^ ntohl(ip.s_addr)) << 1 == 0;
+}
+
+// Each node is named as its machine, and has one watchdog.
+std::string WithoutOptionsOfNode(std::string_view options) {
+  std::string kept;
+  for (bool is_argument = false; !options.empty();) {
+    const std::string_view word = TakeTo(options, " \t");
+    if (word.empty() || std::exchange(is_argument, false)) continue;
+    is_argument = word == "-n" || word == "-w";
+    if (!word.starts_with("-n") && !word.starts_with("-w")) AddListed(kept, word, " ");
+  }
+  return kept;
+}
+
 std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_disks) {
   std::vector<std::string_view> names;
   for (const PlannedResource& resource : plan.resources) {
@@ -62,8 +85,17 @@ class StackReader {
       : map_(map), source_(source), plan_(plan) {}
 
   void Read() {
-    const std::string own =
-        plan_.configuration.empty() ? "" : ReadSettingsFile(plan_.configuration).value_or("");
+    const std::string given =
+        plan_.configuration.empty()
+            ? ""
+            : ReadClusterFile(plan_.configuration, ClusterFileKind::kConfiguration).value_or("");
+    const std::string own = AsCorosync3(given).value_or(given);
+    if (own != given) {
+      source_.notes.push_back(
+          plan_.configuration +
+          ": is a file of corosync 2, and runs as its equivalent with knet, "
+          "a link for each ring, and the old default of `token`; its times may differ a little");
+    }
     settings_ = ConfigurationFile(own + "\n" + plan_.corosync).settings();
     const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
     if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
@@ -82,6 +114,7 @@ class StackReader {
       Fail(*map_["watchdog"], "sbd has the watchdog of each node; expected only one of the two");
     AddQnetd();
     if (const YamlNode* node = map_["resources"]) ReadResources(*node);
+    if (const YamlNode* node = map_["attributes"]) ReadAttributes(*node);
   }
 
  private:
@@ -98,8 +131,9 @@ class StackReader {
     const auto found = std::ranges::find(settings_, "totem.interface.mcastaddr", &Setting::key);
     Fail(map_.Needed("configuration"),
          plan_.configuration + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
-             ": has no nodelist, which corosync 3 needs; expected one with the name, nodeid and "
-             "ring0_addr of each node, in place of an `interface` with multicast");
+             ": has no nodelist, since corosync 2 found its nodes by multicast; add one with the "
+             "name, nodeid and "
+             "ring0_addr of each node");
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
@@ -131,9 +165,10 @@ class StackReader {
     const std::vector<std::string> ids = ValuesOf("nodelist.node.nodeid");
     const std::vector<std::string> addresses = ValuesOf("nodelist.node.ring0_addr");
     const bool has_names = !ValuesOf("nodelist.node.name").empty();
-    for (size_t i = 0;
-         !has_names && i < std::min({ids.size(), addresses.size(), plan_.nodes.size()}); ++i) {
-      const auto known = std::ranges::find(cib_->nodes, ids[i], &CibNode::id);
+    for (size_t i = 0; !has_names && i < std::min(addresses.size(), plan_.nodes.size()); ++i) {
+      const auto known = std::ranges::find_if(cib_->nodes, [&](const CibNode& one) {
+        return i < ids.size() ? one.id == ids[i] : IsIdOfAddress(one.id, addresses[i]);
+      });
       if (known != cib_->nodes.end() && IsIpAddress(addresses[i]))
         plan_.nodes[i].name = known->name;
     }
@@ -150,16 +185,21 @@ class StackReader {
     const std::string path =
         BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
     source_.sbd_file = path;
-    const auto text = ReadSettingsFile(path);
+    const auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
     if (!text) Fail(node, text.error());
     std::string_view lines = *text;
     if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
-      std::string_view line = Trimmed(TakeTo(lines, "\n"));
-      if (line.empty() || line.starts_with('#')) continue;
-      if (line.starts_with("export ")) line.remove_prefix(line.find(' ') + 1);
-      const bool assigns = line.starts_with("SBD_") && line.find('=') != line.npos;
-      if (!assigns) Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
+      // As systemd reads an EnvironmentFile.
+      std::string whole(Trimmed(TakeTo(lines, "\n")));
+      if (whole.empty() || whole.starts_with('#') || whole.starts_with(';')) continue;
+      for (; whole.ends_with('\\'); ++number)
+        whole.replace(whole.size() - 1, 1, Trimmed(TakeTo(lines, "\n")));
+      std::string_view line = whole;
+      if (line.starts_with("export ")) line = Trimmed(line.substr(line.find(' ')));
+      if (line.find('=') == line.npos || std::isupper(static_cast<unsigned char>(line[0])) == 0)
+        Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
+      if (!line.starts_with("SBD_")) continue;
       const std::string name(Trimmed(TakeTo(line, "=")));
       line = Trimmed(line);
       const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
@@ -204,7 +244,7 @@ class StackReader {
     }
     // sbd refuses to wait for a pacemaker that it does not watch.
     const std::string watches = variables["SBD_PACEMAKER"];
-    const bool is_alone = ParseTruth(watches) == false || watches == "0";
+    const bool is_alone = !watches.empty() && !IsTrueInCib(watches);
     variables.emplace("SBD_SYNC_RESOURCE_STARTUP", is_alone ? "no" : "yes");
     std::string& devices = variables["SBD_DEVICE"];
     if (devices.empty() && cib_ && cib_->needs_sbd_disk)
@@ -218,9 +258,15 @@ class StackReader {
     // Whatever the machines call theirs, the nodes have this one.
     if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
       variables["SBD_WATCHDOG_DEV"] = "/dev/watchdog";
-    const auto timeout = ParseNumber<uint16_t>(variables["SBD_WATCHDOG_TIMEOUT"]);
-    if (!timeout || *timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
-    if (!devices.empty()) variables.try_emplace("msgwait", std::to_string(2 * *timeout));
+    std::string& options = variables["SBD_OPTS"];
+    if (options.find("-n") != options.npos || options.find("-w") != options.npos)
+      options = WithoutOptionsOfNode(options);
+    std::string& seconds = variables["SBD_WATCHDOG_TIMEOUT"];
+    // It may have a unit, and an empty one is the default.
+    const Nanos timeout = seconds.empty() ? 5 : ParseInterval(seconds) / kSecond;
+    if (timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
+    seconds = std::to_string(timeout);
+    if (!devices.empty()) variables.try_emplace("msgwait", std::to_string(2 * timeout));
     for (const auto& [name, value] : variables) {
       if (!value.empty()) plan_.sbd.push_back({name, value});
     }
@@ -272,9 +318,32 @@ class StackReader {
     return std::countr_zero(machines);
   }
 
+  void ForEachNode(const YamlNode& map, const std::string& example,
+                   const std::function<void(size_t, const YamlNode&)>& read) const {
+    if (map.kind != YamlNode::Kind::kMap) FailExpected(map, "a map by node, such as " + example);
+    for (size_t i = 0; i + 1 < map.children.size(); i += 2) {
+      for (NodeSet left = ReadNodeSet(plan_, map.children[i], plan_.members()); left != 0;
+           left &= left - 1)
+        read(static_cast<size_t>(std::countr_zero(left)), map.children[i + 1]);
+    }
+  }
+
+  void ReadAttributes(const YamlNode& node) {
+    if (plan_.cib.empty()) Fail(node, "is about the nodes of pacemaker; expected `cib`, too");
+    ForEachNode(node, "{alpha: {site: east}}", [&](size_t index, const YamlNode& pairs) {
+      if (pairs.kind != YamlNode::Kind::kMap) FailExpected(pairs, "a map such as {site: east}");
+      std::vector<PlannedKey>& attributes = plan_.nodes[index].attributes;
+      for (size_t i = 0; i + 1 < pairs.children.size(); i += 2) {
+        const std::string name = ReadText(pairs.children[i], "a name");
+        std::erase_if(attributes, [&](const PlannedKey& one) { return one.key == name; });
+        attributes.push_back({name, ReadText(pairs.children[i + 1], "a value")});
+      }
+    });
+  }
+
   void ReadResource(const YamlNode& node, PlannedResource& resource) const {
-    static constexpr std::string_view kOfResources[] = {"agent", "runs_on", "promoted_on",
-                                                        "longest_outage", "reached_from"};
+    static constexpr std::string_view kOfResources[] = {
+        "agent", "runs_on", "promoted_on", "longest_outage", "reached_from", "scores"};
     static constexpr std::string_view kOfDevices[] = {"agent", "host"};
     static constexpr std::string_view kAgents[] = {"stand-in", "real"};
     using Names = std::span<const std::string_view>;
@@ -300,6 +369,15 @@ class StackReader {
       if (!resource.is_promotable)
         Fail(*nodes, resource.id + " is in no promotable clone; expected `runs_on`");
       resource.promoted_on = ReadPlaces(*nodes);
+    }
+    if (const YamlNode* scores = map["scores"]) {
+      if (!resource.is_promotable || resource.is_real)
+        Fail(*scores, resource.id + " has no stand-in in a promotable clone; expected no `scores`");
+      resource.scores.clear();
+      ForEachNode(*scores, "{alpha: 100}", [&](size_t index, const YamlNode& score) {
+        resource.scores.push_back({plan_.nodes[index].name,
+                                   std::to_string(ReadNumber<int>(score, -1'000'000, 1'000'000))});
+      });
     }
     if (const YamlNode* time = map["longest_outage"]) resource.longest_outage = ReadTime(*time);
   }

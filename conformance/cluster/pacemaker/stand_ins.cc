@@ -3,20 +3,46 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <functional>
 #include <set>
 #include <utility>
 
+#include "conformance/cluster/pacemaker/node_attributes.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/plan/cluster/stand_in_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
 constexpr std::string_view kHidden = "hidden";
+
+// Those of "pass=secret", "Password=secret;" and "user:secret@host".
+std::vector<std::string> SecretsWithin(std::string_view value) {
+  constexpr std::string_view kEnds = " \t\n,;&'\"";
+  std::vector<std::string> secrets;
+  while (!value.empty()) {
+    std::string_view word = TakeTo(value, kEnds);
+    const std::string name = LowerCase(word.substr(0, word.find('=')));
+    const bool is_named =
+        name.size() < word.size() &&
+        std::ranges::any_of(std::array{"pass", "pwd", "secret", "token"},
+                            [&](auto sign) { return name.find(sign) != name.npos; });
+    // A quote has ended the word before its value.
+    if (is_named)
+      secrets.emplace_back(word.ends_with('=') ? TakeTo(value, "'\"")
+                                               : word.substr(name.size() + 1));
+    if (const size_t scheme = word.find("://"); scheme != word.npos) word.remove_prefix(scheme + 3);
+    const size_t colon = word.find(':');
+    const size_t at = word.rfind('@');
+    if (at != word.npos && colon < at) secrets.emplace_back(word.substr(colon + 1, at - colon - 1));
+  }
+  std::erase(secrets, "");
+  return secrets;
+}
 
 bool LooksSecret(std::string_view name, std::string_view value) {
   constexpr std::string_view kSigns[] = {"pass", "pwd",  "secret",     "token",
@@ -25,7 +51,8 @@ bool LooksSecret(std::string_view name, std::string_view value) {
   const auto is_in = [&](std::string_view sign) { return lower.find(sign) != lower.npos; };
   const size_t scheme = value.find("://");
   return std::ranges::any_of(kSigns, is_in) || value.find("passw") != value.npos ||
-         (scheme != value.npos && value.find('@', scheme) != value.npos);
+         (scheme != value.npos && value.find('@', scheme) != value.npos) ||
+         !SecretsWithin(value).empty();
 }
 
 // As pacemaker's tools print it. Its versions differ in the apostrophe.
@@ -43,19 +70,16 @@ std::string EscapedForXml(std::string_view text, bool with_apostrophe) {
 }
 
 bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
-  constexpr std::string_view kOfFencing[] = {"delay",           "action",  "provides",
-                                             "stonith-timeout", "devices", "ping_targets",
-                                             "timeout",         "priority"};
-  constexpr std::string_view kOfAttributes[] = {
-      "name", "host_list", "multiplier", "dampen", "interface", "active_value", "inactive_value"};
+  constexpr std::string_view kOfFencing[] = {"delay",           "action",   "provides",
+                                             "stonith-timeout", "devices",  "ping_targets",
+                                             "timeout",         "priority", "ping_maxfail"};
   // CIBs of pacemaker 1 have these among the parameters.
   constexpr std::string_view kOfPacemaker[] = {"target-role", "is-managed", "resource-stickiness"};
-  constexpr std::string_view kWithAttributes[] = {"ocf:pacemaker:ping", "ocf:heartbeat:ethmonitor",
-                                                  "ocf:pacemaker:attribute"};
   if (resource.agent == "stonith:fence_cmapsim") return !LooksSecret(name, {});
   if (resource.is_fence_device()) return name.starts_with("pcmk_") || IsListed(name, kOfFencing);
+  const StandInRow* const row = FindStandIn(resource.agent);
   return IsListed(name, kOfPacemaker) ||
-         (IsListed(resource.agent, kWithAttributes) && IsListed(name, kOfAttributes));
+         (row != nullptr && IsListed(name, SplitAt(row->parameters, ' ')));
 }
 
 class CibRewriter {
@@ -70,13 +94,51 @@ class CibRewriter {
       for (const char* const name : {"attribute", "node-attribute", "score-attribute"})
         in_constraints_.insert(element.Get(name));
     });
+    const std::vector<Agent> before = Agents();
     Visit(root_, nullptr);
+    KeepSelections(before, Agents());
     std::ranges::stable_sort(secrets_, std::greater(), &std::string::size);
     return std::move(secrets_);
   }
 
  private:
   std::string NewId() { return "cmapsim-" + std::to_string(++ids_); }
+
+  // The attributes class, provider and type, of a primitive or of an <rsc_expression>.
+  using Agent = std::vector<std::pair<std::string, std::string>>;
+  static Agent AgentIn(const XmlElement& element) {
+    Agent agent;
+    for (const char* const name : {"class", "provider", "type"}) {
+      if (!element.Get(name).empty()) agent.emplace_back(name, element.Get(name));
+    }
+    return agent;
+  }
+  [[nodiscard]] std::vector<Agent> Agents() const {
+    std::vector<Agent> agents;
+    for (const XmlElement* const primitive : root_.All("primitive"))
+      agents.push_back(AgentIn(*primitive));
+    return agents;
+  }
+
+  // An expression that selects agents becomes a rule that selects their stand-ins.
+  void KeepSelections(const std::vector<Agent>& before, const std::vector<Agent>& after) {
+    std::vector<XmlElement*> expressions;
+    root_.ForEach([&](XmlElement& one) {
+      if (one.name == "rsc_expression") expressions.push_back(&one);
+    });
+    for (XmlElement* const expression : expressions) {
+      const Agent wanted = AgentIn(*expression);
+      std::set<Agent> selected = {{{"type", "cmapsim-none"}}};
+      for (size_t i = 0; i < before.size(); ++i) {
+        if (std::ranges::includes(before[i], wanted)) selected.insert(after[i]);
+      }
+      if (wanted.empty()) continue;
+      *expression = {
+          "rule", {{"id", NewId()}, {"score", "0"}, {"boolean-op", "or"}}, {}, expression->line};
+      for (const Agent& agent : selected)
+        expression->children.emplace_back(XmlElement{"rsc_expression", agent}).Set("id", NewId());
+    }
+  }
 
   // Whose parameters those of the element are. Of a group, one that keeps its agent goes first.
   const PlannedResource* OwnerOf(const XmlElement& element, const PlannedResource* outer) const {
@@ -124,7 +186,8 @@ class CibRewriter {
     if (!is_needed) return pair.Set("value", std::string(kHidden));
     if (!is_secret || owner == nullptr || !owner->is_real) return;
     // A line of output has a part of it, or has it as XML does.
-    for (std::string_view lines = value; !lines.empty();) {
+    const std::string all = fmt::format("{}\n{}", value, fmt::join(SecretsWithin(value), "\n"));
+    for (std::string_view lines = all; !lines.empty();) {
       const std::string line(TakeTo(lines, "\n"));
       if (line.empty()) continue;
       secrets_.push_back(line);
@@ -179,6 +242,8 @@ SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& s
   cib.root.attributes = {
       {"validate-with", schema}, {"admin_epoch", "0"}, {"epoch", "1"}, {"num_updates", "0"}};
   cib.root.children.push_back({"status"});
+  AddNodeAttributes(plan, cib);
+  AddNewerNames(cib.root);
   cib.root.ForEach([&](XmlElement& element) {
     const auto found = ids.find(element.Get("uname"));
     if (element.name == "node" && found != ids.end())

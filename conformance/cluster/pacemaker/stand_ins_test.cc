@@ -53,6 +53,23 @@ TEST(StandIns, TellTheSecretsOfARealAgent) {
   EXPECT_EQ(WithoutSecrets("-plongsecret", {"longsecret"}), "-phidden");
 }
 
+TEST(StandIns, TellTheSecretsWithinAValue) {
+  const SimulatedCib cib = Simulated(
+      CibWith(Primitive(
+          "a", SetOf("instance", Pair("options", "ro,pass=one1;Password=two2") +
+                                     Pair("peer", "root:three3@host") + Pair("ip", "::1")))),
+      "a");
+  EXPECT_EQ(WithoutSecrets("one1 two2 three3 ro ::1", cib.secrets), "hidden hidden hidden ro ::1");
+}
+
+TEST(StandIns, LetAPrimitiveOverrideItsTemplate) {
+  const SimulatedCib cib = Simulated(
+      CibWith("<template id='t' class='lsb' type='a'>" +
+              SetOf("meta", Pair("target-role", "Stopped")) + "</template>" +
+              Primitive("a", SetOf("meta", Pair("target-role", "Started")), "template='t'")));
+  EXPECT_FALSE(Has(cib, "Stopped")) << cib.text;
+}
+
 TEST(StandIns, LeaveEachElementOnItsLine) {
   const std::string text =
       Simulated(CibWith("\n\n" + Primitive("a<", "").replace(16, 1, "&lt;"))).text;

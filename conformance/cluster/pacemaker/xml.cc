@@ -20,11 +20,13 @@ inline namespace cluster {
 namespace {
 
 constexpr size_t kDeepestElement = 100;
+constexpr size_t kMostElements = 200'000;
 
 struct XmlReader {
   XML_Parser parser;
   std::vector<XmlElement> open = {XmlElement()};
   std::string refusal = {};
+  size_t elements = 0;
 
   void Refuse(std::string why) {
     refusal = std::move(why);
@@ -34,7 +36,9 @@ struct XmlReader {
 
 void BeginElement(void* data, const char* name, const char** attributes) {
   auto& reader = *static_cast<XmlReader*>(data);
-  if (reader.open.size() > kDeepestElement) reader.Refuse("elements are nested too deeply");
+  if (reader.open.size() > kDeepestElement)
+    reader.Refuse("elements are nested too deeply, beyond 100 levels");
+  if (++reader.elements > kMostElements) reader.Refuse("it has more than 200000 elements");
   XmlElement& element = reader.open.emplace_back(XmlElement{name});
   element.line = static_cast<int>(XML_GetCurrentLineNumber(reader.parser));
   for (; *attributes != nullptr; attributes += 2)
@@ -84,6 +88,22 @@ void XmlElement::Remove(std::string_view attribute) {
 const XmlElement* XmlElement::Child(std::string_view child) const {
   const auto found = std::ranges::find(children, child, &XmlElement::name);
   return found == children.end() ? nullptr : &*found;
+}
+
+XmlElement& XmlElement::NeededChild(const std::string& child) {
+  const auto found = std::ranges::find(children, child, &XmlElement::name);
+  return found != children.end() ? *found : children.emplace_back(XmlElement{child});
+}
+
+void XmlElement::SetPair(const std::string& kind, const std::string& id, const std::string& key,
+                         const std::string& value) {
+  for (XmlElement& set : children) {
+    if (set.name == kind)
+      std::erase_if(set.children, [&](const XmlElement& pair) { return pair.Get("name") == key; });
+  }
+  if (value.empty()) return;
+  children.push_back(
+      {kind, {{"id", id}}, {{"nvpair", {{"id", id + "-pair"}, {"name", key}, {"value", value}}}}});
 }
 
 std::vector<const XmlElement*> XmlElement::All(std::string_view wanted, std::string_view attribute,

@@ -25,6 +25,11 @@ struct XmlElement {
   void Remove(std::string_view attribute);
   // The first one. Null: there is none.
   [[nodiscard]] const XmlElement* Child(std::string_view child) const;
+  // It is added if it is missing.
+  XmlElement& NeededChild(const std::string& child);
+  // Replaces the nvpair in its sets of this kind by one in a new set. An empty value only removes.
+  void SetPair(const std::string& kind, const std::string& id, const std::string& key,
+               const std::string& value);
 
   // The elements below it with this name, and with this value of the attribute if one is given.
   [[nodiscard]] std::vector<const XmlElement*> All(std::string_view wanted,

@@ -16,6 +16,8 @@
 #include "conformance/cluster/runner/coverage.h"
 #include "conformance/cluster/runner/stack_reader.h"
 #include "conformance/cluster/runner/stack_setup.h"
+#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/text/corosync_2.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -139,15 +141,20 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   return CheckWritable().map([&] { return builds; });
 }
 
+ErrorOr<std::string> ReadConfiguration(const std::string& path) {
+  if (IsPacked(path)) return ReadClusterFile(path, ClusterFileKind::kConfiguration);
+  return ReadFile(path).map_error([&](const std::string& why) { return path + ": " + why; });
+}
+
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
-  if (!plan.configuration.empty()) {
-    const auto text = ReadFile(plan.configuration);
-    if (!text) return Error(plan.configuration + ": " + text.error());
-    return *text + "\n" + plan.corosync;
-  }
   std::vector<std::string> names;
   for (const PlannedNode& node : plan.nodes) {
     if (node.member) names.push_back(node.name);
+  }
+  if (!plan.configuration.empty()) {
+    const auto text = ReadConfiguration(plan.configuration);
+    if (!text) return Error(text.error());
+    return AsCorosync3(*text, names).value_or(*text) + "\n" + plan.corosync;
   }
   const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
   return ClusterConfigurationOf(names, plan.rings, strictest.encryption) + plan.corosync;
@@ -161,7 +168,9 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (!corosync) return Error(corosync.error());
   ClusterCase judged = {plan, RulesOf(plan, *configuration), options.source};
   for (size_t i = 0; i < plan.nodes.size(); ++i) judged.files.push_back(corosync->FileOf(i));
-  if (!plan.configuration.empty()) {
+  // The equivalent of a file of corosync 2 has other lines.
+  if (!plan.configuration.empty() &&
+      configuration->starts_with(ReadConfiguration(plan.configuration).value_or(""))) {
     judged.own_lines = static_cast<int>(std::ranges::count(*configuration, '\n') -
                                         std::ranges::count(plan.corosync, '\n'));
   }

@@ -28,8 +28,10 @@ bool PassesStatusOn(std::string_view file) {
 StopRequest StackReader::Request() {
   StopRequest request = debugger_ == nullptr ? StopRequest() : debugger_->Request();
   for (const StopReason reason : kReasonsForStack) request.Add(reason);
-  static_assert(kServices.size() < std::tuple_size_v<decltype(request.failing)>);
-  for (size_t i = 0; i < kServices.size(); ++i) request.failing[i] = kServices[i].program;
+  // The command for the tickets always succeeds.
+  constexpr auto kMayFail = static_cast<size_t>(Service::kTickets);
+  static_assert(kMayFail < std::tuple_size_v<decltype(request.failing)>);
+  for (size_t i = 0; i < kMayFail; ++i) request.failing[i] = kServices[i].program;
   request.failing.back() = daemon_;
   request.failing_source = static_cast<int>(Source::kProgram);
   return request;

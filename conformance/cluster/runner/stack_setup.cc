@@ -8,7 +8,10 @@
 #include <map>
 #include <utility>
 
+#include "conformance/cluster/pacemaker/node_attributes.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
+#include "conformance/cluster/runner/cib_checks.h"
+#include "conformance/search/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
@@ -150,6 +153,14 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   }
   SimulatedCib simulated = WithStandIns(*cib, plan, SchemaFor(*cib), ids);
   setup.files.push_back({kFirstCib, std::move(simulated.text)});
+  std::string tickets;
+  for (const XmlElement* const ticket : cib->status.All("ticket_state")) {
+    const std::string id = ticket->Get("id");
+    const bool is_plain = id.find_first_of(" \t\n'*?[") == id.npos;
+    if (is_plain && IsTrueInCib(ticket->Get("granted")) && !IsTrueInCib(ticket->Get("standby")))
+      AddListed(tickets, id, " ");
+  }
+  if (!tickets.empty()) setup.variables.push_back(kTicketsVariable + ("=" + tickets));
   setup.secrets = std::move(simulated.secrets);
   return setup;
 }
@@ -169,18 +180,19 @@ ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {
   const auto cib = ReadCib(plan.cib);
   if (!cib) return Error(cib.error());
   const std::string schema = SchemaFor(*cib);
-  if (auto fits = CheckSchema(WithStandIns(*cib, plan, schema, {}).text, schema, plan.cib); !fits)
-    return Error(fits.error());
+  const std::string rewritten = WithStandIns(*cib, plan, schema, {}).text;
+  if (auto fits = CheckSchema(rewritten, schema, plan.cib); !fits) return Error(fits.error());
   std::vector<std::string> notes = NotesOnStandIns(*cib, plan);
+  for (const auto& more : {NotesOnAttributes(plan, *cib), NotesOnProperties(*cib, plan.cib),
+                           NotesOnRewriting(plan, *cib, rewritten)})
+    notes.insert(notes.end(), more.begin(), more.end());
   if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
     notes.emplace_back(
         "`programs` seem to start sbd, so cmapsim does not; if they do not, expected `sbd: true`");
   if (const std::string own = cib->root.Get("validate-with");
       own.starts_with("pacemaker-") && own != schema) {
     notes.push_back(
-        fmt::format("this pacemaker lacks the schema {}, and reads the CIB as {}; "
-                    "options that it does not know have no effect",
-                    own, schema));
+        fmt::format("this pacemaker lacks the schema {}, and reads the CIB as {}", own, schema));
   }
   return notes;
 }

@@ -126,7 +126,9 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
-  if (others != 0 && is_promotable) return {"is promoted", "are promoted", "on " + to};
+  if (others != 0 && is_promotable)
+    return {"is promoted", "are promoted",
+            "on " + to + (stopped == 0 ? "" : ", and stopped on " + trace.NamesOf(stopped))};
   if (first == 0) return {"starts", "start", "on " + to};
   if (std::ranges::all_of(places, [&](NodeSet nodes) { return (first & ~nodes) == 0; }))
     return {"also starts", "also start", "on " + trace.NamesOf(others)};
@@ -187,9 +189,15 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::map<Course, std::vector<std::string>> by_course;
   const QuorumCourse quorum = CourseOfQuorum(trace);
   Outages worst;
+  std::vector<std::string> assumed;
+  for (const ClusterEvent& event : trace.events) {
+    if (const auto* const one = event.If<ev::Assumed>()) assumed.push_back(one->id);
+  }
   for (const auto& [id, state] : states.all()) {
-    const auto course = CourseOfResource(trace, state, quorum.quorate);
+    Course course = CourseOfResource(trace, state, quorum.quorate);
     if (course[0].empty()) continue;
+    // Which instance is promoted, if any, follows from scores that the real agent may not have.
+    if (IsListed(id, assumed) && state.Wanted(state.now()) != 0) course[2] += " (assumed)";
     by_course[course].push_back(id);
     const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
     worst = {.longest = std::max(worst.longest, outages.longest),

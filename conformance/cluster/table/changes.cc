@@ -10,26 +10,13 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// It is added if it is missing.
-XmlElement& ChildOf(XmlElement& parent, const std::string& name) {
-  const auto found = std::ranges::find(parent.children, name, &XmlElement::name);
-  return found != parent.children.end() ? *found : parent.children.emplace_back(XmlElement{name});
-}
-
 XmlElement& SectionOf(XmlElement& cib, const std::string& name) {
-  return ChildOf(ChildOf(cib, "configuration"), name);
+  return cib.NeededChild("configuration").NeededChild(name);
 }
 
 void SetPair(XmlElement& owner, const std::string& kind, const std::string& name,
              const std::string& value) {
-  for (XmlElement& set : owner.children) {
-    if (set.name == kind)
-      std::erase_if(set.children, [&](const XmlElement& pair) { return pair.Get("name") == name; });
-  }
-  if (value.empty()) return;
-  const std::string id = "remedy-" + owner.Get("id") + "-" + name;
-  owner.children.push_back(
-      {kind, {{"id", id}}, {{"nvpair", {{"id", id + "-pair"}, {"name", name}, {"value", value}}}}});
+  owner.SetPair(kind, "remedy-" + owner.Get("id") + "-" + name, name, value);
 }
 
 void ChangePrimitive(XmlElement& cib, const std::string& id, const auto& change) {
@@ -86,7 +73,7 @@ void Changes::AddMonitor(const std::string& resource, const std::string& role, i
   // Each schema knows the older names of the roles.
   if (!role.empty()) operation.Set("role", role == "Promoted" ? "Master" : "Slave");
   ChangePrimitive(cib, resource, [&](XmlElement& primitive) {
-    ChildOf(primitive, "operations").children.push_back(operation);
+    primitive.NeededChild("operations").children.push_back(operation);
   });
   shown.pcs.push_back(fmt::format("pcs resource op add {} monitor interval={}{}",
                                   ShellWord(resource), interval,

@@ -67,7 +67,7 @@ void FailSwitch(const Subject& one, PlannedRow& row) {
   // Watchdogs are meant to reset each node without quorum.
   if (one.files.Setting("quorum.two_node") == "1") return;
   if (plan.watchdog != 0 || !plan.sbd.empty() ||
-      IsListed(one.files.Property("no-quorum-policy"), std::array{"suicide", "fence"}))
+      one.files.Property("no-quorum-policy") == "suicide")
     row.allow.emplace_back("fencing.all-off");
 }
 

@@ -44,6 +44,7 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   auto cib = ReadCib(plan.cib);
   if (!cib) return Error(cib.error());
   files.cib = std::move(cib->root);
+  files.cib.children.push_back(std::move(cib->status));
   for (const XmlElement* const primitive : files.cib.All("primitive")) {
     const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
     const std::string_view method = resource ? MethodOfFenceAgent(resource->agent) : "";

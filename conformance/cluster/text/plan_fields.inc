@@ -16,12 +16,14 @@ OWN(hosts, GIVEN(ReadHosts), NodesText(plan, false),
     "Additional machines without corosync.")
 OWN(corosync, GIVEN(ReadCorosync), SectionsText(plan.corosync), Sections().schema,
     "Sections that are appended to `corosync.conf`, and override it.")
-// ReadStack reads these six together, because they depend on each other.
+// ReadStack reads these seven together, because they depend on each other.
 OWN(cib, ReadStack(map, source_, plan_), PathText(plan.cib), R"({"type": "string"})",
     "The path of a CIB. pacemaker starts on each node after corosync.")
 OWN(resources, , ResourcesText(plan),
     R"({"type": "object", "additionalProperties": {"$ref": "#/definitions/resource"}})",
     "A map from CIB ids to what is expected of them. A group or a clone stands for its primitives.")
+OWN(attributes, , AttributesText(plan), R"({"type": "object", "additionalProperties": {"type": "object"}})",
+    "Node attributes for the rules of the CIB, by node: `{alpha: {site: east}}`.")
 OWN(sbd, , SbdText(plan),
     R"js({"type": ["string", "object", "boolean"],
           "propertyNames": {"pattern": "^(file|msgwait|TimeoutStartSec|SBD_.*)$"}})js",

@@ -67,6 +67,22 @@ std::string SectionsText(std::string_view sections) {
   return text;
 }
 
+std::string FlowMap(const std::vector<PlannedKey>& pairs) {
+  std::string text;
+  for (const auto& [key, value] : pairs)
+    AddListed(text, FormatScalar(key) + ": " + FormatScalar(value));
+  return "{" + text + "}";
+}
+
+std::string AttributesText(const ClusterPlan& plan) {
+  std::string text;
+  for (const PlannedNode& node : plan.nodes) {
+    if (!node.attributes.empty())
+      text += "\n  " + FormatScalar(node.name) + ": " + FlowMap(node.attributes);
+  }
+  return text;
+}
+
 std::string ResourcesText(const ClusterPlan& plan) {
   std::string text;
   for (const PlannedResource& resource : plan.resources) {
@@ -80,6 +96,7 @@ std::string ResourcesText(const ClusterPlan& plan) {
       fields.push_back("longest_outage: " + FormatDuration(*resource.longest_outage));
     if (resource.reached_from >= 0)
       fields.push_back("reached_from: " + FormatScalar(plan.NameOf(resource.reached_from)));
+    if (!resource.scores.empty()) fields.push_back("scores: " + FlowMap(resource.scores));
     if (!fields.empty())
       text += fmt::format("\n  {}: {{{}}}", FormatScalar(resource.id), fmt::join(fields, ", "));
   }

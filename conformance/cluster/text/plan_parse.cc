@@ -142,7 +142,7 @@ class ClusterReader {
     const auto path = std::filesystem::path(source_.file).parent_path() / name;
     plan_.configuration = BesidePlan(source_.file, name);
     const auto names = names_in_(plan_.configuration);
-    if (!names) Fail(node, path.string() + ": " + names.error());
+    if (!names) Fail(node, names.error());
     for (const std::string& one : *names) Add(node, {one}, path.string() + ": ");
   }
 

@@ -21,11 +21,19 @@ struct PowerRequest {
 
 struct NodeStatus {
   Nanos boots_at;       // 0: it does not by itself
+  Nanos fed_at;         // when the client of its watchdog last did; 0: not since the boot
   bool has_crashed;     // that has ended its last life
   bool is_killed;       // and not started since, though a command may run there
   bool lacks_storage;   // a fence device has taken it away
   bool is_coordinator;  // pacemaker's DC
   bool is_busy;         // its pacemaker runs, and has not joined or has something to do
+};
+
+// Of one SAP HANA system (agents/hana.h).
+struct Replication {
+  NodeSet primary;
+  NodeSet outdated;
+  NodeSet running;
 };
 
 struct ClusterState {
@@ -35,6 +43,7 @@ struct ClusterState {
   int open_requests;
   std::array<PowerRequest, 256> requests;
   std::array<NodeStatus, kMostNodes> nodes;
+  std::array<Replication, 32> replications;
 };
 static_assert(sizeof(CorosyncState) + sizeof(ClusterState) <= sizeof(WorldMemory::service));
 

@@ -40,6 +40,8 @@ constexpr Nanos kQuietAtStart = 6 * kSecond;
 constexpr Nanos kQuietAtEnd = 12 * kSecond;
 // Of the nodes in `first`. They also report it as processor time, by which pacemaker elects its DC.
 constexpr Nanos kHeadStart = 100 * kMillisecond;
+// pacemaker is usually idle after 35 s.
+constexpr Nanos kLongStart = 120 * kSecond;
 // pacemaker tries to fence a node ten times, each for a minute by default.
 constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
@@ -183,6 +185,9 @@ class ClusterSteps {
       for (const Node& node : machines_) node.WriteBack();
     }
     next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
+    if (formed_ == 0 && TheClock().now >= kLongStart && !plan_.cib.empty() &&
+        !std::exchange(is_overdue_, true))
+      Note(kNoNode, ev::NotIdle());
     AskForReload();
     for (NodeSteps& node : nodes_) {
       node.AttendToServices();
@@ -490,6 +495,7 @@ class ClusterSteps {
   Nanos last_phase_ = 0;
   Nanos noticed_by_ = 0;                  // each step so far
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
+  bool is_overdue_ = false;               // time 0
   int seen_ = 0;
   int looks_ = 0;
   int failed_before_ = 0;  // ClusterState::failed_operations at the last step

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <iterator>
 #include <string_view>
 #include <utility>
@@ -124,6 +125,10 @@ void NodeSteps::StopCorosync() {
 void NodeSteps::AttendToServices() {
   if (node_.machine().frozen_until > TheClock().now) return;
   services_.GoOn();
+  const bool is_coordinator = StatusOfNode(index_).is_coordinator;
+  if (!std::exchange(was_coordinator_, is_coordinator) && is_coordinator &&
+      std::getenv(kTicketsVariable) != nullptr)
+    RunService(Service::kTickets, /*awaited=*/false);
   if (services_.TakeEndOfShutdown()) {
     StopCorosync();
     if (const auto step = runs() ? std::nullopt : std::exchange(next_start_, std::nullopt))
@@ -275,6 +280,7 @@ void NodeSteps::KillProgram(int index) {
 void NodeSteps::Kill(bool loses_unsynced) {
   Note(index_, ev::Kill());
   StatusOfNode(index_).is_killed = planned_.member;
+  StatusOfNode(index_).fed_at = 0;
   EndProbe();
   node_.PowerOff(loses_unsynced);
   services_.NotePowerOff();

@@ -119,6 +119,7 @@ class NodeSteps {
   std::optional<std::map<std::string, std::string>> settings_;
   bool has_agents_ = false;
   bool is_reset_ = false;
+  bool was_coordinator_ = false;  // at the last tick
   int build_ = planned_.build;
   NodeSet unlisted_ = 0;
   int log_ = -1;

@@ -111,7 +111,7 @@ Nanos PowerControl::longest_timeout() const {
   for (const NodeDevices& devices : std::span(TheDevices().nodes).first(plan_.nodes.size())) {
     if (devices.watchdog.due != 0) longest = std::max(longest, devices.watchdog.timeout);
   }
-  return longest;
+  return longest == 0 ? 0 : longest + plan_.watchdog;
 }
 
 }  // namespace init

@@ -29,7 +29,7 @@ class PowerControl {
   // Whether a node is going to be switched off, or to boot.
   [[nodiscard]] bool is_busy() const;
   [[nodiscard]] bool has_loop() const;
-  // Of the watchdogs that run.
+  // Of the watchdogs that run, with that of their clients.
   [[nodiscard]] Nanos longest_timeout() const;
 
  private:

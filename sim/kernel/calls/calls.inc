@@ -64,6 +64,7 @@ CMAPSIM_CALL(io_setup, 0, SetUpIo)
 CMAPSIM_CALL(io_destroy, 0, DestroyIo)
 CMAPSIM_CALL(io_submit, 0, SubmitIo)
 CMAPSIM_CALL(io_getevents, 0, GetIoEvents)
+CMAPSIM_CALL(io_pgetevents, 0, GetIoEvents)
 CMAPSIM_CALL(io_cancel, 0, NotForThese)
 
 // Sockets.

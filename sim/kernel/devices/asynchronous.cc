@@ -90,6 +90,7 @@ long SubmitIo(Call& call) {
   return count;
 }
 
+// No signal ends the wait, so the mask of io_pgetevents changes nothing.
 long GetIoEvents(Call& call) {
   IoContext* const context = ContextOfCall(call);
   if (context == nullptr || call.Int(1) < 0 || call.Int(2) < call.Int(1)) return -EINVAL;

@@ -28,6 +28,13 @@ struct PlannedFile {
   bool operator==(const PlannedFile&) const = default;
 };
 
+struct PlannedKey {
+  std::string key;
+  std::string value;  // of a first key: as FormatValue writes it
+
+  bool operator==(const PlannedKey&) const = default;
+};
+
 struct PlannedNode {
   std::string name;
   std::string corosync = {};
@@ -36,17 +43,11 @@ struct PlannedNode {
   int build = 0;
   bool member = true;  // false: a machine without corosync. These come last.
   std::vector<PlannedFile> files = {};
-  bool listed = true;        // false: the nodelist lacks it until a step adds it
-  std::string address = {};  // of a host; empty: it gets one
+  bool listed = true;                       // false: the nodelist lacks it until a step adds it
+  std::string address = {};                 // of a host; empty: it gets one
+  std::vector<PlannedKey> attributes = {};  // for pacemaker
 
   bool operator==(const PlannedNode&) const = default;
-};
-
-struct PlannedKey {
-  std::string key;
-  std::string value;  // of a first key: as FormatValue writes it
-
-  bool operator==(const PlannedKey&) const = default;
 };
 
 // An invariant of the user's.
@@ -73,7 +74,8 @@ struct PlannedResource {
   std::optional<NodeSet> runs_on = {};  // in the end
   std::optional<NodeSet> promoted_on = {};
   std::optional<Nanos> longest_outage = {};
-  int reached_from = -1;  // the host of its clients; -1: they reach each node
+  int reached_from = -1;                // the host of its clients; -1: they reach each node
+  std::vector<PlannedKey> scores = {};  // for promotion, by the name of the node
 
   [[nodiscard]] bool is_fence_device() const { return agent.starts_with("stonith:"); }
   [[nodiscard]] bool IsNamedBy(std::string_view name) const {

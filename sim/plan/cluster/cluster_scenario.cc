@@ -54,7 +54,7 @@ class Words {
   }
   void Visit(PlannedResource& resource) {
     (*this)(resource.id, resource.parents, resource.agent, resource.monitor, resource.is_real,
-            resource.host);
+            resource.host, resource.scores);
   }
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.parts, step.one_way);

@@ -25,6 +25,8 @@ enum class Service : uint8_t {
   kPacemaker,
   // In the end: what pacemaker would do with quorum, and with fencing that works; and why not.
   kSimulation,
+  // On each new DC: grants those tickets of the user's CIB that have no state yet.
+  kTickets,
 };
 
 struct ServiceCommand {
@@ -44,6 +46,7 @@ inline constexpr Nanos kUsualUnitTimeout = 90 * kSecond;
 // The key in ClusterPlan::sbd that stands for a drop-in of sbd.service, in seconds.
 inline constexpr char kSbdStartTimeout[] = "TimeoutStartSec";
 
+inline constexpr char kTicketsVariable[] = "CMAPSIM_TICKETS";
 inline constexpr char kFirstCib[] = "/var/lib/pacemaker/first-cib.xml";
 inline constexpr char kSbdHasStarted[] = "/run/sbd.started";
 inline constexpr char kCertificateDirectory[] = "/var/lib/cmapsim-certificates";
@@ -69,10 +72,23 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
     {"crm_simulate", R"(exec 2>/dev/null
       crm_simulate --live-check --run --quorum=true --ticket-revoke=cmapsim --output-as=xml || exit
       crm_mon --output-as=xml --include=bans,tickets --exclude=fencing; cibadmin -Q -o configuration; :)"},
+    {"crm_ticket", R"(exec >/dev/null 2>&1
+      for id in $CMAPSIM_TICKETS; do
+        cibadmin -Q --xpath "//ticket_state[@id='$id']" || crm_ticket --ticket "$id" --grant --force
+      done; :)"},
 });
 
 [[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {
   return kServices.at(static_cast<size_t>(service));
+}
+
+// As pacemaker and its agents read a truth value.
+[[nodiscard]] inline bool IsTrueInCib(std::string_view text) {
+  constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
+  return std::ranges::any_of(kWords, [&](std::string_view word) {
+    return std::ranges::equal(word, text,
+                              [](char lower, unsigned char c) { return lower == std::tolower(c); });
+  });
 }
 
 // The type of the provider `cmapsim` that takes the place of an agent such as "systemd:nginx".

@@ -9,6 +9,7 @@
 
 // Of the first process.
 EVENT(Formed, "formed", )      // the plan's time begins
+EVENT(NotIdle, "not-idle", )   // it is long overdue, because pacemaker is still busy
 EVENT(Unformed, "unformed", )  // it never will
 // The first process gives only the index, and ReadEvent adds the rest.
 EVENT(Step, "step", NUMBER(size_t, index) EXTRA(NodeSet, nodes) NAME(verb, ": ") NAME(details, ""))
@@ -94,6 +95,7 @@ EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ende
 
 // Of the judge.
 EVENT(ReachedFrom, "reached-from", NAME(id, ""))  // the clients of the resource are on this host
+EVENT(Assumed, "assumed", NAME(id, ""))  // its promotion scores are those of the generic stand-in
 EVENT(Name, "name", NAME(name, ""))  // of the node, in a file
 EVENT(Finding, "finding", NUMBER(NodeSet, nodes) NAME(id, " ") TEXT(text, ""))
 EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))  // by the plan, or by votequorum(5)

@@ -382,7 +382,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   cluster
       .AddOption("plan", "PLAN|FILE...", options->files,
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
-                 "optionally sbd's settings, to try each single failure")
+                 "optionally sbd's settings, or a backup or a report that has them, to try each "
+                 "single failure")
       .Required();
   cluster.SetForms({.usual = kRunCluster});
   AddSearchOptions(cluster, options->search);

@@ -14,6 +14,7 @@
 #include "conformance/cluster/runner/records.h"
 #include "conformance/cluster/runner/repeats.h"
 #include "conformance/cluster/runner/stack_setup.h"
+#include "conformance/cluster/text/cluster_files.h"
 #include "conformance/report/results/compare_ids.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
@@ -52,6 +53,12 @@ std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
   }
   std::vector<FileIdentity> inputs;
   for (const auto& [role, path] : named) {
+    if ((role == "configuration" || role == "cib") && std::filesystem::is_directory(path, error)) {
+      const auto kind = role == "cib" ? ClusterFileKind::kCib : ClusterFileKind::kConfiguration;
+      inputs.push_back(
+          HashedFile(role, path + "/" + ReadPacked(path).value_or(ClusterFiles())[kind].member));
+      continue;
+    }
     if (!path.empty()) inputs.push_back(HashedFile(role, path));
   }
   return inputs;

@@ -1,5 +1,7 @@
 #include "tools/commands/cluster/plan_file.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -12,33 +14,29 @@
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/stack_setup.h"
+#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/text/corosync_2.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
+#include "conformance/search/lists.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "sim/corosync/nodelist.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
 
+constexpr char kExpectedFiles[] =
+    "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and optionally sbd's "
+    "settings, or an archive of them";
+
 bool NeedsOtherBuild(const ClusterPlan& plan) {
   return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
          std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
-}
-
-// The field of a plan that names such a file. Empty: it is none of these.
-std::string_view FieldOfFile(std::string_view text) {
-  if (text.find("<configuration") != text.npos || text.starts_with("\xff\xfe<")) return "cib";
-  const bool is_plan = IsClusterPlan(text) || text.find("cmapsim:") != text.npos;
-  for (std::string_view rest = text; !is_plan && !rest.empty();) {
-    const ConfigurationLine line(TakeTo(rest, "\n"));
-    if (line.kind == ConfigurationLine::kOpens && line.name.ends_with("totem"))
-      return "configuration";
-  }
-  return !is_plan && text.find("SBD_") != text.npos ? "sbd" : "";
 }
 
 int RingsIn(const std::vector<Setting>& settings) {
@@ -52,29 +50,62 @@ int RingsIn(const std::vector<Setting>& settings) {
   return rings;
 }
 
+ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
+  if (IsPacked(path)) {
+    auto files = ReadPacked(path);
+    if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
+    // The package of sbd has its settings, whether the cluster uses sbd or not.
+    if (files && files->size() > 1 &&
+        !ReadCib(path).map([](const Cib& cib) { return cib.needs_sbd; }).value_or(false))
+      files->erase(ClusterFileKind::kSbd);
+    return files;
+  }
+  const auto text = ReadSettingsFile(path);
+  if (!text) return Error(text.error());
+  if (const auto kind = KindOfText(*text)) return ClusterFiles{{*kind, {}}};
+  const std::string advice = AdviceOnShownCib(*text);
+  return Error(path + ": " +
+               (advice.empty() ? "is of an unknown type" + std::string(kExpectedFiles) : advice));
+}
+
 // A plan for the files of a real cluster, each of which is known by what it has.
 ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
-  std::map<std::string_view, std::string> fields;
+  std::map<ClusterFileKind, std::string> given;
+  std::map<ClusterFileKind, std::string> members;  // a file of its own takes their place
   for (const std::string& path : paths) {
-    const auto text = ReadSettingsFile(path);
-    if (!text) return Error(text.error());
-    const std::string_view field = FieldOfFile(*text);
-    if (field.empty() || !fields.emplace(field, path).second) {
-      return Error(path +
-                   (field.empty() ? ": is of an unknown type" : ": is the second of its kind") +
-                   "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and "
-                   "optionally sbd's settings");
+    const auto files = FilesIn(path);
+    if (!files) return Error(files.error());
+    for (const auto& [kind, file] : *files) {
+      if (!(file.member.empty() ? given : members).emplace(kind, path).second)
+        return Error(path + ": is the second of its kind" + kExpectedFiles);
     }
   }
-  if (!fields.contains("configuration"))
+  given.merge(members);
+  if (!given.contains(ClusterFileKind::kConfiguration))
     return Error("the cluster's corosync.conf is missing; expected it beside " + paths[0]);
+  constexpr std::array kFields = {"configuration", "cib", "sbd"};
   std::string plan = "cmapsim: 1\ntalk: none\n";
-  for (const auto& [field, path] : fields)
-    plan.append(field)
-        .append(": ")
-        .append(FormatScalar(std::filesystem::absolute(path).native()))
-        .append("\n");
+  for (const auto& [kind, path] : given) {
+    plan += fmt::format("{}: {}\n", kFields.at(static_cast<size_t>(kind)),
+                        FormatScalar(std::filesystem::absolute(path).native()));
+  }
   return plan;
+}
+
+// Which members of archives and directories are taken.
+std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSource& source) {
+  using enum ClusterFileKind;
+  InOrder<std::string, std::string> taken;
+  for (const auto& [kind, path] :
+       {std::pair(kConfiguration, plan.configuration), {kCib, plan.cib}, {kSbd, source.sbd_file}}) {
+    if (!IsPacked(path)) continue;
+    const std::string member = ReadPacked(path).value_or(ClusterFiles())[kind].member;
+    if (!member.empty()) AddListed(taken[path], Quoted(member));
+  }
+  std::vector<std::string> notes;
+  for (const auto& [path, members] : taken)
+    notes.push_back(fmt::format("{}: took {}", path, members));
+  return notes;
 }
 
 // False only if a whole run shows that no command does.
@@ -98,14 +129,17 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
       path = FindShippedFile(path).value_or(path);
   }
   const std::string& path = paths.front();
-  auto text = paths.size() == 1 ? ReadFile(path) : std::string();
+  auto text = paths.size() == 1 && !IsPacked(path) ? ReadFile(path) : std::string();
   if (!text) return Error("plan " + path + ": " + text.error());
   const bool is_of_files =
-      paths.size() > 1 || (!IsClusterPlan(*text) && !FieldOfFile(*text).empty());
+      paths.size() > 1 || IsPacked(path) ||
+      (!IsClusterPlan(*text) && (KindOfText(*text) || !AdviceOnShownCib(*text).empty()));
   if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
-    return ReadFile(configuration).and_then([](const std::string& all) {
-      return ConfigurationFile::Check(all).map([&] { return NamesInNodelist(all); });
+    return ReadConfiguration(configuration).and_then([&](const std::string& all) {
+      return ConfigurationFile::Check(all)
+          .map([&] { return NamesInNodelist(AsCorosync3(all).value_or(all)); })
+          .map_error([&](const std::string& why) { return configuration + ": " + why; });
     });
   };
   PlanSource source;
@@ -119,8 +153,10 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!plan) return Error(plan.error());
   auto notes = CheckStack(*plan);
   if (!notes) return Error(notes.error());
+  for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
+    notes->insert(notes->begin(), more.begin(), more.end());
   const std::string own =
-      plan->configuration.empty() ? "" : ReadFile(plan->configuration).value_or("");
+      plan->configuration.empty() ? "" : ConfigurationFor(*plan, {}).value_or("");
   const int rings =
       std::max({plan->rings, RingsIn(ConfigurationFile(own).settings()), RingsIn(source.settings)});
   return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
@@ -152,7 +188,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   };
   PlanSource own = {.file = plan.configuration};
   if (!own.file.empty())
-    own.settings = ConfigurationFile(ReadFile(own.file).value_or("")).settings();
+    own.settings = ConfigurationFile(ReadConfiguration(own.file).value_or("")).settings();
   say(NotesOnSettings(own, build_knows));
   say(NotesOnSettings(file.source, build_knows));
   say(file.notes);

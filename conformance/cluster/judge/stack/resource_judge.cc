@@ -6,12 +6,14 @@
 #include <optional>
 #include <set>
 #include <span>
+#include <tuple>
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "sim/plan/cluster/part_faults.h"
+#include "sim/plan/cluster/stand_in_rows.h"
 #include "sim/trace/cluster/pacemaker_log.h"
 
 namespace cmapsim {
@@ -37,6 +39,9 @@ class ResourceJudge : public EventJudge {
  public:
   explicit ResourceJudge(Judging& all) : EventJudge(all) {
     for (const PlannedResource& resource : plan_.resources) {
+      if (resource.is_promotable && !resource.is_real && resource.scores.empty() &&
+          FindStandIn(resource.agent) == nullptr)
+        verdicts_.Note({{0}, ev::Assumed{resource.id}});
       if (resource.reached_from < 0) continue;
       const ClusterEvent clients({0, resource.reached_from}, ev::ReachedFrom{resource.id});
       states_.Take(clients);
@@ -48,6 +53,8 @@ class ResourceJudge : public EventJudge {
     const NodeSet frozen = states_.frozen();
     if (states_.Take(event) || states_.frozen() != frozen) JudgeNumbers(event);
     if (event.kind == EventKind::kStep) steps_ = event.As<ev::Step>().index + 1;
+    if (event.kind == EventKind::kFormed) formed_ = event.at;
+    CountStart(event);
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ && !has_lost_power_)
       GiveUp("pacemaker has elected no DC");
     if (event.kind == EventKind::kRest) JudgeEnd({event.at}, event.As<ev::Rest>().rest);
@@ -75,6 +82,26 @@ class ResourceJudge : public EventJudge {
     std::string details = errors_.empty() ? "" : "the nodes have logged:\n";
     for (const std::string& line : errors_) details += "  " + line + "\n";
     verdicts_.GiveUp({why, details});
+  }
+
+  // Between two steps, a loop may be what the plan is about.
+  void CountStart(const ClusterEvent& event) {
+    constexpr int kMostAtFirst = 20;
+    constexpr int kMostAtEnd = 200;
+    if (formed_ && (steps_ < plan_.steps.size() || event.at <= *formed_ + plan_.until))
+      return starts_.clear();
+    const auto* const told = event.If<ev::Resource>();
+    const auto* const failed = event.If<ev::OperationFails>();
+    const bool starts = told != nullptr ? told->change == ResourceChange::kStarted ||
+                                              told->change == ResourceChange::kPromoted
+                                        : failed != nullptr && failed->operation == "start";
+    if (!starts) return;
+    const std::string id = told != nullptr ? told->id : failed->instance;
+    if (++starts_[{event.node, id, told != nullptr ? told->instance : 0}] <
+        (formed_ ? kMostAtEnd : kMostAtFirst))
+      return;
+    GiveUp("pacemaker never becomes idle, because it starts or promotes " + id +
+           " again and again");
   }
 
   void OfNode(const ClusterEvent& event, NodeView& node) {
@@ -269,7 +296,14 @@ class ResourceJudge : public EventJudge {
     }
     if (!states_.all().empty() || missing.empty()) return;
     const std::string why = Answer().WhyAllStopped();
-    GiveUp("pacemaker has started no resource" + (why.empty() ? "" : ", since " + why));
+    const auto& [reason, ids] = *missing.begin();
+    const bool lacks_device =
+        plan_.sbd.empty() && Answer().NeedsFencing() &&
+        std::ranges::none_of(plan_.resources, &PlannedResource::is_fence_device);
+    GiveUp("pacemaker has started no resource" +
+           (!why.empty()   ? ", since " + why
+            : lacks_device ? ", since fencing is enabled, and the CIB has no fence device"
+                           : "; " + ids[0] + " runs nowhere" + reason.second));
   }
 
   // It has been so from the start, so it is no outage.
@@ -387,6 +421,8 @@ class ResourceJudge : public EventJudge {
   std::vector<NodeView> nodes_ = std::vector<NodeView>(plan_.nodes.size());
   std::map<std::pair<int, int>, FencingFailures> fencing_;  // by who has heard of them, and target
   std::vector<std::string> errors_;  // the first ones that pacemaker has logged
+  std::map<std::tuple<int, std::string, int64_t>, int> starts_;  // by node, id and instance
+  std::optional<Nanos> formed_;
   size_t steps_ = 0;
   NodeSet shutting_down_ = 0;
   NodeSet without_storage_ = 0;

@@ -33,6 +33,7 @@ constexpr FenceParameter kFenceParameters[] = {
     {"method", "power", "power, storage, sbd, kdump or ping"},
     {"devices", "", "The disks of the method sbd"},
     {"ping_targets", "", "The hosts of the method ping"},
+    {"ping_maxfail", "0", "How many of them need not answer"},
     {"timeout", "60", "Seconds for which the method kdump waits"},
     {"resource", "", "Its id in the CIB, for the steps of a plan"}};
 
@@ -163,7 +164,10 @@ class FenceAgent {
     if (switches_on) return 0;
     if (method == "kdump") return AwaitDump();
     if (method == "ping") {
-      return CountAnswering(given_["ping_targets"]) > 0 ? 0 : FailToFence("no host answers a ping");
+      const std::string& targets = given_["ping_targets"];
+      const auto silent = std::ssize(SplitAt(targets, ',')) - CountAnswering(targets);
+      if (silent <= ParseNumber<int>(given_["ping_maxfail"]).value_or(0)) return 0;
+      return FailToFence("a host does not answer its ping");
     }
     if (method != "sbd") return Fail("the method is unknown");
     Tell(effect, given_["resource"]);

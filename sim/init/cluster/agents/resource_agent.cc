@@ -7,15 +7,17 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <set>
 
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/init/cluster/agents/agents.h"
+#include "sim/init/cluster/agents/hana.h"
 #include "sim/init/cluster/cluster_state.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/virtual_time.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/plan/cluster/stand_in_rows.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -40,6 +42,8 @@ std::string Variable(const std::string& name, const std::string& otherwise = {})
   const char* const value = std::getenv(name.c_str());
   return value != nullptr ? value : otherwise;
 }
+
+std::string Parameter(const std::string& name) { return Variable("OCF_RESKEY_" + name); }
 
 int NumberInVariable(const std::string& name, int otherwise) {
   return ParseNumber<int>(Variable(name)).value_or(otherwise);
@@ -106,9 +110,13 @@ class ResourceAgent {
   }
 
   int Monitor() {
+    if (auto hana = Hana(); hana && (state_ == kFailed ? hana->GiveUp() : hana->is_outdated())) {
+      SetScore(std::to_string(HanaInstance::kAsksForTakeover));
+      if (state_ != kFailed) Become(kFailed, ResourceChange::kCrashed);
+    }
     if (state_ == kFailed) return kOcfNotRunning;
     if (!resource_.is_real) {
-      SetAttribute(/*runs=*/true);
+      if (!SetAttribute(/*runs=*/true)) return kOcfError;
       return state_ == kPromotedState ? kOcfPromoted : kOcfSuccess;
     }
     const int status = RunReal("monitor");
@@ -142,50 +150,81 @@ class ResourceAgent {
 
   [[nodiscard]] int RunStandIn(const std::string& action) const {
     if (action == "notify" || action == "validate-all") return kOcfSuccess;
-    Sleep(kStandInTime);
+    // The score of a new role must be in the CIB before the result is. Otherwise the scheduler
+    // judges each role by the score of the last one, and may change it for ever.
+    const bool changes_role = action == "promote" || action == "demote";
+    if (!changes_role) Sleep(kStandInTime);
+    const int status = ChangeAttributes(action);
+    if (changes_role) Sleep(kStandInTime);
+    return status;
+  }
+
+  [[nodiscard]] int ChangeAttributes(const std::string& action) const {
     if (action == "promote" && state_ == kFailed) return kOcfNotRunning;
-    if (action == "start" || action == "stop") SetAttribute(action == "start");
+    const bool starts = action == "start";
+    if ((starts || action == "stop") && !SetAttribute(starts)) return kOcfError;
     if (NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0) == 0) return kOcfSuccess;
-    // The scores of ocf:pacemaker:Stateful: they keep the promoted instance where it is.
-    const std::string change = action == "stop"      ? "--delete"
-                               : action == "promote" ? "--update=10"
-                                                     : "--update=5";
-    static_cast<void>(
-        RunTool({"crm_attribute", "--lifetime=reboot", "--name=master-" + instance_, change}));
+    bool leads = action == "promote";
+    if (auto hana = Hana()) {
+      if (starts && !hana->Start()) return kOcfNotRunning;
+      if (action == "stop") hana->Stop();
+      if (leads) hana->Promote();
+      // A primary stays one while it is restarted, and a former one keeps its low score.
+      if (hana->is_outdated() || (hana->is_primary() && action == "stop")) return kOcfSuccess;
+      leads = hana->is_primary();
+    }
+    std::string score = std::to_string(leads ? row_.promoted_score : row_.unpromoted_score);
+    for (const auto& [node, given] : resource_.scores) {
+      if (node == MachineAt(RunningThread().node).name.data()) score = given;
+    }
+    SetScore(action == "stop" ? "" : score);
     return kOcfSuccess;
   }
 
-  // Constraints depend on the attributes of these agents.
-  void SetAttribute(bool runs) const {
-    const auto parameter = [](const std::string& name, const std::string& otherwise) {
-      return Variable("OCF_RESKEY_" + name, otherwise);
+  // Empty: it has none.
+  void SetScore(const std::string& score) const {
+    static_cast<void>(RunTool({"crm_attribute", "--lifetime=reboot", "--name=master-" + instance_,
+                               score.empty() ? "--delete" : "--update=" + score}));
+  }
+
+  [[nodiscard]] std::optional<HanaInstance> Hana() const {
+    if (row_.kind != StandInRow::kHana || resource_.is_real) return std::nullopt;
+    const auto is_hana = [](const PlannedResource& one) {
+      const StandInRow* const row = FindStandIn(one.agent);
+      return row != nullptr && row->kind == StandInRow::kHana;
     };
-    const int multiplier = NumberInVariable("OCF_RESKEY_multiplier", 1);
-    std::string name;
-    std::string value;
-    std::string delay = "0";
-    if (resource_.agent == "ocf:pacemaker:ping") {
-      name = parameter("name", "pingd");
-      value = std::to_string(runs ? multiplier * CountAnswering(parameter("host_list", "")) : 0);
-      delay = parameter("dampen", "5s");
-    } else if (resource_.agent == "ocf:heartbeat:ethmonitor") {
-      name = parameter("name", "ethmonitor-" + parameter("interface", ""));
-      value = std::to_string(runs && !MachineAt(RunningThread().node).down ? multiplier : 0);
-    } else if (resource_.agent == "ocf:pacemaker:attribute") {
-      name = parameter("name", "opa-" + instance_);
-      value = runs ? parameter("active_value", "1") : parameter("inactive_value", "0");
-    }
+    auto& all = TheCluster().replications;
+    const auto before =
+        static_cast<size_t>(std::count_if(plan_.resources.data(), &resource_, is_hana));
+    return HanaInstance{all.at(before % all.size()), RunningThread().node,
+                        IsTrueInCib(OrElse(Parameter("PREFER_SITE_TAKEOVER"), "true")),
+                        IsTrueInCib(Parameter("AUTOMATED_REGISTER"))};
+  }
+
+  // Returns false if the agent fails because of the value.
+  [[nodiscard]] bool SetAttribute(bool runs) const {
+    const std::string name = row_.attribute == nullptr ? "" : row_.attribute(&Parameter, instance_);
+    if (name.empty()) return true;
+    const bool is_ping = row_.kind == StandInRow::kPing;
+    int number = runs ? NumberInVariable("OCF_RESKEY_multiplier", 1) : 0;
+    if (is_ping && runs) number *= CountAnswering(Parameter("host_list"));
+    if (row_.kind == StandInRow::kInterface && MachineAt(RunningThread().node).down) number = 0;
+    const std::string value =
+        OrElse(Parameter(runs ? "active_value" : "inactive_value"), std::to_string(number));
     const std::string last = file_ + "=";
-    if (name.empty() || FirstLineOf(last) == value) return;
-    if (RunTool({"attrd_updater", "--name=" + name, "--update-both=" + value,
-                 "--delay=" + delay}) == 0) {
+    if (FirstLineOf(last) != value &&
+        RunTool({"attrd_updater", "--name=" + name, "--update-both=" + value,
+                 "--delay=" + (is_ping ? OrElse(Parameter("dampen"), "5s") : "0")}) == 0) {
       mkdir(kStateDirectory, ACCESSPERMS);
       std::ofstream(last) << value << "\n";
     }
+    return !is_ping || !runs || number >= NumberInVariable("OCF_RESKEY_failure_score", 0);
   }
 
   const ClusterPlan& plan_;
   const PlannedResource& resource_;
+  const StandInRow& row_ = FindStandIn(resource_.agent) != nullptr ? *FindStandIn(resource_.agent)
+                                                                   : kStandInRows.front();
   const std::string instance_ = Variable("OCF_RESOURCE_INSTANCE");
   const std::string file_ = kStateDirectory + instance_;
   std::string state_ = FirstLineOf(file_);  // empty: it is stopped

@@ -7,10 +7,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/init/cluster/calls/connection.h"
+#include "sim/init/cluster/cluster_state.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 
@@ -49,6 +51,18 @@ bool HasFirstNode(std::string_view words) {
     if (ParseNumber<uint32_t>(TakeTo(words, ",")) == MachineAt(0).id) return true;
   }
   return false;
+}
+
+// As Proxmox's watchdog-mux: it feeds the device until its client has been silent for `timeout`.
+[[noreturn]] void BecomeMultiplexer(const Nanos& fed_at, Nanos timeout) {
+  constexpr Nanos kOfDevice = 10 * kSecond;
+  const Nanos of_device = std::min(timeout, kOfDevice);
+  const int watchdog = open("/dev/watchdog", O_WRONLY);
+  for (; TheClock().now <= fed_at + timeout; Sleep(std::min(kSecond, of_device / 2))) {
+    auto seconds = static_cast<int>(of_device / kSecond);
+    ioctl(watchdog, WDIOC_SETTIMEOUT, &seconds);
+  }
+  _exit(0);
 }
 
 }  // namespace
@@ -95,17 +109,14 @@ void BecomeWatchdogFeeder(int node, Nanos timeout) {
   const ClientCall wait = {"cpg_dispatch", {"1h"}};
   const ClientCall ask = {"quorum_getquorate"};
   if (Carry(join) != "CS_OK") _exit(0);
-  const auto pause = [&](int watchdog) {
-    return std::min(timeout / 6, watchdog < 0 ? kSecond : kNever);
-  };
-  for (int watchdog = -1; Carry(send) == "CS_OK"; Sleep(pause(watchdog))) {
+  Nanos& fed_at = StatusOfNode(node).fed_at;
+  for (; Carry(send) == "CS_OK"; Sleep(std::min(timeout / 6, fed_at == 0 ? kSecond : kNever))) {
     for (std::string words; !words.starts_with("message");) {
       if ((words = Carry(wait)).starts_with("CS_")) _exit(0);
     }
     if (Carry(ask) != "CS_OK quorate=1") continue;
-    if (watchdog < 0) watchdog = open("/dev/watchdog", O_WRONLY);
-    auto seconds = static_cast<int>(timeout / kSecond);
-    ioctl(watchdog, WDIOC_SETTIMEOUT, &seconds);
+    if (std::exchange(fed_at, TheClock().now) == 0 && fork() == 0)
+      BecomeMultiplexer(fed_at, timeout);
   }
   _exit(0);
 }

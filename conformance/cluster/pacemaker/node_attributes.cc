@@ -1,0 +1,111 @@
+#include "conformance/cluster/pacemaker/node_attributes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "conformance/search/lists.h"
+#include "sim/plan/cluster/stand_in_rows.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// With the line of the first element that reads each.
+std::map<std::string, int> AttributesInRules(XmlElement& root) {
+  std::map<std::string, int> read;
+  root.ForEach([&](const XmlElement& element) {
+    if (element.name == "acl_permission") return;
+    for (const char* const name :
+         {"attribute", "score-attribute", "node-attribute", "target-attribute"}) {
+      // pacemaker sets those that begin so.
+      const std::string attribute = element.Get(name);
+      if (!attribute.empty() && !attribute.starts_with('#')) read.emplace(attribute, element.line);
+    }
+  });
+  return read;
+}
+
+std::set<std::string> AttributesOfStandIns(const ClusterPlan& plan, const XmlElement& root) {
+  std::set<std::string> names;
+  for (const XmlElement* const primitive : root.All("primitive")) {
+    const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
+    if (resource == nullptr) continue;
+    if (resource->is_promotable) names.insert("master-" + resource->id);
+    const StandInRow* const row = FindStandIn(resource->agent);
+    if (row == nullptr || row->attribute == nullptr) continue;
+    const auto given = [&](const std::string& name) {
+      return ValueInSets(*primitive, "instance_attributes", name);
+    };
+    names.insert(row->attribute(given, resource->id));
+  }
+  return names;
+}
+
+}  // namespace
+
+XmlElement& NodeInCib(XmlElement& root, const std::string& name) {
+  std::vector<XmlElement>& nodes = root.NeededChild("configuration").NeededChild("nodes").children;
+  const auto found = std::ranges::find(nodes, name, [](auto& node) { return node.Get("uname"); });
+  if (found != nodes.end()) return *found;
+  return nodes.emplace_back(XmlElement{"node", {{"id", "cmapsim-" + name}, {"uname", name}}});
+}
+
+void AddNodeAttributes(const ClusterPlan& plan, Cib& cib) {
+  const std::map<std::string, int> read = AttributesInRules(cib.root);
+  const std::set<std::string> of_stand_ins = AttributesOfStandIns(plan, cib.root);
+  int ids = 0;
+  for (const PlannedNode& node : plan.nodes) {
+    std::map<std::string, std::string> values;
+    for (const XmlElement* const state : cib.status.All("node_state", "uname", node.name)) {
+      for (const XmlElement* const pair : state->All("nvpair")) {
+        const std::string name = pair->Get("name");
+        if (read.contains(name) && !of_stand_ins.contains(name)) values[name] = pair->Get("value");
+      }
+    }
+    for (const auto& [name, value] : node.attributes) values[name] = value;
+    for (const auto& [name, value] : values) {
+      NodeInCib(cib.root, node.name)
+          .SetPair("instance_attributes", fmt::format("cmapsim-attribute-{}", ++ids), name, value);
+    }
+  }
+}
+
+std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
+  AddNodeAttributes(plan, cib);
+  std::set<std::string> set = AttributesOfStandIns(plan, cib.root);
+  std::vector<std::string> left_out;
+  for (const XmlElement* const pair : cib.status.All("nvpair")) {
+    const std::string name = pair->Get("name");
+    const std::string value = pair->Get("value");
+    const bool is_set = name == "shutdown" ? value != "0" && !value.empty()
+                        : name == "standby" || name == "maintenance"
+                            ? IsTrueInCib(value)
+                            : set.contains(name.substr(0, name.find(':')));
+    if (is_set) AddIfNew(name, left_out);
+  }
+  std::vector<std::string> notes;
+  if (!left_out.empty()) {
+    notes.push_back("the status has " + Few(left_out, 4) +
+                    ", which is left out: all nodes start anew, and the stand-ins set their own "
+                    "attributes, so resources may begin on other nodes");
+  }
+  set.insert({"standby", "maintenance", "terminate"});  // an administrator sets these
+  for (const XmlElement* const nodes : cib.root.All("nodes")) {
+    for (const XmlElement* const pair : nodes->All("nvpair")) set.insert(pair->Get("name"));
+  }
+  for (const auto& [name, line] : AttributesInRules(cib.root)) {
+    if (set.contains(name) || name.starts_with("fail-count-")) continue;
+    notes.push_back(
+        fmt::format("{}:{}: a rule reads the node attribute {}, which no stand-in and no file "
+                    "sets, so the rows in "
+                    "which its resource moves may be wrong; a plan can set it in `attributes`",
+                    plan.cib, line, name));
+  }
+  return notes;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

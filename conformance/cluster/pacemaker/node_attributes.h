@@ -1,0 +1,24 @@
+// The node attributes that the rules of a CIB read, and where they come from in a simulation.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/pacemaker/cib.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// The element of a node in <nodes>. Both are added if they are missing.
+XmlElement& NodeInCib(XmlElement& root, const std::string& name);
+
+// Adds the plan's attributes to <nodes>, and those of the status that rules read and that no
+// stand-in sets. pacemaker drops the status when it starts, so they become permanent ones.
+void AddNodeAttributes(const ClusterPlan& plan, Cib& cib);
+
+// One for each attribute that rules read, and that nothing sets, and one for those of the status
+// that are left out and may matter.
+[[nodiscard]] std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib);
+
+}  // namespace cluster
+}  // namespace cmapsim

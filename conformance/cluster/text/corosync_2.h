@@ -1,0 +1,19 @@
+// Makes a corosync.conf of corosync 2, which corosync 3 would refuse, into its equivalent.
+//
+//   AsCorosync3(text, {"alpha", "beta"}).value_or(text)
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace cmapsim {
+inline namespace cluster {
+
+// Nothing: it needs no change, or has no equivalent. `names`: of the nodes; without them, the
+// nodes keep the names and ids that they have or lack.
+[[nodiscard]] std::optional<std::string> AsCorosync3(const std::string& text,
+                                                     const std::vector<std::string>& names = {});
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,50 @@
+#include "conformance/cluster/text/corosync_2.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "sim/plan/corosync/configuration_file.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// A semicolon ends a line. Empty: the file stays as it is.
+std::map<std::string, std::string> KeysOfEquivalent(std::string text) {
+  std::ranges::replace(text, ';', '\n');
+  return ConfigurationFile(AsCorosync3(text, {"a", "b"}).value_or("")).Keys();
+}
+
+constexpr char kTwoRings[] =
+    "nodelist {;node {;ring0_addr: 10.0.0.1;ring1_addr: 10.1.0.1;};"
+    "node {;ring0_addr: 10.0.0.2;ring1_addr: 10.1.0.2;};}";
+
+TEST(Corosync2, GetsALinkForEachRingAndKeepsItsToken) {
+  auto keys = KeysOfEquivalent(
+      std::string("totem {;transport: udpu;rrp_mode: active;interface {;ringnumber: 1;};};") +
+      kTwoRings);
+  EXPECT_EQ(keys["totem.transport"] + " " + keys["totem.link_mode"] + " " + keys["totem.token"],
+            "knet active 1000");
+  EXPECT_EQ(keys["nodelist.node.1.name"] + keys["nodelist.node.1.nodeid"], "b2");
+  EXPECT_FALSE(keys.contains("totem.interface.1.ringnumber"));
+}
+
+TEST(Corosync2, GetsANodelistFromItsMembers) {
+  auto keys = KeysOfEquivalent(
+      "totem {;token: 5000;transport: udpu;interface {;member {;memberaddr: 10.0.0.7;};"
+      "member {;memberaddr: 10.0.0.8;};ringnumber: 0;};}");
+  EXPECT_EQ(keys["nodelist.node.1.ring0_addr"] + " " + keys["totem.token"], "10.0.0.8 5000");
+}
+
+TEST(Corosync2, LeavesAloneWhatCorosync3ReadsOrNothingCanRun) {
+  const std::string node = "nodelist {;node {;ring0_addr: 10.0.0.1;};}";
+  EXPECT_TRUE(KeysOfEquivalent("totem {;transport: udpu;};" + node).empty());
+  EXPECT_FALSE(KeysOfEquivalent("totem {;transport: udpu;secauth: on;};" + node).empty());
+  EXPECT_TRUE(KeysOfEquivalent(std::string("totem {;transport: knet;};") + kTwoRings).empty());
+  EXPECT_TRUE(KeysOfEquivalent("totem {;interface {;mcastaddr: 239.1.1.1;};}").empty());
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,48 @@
+// What the stand-in of SAP HANA knows of the system replication between its instances.
+#pragma once
+
+#include "sim/init/cluster/agents/agents.h"
+#include "sim/init/cluster/cluster_state.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Of one instance, for one operation.
+struct HanaInstance {
+  // The score of a primary that has failed and asks for a takeover.
+  static constexpr int kAsksForTakeover = -9000;
+
+  Replication& all;
+  int node;
+  bool prefers_takeover;  // PREFER_SITE_TAKEOVER
+  bool registers;         // AUTOMATED_REGISTER
+
+  [[nodiscard]] bool is_primary() const { return all.primary == Only(node); }
+  // Another one has taken over, so this one must become its secondary before it can run.
+  [[nodiscard]] bool is_outdated() const { return Has(all.outdated, node); }
+
+  // Returns whether it can.
+  bool Start() {
+    if (registers) all.outdated &= ~Only(node);
+    if (!is_outdated()) all.running |= Only(node);
+    return !is_outdated();
+  }
+  void Stop() { all.running &= ~Only(node); }
+  void Promote() {
+    all.outdated |= all.primary & ~Only(node);
+    all.primary = Only(node);
+  }
+  // After a failure. Returns whether a secondary is to take over.
+  bool GiveUp() {
+    NodeSet others = 0;
+    for (int other = 0; other < TheNodes().count; ++other)
+      others |= other != node && Has(all.running, other) && Reaches(other) ? Only(other) : 0;
+    if (!is_primary() || !prefers_takeover || others == 0) return false;
+    all.outdated |= all.primary;
+    all.primary = 0;
+    return true;
+  }
+};
+
+}  // namespace init
+}  // namespace cmapsim
