@@ -21,11 +21,17 @@ struct HanaInstance {
   // Another one has taken over, so this one must become its secondary before it can run.
   [[nodiscard]] bool is_outdated() const { return Has(all.outdated, node); }
 
-  // Returns whether it can.
-  bool Start() {
-    if (registers) all.outdated &= ~Only(node);
-    if (!is_outdated()) all.running |= Only(node);
-    return !is_outdated();
+  [[nodiscard]] bool can_run() const { return registers || !is_outdated(); }
+
+  // Returns whether it has become a secondary just now. That needs the new primary.
+  bool Register() {
+    if (!registers || !is_outdated() || all.primary == 0) return false;
+    all.outdated &= ~Only(node);
+    return true;
+  }
+  void Start() {
+    Register();
+    all.running |= Only(node);
   }
   void Stop() { all.running &= ~Only(node); }
   void Promote() {
@@ -36,7 +42,9 @@ struct HanaInstance {
   bool GiveUp() {
     NodeSet others = 0;
     for (int other = 0; other < TheNodes().count; ++other)
-      others |= other != node && Has(all.running, other) && Reaches(other) ? Only(other) : 0;
+      others |= other != node && Has(all.running & ~all.outdated, other) && Reaches(other)
+                    ? Only(other)
+                    : 0;
     if (!is_primary() || !prefers_takeover || others == 0) return false;
     all.outdated |= all.primary;
     all.primary = 0;

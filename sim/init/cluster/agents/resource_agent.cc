@@ -110,7 +110,9 @@ class ResourceAgent {
   }
 
   int Monitor() {
-    if (auto hana = Hana(); hana && (state_ == kFailed ? hana->GiveUp() : hana->is_outdated())) {
+    auto hana = Hana();
+    if (hana && hana->Register()) SetScore(std::to_string(row_.unpromoted_score));
+    if (hana && (state_ == kFailed ? hana->GiveUp() : !hana->can_run())) {
       SetScore(std::to_string(HanaInstance::kAsksForTakeover));
       if (state_ != kFailed) Become(kFailed, ResourceChange::kCrashed);
     }
@@ -166,7 +168,8 @@ class ResourceAgent {
     if (NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0) == 0) return kOcfSuccess;
     bool leads = action == "promote";
     if (auto hana = Hana()) {
-      if (starts && !hana->Start()) return kOcfNotRunning;
+      if (starts && !hana->can_run()) return kOcfNotRunning;
+      if (starts) hana->Start();
       if (action == "stop") hana->Stop();
       if (leads) hana->Promote();
       // A primary stays one while it is restarted, and a former one keeps its low score.
