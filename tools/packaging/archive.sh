@@ -34,6 +34,11 @@ for program in "${programs[@]}"; do
   patchelf --set-rpath "\$ORIGIN/$(realpath --relative-to="${program%/*}" "$libraries")" "$program"
 done
 
+# These are linked statically.
+for package in libarchive-dev libexpat1-dev libssl-dev; do
+  cp "/usr/share/doc/$package/copyright" "$licences/${package%-dev}"
+done
+
 # The latest version of the system's symbols with this name that any file needs.
 latest() {
   readelf --version-info "${programs[@]}" "$libraries"/* | grep -oE "Name: $1_[0-9.]+" | sed 's/.*_//' | sort -V | tail -n 1

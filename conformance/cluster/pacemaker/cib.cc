@@ -187,6 +187,11 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   if (!ResolveReferences(cib.root.children[0]))
     return Error(file +
                  ": its references and templates expand to more than 16 MiB, which is the limit");
+  // Each of them is written out for the stand-in of each agent that it selects.
+  if (cib.root.All("rsc_expression").size() * cib.root.All("primitive").size() > 100'000)
+    return Error(
+        file +
+        ": its <rsc_expression>s times its primitives are more than 100000, which is the limit");
   return CibReader(cib, file).Read().map([&] { return std::move(cib); });
 }
 

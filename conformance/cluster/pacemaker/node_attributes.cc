@@ -15,14 +15,16 @@ namespace {
 
 // With the line of the first element that reads each.
 std::map<std::string, int> AttributesInRules(XmlElement& root) {
+  constexpr std::string_view kBuiltIn[] = {"#uname",        "#id",        "#kind",      "#is_dc",
+                                           "#cluster-name", "#site-name", "#ra-version"};
   std::map<std::string, int> read;
   root.ForEach([&](const XmlElement& element) {
     if (element.name == "acl_permission") return;
     for (const char* const name :
          {"attribute", "score-attribute", "node-attribute", "target-attribute"}) {
-      // pacemaker sets those that begin so.
       const std::string attribute = element.Get(name);
-      if (!attribute.empty() && !attribute.starts_with('#')) read.emplace(attribute, element.line);
+      if (!attribute.empty() && !IsListed(attribute, kBuiltIn))
+        read.emplace(attribute, element.line);
     }
   });
   return read;
@@ -77,6 +79,7 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   AddNodeAttributes(plan, cib);
   std::set<std::string> set = AttributesOfStandIns(plan, cib.root);
   std::vector<std::string> left_out;
+  std::vector<std::string> of_status;
   for (const XmlElement* const pair : cib.status.All("nvpair")) {
     const std::string name = pair->Get("name");
     const std::string value = pair->Get("value");
@@ -84,7 +87,7 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
                         : name == "standby" || name == "maintenance"
                             ? IsTrueInCib(value)
                             : set.contains(name.substr(0, name.find(':')));
-    if (is_set) AddIfNew(name, left_out);
+    AddIfNew(name, is_set ? left_out : of_status);
   }
   std::vector<std::string> notes;
   if (!left_out.empty()) {
@@ -97,6 +100,13 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
     for (const XmlElement* const pair : nodes->All("nvpair")) set.insert(pair->Get("name"));
   }
   for (const auto& [name, line] : AttributesInRules(cib.root)) {
+    if (IsListed(name, of_status)) {
+      notes.push_back(
+          fmt::format("{}:{}: a rule reads the node attribute {}, which keeps its value from the "
+                      "status; if an agent "
+                      "changes it, the rows in which its resource moves may be wrong",
+                      plan.cib, line, name));
+    }
     if (set.contains(name) || name.starts_with("fail-count-")) continue;
     notes.push_back(
         fmt::format("{}:{}: a rule reads the node attribute {}, which no stand-in and no file "

@@ -63,8 +63,11 @@ std::string WithoutOptionsOfNode(std::string_view options) {
   for (bool is_argument = false; !options.empty();) {
     const std::string_view word = TakeTo(options, " \t");
     if (word.empty() || std::exchange(is_argument, false)) continue;
-    is_argument = word == "-n" || word == "-w";
-    if (!word.starts_with("-n") && !word.starts_with("-w")) AddListed(kept, word, " ");
+    // Flags without an argument may come before it, as in `-Wn alpha`.
+    const size_t at = word.starts_with('-') ? word.find_first_not_of("-DPRTWZcv") : word.npos;
+    const bool is_of_node = at != word.npos && (word[at] == 'n' || word[at] == 'w');
+    is_argument = is_of_node && at + 1 == word.size();
+    if (!is_of_node || at > 1) AddListed(kept, is_of_node ? word.substr(0, at) : word, " ");
   }
   return kept;
 }
@@ -90,12 +93,8 @@ class StackReader {
             ? ""
             : ReadClusterFile(plan_.configuration, ClusterFileKind::kConfiguration).value_or("");
     const std::string own = AsCorosync3(given).value_or(given);
-    if (own != given) {
-      source_.notes.push_back(
-          plan_.configuration +
-          ": is a file of corosync 2, and runs as its equivalent with knet, "
-          "a link for each ring, and the old default of `token`; its times may differ a little");
-    }
+    if (const std::string note = NoteOnCorosync2(given); !note.empty())
+      source_.notes.push_back(plan_.configuration + ": " + note);
     settings_ = ConfigurationFile(own + "\n" + plan_.corosync).settings();
     const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
     if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
@@ -185,8 +184,9 @@ class StackReader {
     const std::string path =
         BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
     source_.sbd_file = path;
-    const auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
+    auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
     if (!text) Fail(node, text.error());
+    if (text->find('\n') == text->npos) std::ranges::replace(*text, '\r', '\n');
     std::string_view lines = *text;
     if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
@@ -206,6 +206,19 @@ class StackReader {
       variables[name] = is_quoted ? line.substr(1, line.find(line[0], 1) - 1)
                                   : Trimmed(line.substr(0, line.find(" #")));
     }
+  }
+
+  // For a CIB that needs sbd, in a plan that says nothing of it.
+  void FindSbdFile(std::map<std::string, std::string>& variables) const {
+    for (const auto& [field, path] :
+         {std::pair("cib", plan_.cib), {"configuration", plan_.configuration}}) {
+      if (IsPacked(path) && ReadClusterFile(path, ClusterFileKind::kSbd))
+        return ReadSbdFile(map_.Needed(field), variables);
+    }
+    source_.notes.emplace_back(
+        "sbd runs with Debian's settings, such as SBD_WATCHDOG_TIMEOUT=5; if yours differ, the "
+        "rows "
+        "with fencing are wrong, so add its /etc/default/sbd or /etc/sysconfig/sbd");
   }
 
   void ReadSbdMap(const YamlNode& node, std::map<std::string, std::string>& variables) const {
@@ -235,12 +248,14 @@ class StackReader {
     if (plan_.refuses_sbd ||
         (node == nullptr && (!cib_ || !cib_->needs_sbd || IsStartedByPrograms("sbd"))))
       return;
-    const YamlNode& place = node != nullptr ? *node : *map_["cib"];
+    const YamlNode& place = node != nullptr ? *node : map_.Needed("cib");
     std::map<std::string, std::string> variables = UsualSbd();
     if (node != nullptr && node->kind == YamlNode::Kind::kMap) {
       ReadSbdMap(*node, variables);
     } else if (node != nullptr && !ParseTruth(node->text)) {
       ReadSbdFile(*node, variables);
+    } else if (node == nullptr) {
+      FindSbdFile(variables);
     }
     // sbd refuses to wait for a pacemaker that it does not watch.
     const std::string watches = variables["SBD_PACEMAKER"];
@@ -259,8 +274,7 @@ class StackReader {
     if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
       variables["SBD_WATCHDOG_DEV"] = "/dev/watchdog";
     std::string& options = variables["SBD_OPTS"];
-    if (options.find("-n") != options.npos || options.find("-w") != options.npos)
-      options = WithoutOptionsOfNode(options);
+    options = WithoutOptionsOfNode(options);
     std::string& seconds = variables["SBD_WATCHDOG_TIMEOUT"];
     // It may have a unit, and an empty one is the default.
     const Nanos timeout = seconds.empty() ? 5 : ParseInterval(seconds) / kSecond;

@@ -93,6 +93,7 @@ class CibRewriter {
                     [](const XmlElement& child) { return child.name == "alerts"; });
       for (const char* const name : {"attribute", "node-attribute", "score-attribute"})
         in_constraints_.insert(element.Get(name));
+      if (element.Get("value-source") == "param") in_rules_.insert(element.Get("value"));
     });
     const std::vector<Agent> before = Agents();
     Visit(root_, nullptr);
@@ -181,7 +182,8 @@ class CibRewriter {
     const bool is_secret = LooksSecret(name, value);
     const bool is_needed =
         owner != nullptr
-            ? owner->is_real || KeepsItsFenceAgent(*owner) || StandInNeeds(*owner, name)
+            ? owner->is_real || KeepsItsFenceAgent(*owner) || StandInNeeds(*owner, name) ||
+                  (!is_secret && in_rules_.contains(name))
             : !is_secret || in_constraints_.contains(name) || name.starts_with("master-");
     if (!is_needed) return pair.Set("value", std::string(kHidden));
     if (!is_secret || owner == nullptr || !owner->is_real) return;
@@ -230,6 +232,7 @@ class CibRewriter {
   const ClusterPlan& plan_;
   XmlElement& root_;
   std::set<std::string> in_constraints_;  // names of node attributes
+  std::set<std::string> in_rules_;        // names of parameters
   std::vector<std::string> secrets_;
   int ids_ = 0;
 };
@@ -296,6 +299,13 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                     "that loses its "
                     "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
                     device->id));
+  }
+  for (const PlannedResource& resource : plan.resources) {
+    const StandInRow* const row = resource.is_real ? nullptr : FindStandIn(resource.agent);
+    if (row == nullptr || row->kind != StandInRow::kHana) continue;
+    notes.push_back("for " + resource.id +
+                    " it is assumed that each site is one node, and that a secondary is in "
+                    "sync as soon as it runs; its takeovers depend on that");
   }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");

@@ -46,6 +46,10 @@ std::string ExpectedValues(const XmlElement& parameter, const std::string& value
                ? ""
                : "true or false";
   }
+  const bool is_number =
+      content != nullptr && IsListed(content->Get("type"), std::array{"time", "integer"});
+  if (is_number && lower.find_first_of("0123456789") == lower.npos && !lower.ends_with("infinity"))
+    return "a number or a time";
   // Each version takes this one, though the newer ones do not list it.
   const bool is_known = values.empty() || IsListed(lower, values) || lower == "suicide";
   return is_known ? "" : fmt::format("one of {}", fmt::join(values, ", "));
@@ -108,14 +112,11 @@ std::optional<Actions> FirstTransition(XmlElement root, const ClusterPlan& plan,
 }  // namespace
 
 std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& file) {
-  // Tools and agents keep their own values there, too. Those of agents have an underscore.
   std::vector<const XmlElement*> pairs;
   for (const XmlElement* const set : cib.root.All("cluster_property_set")) {
     for (const XmlElement* const pair : set->All("nvpair")) {
       const std::string name = pair->Get("name");
-      const bool is_of_agent = name.find('_') != name.npos && !name.starts_with("stonith") &&
-                               !name.starts_with("no_quorum");
-      if (!is_of_agent && name != "last-lrm-refresh") pairs.push_back(pair);
+      if (name != "last-lrm-refresh") pairs.push_back(pair);
     }
   }
   const XmlElement known = pairs.empty() ? XmlElement() : KnownProperties();
@@ -126,7 +127,11 @@ std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& fi
     if (parameters.empty()) parameters = known.All("parameter", "name", NewerNameOf(name));
     const std::string place = fmt::format("{}:{}: this pacemaker ignores ", file, pair->line);
     if (parameters.empty()) {
-      notes.push_back(place + "the property " + Quoted(name));
+      // Agents keep values of their own there, whose names have underscores.
+      std::string dashed = name;
+      std::ranges::replace(dashed, '_', '-');
+      if (dashed == name || !known.All("parameter", "name", dashed).empty())
+        notes.push_back(place + "the property " + Quoted(name));
     } else if (const std::string values = ExpectedValues(*parameters[0], pair->Get("value"));
                !values.empty()) {
       notes.push_back(fmt::format("{}the value {} of {}; expected {}", place,

@@ -29,7 +29,9 @@ std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& even
 }
 
 TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
-  const std::vector<ClusterEvent> race = {Fences(0), Fences(1), Found("fencing.all-off/race")};
+  std::vector<ClusterEvent> race;
+  for (const int node : {0, 1}) race.push_back(Fences(node));
+  race.push_back(Found("fencing.all-off/race"));
   const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
   EXPECT_EQ(Advice(files, race),
             "remedy.fence-race\npcs stonith update ipmi-b pcmk_delay_base=10s pcmk_delay_max=");

@@ -10,6 +10,7 @@
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
+#include "sim/core/text.h"
 #include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {

@@ -93,13 +93,15 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
     return Error(TroubleOf(reader));
   ClusterFiles files;
   archive_entry* entry = nullptr;
+  int64_t left = kLargestArchive;
   for (int64_t count = 1;; ++count) {
     const int status = archive_read_next_header(reader, &entry);
     if (status == ARCHIVE_EOF) return files;
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(TroubleOf(reader));
-    if (count > kMostMembers ||
-        archive_entry_size(entry) > kLargestArchive - archive_filter_bytes(reader, 0))
+    if (count > kMostMembers || archive_entry_size(entry) > left ||
+        archive_filter_bytes(reader, 0) > kLargestArchive)
       return Error(std::string("expands to more than 1 GiB or 200000 files") + kUnpackIt);
+    left -= archive_entry_size(entry);
     const char* const name = archive_entry_pathname(entry);
     const bool is_whole = archive_format(reader) == ARCHIVE_FORMAT_RAW;
     const std::string member = is_whole || name == nullptr ? "" : name;
@@ -115,14 +117,14 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
 std::optional<ClusterFileKind> KindOfText(std::string_view text) {
   if (text.find("<configuration") != text.npos || text.starts_with("\xff\xfe<"))
     return ClusterFileKind::kCib;
-  if (IsClusterPlan(text) || text.find("cmapsim:") != text.npos) return std::nullopt;
+  if (text.find('\0') != text.npos || IsClusterPlan(text) || text.find("cmapsim:") != text.npos)
+    return std::nullopt;
   for (std::string_view rest = text; !rest.empty();) {
     const ConfigurationLine line(TakeTo(rest, "\n"));
     if (line.kind == ConfigurationLine::kOpens && line.name.ends_with("totem"))
       return ClusterFileKind::kConfiguration;
   }
-  const bool is_sbd = text.find("SBD_") != text.npos && text.find('\0') == text.npos &&
-                      AdviceOnShownCib(text).empty();
+  const bool is_sbd = text.find("SBD_") != text.npos && AdviceOnShownCib(text).empty();
   return is_sbd ? std::optional(ClusterFileKind::kSbd) : std::nullopt;
 }
 

@@ -1,10 +1,12 @@
 #include "conformance/cluster/text/corosync_2.h"
 
+#include <arpa/inet.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/corosync/configuration_file.h"
 
@@ -31,6 +33,43 @@ size_t AddMembers(const std::vector<Setting>& settings, ConfigurationFile& file)
       file.Set(KeyOfNode(node, fmt::format("ring{}_addr", ring)), rings[ring][node]);
   }
   return rings.empty() ? 0 : rings[0].size();
+}
+
+bool HasSetting(const ConfigurationFile& file, std::initializer_list<std::string_view> names) {
+  return std::ranges::any_of(file.settings(), [&](const Setting& setting) {
+    return std::ranges::any_of(
+        names, [&](auto name) { return NameOfSetting(setting.key).starts_with(name); });
+  });
+}
+
+bool HasSettingOfCorosync3(const ConfigurationFile& file) {
+  auto keys = file.Keys();
+  return HasSetting(file, {"link_mode", "linknumber", "knet_"}) ||
+         keys["totem.transport"] == "knet" ||
+         keys["totem.ip_version"].find('-') != std::string::npos;
+}
+
+// knet takes ids of 16 bits. They keep their order, by which tie breakers choose.
+void Renumber(size_t nodes, ConfigurationFile& file) {
+  auto keys = ConfigurationFile(file.Text()).Keys();
+  std::vector<std::pair<uint32_t, size_t>> order;
+  for (size_t node = 0; node < nodes; ++node) {
+    in_addr ip = {};
+    inet_pton(AF_INET, keys[KeyOfNode(node, "ring0_addr")].c_str(), &ip);
+    order.emplace_back(
+        ParseNumber<uint32_t>(keys[KeyOfNode(node, "nodeid")]).value_or(ntohl(ip.s_addr)), node);
+  }
+  std::ranges::sort(order);
+  std::map<std::string, std::string, std::less<>> ids;
+  for (size_t i = 0; i < nodes; ++i)
+    file.Set(KeyOfNode(order[i].second, "nodeid"),
+             ids[std::to_string(order[i].first)] = std::to_string(i + 1));
+  for (const char* const key : {"quorum.auto_tie_breaker_node", "quorum.device.net.tie_breaker"}) {
+    std::string words;
+    for (const std::string_view word : SplitAt(keys[key], ' '))
+      AddListed(words, ids.contains(word) ? ids.find(word)->second : word, " ");
+    if (!words.empty()) file.Set(key, words);
+  }
 }
 
 }  // namespace
@@ -60,8 +99,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   const std::string& mode = keys["totem.rrp_mode"];
   const bool is_refused = listed == 0 || (has_rings && lacks_name) ||
                           (is_knet ? !has_knet_ids || mode == "none" : has_rings || has_crypto);
-  // Only corosync 3 knows knet by name, so such a file is wrong in another way.
-  if (nodes == 0 || !is_refused || transport == "knet") return std::nullopt;
+  if (nodes == 0 || !is_refused || HasSettingOfCorosync3(file)) return std::nullopt;
   for (const char* const key : {"totem.interface.", "totem.rrp_mode", "totem.nodeid", "service."})
     file.Delete(key);
   file.Set("totem.transport", "knet");
@@ -72,11 +110,34 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   if (cipher == "3des") file.Set("totem.crypto_cipher", "aes256");
   // Before corosync 2, pacemaker counted the votes itself.
   if (keys["quorum.provider"].empty()) file.Set("quorum.provider", "corosync_votequorum");
-  for (size_t node = 0; node < std::min(nodes, names.size()); ++node) {
+  for (size_t node = 0; node < std::min(nodes, names.size()); ++node)
     file.Set(KeyOfNode(node, "name"), names[node]);
-    if (!has_knet_ids) file.Set(KeyOfNode(node, "nodeid"), std::to_string(node + 1));
-  }
+  if (!names.empty() && !has_knet_ids) Renumber(nodes, file);
   return file.Text();
+}
+
+std::string NoteOnCorosync2(const std::string& text) {
+  const ConfigurationFile file(text);
+  auto keys = file.Keys();
+  std::string note;
+  if (AsCorosync3(text)) {
+    note =
+        "is a file of corosync 2, and runs as its equivalent with knet and the old default of "
+        "`token`; "
+        "its times may differ a little";
+    if (keys.contains("totem.interface.1.bindnetaddr") &&
+        !HasSetting(file, {"ring1_addr", "memberaddr"}))
+      note += "; its second ring is left out, so add each node's ring1_addr";
+    return note;
+  }
+  const bool lacks_names = !file.Nodes().empty() && keys[KeyOfNode(0, "name")].empty();
+  const bool looks_old = !HasSettingOfCorosync3(file) &&
+                         (HasSetting(file, {"rrp_mode", "ringnumber", "bindnetaddr"}) ||
+                          (lacks_names && keys["totem.transport"] == "udpu"));
+  if (!looks_old || !keys["totem.token"].empty()) return note;
+  return "may be a file of corosync 2, but gets the `token` of corosync 3, which is 3000; if it "
+         "is, "
+         "add `token: 1000` to its `totem`, or each row with a pause or a cut may be wrong";
 }
 
 }  // namespace cluster

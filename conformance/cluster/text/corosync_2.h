@@ -14,6 +14,8 @@ inline namespace cluster {
 // nodes keep the names and ids that they have or lack.
 [[nodiscard]] std::optional<std::string> AsCorosync3(const std::string& text,
                                                      const std::vector<std::string>& names = {});
+// What of the file runs otherwise than with corosync 2. Empty: it does not look like such a file.
+[[nodiscard]] std::string NoteOnCorosync2(const std::string& text);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -37,11 +37,24 @@ TEST(Corosync2, GetsANodelistFromItsMembers) {
   EXPECT_EQ(keys["nodelist.node.1.ring0_addr"] + " " + keys["totem.token"], "10.0.0.8 5000");
 }
 
+TEST(Corosync2, KeepsTheOrderOfItsIds) {
+  auto keys = KeysOfEquivalent(
+      "totem {;secauth: on;};quorum {;auto_tie_breaker_node: 167772172;};"
+      "nodelist {;node {;ring0_addr: 10.0.0.12;};node {;ring0_addr: 10.0.0.11;};}");
+  EXPECT_EQ(keys["nodelist.node.0.nodeid"] + keys["quorum.auto_tie_breaker_node"], "22");
+}
+
+TEST(Corosync2, NamesTheTokenOfAFileThatBothVersionsRead) {
+  const std::string rest = "}\nnodelist {\nnode {\nring0_addr: a\nnodeid: 1\n}\n}\n";
+  EXPECT_TRUE(NoteOnCorosync2("totem {\ntransport: udpu\n" + rest).starts_with("may be"));
+  EXPECT_EQ(NoteOnCorosync2("totem {\ntransport: udpu\ntoken: 5000\n" + rest), "");
+}
+
 TEST(Corosync2, LeavesAloneWhatCorosync3ReadsOrNothingCanRun) {
   const std::string node = "nodelist {;node {;ring0_addr: 10.0.0.1;};}";
   EXPECT_TRUE(KeysOfEquivalent("totem {;transport: udpu;};" + node).empty());
   EXPECT_FALSE(KeysOfEquivalent("totem {;transport: udpu;secauth: on;};" + node).empty());
-  EXPECT_TRUE(KeysOfEquivalent(std::string("totem {;transport: knet;};") + kTwoRings).empty());
+  EXPECT_TRUE(KeysOfEquivalent(std::string("totem {;link_mode: passive;};") + kTwoRings).empty());
   EXPECT_TRUE(KeysOfEquivalent("totem {;interface {;mcastaddr: 239.1.1.1;};}").empty());
 }
 

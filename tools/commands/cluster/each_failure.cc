@@ -124,7 +124,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   // What to do, and the verdict, come last, so that they stay on the screen.
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));
   print(RemediesOf(table));
-  const auto status = TellClusters(options, results, identity, "");
+  auto status = TellClusters(options, results, identity, "");
   for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
   Inform("cmapsim: " + results.LastLine());
   return status;

@@ -54,10 +54,8 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
-    // The package of sbd has its settings, whether the cluster uses sbd or not.
-    if (files && files->size() > 1 &&
-        !ReadCib(path).map([](const Cib& cib) { return cib.needs_sbd; }).value_or(false))
-      files->erase(ClusterFileKind::kSbd);
+    // The package of sbd has its settings anyway. The plan's reader takes them if the CIB needs sbd.
+    if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
     return files;
   }
   const auto text = ReadSettingsFile(path);

@@ -57,7 +57,8 @@ for words in 'took "report/beta/corosync.conf"' 'took "alpha/cib.xml"' 'is a fil
   'ignores the property "colour"' 'ignores the value "fenced"' 'the status has standby' 'app moves to beta'; do
   says "$words"
 done
-[[ $err != *'attribute kept,'* && $err != *otherwise* ]] || fail "$last" 'has a wrong note' "$err"
+says 'kept, which keeps its value'
+[[ $err != *'attribute planned,'* && $err != *otherwise* ]] || fail "$last" 'has a wrong note' "$err"
 
 bzip2 -c report/alpha/cib.xml >pe-input-1.bz2
 call 2 cluster pe-input-1.bz2

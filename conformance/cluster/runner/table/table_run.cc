@@ -320,8 +320,8 @@ class TableRun {
           row.worst().row.severity() == Severity::kOk)
         controls.push_back(&row);
     }
-    std::ranges::stable_partition(controls,
-                                  [](auto* row) { return row->all[0].longest_outage_ms > 0; });
+    std::stable_partition(controls.begin(), controls.end(),
+                          [](auto* row) { return row->all[0].longest_outage_ms > 0; });
     controls.resize(std::min(controls.size(), kMostControls));
     for (const RowRuns* const row : controls)
       trial.push_back({PlanOf(*row), false, row->all.data()});
