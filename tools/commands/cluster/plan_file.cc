@@ -54,7 +54,7 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
-    // The package of sbd has its settings anyway. The plan's reader takes them if the CIB needs sbd.
+    // Any machine with sbd has its settings. The plan's reader takes them if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
     return files;
   }
