@@ -300,12 +300,25 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                     "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
                     device->id));
   }
+  std::vector<std::string> assumed;
   for (const PlannedResource& resource : plan.resources) {
+    if (HasAssumedScores(resource)) assumed.push_back(resource.id);
     const StandInRow* const row = resource.is_real ? nullptr : FindStandIn(resource.agent);
     if (row == nullptr || row->kind != StandInRow::kHana) continue;
     notes.push_back("for " + resource.id +
                     " it is assumed that each site is one node, and that a secondary is in "
                     "sync as soon as it runs; its takeovers depend on that");
+  }
+  if (!assumed.empty()) {
+    notes.push_back(
+        "the promotion scores of " + Few(assumed, 5) +
+        " are assumed, and so is where all runs that depends on them; a plan can set `scores`");
+  }
+  if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {
+    notes.push_back(
+        fmt::format("{}:{}: a rule depends on which node is the DC, and yours may be another; a "
+                    "plan can choose it with `first`",
+                    plan.cib, rules[0]->line));
   }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");

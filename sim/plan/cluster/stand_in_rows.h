@@ -71,5 +71,11 @@ inline constexpr auto kStandInRows = std::to_array<StandInRow>({
   return found == kStandInRows.end() ? nullptr : found;
 }
 
+// Whether it is promoted by the scores of the generic stand-in, which its agent may not have.
+[[nodiscard]] inline bool HasAssumedScores(const PlannedResource& resource) {
+  return resource.is_promotable && !resource.is_real && resource.scores.empty() &&
+         FindStandIn(resource.agent) == nullptr;
+}
+
 }  // namespace plan
 }  // namespace cmapsim

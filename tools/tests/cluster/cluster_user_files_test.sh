@@ -113,7 +113,8 @@ steps:
   - {fail: local, on: alpha}
   - {fail: registers, on: alpha}
   - {fail: db}'
-says " (assumed)"
+says ' (assumed)'
+says 'the promotion scores of db are assumed'
 says 'takeover is promoted on beta, and stopped on alpha'
 says 'local comes back on alpha;'
 

@@ -39,9 +39,7 @@ class ResourceJudge : public EventJudge {
  public:
   explicit ResourceJudge(Judging& all) : EventJudge(all) {
     for (const PlannedResource& resource : plan_.resources) {
-      if (resource.is_promotable && !resource.is_real && resource.scores.empty() &&
-          FindStandIn(resource.agent) == nullptr)
-        verdicts_.Note({{0}, ev::Assumed{resource.id}});
+      if (HasAssumedScores(resource)) verdicts_.Note({{0}, ev::Assumed{resource.id}});
       if (resource.reached_from < 0) continue;
       const ClusterEvent clients({0, resource.reached_from}, ev::ReachedFrom{resource.id});
       states_.Take(clients);
