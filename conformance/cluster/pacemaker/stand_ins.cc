@@ -312,7 +312,7 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   if (!assumed.empty()) {
     notes.push_back(
         "the promotion scores of " + Few(assumed, 5) +
-        " are assumed, and so is where all runs that depends on them; a plan can set `scores`");
+        " are assumed, and so is each placement that follows from them; a plan can set `scores`");
   }
   if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {
     notes.push_back(
