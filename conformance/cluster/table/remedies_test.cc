@@ -16,8 +16,10 @@ ClusterEvent Fences(int node) { return At(9, node, ev::Fence{1 - node, FenceEffe
 
 // The ids, with the commands of pcs and the lines. vip has run on b, and a is quorate.
 std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& events) {
-  const ClusterTrace trace =
-      TraceOf(files, {At(0, 0, ev::Quorum{true, 1}), Runs("vip", 1)}, events);
+  std::vector<ClusterEvent> before;
+  before.push_back(At(0, 0, ev::Quorum{true, 1}));
+  before.push_back(Runs("vip", 1));
+  const ClusterTrace trace = TraceOf(files, before, events);
   std::string text;
   for (const Changes& changes : Diagnose(files, files.plan, trace)) {
     AddListed(text, changes.shown.id, "\n");
