@@ -9,12 +9,11 @@
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/bytes.h"
 #include "sim/kernel/network/options.h"
+#include "sim/kernel/shared/link_faults.h"
 
 namespace cmapsim {
 inline namespace kernel {
 namespace {
-
-constexpr uint32_t kMillion = 1'000'000;
 
 // Another node has this address.
 Link& LinkTo(int node, const Ip& ip) {
@@ -30,12 +29,8 @@ bool IsCut(int node, const Ip& to) {
   return MachineAt(node).down || MachineAt(NodeOf(to, node)).down || LinkTo(node, to).cut;
 }
 
-// A datagram is lost with any of its fragments.
-bool IsLost(const Link& link, size_t fragments, uint64_t& random) {
-  if (link.loss == 0) return false;
-  uint64_t arrives = kMillion;
-  while (fragments-- > 0) arrives = arrives * (kMillion - link.loss) / kMillion;
-  return DrawFrom(random) % kMillion < kMillion - arrives;
+auto DrawsOf(uint64_t& state) {
+  return [&state] { return DrawFrom(state); };
 }
 
 std::span<Datagram> UnderWay() {
@@ -47,11 +42,7 @@ bool ArrivesLater(const Datagram& one, const Datagram& other) {
 }
 
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
-  datagram.due = sent + link.latency;
-  if (link.jitter > 0) {
-    datagram.due += static_cast<Nanos>(DrawFrom(random) % (static_cast<uint64_t>(link.jitter) + 1));
-  }
-  if (link.ordered) link.last_due = datagram.due = std::max(datagram.due, link.last_due);
+  datagram.due = Arrival(link, sent, DrawsOf(random));
   if (TheNetwork().under_way == kMostDatagrams) return;  // lost, as on a network that is full
   datagram.order = ++TheNetwork().order;
   datagram.bytes = std::exchange(bytes, {});
@@ -85,7 +76,7 @@ bool Reaches(int node, const Ip& to) {
   const int other = NodeOf(to, node);
   if (other == node) return HasAddress(node, to);
   return other >= 0 && !IsOff(node) && !IsOff(other) && !IsCut(node, to) &&
-         LinkTo(node, to).loss < kMillion;
+         LinkTo(node, to).loss < kTotalLoss;
 }
 
 size_t MtuTo(int node, const Ip& to) {
@@ -104,21 +95,14 @@ size_t FragmentsOf(const DatagramHead& head) {
 }
 
 void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
-  constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate
   Link& link = LinkTo(node, head.to.ip);
   const size_t fragments = FragmentsOf(head);
   const size_t size = head.size + fragments * HeadersTo(head.to.ip);
   if (IsCut(node, head.to.ip)) return;
-  if (link.mtu != 0 && std::min<size_t>(size, kMtu) > link.mtu) return;
-  if (IsLost(link, fragments, TheNetwork().random)) return;
-  Nanos sent = TheClock().now;
-  if (link.rate != 0) {
-    if (link.busy_until > sent + kLongestQueue) return;
-    sent = std::max(sent, link.busy_until) + static_cast<Nanos>(size) * 8 * kSecond / link.rate;
-    link.busy_until = sent;
-  }
+  const auto sent = Departure(link, size, fragments, TheClock().now, DrawsOf(TheNetwork().random));
+  if (!sent) return;
   ++TheNetwork().carried;
-  Carry(link, sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
+  Carry(link, *sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
 }
 
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
@@ -132,7 +116,7 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   link.errors_until = std::max(link.errors_until, now) + interval;
   // Errors leave the draws for datagrams as they are.
   uint64_t random = ~TheNetwork().random + TheNetwork().order;
-  if (IsLost(link, 1, random)) return;
+  if (IsLost(link, 1, DrawsOf(random))) return;
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 
