@@ -19,6 +19,7 @@
 #include "sim/core/process/process.h"
 #include "sim/corosync/configuration.h"
 #include "sim/init/service/corosync_state.h"
+#include "sim/init/simulated_nodes.h"
 #include "sim/init/virtual_time.h"
 
 namespace cmapsim {
@@ -78,24 +79,21 @@ void EmptyMount(const Mount& mount) {
 
 }  // namespace
 
-OnNode::OnNode(int node) : before_(std::exchange(RunningThread().node, node)) {}
+OnNode::OnNode(int node) : before_(Backend().OwnNode()) { Backend().Enter(node); }
 
-OnNode::~OnNode() { RunningThread().node = before_; }
+OnNode::~OnNode() { Backend().Enter(before_); }
 
 void Node::PowerOn() {
   if (std::exchange(has_power_, true)) return;
   TheNetwork().nodes[static_cast<size_t>(index_)].off = false;
   TheNetwork().changed = true;
   Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
-  boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
+  boot = {.restarts = boot.restarts + 1, .at = WorldTime()};
 }
 
 pid_t Node::Fork() {
   PowerOn();
-  const int before = std::exchange(RunningThread().node, index_);  // the child inherits it
-  const pid_t pid = fork();
-  if (pid != 0) RunningThread().node = before;
-  return pid;
+  return Backend().Fork(index_);
 }
 
 void Node::StartCorosync(const CorosyncStart& start) {
@@ -108,7 +106,7 @@ void Node::StartCorosync(const CorosyncStart& start) {
 
 // The other processes end first, so that none of them sees the daemon go.
 void Node::SaveCoverage() {
-  for (const Thread* const thread : Threads()) {
+  for (const Thread* const thread : ThreadsOn(index_)) {
     if (thread->state == State::kFree || thread->process == corosync_.pid()) continue;
     kill(thread->process, SIGKILL);
   }
@@ -126,8 +124,7 @@ void Node::PowerOff(bool loses_unsynced) {
   }
   if (has_coverage_ && corosync_.running()) SaveCoverage();
   corosync_.Apply(ServiceAction::kKill);
-  // A process may start another one between two signals.
-  for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);
+  Backend().KillAll(index_);
   machine().frozen_until = 0;
   DevicesAt(index_).watchdog = {};
   DevicesAt(index_).halt = Halt::kNone;
@@ -135,18 +132,17 @@ void Node::PowerOff(bool loses_unsynced) {
   for (const Mount& mount : TheConfig().mounts) {
     if (mount.kind == Mount::kVolatile) EmptyMount(mount);
   }
-  loses_unsynced ? CallKernel(kLoseUnsynced) : sync();
+  Backend().SyncDisk(loses_unsynced);
 }
 
 void Node::WriteBack() const {
   const OnNode here(index_);
-  sync();
+  Backend().SyncDisk(/*loses_unsynced=*/false);
 }
 
 bool Node::Put(const PlannedFile& file) const {
   const OnNode here(index_);
-  std::error_code error;
-  std::filesystem::create_directories(std::filesystem::path(file.path).parent_path(), error);
+  Backend().MakeDirectories(std::filesystem::path(file.path).parent_path());
   unlink(file.path.c_str());  // the machine's may be a link, or one that the caller cannot read
   const int fd = open(file.path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, file.mode);
   if (fd < 0) return false;
@@ -157,6 +153,7 @@ bool Node::Put(const PlannedFile& file) const {
 
 void Node::FreezeUntil(Nanos instant) const {
   machine().frozen_until = std::max(machine().frozen_until, instant);
+  Backend().FollowMachine(index_);
 }
 
 std::string Node::Configuration() const {
@@ -172,15 +169,6 @@ void Node::Configure(const std::string& text) const {
 bool Node::HasFile(const std::string& path) const {
   const OnNode here(index_);
   return access(path.c_str(), F_OK) == 0;
-}
-
-std::vector<const Thread*> Node::Threads() const {
-  std::vector<const Thread*> threads;
-  for (const Thread& thread : UsedThreads()) {
-    if (thread.state != State::kFree && thread.node == index_ && thread.pid != RunningThread().pid)
-      threads.push_back(&thread);
-  }
-  return threads;
 }
 
 std::deque<Node> AllNodes() {

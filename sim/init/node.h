@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "sim/corosync/daemon_process.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/init/node_backend.h"
 #include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
@@ -64,8 +64,7 @@ class Node {
   // With the directories that lead to it. Returns false, and errno says why.
   [[nodiscard]] bool Put(const PlannedFile& file) const;
   [[nodiscard]] bool HasFile(const std::string& path) const;
-  // Those of other processes than the caller's.
-  [[nodiscard]] std::vector<const Thread*> Threads() const;
+  [[nodiscard]] std::vector<NodeProcess> Processes() const { return Backend().Processes(index_); }
 
   [[nodiscard]] int index() const { return index_; }
   [[nodiscard]] bool has_power() const { return has_power_; }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <cstddef>
 
 #include "sim/init/service/corosync_state.h"
@@ -13,7 +14,7 @@ inline namespace init {
 
 // A fence device has taken it, and carries it out even if the node that has asked is gone by then.
 struct PowerRequest {
-  Nanos due;  // 0: free
+  std::atomic<Nanos> due;  // 0: free; kNever: an agent fills it in
   int by;
   int target;
   FenceEffect effect;
@@ -37,10 +38,11 @@ struct Replication {
 };
 
 struct ClusterState {
+  Nanos real_start;  // of a cluster in real time, by CLOCK_MONOTONIC
   size_t steps_taken;
   Nanos changed_at;       // the power of a node, or the state of its pacemaker
   int failed_operations;  // that pacemaker has logged
-  int open_requests;
+  std::atomic<int> open_requests;
   std::array<PowerRequest, 256> requests;
   std::array<NodeStatus, kMostNodes> nodes;
   std::array<Replication, 32> replications;

@@ -45,6 +45,11 @@ constexpr Nanos kLongStart = 120 * kSecond;
 // pacemaker tries to fence a node ten times, each for a minute by default.
 constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
+void Close() {
+  Backend().Tick();
+  TheEnd().closed_at = WorldTime();
+}
+
 class ClusterSteps {
  public:
   ClusterSteps(ClusterScenario scenario, ProbeState* probe_states)
@@ -61,7 +66,7 @@ class ClusterSteps {
       return SwitchOff();
     }
     if (!plan_.cib.empty()) AwaitRest(kQuietAtStart);
-    formed_ = TheClock().now;
+    formed_ = WorldTime();
     Note(kNoNode, ev::Formed());
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
     if (plan_.rest_after_forming() >= kClusterTick) {
@@ -76,7 +81,7 @@ class ClusterSteps {
     }
     Pass(formed_ + plan_.until);
     for (const NodeSteps& node : nodes_) {
-      Await([&] { return node.held_until() <= TheClock().now; }, node.held_until());
+      Await([&] { return node.held_until() <= WorldTime(); }, node.held_until());
     }
     End();
     SwitchOff();
@@ -131,46 +136,45 @@ class ClusterSteps {
   // Returns whether it came true in time.
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
-      if (TheClock().now >= deadline) return false;
+      if (WorldTime() >= deadline) return false;
       Attend(deadline);
     }
     return true;
   }
   void Pass(Nanos deadline) {
-    while (TheClock().now < deadline) Attend(deadline);
+    while (WorldTime() < deadline) Attend(deadline);
   }
   void AwaitCommands() {
     Await([&] { return std::ranges::none_of(nodes_, &NodeSteps::has_awaited); },
-          TheClock().now + timing_.patience);
+          WorldTime() + timing_.patience);
   }
 
   // Waits for a daemon's log, and does what is due.
   void Attend(Nanos deadline) {
     std::vector<pollfd> logs;
-    deadline = std::min({deadline, next_tick_, power_.next_due()});
+    deadline = std::min({deadline, next_tick_, power_.next_due(), Backend().next_due()});
     for (const NodeSteps& node : nodes_) {
       logs.push_back({node.log(), POLLIN, 0});
       if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
     }
-    const Nanos left = std::max<Nanos>(deadline - TheClock().now, 1);
+    const Nanos left = std::max<Nanos>(deadline - WorldTime(), 1);
     const timespec timeout = {left / kSecond, left % kSecond};
     ppoll(logs.data(), logs.size(), &timeout, nullptr);
     for (int i = 0; i < plan_.size(); ++i) {
       At(i).GoOn();
       if (logs[static_cast<size_t>(i)].revents == 0) continue;
       At(i).ReadLog([&](Phase phase) {
-        last_phase_ = TheClock().now;
+        last_phase_ = WorldTime();
         if (awaited_ == nullptr || awaited_->when != phase) return;
         if (awaited_->at == 0 || Has(awaited_->at, i)) ++seen_;
       });
     }
-    if (TheScheduler().signals != signals_) Reap();
+    if (Backend().TakeNewsOfChildren()) Reap();
     power_.GoOn();
-    if (TheClock().now >= next_tick_) Tick();
+    if (WorldTime() >= next_tick_) Tick();
   }
 
   void Reap() {
-    signals_ = TheScheduler().signals;
     int status = 0;
     for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
       for (NodeSteps& node : nodes_) node.NoteChild(pid, status);
@@ -180,12 +184,13 @@ class ClusterSteps {
   }
 
   void Tick() {
-    if (TheConfig().tracks_syncs && TheClock().now >= next_write_back_) {
+    Backend().Tick();
+    if (TheConfig().tracks_syncs && WorldTime() >= next_write_back_) {
       next_write_back_ += kWriteBack;
       for (const Node& node : machines_) node.WriteBack();
     }
-    next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
-    if (formed_ == 0 && TheClock().now >= kLongStart && !plan_.cib.empty() &&
+    next_tick_ = (WorldTime() / kClusterTick + 1) * kClusterTick;
+    if (formed_ == 0 && WorldTime() >= kLongStart && !plan_.cib.empty() &&
         !std::exchange(is_overdue_, true))
       Note(kNoNode, ev::NotIdle());
     AskForReload();
@@ -199,8 +204,8 @@ class ClusterSteps {
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
       Note(kNoNode, ev::Twice{i, with});
     }
-    if (TheClock().now / kSecond != second_) {
-      second_ = TheClock().now / kSecond;
+    if (WorldTime() / kSecond != second_) {
+      second_ = WorldTime() / kSecond;
       carried_ = TheNetwork().carried;
     }
     // The token alone takes as many turns as the links allow.
@@ -208,7 +213,7 @@ class ClusterSteps {
     const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
     Note(kNoNode, ev::Storm{carried});
-    TheEnd().closed_at = TheClock().now;
+    Close();
     _exit(0);
   }
 
@@ -228,7 +233,7 @@ class ClusterSteps {
     for (Node& node : machines_)
       node.machine().head_start = Has(plan_.first, node.index()) ? kHeadStart : 0;
     NodeSet started = StartAtOnce(plan_.first);
-    if (started != 0) Pass(TheClock().now + kHeadStart);
+    if (started != 0) Pass(WorldTime() + kHeadStart);
     started |= StartAtOnce(~plan_.first);
     const auto has_formed = [&](int i) {
       const ProbeState& probe_state = At(i).probe_state();
@@ -240,7 +245,7 @@ class ClusterSteps {
              (plan_.talk == Talk::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
-                             TheClock().now + timing_.patience);
+                             WorldTime() + timing_.patience);
     if (!ended || Running() != started) return false;
     for (NodeSteps& node : nodes_) {
       if (node.runs()) node.SetKeys();
@@ -254,7 +259,7 @@ class ClusterSteps {
     if (step.when != Phase::kNone) {
       awaited_ = &step;
       seen_ = 0;
-      if (!Await([&] { return seen_ >= step.nth; }, TheClock().now + 3 * timing_.detect)) {
+      if (!Await([&] { return seen_ >= step.nth; }, WorldTime() + 3 * timing_.detect)) {
         Note(kNoNode, ev::Missed{number});
       }
       awaited_ = nullptr;
@@ -262,13 +267,13 @@ class ClusterSteps {
     if (step.settled) AwaitRest(kQuietAtStart, /*outlasts_watchdogs=*/true);
     const bool follows_forming =
         number == 0 && step.after == 0 && step.when == Phase::kNone && !step.settled;
-    Pass((follows_forming ? formed_ : TheClock().now) + step.wait);
+    Pass((follows_forming ? formed_ : WorldTime()) + step.wait);
   }
 
   void Take(const ClusterStep& step, int number) {
     Note(kNoNode, ev::Step{static_cast<size_t>(number)});
     TheCluster().steps_taken = static_cast<size_t>(number) + 1;
-    noticed_by_ = std::max(noticed_by_, TheClock().now + TimeToNotice(step));
+    noticed_by_ = std::max(noticed_by_, WorldTime() + TimeToNotice(step));
     failed_before_ = TheCluster().failed_operations;
     power_.Take(step);
     if (step.row().changes_network()) return ChangeLinks(plan_, step);
@@ -309,7 +314,7 @@ class ClusterSteps {
   void ChangeNodelist(const ClusterStep& step, int number) {
     if (step.verb == Verb::kRemove) {
       TakeOn(step.nodes, {.verb = Verb::kStop}, number);
-      Await([&] { return (Running() & step.nodes) == 0; }, TheClock().now + timing_.patience);
+      Await([&] { return (Running() & step.nodes) == 0; }, WorldTime() + timing_.patience);
     }
     unlisted_ = step.Unlisted(unlisted_);
     for (NodeSteps& node : nodes_) node.Unlist(unlisted_);
@@ -327,7 +332,7 @@ class ClusterSteps {
 
   bool IsCalm(Nanos since) {
     // A token that was lost before shows only when its timeout is over.
-    if (TheClock().now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
+    if (WorldTime() < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
     const NodeSet running = Running();
     return ForAllRunning([&](int i) {
       return !At(i).stops() && At(i).is_ready() &&
@@ -349,21 +354,21 @@ class ClusterSteps {
       return got;
     };
     for (int64_t before = -1; std::exchange(before, count()) != count();) {
-      if (Await(comes_true, TheClock().now + timing_.patience)) return;
+      if (Await(comes_true, WorldTime() + timing_.patience)) return;
     }
   }
 
   // Gives the cluster time to come back, and asks each node what it sees. `since`: no token can
   // have been lost later.
   bool ComesBack(Nanos since) {
-    const Nanos begin = TheClock().now;
+    const Nanos begin = WorldTime();
     while (Await([&] { return IsCalm(since); }, begin + timing_.patience)) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A process that is still joining would miss the last words of the others.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
-            TheClock().now + timing_.patience);
+            WorldTime() + timing_.patience);
       Note(kNoNode, ev::Look());
       ++looks_;
       for (NodeSteps& node : nodes_) node.Look(looks_);
@@ -380,15 +385,15 @@ class ClusterSteps {
       return StatusOfNode(i).is_busy || At(i).services().is_starting() ||
              (At(i).runs() && !At(i).is_ready());
     };
-    return TheClock().now >= since + quiet && !power_.is_busy() && plan_.Where(is_busy) == 0;
+    return WorldTime() >= since + quiet && !power_.is_busy() && plan_.Where(is_busy) == 0;
   }
 
   // Until no node is going to be reset or to boot, and pacemaker has nothing to do.
   Rest AwaitRest(Nanos quiet, bool outlasts_watchdogs = false) {
     const Nanos boots = kResetsOfLoop * 2 * std::max<Nanos>(plan_.boot, 0);
-    Nanos calm_at = TheClock().now;  // when corosync was last calm, or the power of a node changed
+    Nanos calm_at = WorldTime();  // when corosync was last calm, or the power of a node changed
     const auto is_unstable = [&] {
-      const Nanos now = TheClock().now;
+      const Nanos now = WorldTime();
       const bool is_calm = now >= last_phase_ + 2 * timing_.detect &&
                            ForAllRunning([&](int i) { return At(i).is_ready(); });
       if (is_calm || now < noticed_by_ || power_.is_busy()) calm_at = now;
@@ -398,7 +403,7 @@ class ClusterSteps {
       return IsAtRest(quiet + (outlasts_watchdogs ? power_.longest_timeout() : 0));
     };
     const bool is_over = Await([&] { return power_.has_loop() || is_at_rest() || is_unstable(); },
-                               std::max(noticed_by_, TheClock().now) + kLongestUnrest + boots);
+                               std::max(noticed_by_, WorldTime()) + kLongestUnrest + boots);
     if (power_.has_loop()) return Rest::kResetLoop;
     return !is_over ? Rest::kBusy : is_at_rest() ? Rest::kAtRest : Rest::kUnstable;
   }
@@ -414,7 +419,7 @@ class ClusterSteps {
       return;
     }
     if (Await([&] { return TheCluster().failed_operations != failed_before_; }, noticed_by_))
-      noticed_by_ = TheClock().now;
+      noticed_by_ = WorldTime();
   }
 
   Rest LookAtResources() {
@@ -442,11 +447,11 @@ class ClusterSteps {
       trouble = "a command has started a corosync";
     }
     if (trouble != nullptr) {
-      if (!awaits_rest) Pass(TheClock().now + 2 * timing_.detect);
+      if (!awaits_rest) Pass(WorldTime() + 2 * timing_.detect);
       return Note(kNoNode, ev::Unjudged{trouble});
     }
     const bool comes_back =
-        ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : TheClock().now);
+        ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());
     if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
     for (const NodeSteps& node : nodes_) node.ShowIfHanging();
     constexpr char kReordered[] =
@@ -499,7 +504,6 @@ class ClusterSteps {
   int seen_ = 0;
   int looks_ = 0;
   int failed_before_ = 0;  // ClusterState::failed_operations at the last step
-  uint64_t signals_ = 0;   // the scheduler's, which counts ends too, when it last looked for them
   Nanos second_ = 0;
   uint64_t carried_ = 0;  // when this second began
   uint64_t asked_ = 0;    // datagrams that steps have asked for
@@ -508,7 +512,7 @@ class ClusterSteps {
 }  // namespace
 
 int RunClusterSteps() {
-  RunningThread().node = kInitNode;
+  Backend().Enter(kInitNode);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   void* const probe_states = mmap(nullptr, sizeof(ProbeState) * kMostNodes, PROT_READ | PROT_WRITE,
                                   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -519,7 +523,7 @@ int RunClusterSteps() {
   }
   ClusterSteps(DecodeScenario(ScenarioOf(TheMemory())), static_cast<ProbeState*>(probe_states))
       .Run();
-  TheEnd().closed_at = TheClock().now;
+  Close();
   return 0;
 }
 

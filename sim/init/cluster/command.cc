@@ -70,12 +70,12 @@ class ProgramProcesses {
     int status = 0;
     for (pid_t pid = 0; !end_ && (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
       if (std::erase(own_, pid) == 0) {
-        if (status != 0) orphan_ = {status, TheClock().now};
+        if (status != 0) orphan_ = {status, WorldTime()};
         continue;
       }
       // A daemon can fail before the shell that has started it ends.
       constexpr Nanos kMoment = 10 * kMillisecond;
-      if (status == 0 && TheClock().now - orphan_.at < kMoment) status = orphan_.status;
+      if (status == 0 && WorldTime() - orphan_.at < kMoment) status = orphan_.status;
       if (status == 0) own_ = Children();
       if (status != 0 || own_.empty()) end_ = status;
     }
@@ -88,7 +88,7 @@ class ProgramProcesses {
  private:
   [[nodiscard]] std::vector<pid_t> Children() const {
     std::vector<pid_t> children;
-    for (pid_t pid = before_ + 1; pid <= TheProcesses().last_number; ++pid) {
+    for (pid_t pid = before_ + 1; pid <= Backend().LastPid(); ++pid) {
       siginfo_t ended = {};
       if (waitid(P_PID, static_cast<id_t>(pid), &ended, WEXITED | WNOHANG | WNOWAIT) == 0) {
         children.push_back(pid);
@@ -109,13 +109,13 @@ class ProgramProcesses {
 }  // namespace
 
 void BecomeCommand(int node, const std::string& command, Source source, int index) {
-  RunningThread().command = {.exists = true, .source = static_cast<int>(source), .index = index};
+  Backend().BeginCommand({.exists = true, .source = static_cast<int>(source), .index = index});
   RunningCommand running(node, source, index);
   setsid();  // `kill 0` reaches no other command
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   const bool is_program = source == Source::kProgram || source == Source::kService;
   if (is_program) prctl(PR_SET_CHILD_SUBREAPER, 1);
-  const pid_t before_shell = TheProcesses().last_number;
+  const pid_t before_shell = Backend().LastPid();
   // NOLINTNEXTLINE(cert-env33-c): the user's own command
   FILE* const shell = popen(("exec 2>&1; " + command).c_str(), "r");
   if (shell == nullptr) {

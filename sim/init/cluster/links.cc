@@ -61,6 +61,7 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   }
   TheNetwork().changed = true;
   for (int node = 0; node < plan.size(); ++node) {
+    Backend().FollowMachine(node);
     Note(node, ev::Reach{ReachOf(node)});
   }
 }

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstdlib>
 #include <iterator>
 #include <string_view>
@@ -20,6 +21,7 @@
 #include "sim/init/cluster/command.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
+#include "sim/init/simulated_nodes.h"
 #include "sim/init/virtual_time.h"
 #include "sim/plan/cluster/client_calls.h"
 #include "sim/plan/corosync/configuration_file.h"
@@ -36,7 +38,7 @@ NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& pr
       state_(probe_state) {}
 
 void NodeSteps::Take(const ClusterStep& step, int number) {
-  const Nanos end = TheClock().now + step.duration;
+  const Nanos end = WorldTime() + step.duration;
   if (step.is_about_part()) return InjectIntoParts(step);
   if (is_reset_ && step.has(StepRow::kIsCommand)) {
     Note(index_, ev::Remark{"is off, so the step does nothing there"});
@@ -81,8 +83,8 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       EndProbe();
       return StartProbe();
     case Verb::kSay:
-      state_.says += step.messages;
       state_.size = step.message_bytes;
+      std::atomic_ref(state_.says) += step.messages;
       if (has_probe()) kill(probe_, kWake);
       return;
     case Verb::kRun:
@@ -123,7 +125,7 @@ void NodeSteps::StopCorosync() {
 }
 
 void NodeSteps::AttendToServices() {
-  if (node_.machine().frozen_until > TheClock().now) return;
+  if (node_.machine().frozen_until > WorldTime()) return;
   services_.GoOn();
   const bool is_coordinator = StatusOfNode(index_).is_coordinator;
   if (!std::exchange(was_coordinator_, is_coordinator) && is_coordinator &&
@@ -173,7 +175,7 @@ void NodeSteps::Unlist(NodeSet nodes) {
 }
 
 bool NodeSteps::NeedsReload() const {
-  return has_old_nodelist_ && served_ && !stops_ && held_until() <= TheClock().now;
+  return has_old_nodelist_ && served_ && !stops_ && held_until() <= WorldTime();
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
@@ -234,7 +236,7 @@ void NodeSteps::StartProbe() {
 
 void NodeSteps::EndProbe() {
   if (!has_probe()) return;
-  kill(std::exchange(probe_, -1), SIGKILL);
+  Backend().Kill(std::exchange(probe_, -1));
   state_.members = 0;
   Note(index_, ev::Blind());
 }
@@ -250,7 +252,7 @@ void NodeSteps::StartPrograms() {
 // No supervisor starts a second copy, so one that has outlived its corosync has to end first.
 void NodeSteps::StartDuePrograms() {
   std::erase_if(due_programs_, [this](int index) {
-    if (ThreadOfProgram(index) != nullptr) return false;
+    if (ProcessOfProgram(index)) return false;
     services_.StartLog(/*follows_controller=*/false);
     Run(scenario_.plan.ProgramsOf(index_).at(static_cast<size_t>(index)), Source::kProgram, index,
         false);
@@ -258,26 +260,27 @@ void NodeSteps::StartDuePrograms() {
   });
 }
 
-const Thread* NodeSteps::ThreadOfProgram(int index) const {
+std::optional<NodeProcess> NodeSteps::ProcessOfProgram(int index) const {
   const PlannedCommand command = {
       .exists = true, .source = static_cast<int>(Source::kProgram), .index = index};
-  for (const Thread* const thread : node_.Threads()) {
-    if (thread->command == command && !thread->runs_init) return thread;
+  for (const NodeProcess& process : node_.Processes()) {
+    if (process.command == command) return process;
   }
-  return nullptr;
+  return std::nullopt;
 }
 
 void NodeSteps::KillProgram(int index) {
   due_programs_.erase(index);
   // A process may start another one between two signals.
-  while (const Thread* const left = ThreadOfProgram(index)) {
+  while (const auto left = ProcessOfProgram(index)) {
     killed_programs_.insert(index);
     Note(index_, ev::Signal{Source::kProgram, index, SIGKILL, left->program.data()});
-    kill(left->process, SIGKILL);
+    Backend().Kill(left->pid);
   }
 }
 
 void NodeSteps::Kill(bool loses_unsynced) {
+  Backend().Halt(index_);  // so none of its processes records an event after this one
   Note(index_, ev::Kill());
   StatusOfNode(index_).is_killed = planned_.member;
   StatusOfNode(index_).fed_at = 0;
@@ -404,16 +407,19 @@ void NodeSteps::NoteEndOfCorosync() {
 }
 
 void NodeSteps::GoOn() {
-  if (paused_until_ == 0 || paused_until_ > TheClock().now) return;
+  if (Backend().FollowMachine(index_) && paused_until_ != 0)
+    node_.corosync().Apply(ServiceAction::kStop);
+  if (paused_until_ == 0 || paused_until_ > WorldTime()) return;
   paused_until_ = 0;
   node_.corosync().Apply(ServiceAction::kContinue);
+  if (held_until() > WorldTime()) Backend().Halt(index_);
 }
 
 void NodeSteps::LookForSpinning() {
   // A daemon that has much to do does not wait either, but it reads or writes every few calls.
   constexpr uint64_t kIdleCalls = 50;
-  if (held_until() > TheClock().now || Spinning() < kClusterTick) spinning_ = 0;
-  if (held_until() > TheClock().now || Spinning(kIdleCalls) < kClusterTick) return;
+  if (held_until() > WorldTime() || Spinning() < kClusterTick) spinning_ = 0;
+  if (held_until() > WorldTime() || Spinning(kIdleCalls) < kClusterTick) return;
   spinning_ += kClusterTick;
   if (spinning_ != kSecond) return;
   const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;
@@ -421,17 +427,17 @@ void NodeSteps::LookForSpinning() {
 }
 
 void NodeSteps::NoteSpin(Nanos duration, Spin spin) const {
-  if (const Thread* const thread = SpinningThread(0))
+  if (const Thread* const thread = SpinningThread(index_, node_.corosync().pid(), 0))
     OfferStop(StopReason::kSpin, static_cast<int>(thread - UsedThreads().data()));
   Note(index_, ev::Spins{duration, spin});
 }
 
 void NodeSteps::ShowIfHanging() const {
-  if (!runs() || held_until() > TheClock().now) return;
-  for (const Thread* const thread : node_.Threads()) {
+  if (!runs() || held_until() > WorldTime()) return;
+  for (const Thread* const thread : ThreadsOn(index_)) {
     const bool is_idle = thread->call == SYS_epoll_wait || thread->call == SYS_epoll_pwait;
     if (thread->number == node_.corosync().pid() && !is_idle && !thread->stopped &&
-        thread->state == State::kWaits && thread->deadline > TheClock().now + kClusterTick) {
+        thread->state == State::kWaits && thread->deadline > WorldTime() + kClusterTick) {
       OfferStop(StopReason::kHang, static_cast<int>(thread - UsedThreads().data()));
     }
   }
@@ -448,26 +454,13 @@ Nanos NodeSteps::held_until() const {
   return std::max(paused_until_, node_.machine().frozen_until);
 }
 
-const Thread* NodeSteps::SpinningThread(uint64_t idle_calls) const {
-  const Thread* longest = nullptr;
-  if (!runs()) return longest;
-  for (const Thread* const thread : node_.Threads()) {
-    const bool busy = thread->awaits == kNothing || (thread->awaits & kBusy) != 0;
-    if (thread->process != node_.corosync().pid() || thread->stopped || !busy) continue;
-    if (thread->work.idle < idle_calls) continue;
-    if (longest == nullptr || thread->waited < longest->waited) longest = thread;
-  }
-  return longest;
-}
-
 Nanos NodeSteps::Spinning(uint64_t idle_calls) const {
-  const Thread* const thread = SpinningThread(idle_calls);
-  return thread == nullptr ? 0 : TheClock().now - thread->waited;
+  return runs() ? Backend().Spinning(index_, node_.corosync().pid(), idle_calls) : 0;
 }
 
 bool NodeSteps::HasForeignDaemon() const {
-  return !runs() && std::ranges::any_of(node_.Threads(), [](const Thread* thread) {
-    return thread->program.data() == std::string_view("corosync");
+  return !runs() && std::ranges::any_of(node_.Processes(), [](const NodeProcess& process) {
+    return process.program.data() == std::string_view("corosync");
   });
 }
 

@@ -51,7 +51,7 @@ class NodeSteps {
   void ReadLog(const std::function<void(Phase)>& on_phase);
   void NoteChild(pid_t pid, int status);
   void NoteEndOfCorosync();
-  // Ends a pause that is over.
+  // Ends a pause or a freeze that is over.
   void GoOn();
   // At each tick.
   void AttendToServices();
@@ -81,8 +81,6 @@ class NodeSteps {
   [[nodiscard]] bool HasForeignDaemon() const;
 
  private:
-  // The daemon's thread that has not waited for the longest time, or null.
-  [[nodiscard]] const Thread* SpinningThread(uint64_t idle_calls) const;
   void Start(const ClusterStep& step);
   // corosync, the programs, and only the services that are wanted.
   void StartWanted(const ClusterStep& step);
@@ -96,8 +94,8 @@ class NodeSteps {
   void EndProbe();
   void StartPrograms();
   void StartDuePrograms();
-  // Null: the program does not run.
-  [[nodiscard]] const Thread* ThreadOfProgram(int index) const;
+  // Nothing: the program does not run.
+  [[nodiscard]] std::optional<NodeProcess> ProcessOfProgram(int index) const;
   void KillProgram(int index);
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);

@@ -11,12 +11,12 @@ inline namespace init {
 
 void PowerControl::LetBoot(int node) {
   if (Has(dead_, node) || plan_.boot == kNeverBoots) return;
-  StatusOfNode(node).boots_at = TheClock().now + plan_.boot;
+  StatusOfNode(node).boots_at = WorldTime() + plan_.boot;
 }
 
 void PowerControl::Reset(int node, PowerCause cause, bool boots, int by, const std::string& who) {
   has_reset_ = true;
-  TheCluster().changed_at = TheClock().now;
+  TheCluster().changed_at = WorldTime();
   StatusOfNode(node).boots_at = 0;
   NodeDevices& devices = DevicesAt(node);
   const bool is_asked = std::exchange(devices.is_reset_asked, false) ||
@@ -51,7 +51,7 @@ void PowerControl::CarryOut(const PowerRequest& request) {
 }
 
 void PowerControl::GoOn() {
-  const Nanos now = TheClock().now;
+  const Nanos now = WorldTime();
   for (PowerRequest& request : TheCluster().requests) {
     if (TheCluster().open_requests == 0) break;
     if (request.due == 0 || request.due > now) continue;

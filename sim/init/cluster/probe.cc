@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstring>
 #include <span>
 #include <string>
@@ -269,7 +270,7 @@ class Probe {
 
   // Returns when it has more to say.
   Nanos Speak() {
-    const Nanos now = TheClock().now;
+    const Nanos now = WorldTime();
     if (!Has(state_.group, own.node)) return now + kHour;
     if (std::exchange(own.has_news, false) || now >= next_) {
       if (state_.look == 0) owed_ = pace_.in_a_row;
@@ -278,7 +279,7 @@ class Probe {
     for (int i = 0; i < kBetweenDispatches; ++i) {
       if (state_.says > 0) {
         if (!Say(state_.size, 0)) return now + kReconnect;
-        --state_.says;
+        --std::atomic_ref(state_.says);
       } else if (owed_ > 0) {
         if (!Say(0, 0)) return now + kReconnect;
         --owed_;
@@ -294,10 +295,10 @@ class Probe {
 
   void Await(Nanos instant) {
     const bool has_read = std::exchange(got_, state_.got) != state_.got;
-    if (has_read && TheNodes().count > kMostNodesWithoutPause && instant > TheClock().now) {
-      Sleep(std::min(kBetweenReads, instant - TheClock().now));
+    if (has_read && TheNodes().count > kMostNodesWithoutPause && instant > WorldTime()) {
+      Sleep(std::min(kBetweenReads, instant - WorldTime()));
     }
-    const Nanos left = std::max<Nanos>(instant - TheClock().now, 0);
+    const Nanos left = std::max<Nanos>(instant - WorldTime(), 0);
     const timespec timeout = {left / kSecond, left % kSecond};
     sigset_t none;
     sigemptyset(&none);

@@ -38,14 +38,14 @@ constexpr std::string_view kResourceMetadata = R"(<?xml version="1.0"?>
 
 // pacemaker asks for the metadata as a user who may not reach the installation of cmapsim.
 std::string FenceScript(bool of_storage) {
-  const std::string agent = kAgentProgram;
+  const std::string agent = Backend().agent_program();
   return "#!/bin/sh\n[ -x " + agent + " ] && exec " + agent +
          (of_storage ? " fence --method=storage" : " fence") + " \"$@\"\necho '" +
          FenceMetadata(of_storage) + "'\n";
 }
 
 std::string ResourceScript() {
-  return std::string("#!/bin/sh\n[ \"$1\" = meta-data ] || exec ") + kAgentProgram +
+  return std::string("#!/bin/sh\n[ \"$1\" = meta-data ] || exec ") + Backend().agent_program() +
          " resource \"$1\"\necho '" + std::string(kResourceMetadata) + "'\n";
 }
 
@@ -84,8 +84,9 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   };
   const OnNode here(node.index());
   std::error_code error;
-  std::filesystem::create_directories(std::filesystem::path(kAgentProgram).parent_path(), error);
-  std::filesystem::create_symlink(TheConfig().init.view(), kAgentProgram, error);
+  const char* const agent = Backend().agent_program();
+  Backend().MakeDirectories(std::filesystem::path(agent).parent_path());
+  std::filesystem::create_symlink(TheConfig().init.view(), agent, error);
   put("/usr/sbin/fence_cmapsim", FenceScript(/*of_storage=*/false));
   // Heuristics of a quorum device use it, and so does crm.
   constexpr char kPing[] = "/usr/bin/ping";
@@ -95,7 +96,7 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   };
   if ((!plan.cib.empty() || plan.qnetd >= 0) && !has_own(plan.files) &&
       !has_own(plan.nodes[static_cast<size_t>(node.index())].files)) {
-    put(kPing, std::string("#!/bin/sh\nexec ") + kAgentProgram + " ping \"$@\"\n");
+    put(kPing, std::string("#!/bin/sh\nexec ") + agent + " ping \"$@\"\n");
   }
   if (plan.cib.empty()) return;
   for (const std::filesystem::path& path : std::vector<std::filesystem::path>(
@@ -122,7 +123,7 @@ int RunAgent(std::span<char* const> words) {
 PartFault AwaitFault(const ClusterPlan& plan, std::string_view id, std::string_view operation) {
   for (;; Sleep(kSecond)) {
     const PartFault fault =
-        FaultAfter(plan, TheCluster().steps_taken, id, operation, RunningThread().node);
+        FaultAfter(plan, TheCluster().steps_taken, id, operation, Backend().OwnNode());
     if (!fault.hangs) return fault;
   }
 }
@@ -142,14 +143,14 @@ int MachineNamed(const std::string& name) {
 
 bool Reaches(int machine) {
   return !TheNetwork().nodes[static_cast<size_t>(machine)].off &&
-         !StatusOfNode(machine).is_killed && Has(ReachOf(RunningThread().node), machine);
+         !StatusOfNode(machine).is_killed && Has(ReachOf(Backend().OwnNode()), machine);
 }
 
 int CountAnswering(std::string_view hosts) {
   int count = 0;
   while (!hosts.empty()) {
     const std::string host(TakeTo(hosts, " ,"));
-    if (host.empty() || MachineAt(RunningThread().node).down) continue;
+    if (host.empty() || MachineAt(Backend().OwnNode()).down) continue;
     const int machine = MachineNamed(host);
     count += machine < 0 || Reaches(machine) ? 1 : 0;
   }

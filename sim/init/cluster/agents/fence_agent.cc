@@ -102,8 +102,8 @@ class FenceAgent {
   }
   void Tell(FenceEffect effect, const std::string& text) const {
     bool& is_asked = DevicesAt(target_).is_reset_asked;
-    const bool is_step = RunningThread().command.is_step();
-    Note(RunningThread().node, ev::Fence{target_, effect, is_asked || is_step, text});
+    const bool is_step = Backend().OwnCommand().is_step();
+    Note(Backend().OwnNode(), ev::Fence{target_, effect, is_asked || is_step, text});
     if (is_step) is_asked = effect == FenceEffect::kReboot || effect == FenceEffect::kOff;
   }
   int FailToFence(const std::string& why) {
@@ -154,7 +154,7 @@ class FenceAgent {
     const bool switches_on = effect == FenceEffect::kOn;
     if (method == "storage") {
       // As with the reservations of SCSI.
-      if (!switches_on && StatusOfNode(RunningThread().node).lacks_storage)
+      if (!switches_on && StatusOfNode(Backend().OwnNode()).lacks_storage)
         return FailToFence("its own key is gone");
       StatusOfNode(target_).lacks_storage = !switches_on;
       Tell(switches_on ? FenceEffect::kStorageOn : FenceEffect::kStorageOff, given_["resource"]);
@@ -178,25 +178,32 @@ class FenceAgent {
 
   int SwitchPower(FenceEffect effect) {
     auto& requests = TheCluster().requests;
-    const auto request = std::ranges::find(requests, 0, &PowerRequest::due);
+    // In real time, the agents of a fence race run at once.
+    auto* const request = std::ranges::find_if(requests, [](PowerRequest& one) {
+      Nanos free = 0;
+      return one.due.compare_exchange_strong(free, kNever);
+    });
     if (request == requests.end()) return FailToFence("the device is busy");
-    const Nanos due = TheClock().now + std::max(Seconds("duration"), Nanos{1});
-    *request = {due, RunningThread().node, target_, effect};
+    const Nanos due = WorldTime() + std::max(Seconds("duration"), Nanos{1});
+    request->by = Backend().OwnNode();
+    request->target = target_;
+    request->effect = effect;
+    request->due = due;
     ++TheCluster().open_requests;
     Tell(effect, given_["resource"]);
-    Sleep(due - TheClock().now);
+    Sleep(due - WorldTime());
     while (request->due == due) Sleep(kMillisecond);
     return 0;
   }
 
   int AwaitDump() {
-    const Nanos end = TheClock().now + Seconds("timeout");
+    const Nanos end = WorldTime() + Seconds("timeout");
     const auto dumps = [&] {
       return StatusOfNode(target_).has_crashed &&
              TheNetwork().nodes[static_cast<size_t>(target_)].off;
     };
     for (; !dumps(); Sleep(kSecond)) {
-      if (TheClock().now >= end) return FailToFence("the node writes no dump");
+      if (WorldTime() >= end) return FailToFence("the node writes no dump");
     }
     Tell(FenceEffect::kNothing, given_["resource"]);
     return 0;

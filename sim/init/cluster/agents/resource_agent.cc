@@ -77,13 +77,13 @@ class ResourceAgent {
  private:
   [[nodiscard]] bool LacksStorageFor(const std::string& action) const {
     constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
-    return StatusOfNode(RunningThread().node).lacks_storage &&
+    return StatusOfNode(Backend().OwnNode()).lacks_storage &&
            (action == "start" || action == "monitor") &&
            std::ranges::any_of(kOfStorage,
                                [&](auto type) { return resource_.agent.ends_with(type); });
   }
 
-  void Tell(ResourceChange change, int node = RunningThread().node) const {
+  void Tell(ResourceChange change, int node = Backend().OwnNode()) const {
     const int promoted = NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0);
     Note(node, ev::Resource{change, InstanceIn(instance_),
                             NumberInVariable("OCF_RESKEY_CRM_meta_clone_max", 1), promoted,
@@ -178,7 +178,7 @@ class ResourceAgent {
     }
     std::string score = std::to_string(leads ? row_.promoted_score : row_.unpromoted_score);
     for (const auto& [node, given] : resource_.scores) {
-      if (node == MachineAt(RunningThread().node).name.data()) score = given;
+      if (node == MachineAt(Backend().OwnNode()).name.data()) score = given;
     }
     SetScore(action == "stop" ? "" : score);
     return kOcfSuccess;
@@ -199,7 +199,7 @@ class ResourceAgent {
     auto& all = TheCluster().replications;
     const auto before =
         static_cast<size_t>(std::count_if(plan_.resources.data(), &resource_, is_hana));
-    return HanaInstance{all.at(before % all.size()), RunningThread().node,
+    return HanaInstance{all.at(before % all.size()), Backend().OwnNode(),
                         IsTrueInCib(OrElse(Parameter("PREFER_SITE_TAKEOVER"), "true")),
                         IsTrueInCib(Parameter("AUTOMATED_REGISTER"))};
   }
@@ -211,7 +211,7 @@ class ResourceAgent {
     const bool is_ping = row_.kind == StandInRow::kPing;
     int number = runs ? NumberInVariable("OCF_RESKEY_multiplier", 1) : 0;
     if (is_ping && runs) number *= CountAnswering(Parameter("host_list"));
-    if (row_.kind == StandInRow::kInterface && MachineAt(RunningThread().node).down) number = 0;
+    if (row_.kind == StandInRow::kInterface && MachineAt(Backend().OwnNode()).down) number = 0;
     const std::string value =
         OrElse(Parameter(runs ? "active_value" : "inactive_value"), std::to_string(number));
     const std::string last = file_ + "=";

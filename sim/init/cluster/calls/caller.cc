@@ -58,7 +58,7 @@ bool HasFirstNode(std::string_view words) {
   constexpr Nanos kOfDevice = 10 * kSecond;
   const Nanos of_device = std::min(timeout, kOfDevice);
   const int watchdog = open("/dev/watchdog", O_WRONLY);
-  for (; TheClock().now <= fed_at + timeout; Sleep(std::min(kSecond, of_device / 2))) {
+  for (; WorldTime() <= fed_at + timeout; Sleep(std::min(kSecond, of_device / 2))) {
     auto seconds = static_cast<int>(of_device / kSecond);
     ioctl(watchdog, WDIOC_SETTIMEOUT, &seconds);
   }
@@ -115,8 +115,7 @@ void BecomeWatchdogFeeder(int node, Nanos timeout) {
       if ((words = Carry(wait)).starts_with("CS_")) _exit(0);
     }
     if (Carry(ask) != "CS_OK quorate=1") continue;
-    if (std::exchange(fed_at, TheClock().now) == 0 && fork() == 0)
-      BecomeMultiplexer(fed_at, timeout);
+    if (std::exchange(fed_at, WorldTime()) == 0 && fork() == 0) BecomeMultiplexer(fed_at, timeout);
   }
   _exit(0);
 }

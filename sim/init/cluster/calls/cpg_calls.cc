@@ -8,6 +8,7 @@
 
 #include "sim/init/cluster/calls/connection.h"
 #include "sim/init/cluster/corosync_types.h"
+#include "sim/init/node_backend.h"
 #include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -134,7 +135,7 @@ std::string CallCpg(const ClientCall& call) {
   }
   // libcpg would repeat a leave without any pause until the join has been delivered.
   const auto is_own = [](const Address& one) {
-    return one.node == MachineAt(RunningThread().node).id && std::cmp_equal(one.pid, getpid());
+    return one.node == MachineAt(Backend().OwnNode()).id && std::cmp_equal(one.pid, getpid());
   };
   while (call.function == "cpg_leave" && joining && GetMembers(cpg, *joining, members) == CS_OK &&
          std::ranges::none_of(members, is_own)) {

@@ -23,7 +23,7 @@ void NodeServices::StartOne(const SystemdUnit& unit) {
   const Service service = unit.service;
   State& state = StateOf(service);
   if (!std::exchange(state.is_wanted, false) || state.process != 0) return;
-  const Nanos now = TheClock().now;
+  const Nanos now = WorldTime();
   if (state.starts == 0 || now > state.counted_since + unit.start_interval)
     state = {.counted_since = now};
   ++state.starts;
@@ -71,13 +71,12 @@ std::optional<Service> NodeServices::ServiceOfStage() const {
 
 std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service) const {
   std::set<pid_t> found;
-  for (const Thread* const thread : node_.Threads()) {
-    const PlannedCommand& command = thread->command;
-    if (!command.exists || thread->runs_init) continue;
+  for (const auto& [pid, command, program] : node_.Processes()) {
+    if (!command.exists) continue;
     const auto source = static_cast<Source>(command.source);
     if (service ? source == Source::kService && static_cast<Service>(command.index) == *service
                 : source == Source::kProgram) {
-      found.insert(thread->process);
+      found.insert(pid);
     }
   }
   return {found.begin(), found.end()};
@@ -87,7 +86,7 @@ void NodeServices::EnterNextStage() {
   stage_ = static_cast<Stage>(static_cast<int>(stage_) + 1);
   if (stage_ == Stage::kDown) return;
   const std::optional<Service> service = ServiceOfStage();
-  stage_ends_ = TheClock().now + (service ? UnitOf(*service).stop_timeout : kUsualUnitTimeout);
+  stage_ends_ = WorldTime() + (service ? UnitOf(*service).stop_timeout : kUsualUnitTimeout);
   for (const pid_t process : ProcessesOf(service)) {
     kill(process, SIGTERM);
     if (service) return;  // a daemon ends its children itself
@@ -104,7 +103,7 @@ void NodeServices::AwaitSbd() {
     awaits_sbd_ = false;
     return StartOne(UnitOf(Service::kPacemaker));
   }
-  if (sbd_timeout_ == 0 || TheClock().now < sbd_started_ + sbd_timeout_) return;
+  if (sbd_timeout_ == 0 || WorldTime() < sbd_started_ + sbd_timeout_) return;
   awaits_sbd_ = false;
   Note(node_.index(), ev::SbdTimesOut{sbd_timeout_});
   for (const pid_t process : ProcessesOf(Service::kSbd)) kill(process, SIGTERM);
@@ -114,7 +113,7 @@ void NodeServices::GoOn() {
   if (awaits_sbd_) AwaitSbd();
   while (shuts_down() && stage_ != Stage::kDown) {
     const std::vector<pid_t> left = ProcessesOf(ServiceOfStage());
-    if (!left.empty() && TheClock().now < stage_ends_) return;
+    if (!left.empty() && WorldTime() < stage_ends_) return;
     for (const pid_t process : left) kill(process, SIGKILL);
     EnterNextStage();
   }
@@ -127,7 +126,7 @@ void NodeServices::NoteChild(pid_t pid, int status) {
     state.process = 0;
     if (unit.service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/false);
     if (unit.service == Service::kSbd) awaits_sbd_ = false;
-    const Nanos at = TheClock().now + unit.restart_delay;
+    const Nanos at = WorldTime() + unit.restart_delay;
     const bool is_limited =
         state.starts >= unit.most_starts && at <= state.counted_since + unit.start_interval;
     if (!is_stopped_ && !shuts_down() && !is_limited && unit.RestartsAfter(WEXITSTATUS(status)))
@@ -156,7 +155,7 @@ bool NodeServices::TakeEndOfShutdown() {
 const SystemdUnit* NodeServices::TakeRestart() {
   for (const SystemdUnit& unit : kUnits) {
     State& state = StateOf(unit.service);
-    if (state.restart_at == 0 || TheClock().now < state.restart_at) continue;
+    if (state.restart_at == 0 || WorldTime() < state.restart_at) continue;
     state.restart_at = 0;
     state.is_wanted = true;
     if (unit.corosync != SystemdUnit::kIndependent)

@@ -27,7 +27,7 @@ void SetCoordinator(int node, bool is_it) {
 }
 
 void FollowController(int node, const ControllerState& state) {
-  TheCluster().changed_at = TheClock().now;
+  TheCluster().changed_at = WorldTime();
   StatusOfNode(node).is_busy = state.is_busy;
   if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
 }
@@ -37,10 +37,7 @@ void FollowController(int node, const ControllerState& state) {
 void FollowFencing(int node, const ClusterEvent& event, std::set<int>& terminated) {
   if (const auto* request = event.If<ev::FenceRequest>()) {
     TheDevices().has_message_of_step = false;
-    const auto is_step = [&](const Thread& thread) {
-      return thread.process == request->client && thread.command.is_step();
-    };
-    if (std::ranges::any_of(UsedThreads(), is_step))
+    if (Backend().CommandOf(request->client).is_step())
       DevicesAt(request->target).is_reset_asked = true;
   } else if (const auto* wanted = event.If<ev::FenceWanted>()) {
     const bool is_asked = wanted->reason == FenceReason::kOfAdministrator;
@@ -99,7 +96,7 @@ void StartSystemLog(Node& node, bool follows_controller) {
 }
 
 void NotePacemaker(int node, bool runs) {
-  TheCluster().changed_at = TheClock().now;
+  TheCluster().changed_at = WorldTime();
   StatusOfNode(node).is_busy = runs;
   SetCoordinator(node, false);
 }

@@ -1,0 +1,19 @@
+// Nodes whose processes run on cmapsim's kernel, which keeps a table of all their threads.
+#pragma once
+
+#include <vector>
+
+#include "sim/init/node_backend.h"
+
+namespace cmapsim {
+inline namespace init {
+
+[[nodiscard]] NodeBackend& SimulatedBackend();
+
+// Those of other processes than the caller's. The table is empty for a real node.
+[[nodiscard]] std::vector<const Thread*> ThreadsOn(int node);
+// The daemon's thread that has not waited for the longest time, or null.
+[[nodiscard]] const Thread* SpinningThread(int node, pid_t daemon, uint64_t idle_calls);
+
+}  // namespace init
+}  // namespace cmapsim
