@@ -156,6 +156,7 @@ std::vector<NamespaceKind> KindsFor(Tenant tenant) {
   // A privileged process needs no user namespace, and in one root would lose access to other users'
   // files.
   if (tenant == Tenant::kProgram) return {kAll, kAllButProcesses, kOfUser, kOfUserButProcesses};
+  if (tenant == Tenant::kCluster) return {kOfUser};
   // A daemon is better without root's real rights. But a privileged container may refuse user
   // namespaces, and allow root the others.
   std::vector kinds = {kOfUser, kOfUserButProcesses};

@@ -22,6 +22,9 @@ enum class Tenant {
   // The same on the machine's clock. They always have processes of their own, because no world
   // translates their signals. So /proc stays as it was: containers seldom allow a new one.
   kDaemon,
+  // The nodes of a cluster on the machine's clock, which run the user's commands. They always have
+  // a user namespace, processes and a /proc of their own.
+  kCluster,
 };
 
 enum class NamespaceKind {

@@ -57,8 +57,9 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
 }
 
 // Sends the result of `body`, and ends the process.
-[[noreturn]] void AnswerFromInside(int answer, const std::function<std::string()>& body) {
-  const auto entered = EnterSandbox();
+[[noreturn]] void AnswerFromInside(int answer, const std::function<std::string()>& body,
+                                   Tenant tenant) {
+  const auto entered = EnterSandbox(tenant);
   _exit(WriteAll(answer, entered ? "." + body() : "!" + entered.error()) ? 0 : 1);
 }
 
@@ -75,19 +76,19 @@ ErrorOr<void> EnterSandbox(Tenant tenant) {
   EndLike(AwaitSandbox(*sandbox));
 }
 
-std::optional<std::string> SandboxUnavailable() {
-  if (auto run = RunInSandbox([] { return std::string(); }); !run) return run.error();
+std::optional<std::string> SandboxUnavailable(Tenant tenant) {
+  if (auto run = RunInSandbox([] { return std::string(); }, tenant); !run) return run.error();
   return std::nullopt;
 }
 
-ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body) {
+ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body, Tenant tenant) {
   std::array<int, 2> answer;
   if (pipe2(answer.data(), O_CLOEXEC) != 0) return Refused(SystemError("pipe").value());
   const pid_t pid = fork();
   if (pid < 0) return Refused(SystemError("fork").value());
   if (pid == 0) {
     close(answer[0]);
-    AnswerFromInside(answer[1], body);
+    AnswerFromInside(answer[1], body, tenant);
   }
   close(answer[1]);
   const std::string text = ReadAll(answer[0]).value_or("");
