@@ -19,6 +19,7 @@ cc_binary(
     deps = [
         "//sim/corosync",
         "//sim/init/service",
+        "//sim/sandbox",
         "@system//:dl",
     ],
 )

@@ -2,6 +2,7 @@
 //
 //   cmapsim-first [PROGRAM ARGUMENT...]     # ARGUMENT: from argv[0] on
 //   cmapsim-cluster
+//   cmapsim-real-cluster                    # without the kernel: real/real_nodes.h
 //
 // Under another name it is also the agent of pacemaker (sim/init/cluster/agents/agents.h).
 //
@@ -13,11 +14,14 @@
 #include "sim/init/cluster/cluster_steps.h"
 #include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_init.h"
+#include "sim/init/real/real_nodes.h"
 
 int main(int argc, char** argv) {
   const std::string_view role = argv[0];
   if (role == "cmapsim-cluster") return cmapsim::RunClusterSteps();
   if (role == cmapsim::kAgentProgram) return cmapsim::RunAgent({argv + 1, argv + argc});
+  if (role == "cmapsim-real-cluster") return cmapsim::RunRealCluster();
+  if (role == cmapsim::kRealAgentProgram) return cmapsim::RunRealAgent({argv + 1, argv + argc});
   if (role == cmapsim::kCorosyncRole && argc == 3) {
     return cmapsim::ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
   }

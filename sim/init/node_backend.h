@@ -1,5 +1,5 @@
 // What the nodes of the first process run on: cmapsim's kernel (simulated_nodes.h), or Linux's
-// namespaces and the machine's clock (real/real_nodes.h). All else in sim/init is the same for both.
+// namespaces and the machine's clock (real/real_nodes.h). All else is the same for both.
 //
 //   if (Backend().Fork(node) == 0) ...
 //   WorldTime() >= deadline

@@ -176,8 +176,9 @@ IsolatedStart World::FirstProcess() const {
   } else if (const auto* const exec = std::get_if<ExecEntry>(&spec_.entry)) {
     add({"cmapsim-first", exec->program});
     add(exec->arguments);
-  } else if (std::holds_alternative<ClusterEntry>(spec_.entry)) {
+  } else if (const auto* const cluster = std::get_if<ClusterEntry>(&spec_.entry)) {
     add({"cmapsim-cluster"});
+    if (cluster->is_real) first = {init, {"cmapsim-real-cluster"}, spec_.variables};
   } else {
     add({"cmapsim-first"});
   }

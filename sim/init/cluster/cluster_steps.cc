@@ -183,6 +183,24 @@ class ClusterSteps {
     }
   }
 
+  // `index`: in the plan's `once`.
+  void LookForFile(size_t index) {
+    const auto look = [&] {
+      return plan_.Where([&](int node) {
+        return machines_[static_cast<size_t>(node)].HasFile(plan_.once[index]);
+      });
+    };
+    NodeSet with = look();
+    if (with != with_file_[index] && std::popcount(with) > 1) {
+      // Real nodes may hand the file over while they are looked at, unless they stand still.
+      for (int node = 0; node < plan_.size(); ++node) Backend().Halt(node);
+      with = look();
+      for (NodeSteps& node : nodes_) node.GoOn();
+    }
+    if (std::exchange(with_file_[index], with) != with && std::popcount(with) > 1)
+      Note(kNoNode, ev::Twice{index, with});
+  }
+
   void Tick() {
     Backend().Tick();
     if (TheConfig().tracks_syncs && WorldTime() >= next_write_back_) {
@@ -198,12 +216,7 @@ class ClusterSteps {
       node.AttendToServices();
       node.LookForSpinning();
     }
-    for (size_t i = 0; i < plan_.once.size(); ++i) {
-      const NodeSet with = plan_.Where(
-          [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
-      if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
-      Note(kNoNode, ev::Twice{i, with});
-    }
+    for (size_t i = 0; i < plan_.once.size(); ++i) LookForFile(i);
     if (WorldTime() / kSecond != second_) {
       second_ = WorldTime() / kSecond;
       carried_ = TheNetwork().carried;

@@ -419,7 +419,9 @@ void NodeSteps::LookForSpinning() {
   // A daemon that has much to do does not wait either, but it reads or writes every few calls.
   constexpr uint64_t kIdleCalls = 50;
   if (held_until() > WorldTime() || Spinning() < kClusterTick) spinning_ = 0;
-  if (held_until() > WorldTime() || Spinning(kIdleCalls) < kClusterTick) return;
+  // A real daemon may have waited for a processor during a tick.
+  if (held_until() > WorldTime() || Spinning(kIdleCalls) < std::max(kClusterTick, spinning_))
+    return;
   spinning_ += kClusterTick;
   if (spinning_ != kSecond) return;
   const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;

@@ -1,6 +1,6 @@
-// What a link does to a packet: the kernel of a world and the router of a real cluster share it.
+// What a link does to a packet. The kernel and the router of real nodes (sim/init/real) share it.
 //
-//   if (const auto sent = Departure(link, size, 1, now, random)) due = Arrival(link, *sent, random);
+//   if (auto sent = Departure(link, size, 1, now, random)) due = Arrival(link, *sent, random);
 #pragma once
 
 #include <algorithm>

@@ -46,6 +46,9 @@ enum class Rest : uint8_t { kAtRest, kResetLoop, kBusy, kUnstable };
 // So many resets of one node, with no step between them, are a loop.
 inline constexpr int kResetsOfLoop = 3;
 
+// A shorter delay of a real process is no event. The clauses allow for it.
+inline constexpr Nanos kNotableDelay = 100 * kMillisecond;
+
 // The exit statuses of a shell whose command does not run.
 inline constexpr int kCannotStart = 126;
 inline constexpr int kNotFound = 127;

@@ -8,6 +8,8 @@
 //   TEXT(name, end)      the same, but it may contain a secret of the CIB
 
 // Of the first process.
+EVENT(RealTime, "real-time", )  // the run has real processes, on the machine's clock
+EVENT(Delayed, "delayed", NUMBER(Nanos, duration))  // a busy machine has held one of them up
 EVENT(Formed, "formed", )      // the plan's time begins
 EVENT(NotIdle, "not-idle", )   // it is long overdue, because pacemaker is still busy
 EVENT(Unformed, "unformed", )  // it never will
