@@ -22,6 +22,7 @@ struct ClusterTrace {
   [[nodiscard]] const ClusterEvent* First(EventKind kind) const;
   // The instant at which the plan's time begins.
   [[nodiscard]] Nanos formed() const;
+  [[nodiscard]] bool is_real() const { return First(EventKind::kRealTime) != nullptr; }
   // Those whose ids match the glob (clauses.h).
   [[nodiscard]] std::vector<ev::Finding> findings(const std::string& glob = "*") const;
   [[nodiscard]] std::string NameOf(int node) const;

@@ -15,8 +15,9 @@ inline namespace cluster {
 ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
   const ClusterPlan& plan = case_.plan;
   for (const PlannedNode& node : plan.nodes) trace_.names.push_back(node.name);
-  for (JudgeMaker* const make : {MakeDaemonJudge, MakeCommandJudge, MakeCallJudge, MakeReloadJudge,
-                                 MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakePowerJudge})
+  for (JudgeMaker* const make :
+       {MakeRealTimeJudge, MakeDaemonJudge, MakeCommandJudge, MakeCallJudge, MakeReloadJudge,
+        MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakePowerJudge})
     judges_.push_back(make(all_));
   if (plan.talk == Talk::kNone) verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");
   if (plan.cib.empty()) {
@@ -47,6 +48,7 @@ void ClusterJudge::Read(std::string_view lines) {
       continue;
     }
     Take(*event);
+    TakeSimulatedEffects(*event);
     const auto* const log = event->If<ev::Log>();
     if (const auto says = log ? MeaningOfLog(log->line) : std::nullopt) Take({*event, *says});
   }
@@ -57,6 +59,18 @@ void ClusterJudge::Take(const ClusterEvent& event) {
   all_.recoveries.Take(event);
   for (const auto& judge : judges_) judge->Take(event);
   for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
+}
+
+// Each comes as early as it can, since it only excuses what follows.
+void ClusterJudge::TakeSimulatedEffects(const ClusterEvent& event) {
+  const auto* const step = event.If<ev::Step>();
+  if (step == nullptr && event.kind != EventKind::kFormed) return;
+  for (auto [at, end] = case_.simulated_effects.equal_range(step ? step->index + 1 : 0); at != end;
+       ++at) {
+    ClusterEvent effect = at->second;
+    effect.at = event.at;
+    Take(effect);
+  }
 }
 
 void ClusterJudge::Finish(const RunEnding& ending) {

@@ -44,6 +44,7 @@ class ClusterJudge {
 
  private:
   void Take(const ClusterEvent& event);
+  void TakeSimulatedEffects(const ClusterEvent& event);
   void Keep(ClusterEvent event);
 
   Judging all_;

@@ -13,6 +13,9 @@ void Verdicts::Find(TimeAndNode at, const std::string& id, const std::string& te
   if (IsSuspended(ClauseOfId(id)) || !ids_.insert(id).second) return;
   if (std::ranges::any_of(allowed_, [&](const std::string& glob) { return MatchesId(glob, id); })) {
     events_.emplace_back(at, ev::Allowed{id, "allowed: " + id + " " + text});
+  } else if (const auto doubt = doubts_.find(ClauseOfId(id)); doubt != doubts_.end()) {
+    return LeaveOut(at, Omission::kAsked, std::string(doubt->first), id + " (" + text + ")",
+                    doubt->second);
   } else {
     events_.emplace_back(at,
                          ev::Finding{at.node == kNoNode ? nodes : nodes | Only(at.node), id, text});
@@ -56,6 +59,12 @@ void Verdicts::Suspend(Nanos at, const std::string& clauses, const std::string& 
   }
   if (suspended_.size() == before) return;
   LeaveOut({at}, what.empty() ? Omission::kInapplicable : Omission::kPartial, clauses, what, why);
+}
+
+void Verdicts::Doubt(std::string_view clauses, const std::string& why) {
+  for (const ClusterClause& clause : ClusterClauses()) {
+    if (NamesClause(clauses, clause.id)) doubts_.emplace(clause.id, why);
+  }
 }
 
 bool AffectsLog(const ev::Effect& done) {

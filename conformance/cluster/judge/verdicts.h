@@ -76,6 +76,12 @@ class Verdicts {
   // why. Without `what` they are inapplicable, and the last line does not mention them.
   void Suspend(Nanos at, const std::string& clauses, const std::string& why,
                const std::string& what = {});
+  // From now on a finding of these clauses may have another cause. It is then left out, with its
+  // text, and the run is not judged.
+  void Doubt(std::string_view clauses, const std::string& why);
+  void EndDoubt(std::string_view clauses) {
+    std::erase_if(doubts_, [&](const auto& doubt) { return NamesClause(clauses, doubt.first); });
+  }
   [[nodiscard]] bool IsSuspended(std::string_view clause) const {
     return suspended_.contains(clause);
   }
@@ -98,6 +104,7 @@ class Verdicts {
   std::set<std::string> ids_;
   std::set<std::string> noted_;
   std::set<std::string_view> suspended_;
+  std::map<std::string_view, std::string> doubts_;  // by clause
   std::vector<ClusterEvent> events_;
   std::optional<ClusterTrouble> trouble_;
 };
@@ -111,6 +118,9 @@ struct ClusterCase {
   int own_lines = 0;                      // of those, how many are from the plan's `configuration`
   std::vector<std::string> secrets = {};  // of the CIB
   ScriptReader read_script = [](const std::string&) { return std::nullopt; };
+  // For a run in real time, where no kernel records what commands do: the effects and signals of
+  // a simulated run, by the number of steps before them.
+  std::multimap<size_t, ClusterEvent> simulated_effects = {};
 };
 
 // What all judges of one run share.
@@ -143,6 +153,7 @@ class EventJudge {
 };
 
 using JudgeMaker = std::unique_ptr<EventJudge>(Judging& all);
+JudgeMaker MakeRealTimeJudge;  // which findings of a real run may have another cause
 JudgeMaker MakeMembersJudge;   // quorum and members
 JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)
 JudgeMaker MakeTimeJudge;      // when memberships change, and how soon

@@ -20,7 +20,8 @@ std::string LineOfSearch(const ClusterResults& results) {
   if (results.findings() == 0) found = expected + rare == 0 ? "nothing found" : "nothing new found";
   const std::string partial =
       fmt::format("; the end of {} is not judged", Count(results.partial, "run"));
-  return found + " in " + Count(results.runs, "run") +
+  return found + " in " + Count(results.runs, "run") + (results.is_real ? " in real time" : "") +
+
          (expected == 0 ? "" : ", beside " + Count(expected, "known defect")) +
          (rare == 0 ? "" : "; " + Count(rare, "rare finding") + " did not come again") +
          (results.partial == 0 ? "" : partial);
@@ -31,6 +32,7 @@ std::string LineOfSearch(const ClusterResults& results) {
 std::vector<ClauseResult> ClusterResults::AddRun(const ClusterTrace& trace) {
   std::vector<ClauseResult> results = ResultsOfClauses(trace, glob);
   ++runs;
+  is_real = trace.is_real();
   partial += ResultsOfClauses(trace, "members.return").at(0).is_judged() ? 0 : 1;
   skipped += VerdictOfRun(results) == Verdict::kSkipped ? 1 : 0;
   for (const ClauseResult& result : results) {
@@ -39,7 +41,8 @@ std::vector<ClauseResult> ClusterResults::AddRun(const ClusterTrace& trace) {
     sum.judged += result.is_judged() ? 1 : 0;
     if (!result.is_judged()) sum.why = result.why;
   }
-  omitted = FormatOmissions(trace, results);
+  if (!is_real || skipped == 0 || VerdictOfRun(results) == Verdict::kSkipped)
+    omitted = FormatOmissions(trace, results);
   return results;
 }
 
@@ -52,6 +55,9 @@ int64_t ClusterResults::findings() const {
 }
 
 std::string ClusterResults::WhyNotComplete() const {
+  // Such a run may have had a finding, and no other run repeats it.
+  if (is_real && skipped > 0 && trouble.empty())
+    return "in " + Count(skipped, "run") + ", " + omitted;
   if (!trouble.empty() || runs == 0 || skipped < runs || !table.rows.empty()) return trouble;
   return "in each run, " + omitted;
 }
@@ -109,7 +115,10 @@ std::string FormatClusterCauses(const ClusterResults& results) {
   std::vector<ClusterCause> causes = results.causes;
   std::ranges::stable_sort(causes, std::less(), &ClusterCause::counts);
   for (const ClusterCause& cause : causes) {
-    text += fmt::format("\n{}, in {}\n  {}\n", cause.id, Count(cause.runs, "run"), cause.detail);
+    const std::string runs = results.is_real
+                                 ? fmt::format("{} of {}", cause.runs, Count(results.runs, "run"))
+                                 : Count(cause.runs, "run");
+    text += fmt::format("\n{}, in {}\n  {}\n", cause.id, runs, cause.detail);
     if (!cause.known.empty()) text += "  known: " + cause.known + "\n";
     if (cause.is_by_chance) {
       text +=
@@ -123,6 +132,8 @@ std::string FormatClusterCauses(const ClusterResults& results) {
     }
     text += "  replay: " + cause.replay + "\n";
     if (cause.counts() && !cause.debug.empty()) text += "  debug: " + cause.debug + "\n";
+    if (cause.counts() && !cause.real_time.empty())
+      text += "  in real time: " + cause.real_time + "\n";
   }
   return text;
 }

@@ -20,6 +20,7 @@ struct ClusterCause : Finding {
   std::vector<std::string> report;       // lines of the daemon
   std::string replay;                    // a command
   std::string debug;                     // the same in gdb
+  std::string real_time;                 // and on the real kernel and clock
   std::vector<int64_t> numbers;          // of the runs, from 0, among those of all shards
   int64_t example = 0;                   // the number of the run that its plan comes from
   std::vector<std::string> fixed_plans;  // among them
@@ -41,6 +42,7 @@ struct ClusterResults {
   uint64_t seed = 1;
   std::string glob = "*";  // of the ids that count
   int64_t runs = 0;
+  bool is_real = false;  // they are of one plan, in real time
   std::map<std::string_view, ClauseRuns> clauses = {};
   std::vector<ClusterCause> causes = {};            // by id
   int64_t partial = 0;                              // runs whose end was not judged

@@ -1,0 +1,68 @@
+// In real time, a busy machine, the limits of a real node, or a command whose effects nobody has
+// seen can cause what the clauses forbid. Such a finding is not judged.
+#include <fmt/format.h>
+
+#include "conformance/cluster/judge/verdicts.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// These have bounds of a few tenths of a second, or rest on the order in which events are recorded.
+constexpr char kOfTime[] =
+    "quorum.stale,members.prompt,members.stable,daemon.spin,daemon.storm,program.exit,"
+    "command.expected";
+// A lost token is a failure that the plan does not have. Only a crash is a defect even then.
+constexpr char kOfFailures[] =
+    "quorum.*,members.*,reload.*,group.*,daemon.exit,daemon.hang,resource.*,fencing.*";
+
+class RealTimeJudge : public EventJudge {
+ public:
+  using EventJudge::EventJudge;
+
+  void Take(const ClusterEvent& event) override {
+    if (event.kind == EventKind::kRealTime) {
+      is_real_ = true;
+      verdicts_.Doubt("resource.outage", "in real time it depends on this machine's processors");
+    }
+    if (!is_real_) return;
+    // Starting all nodes at once keeps any small machine busy.
+    if (event.kind == EventKind::kFormed && !may_lose_token_) verdicts_.EndDoubt(kOfTime);
+    if (const auto* const delayed = event.If<ev::Delayed>()) OnDelay(delayed->duration);
+    const auto* const runs = event.If<ev::Runs>();
+    if ((runs != nullptr && runs->source != Source::kService) ||
+        (event.kind == EventKind::kStep && StepOf(event).verb == Verb::kRun)) {
+      verdicts_.Doubt("daemon.exit", "in real time, a command may have ended it unseen");
+      verdicts_.Suspend(event.at, "program.crash",
+                        "in real time only the status of a command is seen", "program.crash");
+    }
+    // Commands run with LC_ALL=C.
+    if (const auto* const output = event.If<ev::Output>();
+        output != nullptr && output->line.find("Read-only file system") != std::string::npos) {
+      verdicts_.Doubt("command.expected,program.exit",
+                      "a command has written to a directory that is read-only on a real node");
+    }
+  }
+
+ private:
+  void OnDelay(Nanos duration) {
+    const std::string why = fmt::format("the machine is busy, and has delayed a process by {} ms",
+                                        duration / kMillisecond);
+    verdicts_.Doubt(kOfTime, why);
+    if (duration < case_.rules.timing.token / 5) return;
+    may_lose_token_ = true;
+    verdicts_.Doubt(kOfFailures, why);
+  }
+
+  bool is_real_ = false;
+  bool may_lose_token_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeRealTimeJudge(Judging& all) {
+  return std::make_unique<RealTimeJudge>(all);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
