@@ -251,6 +251,7 @@ sh_test(
     "cluster_failures_test",
     "cluster_invariants_test",
     "cluster_pacemaker_test",
+    "cluster_real_time_test",
     "cluster_runs_test",
     "cluster_summary_test",
     "cluster_units_test",

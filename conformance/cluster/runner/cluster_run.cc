@@ -27,6 +27,7 @@
 #include "sim/corosync/build.h"
 #include "sim/corosync/configuration.h"
 #include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/sandbox/sandbox.h"
 #include "sim/world/environment.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
@@ -42,6 +43,10 @@ constexpr std::string_view kLogging =
     "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
     "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
     "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
+
+// Root of a user namespace may have neither a real-time priority nor knet's large buffers.
+constexpr std::string_view kWithoutPrivileges =
+    "system {\n  sched_rr: no\n  allow_knet_handle_fallback: yes\n}\n";
 
 std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
   std::vector<std::string> variables = ProgramEnvironment({});
@@ -65,15 +70,18 @@ constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .output_limit = kDefaultOutputLimit};
 
 // The cost of a run grows about as the cube of its nodes.
-RunBounds BoundsFor(const ClusterPlan& plan) {
+RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   RunBounds bounds = kClusterBounds;
   if (plan.size() > 24) bounds.real_limit_ns = kHour;
+  if (builds.real_time) bounds.real_limit_ns = 0;
   return bounds;
 }
 
-ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const CorosyncBuild& build,
+ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                 const std::string& configuration) {
-  auto setup = SetUpCorosync(build, configuration + std::string(kLogging));
+  auto setup = SetUpCorosync(builds.first, std::string(configuration)
+                                               .append(kLogging)
+                                               .append(builds.real_time ? kWithoutPrivileges : ""));
   if (!setup) return setup;
   // A later nodelist changes the nodes of the first.
   const auto members =
@@ -103,6 +111,31 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
     file.content = std::move(*content);
   }
   return {};
+}
+
+// For ClusterCase::simulated_effects. Fails if that run cannot be judged, as without a program.
+ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan& plan,
+                                                              Builds builds,
+                                                              const PlanSource& source) {
+  std::multimap<size_t, ClusterEvent> effects;
+  const auto run_step = std::ranges::find(plan.steps, Verb::kRun, &ClusterStep::verb);
+  const bool has_programs =
+      plan.qnetd >= 0 || plan.Where([&](int node) { return !plan.ProgramsOf(node).empty(); }) != 0;
+  if (run_step == plan.steps.end() && !has_programs && plan.oracles.empty()) return effects;
+  builds.real_time = false;
+  const auto run = RunCluster(plan, builds, {.source = source});
+  if (!run) return Error(run.error());
+  if (run->trouble)
+    return Error("not judged: the simulated run has stopped: " + run->trouble->line);
+  // A real command may be quicker than the steps, so an effect counts from the first command on.
+  const size_t first = has_programs ? 0 : static_cast<size_t>(run_step - plan.steps.begin()) + 1;
+  size_t steps = 0;
+  for (const ClusterEvent& event : run->trace.events) {
+    if (event.kind == EventKind::kStep) ++steps;
+    if (event.kind != EventKind::kEffect && event.kind != EventKind::kSignal) continue;
+    for (size_t before = first; before <= steps; ++before) effects.emplace(before, event);
+  }
+  return effects;
 }
 
 }  // namespace
@@ -138,6 +171,14 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   if (options.corosync != kMachinesCorosync) builds.words = " --corosync=" + word(options.corosync);
   if (has_other) builds.words += " --other=" + word(options.other);
   builds.words += WritableWords();
+  if (options.real_time) {
+    if (!WritableDirectories().empty())
+      return Error("--real-time changes no file of the machine; expected no --writable");
+    if (const auto why = SandboxUnavailable(Tenant::kCluster)) return Error("--real-time: " + *why);
+    builds.real_time = true;
+    builds.has_coverage = false;
+    builds.words += " --real-time";
+  }
   return CheckWritable().map([&] { return builds; });
 }
 
@@ -164,7 +205,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                const ClusterRunOptions& options) {
   const auto configuration = ConfigurationFor(plan, builds);
   if (!configuration) return Error(configuration.error());
-  const auto corosync = SetupFor(plan, builds.first, *configuration);
+  const auto corosync = SetupFor(plan, builds, *configuration);
   if (!corosync) return Error(corosync.error());
   ClusterCase judged = {plan, RulesOf(plan, *configuration), options.source};
   for (size_t i = 0; i < plan.nodes.size(); ++i) judged.files.push_back(corosync->FileOf(i));
@@ -183,6 +224,11 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
       SetUpStack(plan, ConfigurationFile(*configuration).settings(), corosync->nodes);
   if (!stack) return Error(stack.error());
   judged.secrets = stack->secrets;
+  if (builds.real_time) {
+    auto effects = SimulatedEffects(plan, builds, options.source);
+    if (!effects) return Error(effects.error());
+    judged.simulated_effects = std::move(*effects);
+  }
   ClusterJudge judge(judged);
   size_t read = 0;
   const auto follow = [&](std::string_view events) {
@@ -194,16 +240,19 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   };
   StackReader stacks(judge, follow, NameOfDaemon(builds), options.debugger);
   WorldSpec spec = {
-      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(), .disks = plan.disks},
+      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(),
+                            .disks = plan.disks,
+                            .is_real = builds.real_time},
       .variables = VariablesOfNodes(builds.first),
       .corosync = *corosync,
-      .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
+      .files = {.changes =
+                    options.is_single && !builds.real_time ? FileSpec::kNodes : FileSpec::kPrivate,
                 .shared = plan.shared,
                 .daemons = {builds.other.daemon},
                 .tracks_syncs = plan.loses_unsynced()},
-      .bounds = BoundsFor(plan),
+      .bounds = BoundsFor(plan, builds),
       .recording = {.logs = options.logs},
-      .watcher = &stacks};
+      .watcher = builds.real_time ? nullptr : &stacks};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
                               .daemons = {builds.first.daemon, builds.other.daemon},
@@ -234,8 +283,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (world) follow(world->trace);
   const RunEnding ending = world ? world->ending : RunEnding();
   if (ending.limit == RunLimit::kRealTime) {
-    judge.GiveUp("the run takes more than " + FormatDuration(BoundsFor(plan).real_limit_ns) +
-                 " of real time");
+    judge.GiveUp("the run takes more than " +
+                 FormatDuration(BoundsFor(plan, builds).real_limit_ns) + " of real time");
   }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());

@@ -21,6 +21,7 @@ inline namespace cluster {
 struct BuildOptions {
   std::string corosync = kMachinesCorosync;
   std::string other = {};  // empty: the same
+  bool real_time = false;
 };
 
 struct Builds {
@@ -30,6 +31,7 @@ struct Builds {
   // corosync can be built without these.
   bool has_udpu = true;
   bool has_coverage = false;  // one is built with --coverage
+  bool real_time = false;     // they run without the simulator
   std::string sha256 = {};    // of the first daemon
   std::string words = {};     // the options that name them, each after a space
 };

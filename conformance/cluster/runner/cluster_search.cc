@@ -169,6 +169,7 @@ class Searcher {
       results_.trouble = cause.id + " is flaky";
     }
     cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
+    cause.real_time = RealTimeCommandOf(cause.smallest, builds_, cause.path);
     const std::string head =
         Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay +
                   (cause.debug.empty() ? "" : "\ndebug: " + cause.debug));

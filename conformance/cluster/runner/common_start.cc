@@ -34,8 +34,9 @@ bool IsAtRest(int place, const ClusterPlan& plan) {
 
 // A checkpoint has neither the log of calls, nor what was synced, nor the machine's files.
 bool CanHaveCheckpoints(const WorldSpec& spec) {
-  return spec.files.changes == FileSpec::kPrivate && WritableDirectories().empty() &&
-         spec.files.coverage.empty() && !spec.files.tracks_syncs && !spec.recording.logs;
+  return !std::get<ClusterEntry>(spec.entry).is_real && spec.files.changes == FileSpec::kPrivate &&
+         WritableDirectories().empty() && spec.files.coverage.empty() && !spec.files.tracks_syncs &&
+         !spec.recording.logs;
 }
 
 }  // namespace

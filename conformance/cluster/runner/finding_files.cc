@@ -7,11 +7,13 @@
 #include <span>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/runner/real_time/refusals.h"
 #include "conformance/cluster/shown/picture.h"
 #include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/cluster/services.h"
+#include "sim/world/files/writable.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -101,9 +103,15 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
   return FormatSeconds(finding.at - trace.formed()) + "s" + (process.empty() ? node : process);
 }
 
+std::string RealTimeCommandOf(const ClusterPlan& plan, const Builds& builds,
+                              const std::string& path) {
+  if (builds.real_time || !WritableDirectories().empty() || !CheckRealTime(plan)) return {};
+  return OwnCommand() + " cluster --real-time --runs=5" + builds.words + " " + AbsoluteWord(path);
+}
+
 std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
                            const std::string& options, const std::string& plan) {
-  if (IsOfConfiguration(trace, finding)) return {};
+  if (IsOfConfiguration(trace, finding) || trace.is_real()) return {};
   return OwnCommand() + " cluster --gdb=" + ShellWord(DebugPlaceOf(trace, finding)) + options +
          " " + AbsoluteWord(plan);
 }

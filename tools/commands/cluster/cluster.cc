@@ -1,5 +1,7 @@
 // cmapsim cluster: takes a cluster of real corosync daemons through trouble, on one virtual clock.
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
@@ -15,6 +17,7 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
+#include "conformance/cluster/runner/real_time/refusals.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/shown/table_text.h"
@@ -86,7 +89,9 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
 // Each is tried with this one run.
 void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const ClusterTrace& trace,
                  const Builds& builds) {
-  if ((plan.cib.empty() && plan.sbd.empty()) || options.debug.any() || Interrupted()) return;
+  if ((plan.cib.empty() && plan.sbd.empty()) || options.debug.any() || builds.real_time ||
+      Interrupted())
+    return;
   const auto files = UserFilesOf(plan, builds);
   if (!files || options.search.clause != "*") return;
   const std::vector<Changes> found = Diagnose(*files, plan, trace);
@@ -148,6 +153,9 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
     Inform("cmapsim: what happened: " + RowOfFailure("", trace, "*").course);
   SayDebugCommands(options, trace, replay);
+  if (const std::string command = RealTimeCommandOf(plan, builds, replay.plan);
+      found && !command.empty() && replay.plan != "-" && !options.debug.any())
+    Inform("cmapsim: in real time: " + command);
   SayKnown(trace.findings(options.search.clause), builds);
   SayResults(options, run, results);
   SayRemedies(options, plan, trace, builds);
@@ -160,7 +168,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   } else {
     const Nanos end = trace.events.empty() ? 0 : trace.events.back().at;
     Inform("cmapsim: finished, " + outcome + ", after " + RoundedDuration(end - trace.formed()) +
-           " of virtual time" + left_out);
+           (trace.is_real() ? " of real time" : " of virtual time") + left_out);
   }
   if (Interrupted()) return kInterruptedStatus;
   return found ? kFinding : verdict == Verdict::kSkipped ? kTrouble : kConforms;
@@ -285,21 +293,38 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
   return status;
 }
 
-// Stops at the first run with a finding or a trouble, and shows only that one.
+// In real time each run differs by itself, and none can be repeated. So all are made, and counted.
+ErrorOr<int> CountRealRuns(const SearchOptions& search, const ClusterPlanFile& file,
+                           const Builds& builds, const ClusterSearchEnd& end) {
+  ClusterResults results = end.results;
+  const std::string version = VersionOf(builds);
+  for (ClusterCause& cause : results.causes) {
+    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), cause.id, version))
+      cause.known = known->reason;
+  }
+  std::string text = fmt::format("corosync {}: {}\n{}\n", version, builds.first.daemon,
+                                 FormatClusterCauses(results));
+  for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
+  return TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), text);
+}
+
+// A simulation stops at the first run with a finding or a trouble, and shows only that one.
 ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                         const Builds& builds) {
   const SearchOptions& search = options.search;
   const auto configuration = ConfigurationFor(file.plan, builds);
   if (!configuration) return Error(configuration.error());
   const Timing timing = RulesOf(file.plan, *configuration).timing;
-  const auto plan_of = [&](int64_t run) { return VariedPlan(file.plan, timing, run); };
+  const auto plan_of = [&](int64_t run) {
+    return VariedPlan(file.plan, timing, builds.real_time ? 0 : run);
+  };
   const int64_t usual = search.limits.duration > 0 ? kMostRuns : 1;
   const std::string folder = search.findings + "/runs-" +
                              Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
                              search.ShardSuffix();
   ClusterSearchEnd end = RunClusterSearch({.clause = search.clause,
-                                           .stops_at_finding = true,
-                                           .stops_at_trouble = true,
+                                           .stops_at_finding = !builds.real_time,
+                                           .stops_at_trouble = !builds.real_time,
                                            .limits = search.limits,
                                            .folder = folder},
                                           builds,
@@ -313,6 +338,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
     if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
       results.trouble = kept.error();
   }
+  if (builds.real_time) return CountRealRuns(search, file, builds, end);
   auto status = TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), "");
   const bool is_found = !results.causes.empty();
   const bool has_stopped = !Interrupted() && (is_found || !results.trouble.empty());
@@ -362,6 +388,14 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   if (options.debug.any() && (is_table || !is_one_run)) {
     return Error(
         "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
+  }
+  if (search.builds.real_time) {
+    if (is_table || options.debug.any() || !options.log.empty()) {
+      return Error(
+          "--real-time runs one plan; the table of failures, --gdb, --core and --world-log need "
+          "the simulator");
+    }
+    if (auto able = CheckRealTime(plan, file->source); !able) return Error(able.error());
   }
   if (!builds) return Error(builds.error());
   if (auto named = CheckOracleGlob(search.clause, plan); !named) return Error(named.error());

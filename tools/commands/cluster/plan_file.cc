@@ -107,7 +107,8 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
 }
 
 // False only if a whole run shows that no command does.
-bool MayRegisterDevice(const ClusterPlan& plan, const Builds& builds) {
+bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
+  builds.real_time = false;  // only the simulator sees it
   const auto run = RunCluster(plan, builds);
   return !run || run->trouble ||
          std::ranges::any_of(run->trace.events, [](const ClusterEvent& event) {

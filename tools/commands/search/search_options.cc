@@ -62,6 +62,12 @@ constexpr OptionRow kOptionRows[] = {
        line.AddOption("--other", "BUILD", o.builds.other,
                       "A second build, for nodes with `build: other`");
      }},
+    {kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddFlag("--real-time", o.builds.real_time,
+                    "Run the plan without the simulator: with real processes in namespaces, on the "
+                    "real network stack and clock. --runs then makes all runs, and counts");
+     }},
     {kChecks | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--clause", "GLOB", o.clause,
@@ -93,8 +99,7 @@ constexpr OptionRow kOptionRows[] = {
        line.AddOption("--runs", "N", o.runs,
                       "Run this many times until something is found; after the first run the "
                       "moment of the steps, the DC and the random numbers vary. In a table: the "
-                      "runs of each "
-                      "row that may race (default: 100 more in all)")
+                      "runs of each row that may race (default: 100 more in all)")
            .InRange(1, kMostRuns);
      }},
     {kFuzzers | kRunCluster,

@@ -1,0 +1,15 @@
+// Which plans can run with real processes on the machine's clock (sim/init/real).
+#pragma once
+
+#include "conformance/cluster/plan_source.h"
+#include "sim/core/error_or.h"
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// The error names the first part of the plan that only the simulator can do.
+[[nodiscard]] ErrorOr<void> CheckRealTime(const ClusterPlan& plan, const PlanSource& source = {});
+
+}  // namespace cluster
+}  // namespace cmapsim
