@@ -281,7 +281,7 @@ class Check {
 void AddCheckOptions(CommandLine& command, CheckOptions& options) {
   command.OnlyFor(command.forms().usual);
   AddTargetOptions(command, options.target);
-  command.AlsoFor(kCheckClusters, {"--corosync", "--writable"});
+  command.AlsoFor(kCheckClusters, {"--corosync", "--corosync-library-dir", "--writable"});
   command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
                     "Service to run against (default: both)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,

@@ -214,7 +214,8 @@ Command AddShrink(CommandLine& line) {
   shrink.AddOption(
       "--c-program", "PATH", options->c_program,
       "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
-  shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--writable", "--clause", "--output"});
+  shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
+                                  "--clause", "--output"});
   shrink.SetFooter(
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"

@@ -1,5 +1,6 @@
 #include "conformance/cluster/runner/cluster_run.h"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -19,11 +20,14 @@
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
 #include "conformance/fixed/read_file.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
+#include "sim/core/text.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/configuration.h"
 #include "sim/plan/cluster/cluster_scenario.h"
@@ -113,6 +117,31 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   return {};
 }
 
+// `option`: the one that has given the directories.
+ErrorOr<CorosyncBuild> WithLibraries(CorosyncBuild build, const std::string& option,
+                                     const std::string& directories) {
+  if (directories.empty()) return build;
+  std::vector<std::string> all;
+  for (const auto& directory : SplitAt(directories, ':')) {
+    std::error_code error;
+    all.push_back(std::filesystem::canonical(directory, error));
+    if (error) return Error(fmt::format("{}={}: {}", option, directory, error.message()));
+  }
+  build.libraries = fmt::format("{}{}{}", fmt::join(all, ":"), build.libraries.empty() ? "" : ":",
+                                build.libraries);
+  // Otherwise the machine's libraries would pass in their place.
+  const auto loaded =
+      OutputOf({build.daemon}, {"LD_TRACE_LOADED_OBJECTS=1", "LD_LIBRARY_PATH=" + build.libraries});
+  for (const std::string& directory : all) {
+    if (loaded.value_or("").find("=> " + directory + "/") != std::string::npos) continue;
+    return Error(fmt::format(
+        "{}={}: {} loads no library from there; expected the directory of libknet.so.1 or "
+        "libqb.so.100, which libtool calls .libs",
+        option, directory, build.daemon));
+  }
+  return build;
+}
+
 // For ClusterCase::simulated_effects. Fails if that run cannot be judged, as without a program.
 ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan& plan,
                                                               Builds builds,
@@ -149,12 +178,22 @@ std::string NameOfDaemon(const Builds& builds) {
 }
 
 ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
-  const auto first = FindCorosyncBuild(options.corosync);
-  if (!first) return Error(first.error());
-  const bool has_other = !options.other.empty();
-  const auto other = has_other ? FindCorosyncBuild(options.other) : first;
   constexpr std::string_view kOption = "--corosync";
-  if (!other) return Error("--other" + other.error().substr(kOption.size()));
+  const auto first = FindCorosyncBuild(options.corosync).and_then([&](const CorosyncBuild& build) {
+    return WithLibraries(build, "--corosync-library-dir", options.libraries);
+  });
+  if (!first) return Error(first.error());
+  const bool has_other = !options.other.empty() || !options.other_libraries.empty();
+  auto other = first;
+  if (has_other) {
+    other = FindCorosyncBuild(options.other.empty() ? options.corosync : options.other)
+                .map_error(
+                    [&](const std::string& why) { return "--other" + why.substr(kOption.size()); })
+                .and_then([&](const CorosyncBuild& build) {
+                  return WithLibraries(build, "--other-library-dir", options.other_libraries);
+                });
+  }
+  if (!other) return Error(other.error());
   Builds builds = {.first = *first, .other = *other, .has_other = has_other};
   for (const CorosyncBuild* const build : {&builds.other, &builds.first}) {
     const auto bytes = ReadFile(build->daemon);
@@ -169,7 +208,11 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
     return build == kMachinesCorosync ? build : AbsoluteWord(build);
   };
   if (options.corosync != kMachinesCorosync) builds.words = " --corosync=" + word(options.corosync);
-  if (has_other) builds.words += " --other=" + word(options.other);
+  if (!options.other.empty()) builds.words += " --other=" + word(options.other);
+  if (!options.libraries.empty())
+    builds.words += " --corosync-library-dir=" + ShellWord(first->libraries);
+  if (!options.other_libraries.empty())
+    builds.words += " --other-library-dir=" + ShellWord(other->libraries);
   builds.words += WritableWords();
   if (options.real_time) {
     if (!WritableDirectories().empty())

@@ -21,6 +21,9 @@ inline namespace cluster {
 struct BuildOptions {
   std::string corosync = kMachinesCorosync;
   std::string other = {};  // empty: the same
+  // Directories for LD_LIBRARY_PATH, such as that of a build of libknet or libqb.
+  std::string libraries = {};
+  std::string other_libraries = {};  // with `other` empty, too: the same
   bool real_time = false;
 };
 

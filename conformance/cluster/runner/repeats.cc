@@ -10,6 +10,7 @@
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare_ids.h"
+#include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
 
 namespace cmapsim {
@@ -71,11 +72,23 @@ class Repeater {
   ErrorOr<void> done_;
 };
 
-// Nothing: the daemon is gone, or has been built again. Such a program is never started.
+// Nothing: the daemon or a library of its own is gone, or has been built again. Such a program is
+// never started.
 std::optional<Builds> BuildsOf(const RecordedTarget& baseline) {
-  const auto bytes = ReadFile(baseline.target.library);
-  if (!bytes || Sha256Hex(*bytes) != baseline.target.library_sha256) return std::nullopt;
-  const auto builds = FindBuilds({baseline.target.library});
+  const auto is_intact = [](const std::string& path, const std::string& sha256) {
+    const auto bytes = ReadFile(path);
+    return bytes && Sha256Hex(*bytes) == sha256;
+  };
+  if (!is_intact(baseline.target.library, baseline.target.library_sha256)) return std::nullopt;
+  BuildOptions options = {baseline.target.library};
+  for (const std::string_view role : {"libknet", "libqb"}) {
+    const FileIdentity* const file = baseline.identity.Find(role);
+    if (file == nullptr || file->path.starts_with("/lib") || file->path.starts_with("/usr/lib"))
+      continue;
+    if (!is_intact(file->path, file->sha256)) return std::nullopt;
+    AddListed(options.libraries, file->path.substr(0, file->path.rfind('/')), ":");
+  }
+  const auto builds = FindBuilds(options);
   return builds ? std::optional(*builds) : std::nullopt;
 }
 

@@ -64,6 +64,20 @@ std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
   return inputs;
 }
 
+// A line for each library of the daemons, if an option has named a directory.
+std::string LibrariesInUse(const BuildOptions& options, const Builds& builds) {
+  if (options.libraries.empty() && options.other_libraries.empty()) return {};
+  Identity identity = {};
+  AddDaemon("corosync", builds.first.daemon, builds.first.libraries, identity);
+  if (builds.has_other) AddDaemon("other", builds.other.daemon, builds.other.libraries, identity);
+  std::string text;
+  for (const FileIdentity& file : identity.files) {
+    if (file.role.starts_with("lib"))
+      text += fmt::format("{}: {}, sha256 {}\n", file.role, file.path, file.sha256);
+  }
+  return text;
+}
+
 ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const RecordedTarget& now) {
   const Comparison comparison = Compare(baseline, {now});
   std::fputs(Fitted("\ncompared with the baseline\n" + FormatComparison(comparison)).c_str(),
@@ -146,9 +160,9 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     options.limits.duration = 0;
   }
   identity.command = CommandAgain(options);
-  std::string text =
-      fmt::format("corosync {}: {}\n{}\nagain: {}\n", expected.version(), builds.first.daemon,
-                  FormatClusterCauses(results), identity.command);
+  std::string text = fmt::format("corosync {}: {}\n{}{}\nagain: {}\n", expected.version(),
+                                 builds.first.daemon, LibrariesInUse(options.builds, builds),
+                                 FormatClusterCauses(results), identity.command);
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
   auto status = TellClusters(options, results, identity, text);
   if (status && !options.baseline.empty() && !Interrupted())

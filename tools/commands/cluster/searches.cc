@@ -68,6 +68,9 @@ ErrorOr<void> SelectFaults(std::string_view globs, DrawOptions& draw) {
 
 ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   if (!corosync.empty()) options.builds.corosync = corosync;
+  for (const GivenOption& option : options.line->Given()) {
+    if (option.name == "--corosync-library-dir") options.builds.libraries = option.value;
+  }
   return CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
 }
 

@@ -61,6 +61,15 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--other", "BUILD", o.builds.other,
                       "A second build, for nodes with `build: other`");
+       line.AddOption("--other-library-dir", "DIR", o.builds.other_libraries,
+                      "Directory with the libraries of those nodes (default: the system's)");
+     }},
+    // `check` and `shrink` have it for libraries, too.
+    {kSweepCluster | kFuzzClusters | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption(
+           "--corosync-library-dir", "DIR", o.builds.libraries,
+           "Directory with a build of libknet or libqb for the nodes (default: the system's)");
      }},
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {

@@ -113,4 +113,20 @@ repeats
 call 0 "${search[@]}" <(printf '%s\n' 'cmapsim: 1' 'nodes: 2' "$quick" 'talk: none')
 repeats
 
+# --- builds of libknet and libqb
+mkdir "$work/libraries"
+pair 2 '' --corosync-library-dir="$work/libraries"
+says 'loads no library from there'
+pair 2 '' --other-library-dir="$work/missing"
+says "--other-library-dir=$work/missing: No such file"
+cp /usr/lib/*/libknet.so.1 "$work/libraries"
+cluster 0 "nodes: [a, {name: b, build: other}]
+$quick
+steps:
+  - {run: 'grep -q libraries/libknet /proc/\$(cat /run/corosync.pid)/maps', on: a, status: 1}
+  - {run: 'grep -q libraries/libknet /proc/\$(cat /run/corosync.pid)/maps', on: b, status: 0}" \
+  --other-library-dir="$work/libraries"
+call 0 check --cluster --cases=1 --corosync-library-dir="$work/libraries" --findings="$work/found"
+prints "libraries/libknet.so.1, sha256 $(sha256sum <"$work/libraries/libknet.so.1" | cut -c1-64)"
+
 finish
