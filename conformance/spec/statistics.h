@@ -39,7 +39,8 @@ struct Statistic {
 // Returns the subsystems whose statistics clients can clear, such as "totem" in stats.clear.totem.
 [[nodiscard]] std::span<const std::string_view> ClearableStatistics();
 
-// The key of the number of closed connections.
+// The keys of the numbers of open and of closed connections.
+inline constexpr std::string_view kActiveConnections = "stats.ipcs.global.active";
 inline constexpr std::string_view kClosedConnections = "stats.ipcs.global.closed";
 // The text with which the keys of each connection's statistics begin.
 inline constexpr std::string_view kConnectionStatistics = "stats.ipcs.service";

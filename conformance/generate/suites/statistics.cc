@@ -27,6 +27,23 @@ std::vector<std::string> ListedKeys() {
   return keys;
 }
 
+// Opens two connections and closes them singly, and reads their counts after each change.
+void CountConnections(Script& s) {
+  const auto read = [&s] {
+    // The first reading lets the daemon notice a closed connection.
+    for (const std::string_view key : {kClosedConnections, kActiveConnections, kClosedConnections})
+      s.Add(Get(std::string(key), kStatisticsBuffer));
+  };
+  read();
+  s.Add(Initialize(1));
+  s.Add(Initialize(2));
+  read();
+  for (const int32_t connection : {1, 2}) {
+    s.Add(Finalize(connection));
+    read();
+  }
+}
+
 // Reads each listed key, and tries each kind of change on one of them.
 void Listed(Script& s) {
   const uint32_t first = s.Below(64);
@@ -40,6 +57,7 @@ void Listed(Script& s) {
   for (const Op op : {Op::kDelete, Op::kInc, Op::kDec}) s.Add(OnKey(op, key));
   s.Add(Set("stats.new", MakeValue(0, 0, 1)));
   s.Add(Get(key, kStatisticsBuffer));
+  if (s.live()) CountConnections(s);
 }
 
 void IteratedStatistics(Script& s) {

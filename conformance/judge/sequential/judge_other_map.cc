@@ -93,7 +93,29 @@ void JudgeStatisticsEnd(RunState& state, const Call& call) {
 
 // --- single keys
 
-void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call) {
+// Whether only the client's own calls open and close connections of a real daemon.
+bool HasOnlyOwnConnections(const RunState& state) {
+  const auto is_own = [](const Step& step) { return !IsOtherStep(step); };
+  return state.options.live && state.plan.faults.empty() && state.plan.tasks.empty() &&
+         !state.long_name_given && !state.map_failed && state.unknown_handles.empty() &&
+         std::ranges::all_of(state.plan.steps, is_own);
+}
+
+void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
+  const std::string& key = *call.step->key;
+  const int64_t open = std::ssize(state.open_by_name);
+  const auto change =
+      state.connection_counts.Read(key, number, {open, std::ssize(state.connections) - open});
+  if (!change || change->expected == 0 || !HasOnlyOwnConnections(state)) return;
+  const About about(call, FindStatistic(key)->name);
+  if (change->found == change->expected)
+    return call.Conforms("cmap_keys.stats.ipcs", change->expected > 0 ? "rises" : "falls");
+  call.DepartsWith(
+      "cmap_keys.stats.ipcs", "miscounted",
+      fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
+}
+
+void JudgeStatisticRead(RunState& state, const Call& call) {
   const std::string& key = *call.step->key;
   if (key.starts_with(kClearPrefix)) {
     if (!call.Ok()) return call.Conforms("cmap_keys.stats.clear", "cannot be read");
@@ -107,7 +129,8 @@ void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call)
   const std::string_view value = call.Output("value");
   const auto number = ParseNumber<uint64_t>(value.substr(value.find(':') + 1));
   if (!number) return;
-  const auto cleared = cleared_statistics.Read(key, *number);
+  JudgeConnectionCount(state, call, *number);
+  const auto cleared = state.cleared_statistics.Read(key, *number);
   if (!cleared) return;
   const About about(call, cleared->what);
   if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
@@ -126,6 +149,7 @@ void JudgeClearing(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   state.cleared_statistics.Clear(*known);
   state.statistic_watches.Forget();
+  state.connection_counts.Forget();
 }
 
 void JudgeStatisticChange(RunState& state, const Call& call) {
@@ -169,7 +193,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
       return JudgeMap(call, key.starts_with(kStatsPrefix), "a key of the statistics", key);
     }
     case OpEffect::kReads:
-      if (own) return JudgeStatisticRead(state.cleared_statistics, call);
+      if (own) return JudgeStatisticRead(state, call);
       JudgeMap(call, !call.Ok(), "no key of another map", *step.key);
       if (!call.Ok()) JudgeAbsentKey(call);
       return;

@@ -7,6 +7,7 @@
 //   refuses_set              answers each cmap_set with an error
 //   endless_iteration        never says that an iteration is over
 //   no_delete_of_statistic   never tells a tracker that a statistic went
+//   counts_twice             doubles each number of 8 bytes that cmap_get returns
 //   drops_queue              drops the events that had no room in the ring
 //   any_handle_of_slot       takes an old handle for the one that has its slot now
 //   event_for_slot           addresses an event to the tracker that has the slot now
@@ -31,7 +32,10 @@ constexpr size_t kErrorAt = 16;
 constexpr size_t kTrackerAt = 24;
 constexpr size_t kEventKeyAt = 40;
 constexpr size_t kEventKindAt = 296;
+constexpr size_t kLengthAt = 24;
+constexpr size_t kValueAt = 40;
 constexpr int32_t kSetReply = 0;
+constexpr int32_t kGetReply = 2;
 constexpr int32_t kIterNextReply = 5;
 constexpr int32_t kOk = 1;
 constexpr int32_t kNoMemory = 8;
@@ -76,6 +80,8 @@ extern "C" ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* da
   std::string reply(static_cast<const char*>(data), size);
   const auto id = Load<int32_t>(reply, 0);
   if (Defect() == "refuses_set" && id == kSetReply) Store(reply, kErrorAt, kNoMemory);
+  if (Defect() == "counts_twice" && id == kGetReply && Load<uint64_t>(reply, kLengthAt) == 8)
+    Store(reply, kValueAt, 2 * Load<uint64_t>(reply, kValueAt));
   if (Defect() == "endless_iteration" && id == kIterNextReply &&
       Load<int32_t>(reply, kErrorAt) == kNoSections) {
     Store(reply, kErrorAt, kOk);

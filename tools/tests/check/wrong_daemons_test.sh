@@ -34,6 +34,10 @@ prints 'not prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
+# --- Statistics that are there, but wrong
+check 1 counts_twice cmap_keys.stats.ipcs 2
+prints 'stats.ipcs.global.active has changed by +4; expected +2'
+
 # --- Events that do not come
 check 1 no_delete_of_statistic cmap_keys.stats.tracked_prefix 1
 prints 'not called'

@@ -1,0 +1,57 @@
+// How far the daemon's counts of connections must have moved since they were last read.
+//
+//   counts.Read(key, /*number=*/3, {.open = 1, .closed = 0});
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "conformance/spec/statistics.h"
+
+namespace cmapsim {
+inline namespace judge {
+
+class ConnectionCounts {
+ public:
+  // Of the plan's client.
+  struct Own {
+    int64_t open = -1;
+    int64_t closed = -1;
+
+    bool operator==(const Own&) const = default;
+  };
+  struct Change {
+    int64_t expected;
+    int64_t found;
+  };
+
+  // For each statistic that is read. The daemon may answer a request before it notices that another
+  // connection has closed, so only a reading that follows another one counts.
+  [[nodiscard]] std::optional<Change> Read(const std::string& key, uint64_t number, Own own) {
+    const bool is_of_open = key == kActiveConnections;
+    if (std::exchange(own_, own) != own || (!is_of_open && key != kClosedConnections)) return {};
+    const Reading now = {number, is_of_open ? own.open : own.closed};
+    const auto [last, is_first] = last_.try_emplace(key, now);
+    const Reading before = std::exchange(last->second, now);
+    if (is_first) return {};
+    // A count that was cleared while connections were open wraps around.
+    return Change{now.own - before.own, static_cast<int64_t>(now.number - before.number)};
+  }
+  void Forget() { last_.clear(); }
+
+ private:
+  struct Reading {
+    uint64_t number;
+    int64_t own;
+  };
+
+  Own own_;
+  std::map<std::string, Reading, std::less<>> last_;
+};
+
+}  // namespace judge
+}  // namespace cmapsim
