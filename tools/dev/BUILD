@@ -32,6 +32,7 @@ sh_test(
     size = "small",
     srcs = ["wrong_daemons/daemons_test.sh"],
     data = glob([
+        "wrong_daemons/*.jsonl",
         "wrong_daemons/*.py",
         "wrong_daemons/*.yaml",
     ]),

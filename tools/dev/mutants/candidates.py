@@ -5,6 +5,7 @@
 
 A mutant has whole lines of the source, before and after one change. So it stays valid when other lines
 change or move. If its own lines change, comments included, the mutant is lost.
+Its `place` says the same in offsets, for sources whose text the project does not keep.
 
 Only this module needs Debian's package python3-clang-14.
 """
@@ -61,10 +62,12 @@ class File:
         nth = places(self.bytes.decode(), before).index(len(self.bytes[:first].decode()))
         name = '\0'.join([self.path, function, kind, before, after, str(nth)])
         digest = hashlib.sha256(name.encode()).hexdigest()[:8]
-        short = self.path.rsplit('/', 1)[-1].removesuffix('.cc')
+        short = self.path.rsplit('/', 1)[-1].rsplit('.', 1)[0]
         self.found.append({
             'id': f'{short}.{function or "constants"}.{kind}.{digest}', 'file': self.path,
             'nth': nth, 'before': before, 'after': after,
+            'place': {'function': function, 'kind': kind, 'begin': begin, 'end': end,
+                      'to': '' if kind == 'condition' else replacement},
         })
 
 
@@ -85,7 +88,7 @@ def visit_expression(source, cursor, children, function):
         if match and match[0] in UNARY:
             source.change(function, 'operator', begin, begin + len(match[0]), UNARY[match[0]])
     elif cursor.kind == CursorKind.INTEGER_LITERAL:
-        match = re.fullmatch(r'(0x[0-9A-Fa-f]+|\d+)([uUlL]*)', source.text(begin, end))
+        match = re.fullmatch(r'(0x[0-9A-Fa-f]+|0|[1-9]\d*)([uUlL]*)', source.text(begin, end))
         if match:
             source.change(function, 'constant', begin, end, str(int(match[1], 0) + 1) + match[2])
     elif cursor.kind == CursorKind.CXX_BOOL_LITERAL_EXPR:
@@ -119,8 +122,8 @@ def visit(source, cursor, function):
 def candidates(root, path, arguments):
     """The mutants of one source file, in the order of their places."""
     source = File(root, path)
-    unit = Index.create().parse(
-        source.name, args=['-std=c++20', '-x', 'c++', f'-I{root}', *arguments])
+    language = ['-x', 'c'] if path.endswith('.c') else ['-std=c++20', '-x', 'c++']
+    unit = Index.create().parse(source.name, args=[*language, f'-I{root}', *arguments])
     errors = [str(d) for d in unit.diagnostics if d.severity >= 3]
     if errors:
         raise SystemExit(f'{path}: clang cannot parse it: {errors[0]}')

@@ -6,6 +6,7 @@ import tempfile
 import unittest
 
 import results
+from samples import mutant_at, read_samples, without_logging
 from table import Daemon, Trouble, changed, read_table
 
 SOURCE = '''\
@@ -63,6 +64,36 @@ class TableTest(unittest.TestCase):
                 self.assertRegex(daemon.find, r'\A.{1,80}\Z')
                 self.assertNotEqual(daemon.find, daemon.replace)
                 self.assertRegex(daemon.commit, r'\A([0-9a-f]{8})?\Z')
+
+
+class SampleTest(unittest.TestCase):
+    BEGIN = SOURCE.index('count (1)')
+    NEGATED = mutant_at(1, 'a.c', SOURCE, {'function': 'recount', 'kind': 'condition',
+                                           'begin': BEGIN, 'end': BEGIN + 9, 'to': ''})
+
+    def test_changes_its_place(self) -> None:
+        self.assertEqual(self.NEGATED.apply(SOURCE), SOURCE.replace('count (1)', '!(count (1))'))
+
+    def test_refuses_another_source(self) -> None:
+        with self.assertRaisesRegex(Trouble, 'line 5'):
+            self.NEGATED.apply('\n' + SOURCE)
+
+    def test_blanks_only_what_logs(self) -> None:
+        self.assertEqual(without_logging('a (); log_printf (1,\n f (2)); b ();').split(),
+                         ['a', '();', 'b', '();'])
+
+    def test_keeps_no_text_of_corosync(self) -> None:
+        for mutant in read_samples():
+            self.assertRegex(mutant.to, r'\A\s*([-+*/<>=!&|;]*|\d+[uUlL]*)\s*\Z')
+
+    def test_counts_harmless_mutants_and_those_without_a_cluster_apart(self) -> None:
+        statuses = [results.NO_CLUSTER, results.MISSED, results.MISSED, results.DETECTED]
+        mutants = [dataclasses.replace(self.NEGATED, line=i, harmless=i == 1) for i in range(5)]
+        target = {'ids': [], 'cases': 1, 'trouble': None}
+        line = results.sample_line(mutants, {one.name: results.result_of(one, None, status, target)
+                                             for one, status in zip(mutants, statuses)})
+        self.assertIn('Of 5 mutants, 4 were checked: 1 form no cluster, and 1 are harmless', line)
+        self.assertIn('detects 1 of the other 2', line)
 
 
 class ResultsTest(unittest.TestCase):

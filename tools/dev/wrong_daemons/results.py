@@ -3,10 +3,14 @@
 import dataclasses
 import json
 import pathlib
+from collections.abc import Sequence
 
+from samples import Mutant
 from table import Daemon
 
 MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
+# No status of a check: the daemon forms no cluster, so any test would detect it.
+NO_CLUSTER = -1
 
 
 @dataclasses.dataclass(frozen=True)
@@ -20,10 +24,12 @@ class Result:
     plan: str | None  # the fixed plan that shows the finding
     trouble: str | None  # why the check was not judged
 
-    def is_right(self, daemon: Daemon) -> bool:
-        return self.status == (MISSED if daemon.harmless else DETECTED)
+    def is_right(self, daemon: Daemon | Mutant) -> bool:
+        return self.status in ([MISSED] if daemon.harmless else [DETECTED, NO_CLUSTER])
 
-    def words(self, daemon: Daemon) -> str:
+    def words(self, daemon: Daemon | Mutant) -> str:
+        if self.status == NO_CLUSTER:
+            return 'forms no cluster'
         if self.status == NOT_JUDGED:
             return f'not judged: {self.trouble}'
         if self.status == MISSED:
@@ -36,7 +42,7 @@ def is_by_chance(repeats: dict) -> bool:
     return bool(repeats.get('runs')) and not repeats['showing']
 
 
-def result_of(daemon: Daemon, cases: int | None, status: int, target: dict) -> Result:
+def result_of(daemon: Daemon | Mutant, cases: int | None, status: int, target: dict) -> Result:
     """`target` is from the JSON of `cmapsim check --cluster`."""
     counting = [found for found in target['ids'] if not found['expected']]
     counting.sort(key=lambda found: is_by_chance(found.get('repeats', {})))
@@ -52,7 +58,7 @@ def append(path: pathlib.Path, result: Result) -> None:
         file.write(json.dumps(dataclasses.asdict(result)) + '\n')
 
 
-def latest(path: pathlib.Path, daemons: list[Daemon]) -> dict[str, Result]:
+def latest(path: pathlib.Path, daemons: Sequence[Daemon | Mutant]) -> dict[str, Result]:
     """The latest result by name, of the daemons as the table has them now."""
     changes = {daemon.name: daemon.change for daemon in daemons}
     lines = path.read_text().splitlines() if path.exists() else []
@@ -80,3 +86,16 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
         cells = [daemon.name, daemon.effect, daemon.commit, ' '.join(words.split())]
         lines.append('| ' + ' | '.join(cell.replace('|', r'\|') for cell in cells) + ' |')
     return lines
+
+
+def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
+    """The figure of a sample."""
+    checked = [one for one in mutants if one.name in results]
+    forming = [one for one in checked if results[one.name].status != NO_CLUSTER]
+    wrong = [one for one in forming if not one.harmless]
+    detected = sum(results[one.name].status == DETECTED for one in wrong)
+    unjudged = sum(results[one.name].status == NOT_JUDGED for one in wrong)
+    return (f'Of {len(mutants)} mutants, {len(checked)} were checked: '
+            f'{len(checked) - len(forming)} form no cluster, and {len(forming) - len(wrong)} are '
+            f'harmless. `cmapsim check --cluster` detects {detected} of the other {len(wrong)}, '
+            f'and stops {unjudged} more with status 2.')

@@ -31,12 +31,16 @@ class Daemon:
     effect: str
     commit: str = ''
     harmless: bool = False
+    package: str = 'corosync'
 
     @property
     def change(self) -> str:
         """A digest of the change, by which the result of an earlier row of this name is told."""
         text = '\n'.join([self.file, self.function, self.find, self.replace])
         return hashlib.sha256(text.encode()).hexdigest()[:8]
+
+    def apply(self, source: str) -> str:
+        return changed(source, self.function, self.find, self.replace)
 
 
 def read_table(path: pathlib.Path = TABLE) -> list[Daemon]:

@@ -1,7 +1,8 @@
 # The daemons of tools/dev/daemons: Debian's corosync 3.1.7, each with one small change.
 # A model chose the defects from corosync's source and history, not by what the check detects.
 #
-#   file, function   where the change is, below exec/
+#   package          Debian's source package, if the change is in libknet or libqb
+#   file, function   where the change is, below exec/ or in the library's directory
 #   find             a text that the function has exactly once, comments aside
 #   replace          what stands in its place
 #   effect           what a user of the cluster can notice
@@ -338,6 +339,22 @@
   find: qb_list_add_tail (
   replace: qb_list_add (
   effect: A client that has fallen behind gets its messages in the wrong order.
+
+- name: libknet-dead-link-chosen
+  package: kronosnet
+  file: host.c
+  function: _host_dstcache_update_sync
+  find: host->active_links[0] = link_idx;
+  replace: host->active_links[0] = 0;
+  effect: In passive mode the traffic stays on the first link, so its loss splits the cluster.
+
+- name: libqb-event-not-announced
+  package: libqb
+  file: ipcs.c
+  function: new_event_notification
+  find: '!c->service->needs_sock_for_poll'
+  replace: '!c->service->needs_sock_for_poll || c->stats.events % 256 == 255'
+  effect: A client is not woken for each 256th event, and from then on gets each event one late.
 
 - name: log-line-changed
   file: totemsrp.c

@@ -2,22 +2,32 @@
 
     workshop = Workshop(directory)
     workshop.prepare()
-    program = workshop.make(daemon)
+    options = workshop.make(daemon)       # for cmapsim
 
 It needs no root, and writes only into the directory. It runs one compiler at a time.
 """
 
+import json
 import pathlib
 import platform
+import re
 import shutil
 import subprocess
 import sys
 
-from table import Daemon, Trouble, changed
+from samples import Mutant
+from table import Daemon, Trouble
 
 PACKAGES = ['dpkg-dev', 'gcc', 'libknet-dev', 'libqb-dev', 'make', 'pkg-config', 'zlib1g-dev']
 # The daemon has these only with options of configure.
 OPTIONAL = {'mon.c', 'wd.c'}
+# By source package: the directory of the library, its target for make, and options of configure.
+LIBRARIES = {
+    'libqb': ('lib', 'libqb.la', ['--disable-tests', '--localstatedir=/var']),
+    'kronosnet': ('libknet', 'libknet.la',
+                  ['--disable-man', '--disable-libnozzle', '--disable-libknet-sctp',
+                   '--disable-compress-all', '--disable-crypto-all', '--disable-functional-tests']),
+}
 
 
 def run(directory: pathlib.Path, *command: str | pathlib.Path) -> str:
@@ -68,18 +78,77 @@ class Workshop:
             print(f'getting the source package into {self.directory}', file=sys.stderr)
             for old in (self.objects, self.directory / 'built'):
                 shutil.rmtree(old, ignore_errors=True)
-            self._fetch()
+            self._fetch('corosync', self.source)
         if not self.objects.exists():
             print('building the genuine daemon', file=sys.stderr)
             self._build()
 
-    def make(self, daemon: Daemon) -> pathlib.Path:
-        """The path of the daemon's program, which is built unless it has this change already."""
-        genuine = self.source / 'exec' / daemon.file
+    def make(self, daemon: Daemon | Mutant) -> list[str]:
+        """The options that name the build. It is made unless it has this change already."""
+        if daemon.package == 'corosync':
+            return [f'--corosync={self._make_daemon(daemon)}']
+        return [f'--corosync-library-dir={self._make_library(daemon)}']
+
+    def compiler_options(self) -> list[str]:
+        includes = [f'-I{self.source / part}' for part in ('exec', 'include', 'include/corosync')]
+        return ['-w', '-pthread', '-DHAVE_CONFIG_H', '-DLOGCONFIG_USE_ICMAP=1', *includes,
+                *self._flags('--cflags')]
+
+    def compiles(self, mutant: Mutant) -> bool:
+        return subprocess.run(['gcc', '-fsyntax-only', *self.compiler_options(), '-xc', '-'],
+                              input=self._changed(mutant, self.source / 'exec'), text=True,
+                              check=False, capture_output=True).returncode == 0
+
+    def reached_lines(self, cmapsim: pathlib.Path, files: list[str]) -> dict[str, set[int]]:
+        """Those of these files of the daemon that a default `check --cluster` executes."""
+        folder = self._empty('coverage')
+        for file in files:
+            self._compile(self.source / 'exec' / file, folder, '-O0', '--coverage')
+        self._link(folder, '--coverage')
+        # Its findings do not matter here.
+        subprocess.run([cmapsim, 'check', '--cluster', '--corosync=./corosync', '--shrink-runs=0'],
+                       cwd=folder, check=False, capture_output=True)
+        reached = {}
+        for file in files:
+            report = json.loads(run(folder, 'gcov', '--json-format', '--stdout', file))
+            reached[file] = {line['line_number'] for part in report['files'] if part['file'] == file
+                             for line in part['lines'] if line['count'] > 0}
+            if not reached[file]:
+                raise Trouble(f'the check has reached no line of {file}')
+        return reached
+
+    @staticmethod
+    def _changed(daemon: Daemon | Mutant, directory: pathlib.Path) -> str:
         try:
-            text = changed(genuine.read_text(), daemon.function, daemon.find, daemon.replace)
+            return daemon.apply((directory / daemon.file).read_text())
         except (OSError, Trouble) as error:
             raise Trouble(f'{daemon.name}: {daemon.file}: {error}') from error
+
+    def _make_library(self, daemon: Daemon | Mutant) -> pathlib.Path:
+        directory, target, options = LIBRARIES[daemon.package]
+        source = self.directory / daemon.package
+        if not source.exists():
+            self._fetch(daemon.package, source)
+        text = self._changed(daemon, source / directory)
+        tree = self.directory / 'built' / daemon.name / 'tree'
+        file = tree / directory / daemon.file
+        if not (file.with_name(target).exists() and file.read_text() == text):
+            self._empty(f'built/{daemon.name}')
+            shutil.copytree(source, tree, symlinks=True)
+            file.write_text(text)
+            # libknet is built without modules for encryption and compression. It loads the
+            # machine's from its libdir, if it believes that they were built.
+            libdir = run(tree, 'pkg-config', '--variable=libdir', 'libknet').strip()
+            run(tree, './configure', '--prefix=/usr', f'--libdir={libdir}', '--disable-static',
+                '--disable-dependency-tracking', 'CFLAGS=-O1 -w', *options)
+            for config in tree.glob('config.h'):
+                config.write_text(re.sub(r'(#define WITH_(CRYPTO|COMPRESS)_\w+) 0', r'\1 1',
+                                         config.read_text()))
+            run(file.parent, 'make', target)
+        return file.with_name('.libs')
+
+    def _make_daemon(self, daemon: Daemon | Mutant) -> pathlib.Path:
+        text = self._changed(daemon, self.source / 'exec')
         name = f'built/{daemon.name}'
         folder = self.directory / name
         file, program = folder / daemon.file, folder / 'corosync'
@@ -87,11 +156,15 @@ class Workshop:
             return program
         self._empty(name)
         file.write_text(text)
-        own = self._compile(file, folder)
-        objects = [own if other.name == own.name else other
-                   for other in sorted(self.objects.glob('*.o'))]
-        run(folder, 'gcc', '-pthread', '-o', 'linked', *objects, *self._flags('--libs'))
-        return (folder / 'linked').rename(program)
+        self._compile(file, folder)
+        return self._link(folder)
+
+    def _link(self, folder: pathlib.Path, *options: str) -> pathlib.Path:
+        """With the objects of the folder in place of the genuine ones."""
+        objects = [folder / one.name if (folder / one.name).exists() else one
+                   for one in sorted(self.objects.glob('*.o'))]
+        run(folder, 'gcc', '-pthread', *options, '-o', 'linked', *objects, *self._flags('--libs'))
+        return (folder / 'linked').rename(folder / 'corosync')
 
     def _empty(self, name: str) -> pathlib.Path:
         folder = self.directory / name
@@ -99,7 +172,7 @@ class Workshop:
         folder.mkdir(parents=True)
         return folder
 
-    def _fetch(self) -> None:
+    def _fetch(self, package: str, to: pathlib.Path) -> None:
         apt = self._empty('apt')
         for folder in ('lists/partial', 'cache', 'parts'):
             (apt / folder).mkdir(parents=True)
@@ -116,11 +189,18 @@ Dir::Cache "{apt}/cache";
 ''')
         run(apt, 'apt-get', '--config-file=apt.conf', '--error-on=any', 'update')
         # All but upstream's signature, which some caches of packages lack. apt compares each file
-        # with the signed index; dpkg-source would do so again, and miss the signature.
-        for part in ('--dsc-only', '--tar-only', '--diff-only'):
-            run(apt, 'apt-get', '--config-file=apt.conf', 'source', part, 'corosync')
-        run(apt, 'dpkg-source', '--no-check', '--no-copy', '--extract', *apt.glob('*.dsc'), 'tree')
-        (apt / 'tree').rename(self.source)
+        # with the signed index; dpkg-source would do so again, and miss the signature. The
+        # libraries are built as their maintainers build them, without Debian's patches.
+        is_patched = package not in LIBRARIES
+        for part in ('--dsc-only', '--tar-only', '--diff-only') if is_patched else ('--tar-only',):
+            run(apt, 'apt-get', '--config-file=apt.conf', 'source', part, package)
+        if is_patched:
+            run(apt, 'dpkg-source', '--no-check', '--no-copy', '--extract', *apt.glob('*.dsc'),
+                'tree')
+        else:
+            run(self._empty('apt/tree'), 'tar', '--extract', '--strip-components=1',
+                '--no-same-owner', '--file', *apt.glob('*.orig.tar.?z'))
+        (apt / 'tree').rename(to)
         shutil.rmtree(apt)
 
     def _build(self) -> None:
@@ -134,14 +214,10 @@ Dir::Cache "{apt}/cache";
                 self._compile(file, folder)
         folder.rename(self.objects)
 
-    def _compile(self, file: pathlib.Path, folder: pathlib.Path) -> pathlib.Path:
+    def _compile(self, file: pathlib.Path, folder: pathlib.Path, *options: str) -> None:
         # By its bare name: corosync finds the subsystem of a log line by __FILE__.
-        made = folder / f'{file.stem}.o'
-        includes = [f'-I{self.source / part}' for part in ('exec', 'include', 'include/corosync')]
-        run(file.parent, 'gcc', '-O1', '-w', '-pthread', '-DHAVE_CONFIG_H',
-            '-DLOGCONFIG_USE_ICMAP=1', *includes, *self._flags('--cflags'), '-c', file.name,
-            '-o', made)
-        return made
+        run(file.parent, 'gcc', '-O1', *options, *self.compiler_options(), '-c', file.name,
+            '-o', folder / f'{file.stem}.o')
 
     def _flags(self, kind: str) -> list[str]:
         return run(self.directory, 'pkg-config', kind, 'libqb', 'libknet').split()
