@@ -29,7 +29,8 @@ ip address add 192.0.2.1/32 dev lo
 cd "$work/here"
 set +e
 
-plan() { printf 'cmapsim: 1\n%s\n%s\n' "$quick" "$1" >"$work/plan.yaml"; }
+# With messages, a real run can meet a known defect of corosync by chance.
+plan() { printf 'cmapsim: 1\ntalk: none\n%s\n%s\n' "$quick" "$1" >"$work/plan.yaml"; }
 # real OPTION...: the status is 0, or 2 if a finding is put down to the load.
 real() {
   last="cluster --real-time $*"
@@ -50,7 +51,7 @@ await() {
 plan "nodes: [a, b, c]
 steps:
   - {cut: c}
-  - {after: 4s, run: 'kill -9 \$(cat /run/corosync.pid)', on: c}
+  - {after: 6s, run: 'kill -9 \$(cat /run/corosync.pid)', on: c}
   - {wait: 200ms, heal: all}
   - {start: c}"
 real --trace="$work/trace"
@@ -121,7 +122,7 @@ says '"no-such-program" is not found'
 plan "nodes: 2
 steps: [{run: 'touch $work/has-run'}, {clock: node1, by: 1h}]"
 call 2 cluster --real-time "$work/plan.yaml"
-says "plan.yaml:4: \`clock\` cannot run with --real-time"
+says "plan.yaml:5: \`clock\` cannot run with --real-time"
 plan 'nodes: 2
 steps: [{run: echo has run}]'
 call 2 cluster --real-time --each-failure "$work/plan.yaml"
