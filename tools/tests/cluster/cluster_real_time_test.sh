@@ -13,6 +13,17 @@ source tools/tests/cluster/cluster_testing.sh
 PATH=$PATH:/usr/sbin:/sbin
 
 set -e
+# If a guard is broken, cmapsim writes its nodes' /etc/passwd and more as root. So nothing but $work
+# is writable here, and the namespaces of cmapsim inherit that.
+mount --bind "$work" "$work"
+while read -r mounted; do
+  [[ $mounted == /proc || $mounted == "$(realpath "$work")" ]] ||
+    mount -o remount,bind,ro "$(printf '%b' "$mounted")" 2>/dev/null || true
+done < <(findmnt --raw --noheadings --output=TARGET)
+for directory in / /etc /usr /var /tmp; do
+  [[ ! -w $directory ]] || { echo "$directory is writable in the sandbox of the test" && exit 1; }
+done
+export TMPDIR=$work
 mkdir -p "$work/dev/shm" "$work/here/below"
 for name in null zero full random urandom; do
   touch "$work/dev/$name"
