@@ -33,6 +33,7 @@ terminated() {
 } >corosync.conf
 terminated 'cmapsim-findings/*/none.yaml' cluster --jobs=1 corosync.conf
 prints 'what happened'
+prints 'each row has run once' # the plan was there before the table had ended
 terminated 'corpus/*.yaml' fuzz --corpus=corpus -- true
 
 expect 2 'the time was over' "$cmapsim" check --service=sim --for=1ms

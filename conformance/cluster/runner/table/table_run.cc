@@ -234,7 +234,22 @@ class TableRun {
     for (const ev::Finding& finding : trace->findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
     if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, row});
+    // The plan of a row can be used while the table goes on. Save writes it again, and says if that
+    // fails.
+    if (runs.all.size() == 1) static_cast<void>(WritePlan(PathOf(runs), runs.kept[0]));
     return true;
+  }
+
+  [[nodiscard]] std::string PathOf(const RowRuns& runs) const {
+    return settings_.folder + "/" + runs.file;
+  }
+  [[nodiscard]] std::string ReplayOf(const std::string& path) const {
+    return OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");
+  }
+  [[nodiscard]] ErrorOr<void> WritePlan(const std::string& path, const RowRun& run) const {
+    const std::string head =
+        run.row.failure + ": " + run.row.course + "\nreplay: " + ReplayOf(path);
+    return WriteFindingFile(path + ".yaml", Commented(head) + FormatClusterPlan(run.plan));
   }
 
   void Conclude(const RowRuns& runs) {
@@ -258,14 +273,11 @@ class TableRun {
             std::vector<std::string>& told) {
     const ClusterTrace trace = run.trace();
     const bool is_worst = &run == &runs.worst();
-    const std::string path =
-        settings_.folder + "/" + runs.file + (is_worst ? "" : fmt::format("-run-{}", run.number));
+    const std::string path = PathOf(runs) + (is_worst ? "" : fmt::format("-run-{}", run.number));
     const std::string plan = FormatClusterPlan(run.plan);
-    const std::string replay =
-        OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");
-    const std::string head = Commented(row.failure + ": " + run.row.course + "\nreplay: " + replay);
+    const std::string replay = ReplayOf(path);
     const auto written = WriteRunFiles(path, run.result, row.failure, replay).and_then([&] {
-      return WriteFindingFile(path + ".yaml", head + plan);
+      return WritePlan(path, run);
     });
     if (!written) Stop(written.error());
     if (is_worst) {
