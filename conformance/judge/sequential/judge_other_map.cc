@@ -110,7 +110,7 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
   const About about(call, FindStatistic(key)->name);
   if (change->found == change->expected)
     return call.Conforms("cmap_keys.stats.ipcs", change->expected > 0 ? "rises" : "falls");
-  call.DepartsWith(
+  call.Departs(
       "cmap_keys.stats.ipcs", "miscounted",
       fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
 }
