@@ -40,7 +40,9 @@ Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   const auto longest = [&](const std::string& key, int64_t usual) {
     // A `token` of 0 means the default.
     const bool is_set = key == "totem.token" ? Greatest(first, key, 0) > 0 : first.contains(key);
-    return Greatest(values, key, is_set ? 0 : usual);
+    const bool is_removed =
+        std::ranges::count(values, AllValues::value_type(key, kRemovedValue)) != 0;
+    return Greatest(values, key, is_set && !is_removed ? 0 : usual);
   };
   TokenSettings settings;
   settings.token_ms = longest("totem.token", settings.token_ms);

@@ -93,8 +93,6 @@ struct DaemonLife {
 struct DaemonHome {
   DaemonLife daemon;
   bool down = false;
-  std::string file;               // corosync.conf, but for what commands have done to it
-  std::string next_sections;      // of a `start` that has not happened yet
   bool has_edited_files = false;  // the last untried change in /etc/corosync was a command's
   bool has_other_daemon = false;  // a command has started one
   bool unproven = true;           // no daemon has started with this file and build
@@ -102,9 +100,7 @@ struct DaemonHome {
 
 class DaemonJudge : public EventJudge {
  public:
-  explicit DaemonJudge(Judging& all) : EventJudge(all) {
-    for (size_t i = 0; i < case_.files.size(); ++i) homes_.at(i).file = case_.files[i];
-  }
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
     JudgeRefusals(event.at - kLogDelay);
@@ -118,7 +114,6 @@ class DaemonJudge : public EventJudge {
     switch (event.kind) {
       case EventKind::kStart:
         home.daemon = {.runs = true, .was_down = home.down};
-        home.file += std::exchange(home.next_sections, {});
         return;
       case EventKind::kStop:
         home.daemon.stops = true;
@@ -178,12 +173,8 @@ class DaemonJudge : public EventJudge {
         home.daemon.stops = true;
       }
       if (step.has(StepRow::kRestoresLinks)) home.down = false;
-      if (step.has(StepRow::kReloadsSections)) {
-        home.file += step.sections;
-        home.unproven = true;
-      }
+      if (step.has(StepRow::kReloadsSections)) home.unproven = true;
       if (step.has(StepRow::kStartsDaemon) && (!home.daemon.runs || home.daemon.stops)) {
-        home.next_sections = step.sections;
         if (!step.sections.empty()) home.has_edited_files = false;
         home.unproven = home.unproven || !step.sections.empty() || step.build >= 0;
       }
@@ -223,7 +214,7 @@ class DaemonJudge : public EventJudge {
     // Only the daemon that was asked answers, but each one reads its own file.
     if (reloads_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
-                     PlaceOfComplaint(case_, home.file, says.line) +
+                     PlaceOfComplaint(case_, files_.Of(at.node), says.line) +
                          "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
     }
   }
@@ -316,7 +307,8 @@ class DaemonJudge : public EventJudge {
       if (!line.empty() && !(says && ClosesConnections(*says))) complaint = MessageInLog(line);
     }
     const bool refuses = IsRefusal(event.As<ev::End>().status);
-    const std::string place = refuses ? PlaceOfComplaint(case_, home.file, complaint) : "";
+    const std::string place =
+        refuses ? PlaceOfComplaint(case_, files_.Of(event.node), complaint) : "";
     verdicts_.GiveUp({place + DaemonOn(event.node) +
                           (formed_ ? " did not start" : " ended before the cluster formed") +
                           (refuses && !complaint.empty() ? ": " + complaint : ""),

@@ -16,6 +16,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/missing_program.h"
+#include "conformance/cluster/judge/node_files.h"
 #include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
@@ -128,13 +129,18 @@ struct Judging {
   const ClusterCase given;
   ClusterTrace trace = {};
   RecoveryLog recoveries = {};
+  NodeFiles files{given.plan, given.files};
   Verdicts verdicts{given.plan.allow};
 };
 
 class EventJudge {
  public:
   explicit EventJudge(Judging& all)
-      : case_(all.given), trace_(all.trace), recoveries_(all.recoveries), verdicts_(all.verdicts) {}
+      : case_(all.given),
+        trace_(all.trace),
+        recoveries_(all.recoveries),
+        files_(all.files),
+        verdicts_(all.verdicts) {}
   virtual ~EventJudge() = default;
   virtual void Take(const ClusterEvent& event) = 0;
   // No more events come. `whole`: the first process has come to the end of the plan.
@@ -149,6 +155,7 @@ class EventJudge {
   const ClusterPlan& plan_ = case_.plan;
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
+  const NodeFiles& files_;
   Verdicts& verdicts_;
 };
 

@@ -48,7 +48,7 @@ std::string InSections(std::span<const std::string> path, const std::string& lin
 
 class SectionsReader {
  public:
-  explicit SectionsReader(std::string_view plan) : plan_(plan) {}
+  SectionsReader(std::string_view plan, bool is_of_step) : plan_(plan), is_of_step_(is_of_step) {}
 
   std::string Read(const YamlNode& node, std::vector<Setting>& settings) {
     Add(node, {});
@@ -111,9 +111,11 @@ class SectionsReader {
   }
 
   // "name: value\n". A list is words with blanks between them.
-  static std::string LineFor(const SectionPath& path, const std::string& name,
-                             const YamlNode& node) {
-    if (IsNull(node)) FailExpected(node, "a value for " + Quoted(name));
+  [[nodiscard]] std::string LineFor(const SectionPath& path, const std::string& name,
+                                    const YamlNode& node) const {
+    if (IsNull(node) && !(is_of_step_ && node.text == kRemovedValue))
+      FailExpected(node,
+                   "a value for " + Quoted(name) + (is_of_step_ ? ", or null to remove it" : ""));
     std::string value = node.text;
     for (const YamlNode& word : node.children) value += (value.empty() ? "" : " ") + word.text;
     if (value.find_first_of("{}\n") != value.npos) {
@@ -192,14 +194,15 @@ class SectionsReader {
   }
 
   std::string_view plan_;
+  bool is_of_step_;
   std::string text_;
 };
 
 }  // namespace
 
-std::string ReadSections(const YamlNode& node, std::string_view plan,
+std::string ReadSections(const YamlNode& node, std::string_view plan, bool is_of_step,
                          std::vector<Setting>& settings) {
-  return SectionsReader(plan).Read(node, settings);
+  return SectionsReader(plan, is_of_step).Read(node, settings);
 }
 
 }  // namespace cluster

@@ -229,7 +229,9 @@ Unit<std::string> Text(const std::string& form, std::string_view what) {
 Unit<std::string> Sections() {
   return {"SECTIONS",
           R"({"type": ["string", "object", "array"], "minProperties": 1, "minItems": 1})",
-          [](auto& node, auto& in) { return ReadSections(node, in.text, in.source.settings); },
+          [](auto& node, auto& in) {
+            return ReadSections(node, in.text, !in.plan.steps.empty(), in.source.settings);
+          },
           Alone(FormatScalar)};
 }
 

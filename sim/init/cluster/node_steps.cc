@@ -153,7 +153,9 @@ void NodeSteps::Call(const ClusterStep& step, int number) {
 
 void NodeSteps::Configure(const std::string& sections) {
   NoteEdits();
-  const std::string text = WithUnlisted(node_.Configuration() + sections, unlisted_);
+  // The sections count the nodes of the whole nodelist.
+  const std::string text =
+      WithUnlisted(WithSections(WithUnlisted(node_.Configuration(), 0), sections), unlisted_);
   node_.Configure(text);
   if (settings_) settings_ = ConfigurationFile(text).Keys();
 }

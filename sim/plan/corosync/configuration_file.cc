@@ -1,6 +1,7 @@
 #include "sim/plan/corosync/configuration_file.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -26,6 +27,13 @@ std::optional<std::string_view> SelectorOf(std::string_view section) {
 void AddKeysOf(const Section& outer, std::map<std::string, std::string>& keys) {
   for (const auto& [name, value] : outer.settings) keys[outer.prefix + name] = value;
   for (const Section& section : outer.sections) AddKeysOf(section, keys);
+}
+
+void AddLinesOf(const Section& outer, std::string_view key, std::set<int>& lines) {
+  for (size_t i = 0; i < outer.lines.size(); ++i) {
+    if (outer.prefix + outer.settings.at(i).first == key) lines.insert(outer.lines[i]);
+  }
+  for (const Section& section : outer.sections) AddLinesOf(section, key, lines);
 }
 
 void GivePrefixes(Section& outer) {
@@ -126,6 +134,7 @@ void ConfigurationFile::Read(std::string_view& text, Section& section, const std
       Read(text, section.sections.back(), path + name + ".", depth + 1);
     } else if (line.kind == ConfigurationLine::kSets) {
       section.settings.emplace_back(name, line.value);
+      section.lines.push_back(lines_);
       settings_.push_back({path + name, std::string(line.value), lines_});
     } else if (line.kind == ConfigurationLine::kInvalid) {
       complain(lines_, "is " + Quoted(whole) + std::string(kExpectedLine));
@@ -167,6 +176,22 @@ std::vector<Section> ConfigurationFile::Nodes() const {
     }
   }
   return nodes;
+}
+
+std::string WithSections(std::string_view file, std::string_view sections) {
+  const std::string all = std::string(file).append(sections);
+  std::set<int> removed;
+  for (const auto& [key, value] : ConfigurationFile(sections).Keys()) {
+    if (value == kRemovedValue) AddLinesOf(ConfigurationFile(all).top(), key, removed);
+  }
+  if (removed.empty()) return all;
+  std::string text;
+  std::string_view rest = all;
+  for (int number = 1; !rest.empty(); ++number) {
+    const std::string_view line = TakeTo(rest, "\n");
+    text.append(removed.contains(number) ? "" : line).append("\n");
+  }
+  return text;
 }
 
 TokenTimeouts TokenSettings::TimeoutsFor(int nodes) const {

@@ -53,6 +53,7 @@ class ConfigurationFile {
     std::string name;
     std::string prefix;  // of its keys, such as "nodelist.node.1."
     std::vector<std::pair<std::string, std::string>> settings;
+    std::vector<int> lines;  // of those, until Delete or Set
     std::vector<Section> sections;
     int position = 0;  // of a node in its nodelist
     int first_line = 0;
@@ -69,6 +70,8 @@ class ConfigurationFile {
   // The last value of each key, named as in CMAP: "nodelist.node.1.name".
   [[nodiscard]] std::map<std::string, std::string> Keys() const;
 
+  [[nodiscard]] const Section& top() const { return top_; }
+
   void Delete(std::string_view key);
   void Set(std::string_view key, const std::string& value);
   [[nodiscard]] std::string Text() const;
@@ -83,6 +86,12 @@ class ConfigurationFile {
   int lines_ = 0;        // that it has read
   std::string problem_;  // the first one
 };
+
+// In the sections of a step, this value removes its setting from the file.
+inline constexpr char kRemovedValue[] = "null";
+// The file with the sections at its end. The lines of a removed setting become empty, so all others
+// keep their numbers.
+[[nodiscard]] std::string WithSections(std::string_view file, std::string_view sections);
 
 struct TokenTimeouts {
   Nanos token = 0;

@@ -17,11 +17,32 @@ constexpr Nanos kPathDiscovery = 30 * kSecond;
 
 // Whether the setting leaves the times as `token` and `consensus` make them.
 bool KeepsTimes(const Setting& setting) {
-  constexpr std::string_view kHarmless[] = {
-      "version",     "cluster_name",      "transport",       "config_version",       "secauth",
-      "crypto_hash", "crypto_cipher",     "crypto_model",    "ip_version",           "linknumber",
-      "token",       "token_coefficient", "consensus",       "max_messages",         "window_size",
-      "keyfile",     "link_mode",         "fail_recv_const", "seqno_unchanged_const"};
+  constexpr std::string_view kHarmless[] = {"version",
+                                            "cluster_name",
+                                            "transport",
+                                            "config_version",
+                                            "secauth",
+                                            "crypto_hash",
+                                            "crypto_cipher",
+                                            "crypto_model",
+                                            "ip_version",
+                                            "linknumber",
+                                            "token",
+                                            "token_coefficient",
+                                            "consensus",
+                                            "max_messages",
+                                            "window_size",
+                                            "keyfile",
+                                            "link_mode",
+                                            "fail_recv_const",
+                                            "seqno_unchanged_const",
+                                            "token_warning",
+                                            "downcheck",
+                                            "max_network_delay",
+                                            "block_unlisted_ips",
+                                            "knet_link_priority",
+                                            "knet_compression_model",
+                                            "knet_compression_threshold"};
   const std::string_view name = NameOfSetting(setting.key);
   const int number = ParseNumber<int>(setting.value).value_or(0);
   if (!setting.key.starts_with("totem.")) return true;
@@ -41,16 +62,19 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
 }
 
 void Conditions::Read(std::string_view sections) {
-  for (const Setting& setting : ConfigurationFile(sections).settings()) {
+  file_ = WithSections(file_, sections);
+  settings_ = {};
+  int listed = 0;  // nodes, of which some may have no machine
+  for (const Setting& setting : ConfigurationFile(file_).settings()) {
     const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
     if (setting.key == "totem.token") settings_.token_ms = number;
     if (setting.key == "totem.token_coefficient") settings_.coefficient_ms = number;
     if (setting.key == "totem.consensus") settings_.consensus_ms = number;
-    if (setting.key == "nodelist.node.ring0_addr") ++listed_;
+    if (setting.key == "nodelist.node.ring0_addr") ++listed;
     if (setting.key == "totem.transport") udpu_ = setting.value == "udpu";
     is_known_ = is_known_ && KeepsTimes(setting);
   }
-  is_known_ = is_known_ && listed_ <= std::popcount(plan_.members()) &&
+  is_known_ = is_known_ && listed <= std::popcount(plan_.members()) &&
               TimeoutsOfFile().token >= std::max(kSecond, 20 * turn());
 }
 

@@ -52,12 +52,12 @@ class Conditions {
   void Heal();
 
   const ClusterPlan& plan_;
+  std::string file_;
   TokenSettings settings_;
   // They differ while a reload is under way.
   TokenTimeouts shortest_;
   TokenTimeouts longest_;
   Nanos longest_delay_ = 0;
-  int listed_ = 0;  // nodes, of which some may have no machine
   bool udpu_ = false;
   bool is_known_ = true;
   bool spoiled_ = false;  // until all links are healed

@@ -1,5 +1,3 @@
-
-#include <algorithm>
 #include <bit>
 #include <optional>
 
@@ -15,8 +13,7 @@ namespace {
 class VotesJudge : public EventJudge {
  public:
   explicit VotesJudge(Judging& all) : EventJudge(all) {
-    files_.resize(static_cast<size_t>(nodes_));
-    voting_ = VotingOf(files_.front());
+    voting_ = VotingOf(0);
     if (voting_) model_.emplace(*voting_, case_.rules.timing.detect);
     if (!voting_) verdicts_.Suspend(0, kClause, "votequorum(5) does not cover this corosync.conf");
   }
@@ -37,10 +34,8 @@ class VotesJudge : public EventJudge {
   }
 
  private:
-  std::string& FileOf(int node) { return files_.at(static_cast<size_t>(node)); }
-
-  [[nodiscard]] std::optional<Voting> VotingOf(const std::string& file) const {
-    std::optional<Voting> voting = VotingIn(file, nodes_);
+  [[nodiscard]] std::optional<Voting> VotingOf(int node) const {
+    std::optional<Voting> voting = VotingIn(files_.Of(node), nodes_);
     if (voting) voting->unlisted = unlisted_;
     return voting;
   }
@@ -52,17 +47,13 @@ class VotesJudge : public EventJudge {
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
     unlisted_ = step.Unlisted(unlisted_);
-    for (int i = 0; i < nodes_; ++i) {
-      // A daemon that runs does not start, and keeps its file.
-      if (step.is_on(i) && (step.reloads() || !Has(stays_, i))) FileOf(i) += step.sections;
-    }
     if (step.reloads()) Reload(event);
   }
 
   void Reload(const ClusterEvent& event) {
-    const auto voting = VotingOf(files_.front());
-    const auto differs = [&](const std::string& file) { return VotingOf(file) != voting; };
-    if (!voting || std::ranges::any_of(files_, differs)) return Suspend(event, kDiffer);
+    const auto voting = VotingOf(0);
+    if (!voting || plan_.Where([&](int i) { return i < nodes_ && VotingOf(i) != voting; }) != 0)
+      return Suspend(event, kDiffer);
     // The features stay as they are. If a daemon starts with the new ones, the nodes differ.
     const VotingFeatures features = voting_->features;
     voting_ = voting;
@@ -74,15 +65,12 @@ class VotesJudge : public EventJudge {
     const int node = event.node;
     switch (event.kind) {
       case EventKind::kStart:
-        if (VotingOf(FileOf(node)) != voting_) return Suspend(event, kDiffer);
-        stays_ |= Only(node);
+        if (VotingOf(node) != voting_) return Suspend(event, kDiffer);
         return model_->Start(node);
       case EventKind::kStop:
-        stays_ &= ~Only(node);
         return model_->Leave(node);
       case EventKind::kEnd:
       case EventKind::kKill:
-        stays_ &= ~Only(node);
         return model_->End(node);
       case EventKind::kReach:
         return model_->Reach(node, event.As<ev::Reach>().nodes);
@@ -127,11 +115,9 @@ class VotesJudge : public EventJudge {
   static constexpr char kDiffer[] = "the nodes have different settings of votequorum";
 
   const int nodes_ = std::popcount(plan_.members());
-  std::vector<std::string> files_ = case_.files;
   NodeSet unlisted_ = plan_.unlisted();
   std::optional<Voting> voting_;
   std::optional<QuorumModel> model_;
-  NodeSet stays_ = 0;  // their daemons run, and have not been told to stop
 };
 
 }  // namespace
