@@ -34,6 +34,12 @@ std::span<const ClusterClause> ClusterClauses() {
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
       {"members.answers", kAtEnd,
        "quorum_getquorate and votequorum_getinfo say the same as the callbacks have."},
+      {"links.traffic", kAtEnd,
+       "Of knet's links that are connected, data takes those that `link_mode` and "
+       "`knet_link_priority` choose."},
+      {"links.status", kAtEnd,
+       "corosync_cfg_ring_status_get names each link, and the connections that knet's statistics "
+       "have."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file."},
       {"group.ghost", kAlways,

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <sys/wait.h>
 
+#include <algorithm>
+#include <span>
 #include <utility>
 
 #include "sim/plan/cluster/services.h"
@@ -16,6 +18,13 @@ std::string EndText(int status) {
   if (WIFSIGNALED(status)) return "corosync ends by " + SignalName(WTERMSIG(status));
   if (WEXITSTATUS(status) == 0) return "corosync ends";
   return fmt::format("corosync ends with status {}", WEXITSTATUS(status));
+}
+
+std::string ProcessesText(const ClusterTrace& trace, std::span<const int64_t> processes) {
+  std::string text;
+  for (const int64_t process : processes)
+    text += fmt::format(" {}/{}", trace.NameOf(NodeOfProcess(process)), process % kProcessesOfNode);
+  return text;
 }
 
 // Empty: people need not read it.
@@ -51,13 +60,15 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
       return verbose ? "> " + event.As<ev::Log>().line : "";
     case EventKind::kSystemLog:
       return verbose ? "> " + event.As<ev::SystemLog>().line : "";
-    case EventKind::kView: {
-      std::string text = "group:";
-      for (const int64_t process : event.As<ev::View>().processes) {
-        text +=
-            fmt::format(" {}/{}", trace.NameOf(NodeOfProcess(process)), process % kProcessesOfNode);
-      }
-      return verbose ? text : "";
+    case EventKind::kView:
+      return verbose ? "group:" + ProcessesText(trace, event.As<ev::View>().processes) : "";
+    case EventKind::kSees: {
+      const auto& sees = event.As<ev::Sees>();
+      if (!verbose) return {};
+      return fmt::format("group {}, for {}:{}", sees.group, sees.process % kProcessesOfNode,
+                         ProcessesText(trace, std::span(sees.processes)
+                                                  .subspan(std::min(sees.left + sees.joined,
+                                                                    sees.processes.size()))));
     }
     default:
       return RemarkIn(event);

@@ -66,31 +66,19 @@ class GroupJudge {
  public:
   GroupJudge(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts)
       : trace_(trace), recoveries_(recoveries), verdicts_(verdicts) {
-    std::map<int, Phase> synchronised;  // how far each daemon has come in its last membership
     std::map<int, Process> probes;
-    bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
-      if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
       if (const auto* got = event.If<ev::Got>()) {
         delivered_.try_emplace({got->sender, got->message},
                                Delivered{event.at, delivered_.size(), got->size != 0});
       }
-      if (const auto* entered = event.If<ev::Phase>();
-          entered && entered->phase >= Phase::kMembership)
-        synchronised[event.node] = entered->phase;
-      has_formed = has_formed || event.kind == EventKind::kFormed;
       if (event.kind == EventKind::kWatch) probes[event.node] = event.As<ev::Watch>().process;
       if (event.kind == EventKind::kBlind || event.kind == EventKind::kStop) {
         ended_.emplace(probes[event.node], event.at);
       }
       const auto* const says = event.If<ev::Says>();
-      if (says == nullptr || says->meaning != LogMeaning::kNewRing) continue;
-      const std::string& ring = says->name;
-      rings_[event.node].emplace(ring, event.at);
-      if (has_formed && synchronised[event.node] != Phase::kReady) {
-        interrupted_at_ = std::min(interrupted_at_, event.at);
-      }
-      if (synchronised[event.node] == Phase::kCmap) after_abort_.emplace(event.node, ring);
+      if (says != nullptr && says->meaning == LogMeaning::kNewRing)
+        rings_[event.node].emplace(says->name, event.at);
     }
   }
 
@@ -207,7 +195,7 @@ class GroupJudge {
     // Two known defects leave such a process after an interrupted synchronisation. Only one needs
     // that to be in cpg's part.
     const bool aborted =
-        after_abort_.contains({at.node, fmt::format("{:x}.{:x}", ring.first, ring.second)});
+        recoveries_.HasAbortedCpg(at.node, fmt::format("{:x}.{:x}", ring.first, ring.second));
     const std::string how = aborted                 ? "of-no-member"
                             : WasInterrupted(at.at) ? "late-list"
                                                     : "node-left";
@@ -233,9 +221,8 @@ class GroupJudge {
          gone);
   }
 
-  // Whether a daemon has had a new membership before it had synchronised in the one before.
   [[nodiscard]] bool WasInterrupted(Nanos until) const {
-    return interrupted_at_ <= until + kLogDelay;
+    return recoveries_.interrupted_at() <= until + kLogDelay;
   }
 
   // Whether one of the two nodes was in a membership without the other.
@@ -426,9 +413,7 @@ class GroupJudge {
   Verdicts& verdicts_;
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
-  std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
   std::map<Process, Nanos> ended_;
-  Nanos interrupted_at_ = INT64_MAX;
   std::deque<Hearer> hearers_;
   std::map<int, Hearer*> living_;
 };

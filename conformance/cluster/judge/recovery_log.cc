@@ -6,7 +6,20 @@
 namespace cmapsim {
 inline namespace cluster {
 
+void RecoveryLog::FollowSynchronisation(const ClusterEvent& event) {
+  has_formed_ = has_formed_ || event.kind == EventKind::kFormed;
+  if (event.kind == EventKind::kStart) synchronised_[event.node] = Phase::kReady;
+  if (const auto* entered = event.If<ev::Phase>(); entered && entered->phase >= Phase::kMembership)
+    synchronised_[event.node] = entered->phase;
+  const auto* const says = event.If<ev::Says>();
+  if (says == nullptr || says->meaning != LogMeaning::kNewRing) return;
+  if (has_formed_ && synchronised_[event.node] != Phase::kReady)
+    interrupted_at_ = std::min(interrupted_at_, event.at);
+  if (synchronised_[event.node] == Phase::kCmap) after_abort_.emplace(event.node, says->name);
+}
+
 void RecoveryLog::Take(const ClusterEvent& event) {
+  FollowSynchronisation(event);
   if (event.kind == EventKind::kStep) broken_off_ = 0;
   const auto* const says = event.If<ev::Says>();
   if (says == nullptr) return;

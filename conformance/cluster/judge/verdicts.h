@@ -168,6 +168,8 @@ JudgeMaker MakeDaemonJudge;    // what the daemons log and refuse, and how they 
 JudgeMaker MakeCommandJudge;   // programs, oracles and `run`
 JudgeMaker MakeCallJudge;      // the answers that a step `call` expects
 JudgeMaker MakeReloadJudge;    // the keys after a reload
+JudgeMaker MakeLinkJudge;      // which links of knet carry the data
+JudgeMaker MakeJoinJudge;      // the CPG groups of the steps `join` and `leave`
 JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
 JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.

@@ -237,6 +237,16 @@ Unit<std::string> Sections() {
 
 Unit<std::string> Calls() { return {"CALLS", kTextsSchema, Alone(ReadCalls), Alone(FormatScalar)}; }
 
+Unit<std::string> Group() {
+  const auto read = [](const YamlNode& node) {
+    std::string name = ReadText(node, "the name of a CPG group");
+    if (const std::string_view right = MistakeOfGroup(name); !right.empty())
+      FailExpected(node, right);
+    return name;
+  };
+  return {"NAME", R"({"type": ["string", "number"]})", Alone(read), Alone(FormatScalar)};
+}
+
 Unit<std::string> Part() {
   return {"NAME", R"({"type": "string"})",
           [](auto& node, auto& in) { return ReadPart(node, in.plan); }, Alone(FormatScalar)};

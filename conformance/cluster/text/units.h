@@ -51,6 +51,7 @@ struct Unit {
 inline constexpr std::string_view kBuilds[] = {"first", "other"};
 inline constexpr std::string_view kKeptOrLost[] = {"kept", "lost"};
 inline constexpr std::string_view kWaysToLeave[] = {"kill", "cpg_leave"};
+inline constexpr std::string_view kCallsToLeave[] = {"cpg_leave", "cpg_finalize"};
 enum class Among : uint8_t {
   kAll,
   kMembers,
@@ -73,6 +74,7 @@ Unit<NodeSet> Nodes(Among among);
 Unit<std::string> Text(const std::string& form, std::string_view what);
 Unit<std::string> Sections();
 Unit<std::string> Calls();
+Unit<std::string> Group();  // of CPG
 Unit<std::string> Part();
 Unit<std::string> Operation();
 Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check = nullptr);

@@ -3,7 +3,10 @@
 
 #include <corosync/corotypes.h>
 
+#include <algorithm>
 #include <cstdint>
+#include <string>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace init {
@@ -11,6 +14,13 @@ inline namespace init {
 struct GroupName {
   uint32_t length;
   char value[128];
+
+  [[nodiscard]] static GroupName Of(std::string_view text) {
+    GroupName name = {static_cast<uint32_t>(text.size()), {}};
+    text.copy(name.value, sizeof name.value);
+    return name;
+  }
+  [[nodiscard]] std::string text() const { return {value, std::min<size_t>(length, sizeof value)}; }
 };
 struct Address {
   uint32_t node;
@@ -35,6 +45,7 @@ struct VoteInfo {
 };
 
 inline constexpr uint32_t kByOwnCall = 1;    // CPG_REASON_JOIN
+inline constexpr uint32_t kNodeDown = 3;     // CPG_REASON_NODEDOWN
 inline constexpr int kAgreed = 2;            // one order for all
 inline constexpr int kMostInGroup = 128;     // CPG_MEMBERS_MAX
 inline constexpr uint32_t kQuorumFree = 0;   // QUORUM_FREE

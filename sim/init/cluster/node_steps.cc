@@ -82,6 +82,11 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       }
       EndProbe();
       return StartProbe();
+    case Verb::kJoin:
+    case Verb::kLeave:
+      if (!served_) return;
+      has_commands_ = true;
+      return group_members_.Take(step);
     case Verb::kSay:
       state_.size = step.message_bytes;
       std::atomic_ref(state_.says) += step.messages;
@@ -287,6 +292,7 @@ void NodeSteps::Kill(bool loses_unsynced) {
   StatusOfNode(index_).is_killed = planned_.member;
   StatusOfNode(index_).fed_at = 0;
   EndProbe();
+  group_members_.EndAll();
   node_.PowerOff(loses_unsynced);
   services_.NotePowerOff();
   has_agents_ = has_agents_ && !loses_unsynced;
@@ -391,6 +397,7 @@ void NodeSteps::NoteChild(pid_t pid, int status) {
   services_.NoteChild(pid, status);
   std::erase(awaited_, pid);
   reloaded_keys_.NoteChild(pid);
+  group_members_.NoteChild(pid);
   if (pid == reloader_) reloader_ = -1;
   if (served_ && !stops_ && !services_.shuts_down()) StartDuePrograms();
   if (pid != probe_) return;
@@ -401,6 +408,7 @@ void NodeSteps::NoteChild(pid_t pid, int status) {
 void NodeSteps::NoteEndOfCorosync() {
   ReadLog({});
   EndProbe();
+  group_members_.EndAll();
   Note(index_, ev::End{node_.corosync().status()});
   phase_ = Phase::kNone;
   served_ = stops_ = false;

@@ -16,8 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/init/cluster/probe.h"
-#include "sim/init/cluster/reloaded_keys.h"
+#include "sim/init/cluster/probes/group_members.h"
+#include "sim/init/cluster/probes/probe.h"
+#include "sim/init/cluster/probes/reloaded_keys.h"
 #include "sim/init/cluster/services/node_services.h"
 #include "sim/init/node.h"
 #include "sim/plan/cluster/cluster_scenario.h"
@@ -111,6 +112,7 @@ class NodeSteps {
   const int index_ = node_.index();
   ProbeState& state_;
   ReloadedKeys reloaded_keys_{node_};
+  GroupMembers group_members_{node_};
   NodeServices services_{scenario_.plan, node_,
                          [this](Service service) { return RunService(service, false); }};
   // Of corosync.conf at the last look. Nothing: no command can have changed the file.

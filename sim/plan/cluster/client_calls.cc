@@ -66,10 +66,8 @@ std::vector<std::string> WordsOfCall(std::string_view text) {
 // What the argument should have been. Empty: it is right.
 std::string_view MistakeOfArgument(std::string_view kind, const std::string& word) {
   if (kind == "KEY") return word.size() < 256 ? "" : "at most 255 bytes";
-  if (kind == "GROUP" || kind == "NAME") {
-    if (kind == "GROUP" && word == "cmapsim") return "another group than that of `talk`";
-    return word.size() < 128 ? "" : "at most 127 bytes";
-  }
+  if (kind == "GROUP") return MistakeOfGroup(word);
+  if (kind == "NAME") return word.size() < 128 ? "" : "at most 127 bytes";
   if (kind == "VALUE") return ParseValue(word) ? "" : "a value with its type, such as uint32:7";
   if (kind == "DURATION") {
     return ParseDuration(word).value_or(kDay + 1) <= kDay ? "" : "a duration from 0s to 1d";
@@ -109,6 +107,12 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
 }
 
 }  // namespace
+
+std::string_view MistakeOfGroup(std::string_view name) {
+  if (name == "cmapsim") return "another group than that of `talk`";
+  if (name.find_first_of(" \t\r\n") != name.npos) return "one word";
+  return name.size() < 128 ? "" : "at most 127 bytes";
+}
 
 uint32_t ClientCall::number(size_t argument) const {
   return ParseNumber<uint32_t>(arguments.at(argument)).value_or(0);

@@ -26,6 +26,9 @@ struct ClientCall {
   [[nodiscard]] std::string text() const;
 };
 
+// What the name of a CPG group should have been. Empty: it is right.
+[[nodiscard]] std::string_view MistakeOfGroup(std::string_view name);
+
 // A semicolon or the end of a line ends a call.
 [[nodiscard]] ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text);
 // Of a text that ParseCalls has accepted.

@@ -55,6 +55,7 @@ struct StepRow {
     kIsCommand = 1 << 11,  // only its recorded effects count
     kListsNodes = 1 << 12,
     kKillsDaemon = 1 << 13,
+    kChangesGroup = 1 << 14,
   };
 
   Verb verb;

@@ -27,6 +27,9 @@ FIELD(std::string, prints, , Text("TEXT", "a text"))
 FIELD(int, status, -1, Number("N", 0, 255))  // -1: any
 FIELD(bool, loses_unsynced, false, Choice("word", kKeptOrLost))
 FIELD(bool, by_cpg_leave, false, Choice("way", kWaysToLeave))
+FIELD(std::string, group, , Group())
+FIELD(int, process, 1, Number("N", 1, 8))
+FIELD(bool, by_cpg_finalize, false, Choice("function", kCallsToLeave))
 FIELD(std::string, part, , Part())            // an id of the CIB, or the path of a disk
 FIELD(std::string, operation, , Operation())  // of its agent
 

@@ -70,6 +70,11 @@ STEP(Hang, "hang", kPart, kJustifiesFencing, part, OF_PART,
 STEP(Slow, "slow", kPart, kJustifiesFencing, part, OF_PART NEEDS("by", duration),
      "Operations, or reads and writes, take that much longer.")
 STEP(Repair, "repair", kPart, 0, part, OF_PART, "Operations, or reads and writes, work again.")
+STEP(Join, "join", kDaemon, kNeedsTalk | kChangesGroup, group, ON MAY("process", process),
+     "One of eight further test processes of the node joins this CPG group, on a connection of its "
+     "own. It sends a message at each change of the group.")
+STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
+     ON MAY("process", process) MAY("by", by_cpg_finalize), "It leaves this group, and stays in its others.")
 
 #undef ON
 #undef ENDS

@@ -59,6 +59,21 @@ EVENT(Last, "last", NUMBER(int64_t, message))
 EVENT(Cmap, "cmap", NUMBER(NodeSet, members))
 EVENT(Answers, "answers", NUMBER(int, quorate) NUMBER(bool, has_quorate_flag) NUMBER(NodeSet, voters)
       NUMBER(int64_t, votes) NUMBER(int64_t, expected_votes))
+// A link of knet during a look: the nodes that it connects, those to which it has gone up or down
+// meanwhile, and the data packets sent to each. Then what corosync_cfg_ring_status_get says of it.
+EVENT(Link, "link", NUMBER(int, number) NUMBER(NodeSet, connected) NUMBER(NodeSet, changed)
+      NUMBERS(sent) NAME(states, "\t") NAME(name, ""))
+
+// Of the processes of `join` and `leave`. Each records a call before it, and again with its result.
+#define IN_GROUP NUMBER(int64_t, process) NAME(group, "")
+EVENT(Asks, "asks", IN_GROUP NUMBER(bool, joins) EXTRA(int, result))
+// A change of the group. The list has those that left, those that joined, and then the members.
+EVENT(Sees, "sees", IN_GROUP NUMBER(bool, is_of_nodes) NUMBER(size_t, left) NUMBER(size_t, joined)
+      NUMBERS(processes))
+EVENT(Sends, "sends", IN_GROUP NUMBER(int64_t, message))
+// The message 0 is damaged, or belongs to another group.
+EVENT(Hears, "hears", IN_GROUP NUMBER(int64_t, sender) NUMBER(int64_t, message))
+#undef IN_GROUP
 
 // Of the plan's commands and requests.
 #define OF_COMMAND NUMBER(Source, source) NUMBER(int, index)

@@ -15,16 +15,6 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-GroupName GroupNamed(const std::string& text) {
-  GroupName name = {static_cast<uint32_t>(text.size()), {}};
-  text.copy(name.value, sizeof name.value);
-  return name;
-}
-
-std::string TextOfGroup(const GroupName& name) {
-  return {name.value, std::min<size_t>(name.length, sizeof name.value)};
-}
-
 std::string MessageOfSize(size_t size) {
   std::string message(size, '\0');
   for (size_t i = 0; i < size; ++i) message[i] = static_cast<char>(i % 251);
@@ -47,14 +37,14 @@ std::vector<std::string> NodesOfProcesses(std::span<const Address> processes, bo
 void OnDelivery(uint64_t /*handle*/, const GroupName* group, uint32_t node, uint32_t /*pid*/,
                 void* bytes, size_t size) {
   const bool is_whole = MessageOfSize(size) == std::string_view(static_cast<char*>(bytes), size);
-  LastCallback() = (is_whole ? "message" : "damaged") + Field("group", {TextOfGroup(*group)}) +
+  LastCallback() = (is_whole ? "message" : "damaged") + Field("group", {group->text()}) +
                    Field("from", node) + Field("bytes", size);
 }
 
 void OnGroupChange(uint64_t /*handle*/, const GroupName* group, const Address* members,
                    size_t count, const Address* left, size_t left_count, const Address* joined,
                    size_t joined_count) {
-  LastCallback() = "change" + Field("group", {TextOfGroup(*group)}) +
+  LastCallback() = "change" + Field("group", {group->text()}) +
                    Field("members", NodesOfProcesses({members, count}, false)) +
                    Field("left", NodesOfProcesses({left, left_count}, true)) +
                    Field("joined", NodesOfProcesses({joined, joined_count}, true));
@@ -91,8 +81,8 @@ std::string Iterate(Connection& cpg, uint32_t type, const GroupName& group) {
     uint32_t pid;
   } next = {};
   while ((result = cpg.library().Insist("cpg_iteration_next", iterator, &next)) == CS_OK) {
-    if (TextOfGroup(next.group) == "cmapsim") continue;
-    found.push_back(TextOfGroup(next.group) + "/" + std::to_string(next.node));
+    if (next.group.text() == "cmapsim") continue;
+    found.push_back(next.group.text() + "/" + std::to_string(next.node));
   }
   if (result == CS_ERR_NO_SECTIONS)
     result = cpg.library().Insist("cpg_iteration_finalize", iterator);
@@ -126,7 +116,7 @@ std::string CallCpg(const ClientCall& call) {
     return AnswerOf(call.function == "cpg_mcast_joined" ? cpg.Call(name, kAgreed, &part, 1U)
                                                         : SendWithoutCopy(cpg, message));
   }
-  const GroupName group = GroupNamed(call.arguments.back());
+  const GroupName group = GroupName::Of(call.arguments.back());
   if (call.function == "cpg_iteration_initialize") return Iterate(cpg, call.number(0), group);
   std::vector<Address> members;
   if (call.function == "cpg_membership_get") {

@@ -1,4 +1,4 @@
-#include "sim/init/cluster/reloaded_keys.h"
+#include "sim/init/cluster/probes/reloaded_keys.h"
 
 #include <fcntl.h>
 #include <signal.h>

@@ -1,4 +1,4 @@
-#include "sim/init/cluster/probe.h"
+#include "sim/init/cluster/probes/probe.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -16,6 +16,8 @@
 #include <vector>
 
 #include "sim/init/cluster/corosync_types.h"
+#include "sim/init/cluster/probes/link_counters.h"
+#include "sim/init/cluster/probes/node_ids.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 #include "sim/init/corosync_library.h"
@@ -91,20 +93,11 @@ struct {
   uint32_t last_said = 0;  // the number of that message
 } own;
 
-int NodeOfId(uint32_t id) {
-  for (int node = 0; node < TheNodes().count; ++node) {
-    if (MachineAt(node).id == id) return node;
-  }
-  return kStranger;
-}
-
 NodeSet NodesOfIds(std::span<const uint32_t> ids) {
   NodeSet nodes = 0;
   for (const uint32_t id : ids) nodes |= Only(NodeOfId(id));
   return nodes;
 }
-
-int64_t ProcessOf(const Address& address) { return ProcessId(NodeOfId(address.node), address.pid); }
 
 void OnQuorum(uint64_t /*handle*/, uint32_t quorate, uint64_t /*ring*/, uint32_t count,
               const uint32_t* ids) {
@@ -225,8 +218,12 @@ class Probe {
     const int look = state_.look;
     const NodeSet members = NodesOfIds(MembersInCmap());
     const std::optional<ev::Answers> answers = AskForQuorum();
+    const std::vector<ev::Link> links = WatchLinks(own.node, [this] {
+      if (Has(state_.group, own.node)) Say(0, 0);
+    });
     if (look == state_.look) {
       Note(own.node, ev::Cmap{members});
+      for (const ev::Link& link : links) Note(own.node, link);
       if (answers) Note(own.node, *answers);
     }
     state_.answered = look;

@@ -1,0 +1,195 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+
+#include "conformance/cluster/judge/verdicts.h"
+#include "sim/trace/cluster/corosync_log.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+using Process = int64_t;
+
+// One process in one group.
+struct Joiner {
+  bool is_in = false;  // by its last call
+  bool is_calling = false;
+  std::optional<Nanos> left_at = {};   // when it last asked to leave, or lost its daemon
+  std::map<Process, Nanos> view = {};  // the members, and when each came in
+  std::map<Process, int64_t> heard = {};
+  int64_t sent = 0;  // the number of its last message
+  Nanos sent_at = 0;
+};
+using JoinedGroup = std::map<Process, Joiner>;
+
+// GroupJudge follows one process of each node through all known defects of cpg. This judge follows
+// any processes and groups, and leaves out what those defects can break.
+class JoinJudge : public EventJudge {
+ public:
+  using EventJudge::EventJudge;
+
+  void Take(const ClusterEvent& event) override {
+    using enum EventKind;
+    if (event.kind == kAsks || event.kind == kSees || event.kind == kSends) busy_at_ = event.at;
+    if (event.kind == kLook) looked_at_ = event.at;
+    if (event.kind == kQuorum) members_[event.node] = QuorumIn(event).members;
+    // A daemon that stops closes its connections before it ends.
+    if (event.kind == kStop || event.kind == kEnd || event.kind == kKill ||
+        (event.kind == kSays && ClosesConnections(event.As<ev::Says>())))
+      OnEnd(event);
+    if (event.kind == kCalm && !groups_.empty()) JudgeEnd(event.at);
+    if (const auto* asks = event.If<ev::Asks>()) OnCall(event, *asks);
+    if (const auto* sees = event.If<ev::Sees>()) OnChange(event, *sees);
+    if (const auto* hears = event.If<ev::Hears>()) OnMessage(event, *hears);
+    if (const auto* sends = event.If<ev::Sends>()) {
+      groups_[sends->group][sends->process].sent = sends->message;
+      groups_[sends->group][sends->process].sent_at = event.at;
+    }
+  }
+
+ private:
+  [[nodiscard]] std::string NameOf(Process process) const {
+    return fmt::format("process {} of {}", process % kProcessesOfNode,
+                       trace_.NameOf(NodeOfProcess(process)));
+  }
+  // `text` has {} for the other process.
+  void Find(Nanos at, const std::string& id, const std::string& group, Process process,
+            std::string_view text, Process other) {
+    verdicts_.Find(
+        {at, NodeOfProcess(process)}, id,
+        fmt::format("in the CPG group {}, process {} {}", group, process % kProcessesOfNode,
+                    fmt::format(fmt::runtime(text), NameOf(other))),
+        Only(NodeOfProcess(other)));
+  }
+
+  void OnCall(const ClusterEvent& event, const ev::Asks& asks) {
+    Joiner& joiner = groups_[asks.group][asks.process];
+    const auto result = static_cast<cs_error_t>(asks.result);
+    joiner.is_calling = result != CS_OK;
+    if (asks.result == 0) {
+      joiner.is_in = asks.joins;
+      asks.joins ? joiner.view.clear() : void(joiner.left_at = event.at);
+    } else if (result == CS_ERR_EXIST || result == CS_ERR_NOT_EXIST) {
+      Find(event.at, "group.change/refused", asks.group, asks.process,
+           fmt::format("cannot {}: {}", asks.joins ? "join" : "leave", CsErrorName(result)),
+           asks.process);
+    }
+  }
+
+  void OnEnd(const ClusterEvent& event) {
+    for (auto& [name, group] : groups_) {
+      for (auto& [process, joiner] : group) {
+        if (NodeOfProcess(process) != event.node) continue;
+        if (std::exchange(joiner.is_in, false)) joiner.left_at = event.at;
+        joiner.is_calling = false;
+      }
+    }
+  }
+
+  void OnChange(const ClusterEvent& event, const ev::Sees& sees) {
+    JoinedGroup& group = groups_[sees.group];
+    Joiner& joiner = group[sees.process];
+    const auto find = [&](const std::string& id, std::string_view text, Process other) {
+      Find(event.at, id, sees.group, sees.process, text, other);
+    };
+    const auto all = std::span(sees.processes);
+    std::map<Process, Nanos> told = joiner.view;
+    for (const Process gone : all.first(sees.left)) {
+      told.erase(gone);
+      if (!sees.is_of_nodes && group.contains(gone) && !group[gone].left_at)
+        find("group.leave/unasked", "hears that {} leaves, which has not asked to", gone);
+    }
+    for (const Process come : all.subspan(sees.left, sees.joined)) told[come] = event.at;
+    const bool is_first = std::exchange(joiner.view, {}).empty();
+    for (const Process member : all.subspan(sees.left + sees.joined)) {
+      if (!told.contains(member) && !is_first)
+        find("group.change/several", "has {}, contrary to its joined and left lists", member);
+      joiner.view.insert(told.contains(member) ? *told.find(member) : std::pair(member, event.at));
+    }
+    for (const auto& [member, since] : told) {
+      if (!joiner.view.contains(member))
+        find("group.change/several", "lacks {}, contrary to its joined and left lists", member);
+    }
+  }
+
+  void OnMessage(const ClusterEvent& event, const ev::Hears& hears) {
+    JoinedGroup& group = groups_[hears.group];
+    // A `call` or a program may have joined the group, too.
+    if (hears.message == 0 && !HasJoined(hears.sender)) return;
+    Joiner& joiner = group[hears.process];
+    const auto find = [&](const std::string& id, std::string_view text) {
+      Find(event.at, id, hears.group, hears.process, text, hears.sender);
+    };
+    if (hears.message == 0)
+      return find("group.whole/several", "gets a message of {} that was not sent there");
+    if (!joiner.view.contains(hears.process))
+      find("group.leave/still-hears", "gets a message of {}, though it is no member");
+    if (hears.message <= std::exchange(joiner.heard[hears.sender], hears.message))
+      find("group.once/several", "gets a message of {} again, or after a later one");
+  }
+
+  [[nodiscard]] bool HasJoined(Process process) const {
+    return std::ranges::any_of(groups_,
+                               [&](auto& entry) { return entry.second.contains(process); });
+  }
+
+  void JudgeEnd(Nanos now) {
+    const bool is_interrupted = recoveries_.interrupted_at() <= now;
+    if (is_interrupted || busy_at_ + kLogDelay > looked_at_) {
+      return verdicts_.LeaveOut(
+          {now}, Omission::kPartial, {}, "the members of the groups of `join`",
+          is_interrupted ? "a synchronisation was interrupted" : "they still change in the end");
+    }
+    for (const auto& [name, group] : groups_) {
+      for (const auto& [process, joiner] : group) {
+        if (!joiner.is_in || joiner.is_calling) continue;
+        const NodeSet members = members_[NodeOfProcess(process)];
+        const auto find = [&, &name = name, process = process](
+                              const std::string& id, std::string_view text, Process other) {
+          Find(now, id, name, process, text, other);
+        };
+        for (const auto& [member, since] : joiner.view) {
+          const auto known = group.find(member);
+          if (!Has(members, NodeOfProcess(member))) {
+            find("group.ghost/node-left", "has {}, but that node is not a member", member);
+          } else if (known == group.end()) {
+            if (HasJoined(member))
+              find("group.ghost/never-joined", "has {}, which joined only other groups", member);
+          } else if (!known->second.is_in && !known->second.is_calling) {
+            // The known defect adds a process that has left before.
+            find(since < known->second.left_at ? "group.ghost/never-left" : "group.ghost/ended",
+                 "has {}, which has left it", member);
+          }
+        }
+        for (const auto& [member, other] : group) {
+          if (!other.is_in || other.is_calling || !Has(members, NodeOfProcess(member))) continue;
+          if (!joiner.view.contains(member)) {
+            find("group.absent/several", "lacks {}", member);
+          } else if (other.sent_at > joiner.view.at(member) &&
+                     (!joiner.heard.contains(member) || joiner.heard.at(member) < other.sent)) {
+            find("group.flow/several", "never gets the last message of {}", member);
+          }
+        }
+      }
+    }
+  }
+
+  std::map<std::string, JoinedGroup> groups_;
+  std::map<int, NodeSet> members_;  // as quorum tells each node
+  Nanos busy_at_ = 0;               // the last call or change
+  Nanos looked_at_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeJoinJudge(Judging& all) { return std::make_unique<JoinJudge>(all); }
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,131 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/judge/verdicts.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+struct LinkedNode {
+  std::string file;  // as its daemon has read it last
+  std::string mode;  // at its start. corosync.conf(5) does not say that a reload changes it.
+  std::vector<ev::Link> links = {};  // at the last look
+};
+
+std::string SettingIn(const std::string& file, const std::string& key, const std::string& usual) {
+  const auto keys = ConfigurationFile(file).Keys();
+  return keys.contains(key) ? keys.at(key) : usual;
+}
+std::string ModeIn(const std::string& file) {
+  return SettingIn(file, "totem.link_mode", "passive");
+}
+
+class LinkJudge : public EventJudge {
+ public:
+  using EventJudge::EventJudge;
+
+  void Take(const ClusterEvent& event) override {
+    if (event.kind == EventKind::kLook) {
+      for (auto& [index, node] : nodes_) node.links.clear();
+    }
+    if (event.kind == EventKind::kStart)
+      nodes_[event.node] = {files_.Of(event.node), ModeIn(files_.Of(event.node))};
+    if (const auto* link = event.If<ev::Link>()) nodes_[event.node].links.push_back(*link);
+    if (const auto* done = event.If<ev::Effect>(); done && HidesSettings(*done))
+      why_unknown_ = SentenceOfEffect(*done);
+    if (const auto* says = event.If<ev::Says>()) OnLog(event.node, says->meaning);
+    if (event.kind != EventKind::kCalm) return;
+    for (const auto& [index, node] : nodes_) {
+      for (const ev::Link& link : node.links) JudgeStatus({event.at, index}, link);
+      if (node.links.size() < 2 || !why_unknown_.empty()) continue;
+      for (int peer = 0; peer < plan_.size(); ++peer) JudgeTraffic({event.at, index}, node, peer);
+    }
+  }
+
+  void Finish(Nanos /*now*/, bool /*whole*/) override {
+    if (!has_status_)
+      verdicts_.Suspend(0, "links.*", "it needs two links of knet, and at most 8 machines");
+    if (has_traffic_) return;
+    verdicts_.Suspend(0, "links.traffic",
+                      why_unknown_.empty() ? "too little data was sent in the end" : why_unknown_);
+  }
+
+ private:
+  static bool HidesSettings(const ev::Effect& done) {
+    return AffectsLog(done) || done.effect == CommandEffect::kUsesSockets ||
+           done.key.starts_with("totem.interface.") || done.key == "totem.link_mode";
+  }
+
+  void OnLog(int index, LogMeaning meaning) {
+    if (meaning == LogMeaning::kRefusesReload) why_unknown_ = "a daemon refuses its file";
+    if (meaning != LogMeaning::kReloads) return;
+    LinkedNode& node = nodes_[index];
+    node = {files_.Of(index), node.mode};
+    if (ModeIn(node.file) != node.mode) why_unknown_ = "a reload changes `link_mode`";
+  }
+
+  // The states have a character for each node: "n" for its own, and "3" for one that is connected.
+  void JudgeStatus(TimeAndNode at, const ev::Link& link) {
+    has_status_ = true;
+    if (link.changed != 0) return;
+    const auto connected = std::popcount(link.connected);
+    if (link.name.starts_with(fmt::format("{} ", link.number)) &&
+        std::ranges::count(link.states, 'n') == 1 &&
+        std::ranges::count(link.states, '3') == connected)
+      return;
+    verdicts_.Find(
+        at, "links.status",
+        fmt::format("corosync_cfg_ring_status_get describes link {} as \"{}\" with the states "
+                    "\"{}\", but it is connected to {} of the other nodes",
+                    link.number, link.name, link.states, connected));
+  }
+
+  void JudgeTraffic(TimeAndNode at, const LinkedNode& node, int peer) {
+    std::map<int, int64_t> sent;  // on each connected link
+    int64_t total = 0;
+    for (const ev::Link& link : node.links) {
+      if (Has(link.changed, peer)) return;
+      if (Has(link.connected, peer))
+        total += sent[link.number] = link.sent.at(static_cast<size_t>(peer));
+    }
+    // The counters of the links are read one after the other, while packets are sent.
+    if (total == 0 || (node.mode != "passive" && total < 3 * std::ssize(sent))) return;
+    has_traffic_ = true;
+    const auto priority = [&](const auto& link) {
+      const std::string key = fmt::format("totem.interface.{}.knet_link_priority", link.first);
+      // corosync takes 0 for the default.
+      return std::max(ParseNumber<int>(SettingIn(node.file, key, "")).value_or(0), 1);
+    };
+    const int best = std::ranges::max_element(sent, {}, priority)->first;
+    for (const auto& [number, packets] : sent) {
+      const bool is_chosen = node.mode != "passive" || number == best;
+      if (is_chosen == (packets > 0)) continue;
+      verdicts_.Find(
+          at, "links.traffic/" + node.mode,
+          fmt::format(
+              "sends {} of {} packets to {} on link {}, but link_mode {} chooses {}", packets,
+              total, plan_.NameOf(peer), number, node.mode,
+              node.mode == "passive" ? fmt::format("link {}", best) : "each connected link"),
+          Only(peer));
+    }
+  }
+
+  std::map<int, LinkedNode> nodes_;
+  std::string why_unknown_;  // what the daemons have been told of their links
+  bool has_status_ = false;
+  bool has_traffic_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeLinkJudge(Judging& all) { return std::make_unique<LinkJudge>(all); }
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,41 @@
+// The processes that the steps `join` and `leave` put into CPG groups. Each has a connection for each
+// of its groups, records what it is notified of, and sends a message at each change.
+//
+//   GroupMembers members(node);
+//   members.Take(step);
+#pragma once
+
+#include <sys/types.h>
+
+#include <array>
+#include <map>
+
+#include "sim/init/node.h"
+#include "sim/plan/cluster/cluster_step.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class GroupMembers {
+ public:
+  explicit GroupMembers(Node& node) : node_(node) {}
+
+  // The first step for a process starts it.
+  void Take(const ClusterStep& step);
+  void NoteChild(pid_t pid);
+  // When their daemon has ended.
+  void EndAll();
+
+ private:
+  struct Member {
+    pid_t pid = -1;
+    // For its requests. This process keeps both ends, so it never gets SIGPIPE.
+    std::array<int, 2> pipe = {};
+  };
+
+  Node& node_;
+  std::map<int, Member> members_;  // by the step's `process`
+};
+
+}  // namespace init
+}  // namespace cmapsim
