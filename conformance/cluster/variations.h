@@ -44,7 +44,7 @@ inline constexpr Verb kDrawnFaults[] = {
 
 // The last part of that for a drawn cluster: calls of cfg, cpg and votequorum among its steps, and
 // perhaps a quorum device.
-void DrawCalls(uint64_t seed, ClusterPlan& plan);
+void DrawCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 
 // The same steps in another cluster of this kind: they come at another moment against the token and
 // the monitors, another node starts first, and the date and the random numbers differ. The run 0

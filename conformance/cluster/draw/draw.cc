@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <initializer_list>
 #include <span>
@@ -8,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/cluster/draw/reloads.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
@@ -46,16 +48,22 @@ class Drawer {
         return WithDrawnFailures(std::move(plan_), options_.rings, seed_, options_.left_out);
       random_ = Random(seed_);
     }
-    for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
-    if (Chance(85)) Add({.verb = Verb::kHeal});
+    if (opening_ != nullptr) (this->*opening_)();
+    // Some oracles look only at the end, and further faults would take their case away.
+    if (opening_ == nullptr || Chance(35)) {
+      for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
+      if (Chance(85)) Add({.verb = Verb::kHeal});
+    }
     // Oracles see what a program does without its corosync only if that stays away.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     DrawOrder(has_own_jitter);
-    if (!udpu_ && Chance(35)) DrawEncryption();
-    if (!has_options_ && Chance(20)) DrawVotes();
-    if (!has_options_ && plan_.size() > 2 && !IsLong() && Chance(15)) ChangeNodelist();
-    DrawCalls(random_.Next(), plan_);
+    if (!udpu_ && reloaded_.needs != Needs::kCipher && Chance(35)) DrawEncryption();
+    const bool weighs = !has_options_ && Chance(20);
+    const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
+    if (weighs) DrawVotes();
+    if (relists) ChangeNodelist();
+    DrawCalls(random_.Next(), !has_options_ && !weighs && !relists, plan_);
     return std::move(plan_);
   }
 
@@ -120,28 +128,70 @@ class Drawer {
     return text;
   }
 
+  // A third of the plans begin with an episode that needs a stable cluster, and one made for it.
+  void DrawOpening() {
+    const uint64_t percent = random_.Below(100);
+    if (percent < 16) {
+      opening_ = &Drawer::Reconfigure;
+      do {
+        reloaded_ = kSettingsWithFault[random_.Below(std::size(kSettingsWithFault))];
+      } while (reloaded_.needs == Needs::kCipher && options_.needs_cipher);
+    } else if (percent < 28) {
+      opening_ = &Drawer::UseGroups;
+    } else if (percent < 33) {
+      opening_ = &Drawer::CutLink;
+    }
+  }
+
+  void DrawLinks() {
+    plan_.rings = Pick({2, 2, 3});
+    const std::string mode =
+        opening_ == &Drawer::Reconfigure ? "" : Pick({"", "passive", "active", "rr"});
+    if (!mode.empty()) Configure("totem.link_mode", mode);
+    for (int link = 0; link < plan_.rings; ++link) {
+      if (Chance(65))
+        Configure(fmt::format("totem.interface.{}.knet_link_priority", link),
+                  Pick({"1", "5", "5", "10"}));
+    }
+  }
+
+  // In the file with which the nodes begin. An empty value removes the setting.
+  void Configure(std::string_view key, const std::string& value) {
+    ConfigurationFile file(plan_.corosync);
+    value.empty() ? file.Delete(key) : file.Set(key, value);
+    plan_.corosync = file.Text();
+  }
+
   void DrawCluster() {
-    const int nodes = Pick({2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 6});
+    DrawOpening();
+    const Needs needs = reloaded_.needs;
+    const bool has_links = needs == Needs::kLinks || opening_ == &Drawer::CutLink;
+    const bool needs_knet = has_links || needs == Needs::kKnet || needs == Needs::kCipher;
+    const int nodes = needs == Needs::kTwoNodes ? 2
+                      : opening_ != nullptr
+                          ? Pick({2, 3, 3, needs_knet ? 2 : 4})
+                          : Pick({2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 6});
     for (int i = 1; i <= nodes; ++i) {
       plan_.nodes.push_back({"node" + std::to_string(i)});
       if (options_.has_other && Chance(40)) plan_.nodes.back().build = 1;
     }
     // It costs a third of knet, and most of corosync is the same with both.
-    udpu_ = Chance(70) && options_.has_udpu;
+    udpu_ = Chance(opening_ != nullptr ? 85 : 70) && options_.has_udpu && !needs_knet;
     std::string totem = "  config_version: 2\n";
     if (udpu_) totem += "  transport: udpu\n";
     // Both make a run much cheaper. 1000 was the default before corosync 3.1.
     if (Chance(85)) totem += "  token: 1000\n  token_coefficient: 100\n";
     if (Chance(60)) totem += "  seqno_unchanged_const: 5\n";
-    if (Chance(10) && !udpu_) plan_.rings = 2;
     if (Chance(15)) totem += "  fail_recv_const: 50\n";
     if (Chance(10)) totem += fmt::format("  window_size: {}\n", Pick({20, 300}));
     if (Chance(10)) totem += fmt::format("  max_messages: {}\n", Pick({2, 25}));
     plan_.corosync = "totem {\n" + totem + "}\n";
-    const std::string quorum = DrawQuorum(nodes);
-    has_options_ = !quorum.empty();
-    if (has_options_) plan_.corosync += "quorum {\n" + quorum + "}\n";
-    plan_.latency = Pick({200, 500, 1000, 2000, 5000, 20'000}) * kMicrosecond;
+    if (has_links || (!udpu_ && Chance(10))) DrawLinks();
+    const bool reloads_quorum = needs == Needs::kPlainQuorum || needs == Needs::kTwoNodes;
+    const std::string quorum = reloads_quorum ? "" : DrawQuorum(nodes);
+    has_options_ = reloads_quorum || !quorum.empty();
+    if (!quorum.empty()) plan_.corosync += "quorum {\n" + quorum + "}\n";
+    plan_.latency = Pick({200, 500, 1000, 2000, 5000, has_links ? 1000 : 20'000}) * kMicrosecond;
     if (Chance(15)) plan_.talk = Talk::kMuch;
     if (Chance(10)) plan_.turns = 20'000;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
@@ -205,6 +255,7 @@ class Drawer {
   }
 
   void MaybeSay() {
+    if (!joins_.empty()) ChangeGroups(Pick({0, 1, 2}));
     if (!Chance(35)) return;
     if (Chance(4)) {  // more than the daemon's queue holds
       Add({.verb = Verb::kSay, .nodes = One(), .messages = 250, .message_bytes = 20'000});
@@ -414,7 +465,110 @@ class Drawer {
     }
   }
 
+  // Returns the values before and after a change, and puts the former into the first file.
+  std::pair<std::string, std::string> DrawChange(const ReloadedSetting& setting) {
+    std::array<std::string, 3> values = {"", "", kRemovedValue};
+    for (size_t i = 0; i < 2; ++i)
+      values[i] = fmt::format(fmt::runtime(setting.values[i]), plan_.size() + 1, 2 * plan_.size());
+    const auto [before, after] =
+        Pick<std::pair<size_t, size_t>>({{2, 0}, {0, 2}, {0, 2}, {0, 1}, {1, 0}});
+    Configure(setting.key, before == 2 ? "" : values[before]);
+    return {values[before], values[after]};
+  }
+
+  void AddReload(std::string_view key, const std::string& value, int others) {
+    ConfigurationFile sections("");
+    if (!key.empty()) sections.Set(key, value);
+    for (; others > 0; --others) {
+      const ReloadedSetting& other = kOtherSettings[random_.Below(std::size(kOtherSettings))];
+      sections.Set(other.key, DrawChange(other).second);
+    }
+    Add({.verb = Verb::kReload, .sections = sections.Text()});
+    timing_ = RulesOf(plan_, plan_.corosync).timing;
+  }
+
+  // The oracles know which value is in force only if all nodes have had it for a while.
+  void Reconfigure() {
+    const auto [before, after] = DrawChange(reloaded_);
+    AddReload(reloaded_.key, after, Pick({0, 0, 1, 3}));
+    WaitLong();
+    if (Chance(25)) {
+      AddReload(reloaded_.key, before, 0);
+      WaitLong();
+    }
+    using enum ShownBy;
+    const ShownBy fault = reloaded_.fault;
+    if (fault == kRestart) MaybeSay();
+    if (fault == kDeath || fault == kRestart) End(Verb::kKill, One());
+    if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = Part()});
+    if (fault == kLoss) return LoseAndEnd();
+    if (fault == kOneWayCut) return CutOddly();
+    if (fault == kLinkCut) return Chance(50) ? CutLink() : void();
+    WaitLong();
+    if (fault == kRestart) Start(dead_);
+  }
+
+  // The other links stay, so the cluster does.
+  void CutLink() {
+    for (int64_t left = Pick({0, 1, 1, 2}); left > 0; --left) {
+      const NodeSet node = One();
+      const auto ring = static_cast<int>(random_.Below(static_cast<uint64_t>(plan_.rings)));
+      Add({.verb = Verb::kCut, .nodes = node, .others = all_ & ~node, .ring = ring});
+      Wait(Between(timing_.token, 2 * timing_.token));
+      if (left == 1 && Chance(60)) break;
+      Add({.verb = Verb::kHeal});
+      Wait(Between(timing_.token, 2 * timing_.token));
+    }
+    Mark(One());
+  }
+
+  // One name is the beginning of another, and they are not joined in the order of their names.
+  void ChangeGroups(int64_t count) {
+    for (; count > 0; --count) {
+      ClusterStep step = {.verb = Verb::kJoin};
+      if (!joins_.empty() && Chance(count > 3 ? 10 : 55)) {
+        step = joins_[random_.Below(joins_.size())];
+        step.verb = Verb::kLeave;
+        step.nodes = Chance(70) ? Some(step.nodes, 1) : step.nodes;
+        step.by_cpg_finalize = Chance(40);
+      } else {
+        step.nodes = Chance(60) ? all_ : Part();
+        step.group = Pick({"app", "app", "apple", "db"});
+        step.process = Pick({1, 1, 2});
+        joins_.push_back(step);
+      }
+      Add(std::move(step));
+      Wait(Chance(30) ? 0 : Between(0, 200 * kMillisecond));
+    }
+  }
+
+  // Processes come and go between clean changes of the membership.
+  void UseGroups() {
+    ChangeGroups(Pick({6, 8}));
+    for (int64_t left = Pick({0, 1, 2, 2, 3}); left > 0; --left) {
+      const bool is_apart =
+          plan_.steps.end() != std::ranges::find(plan_.steps, Verb::kCut, &ClusterStep::verb);
+      if (dead_ != 0) {
+        Start(dead_);
+      } else if (is_apart && Chance(70)) {
+        Add({.verb = Verb::kHeal});
+      } else if (Chance(65)) {
+        Add({.verb = Verb::kCut, .nodes = Part()});
+      } else {
+        const NodeSet nodes = Part();
+        End(Pick({Verb::kKill, Verb::kStop}), nodes);
+      }
+      WaitLong();
+      ChangeGroups(Pick({0, 1, 2, 3}));
+    }
+    Mark(One());
+  }
+
   void Reload() {
+    if (!options_.base && Chance(50)) {
+      AddReload({}, {}, Pick({1, 2, 4}));
+      return Wait(Lasting());
+    }
     Add({.verb = Verb::kReload,
          .sections = fmt::format("totem {{\n{}\n}}\n",
                                  Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
@@ -477,6 +631,9 @@ class Drawer {
   NodeSet all_ = 0;
   NodeSet dead_ = 0;
   NodeSet outdated_ = 0;
+  Episode opening_ = nullptr;
+  ReloadedSetting reloaded_ = {};   // by the opening
+  std::vector<ClusterStep> joins_;  // so far
   bool udpu_ = false;
   bool has_options_ = false;
   // The moment of the next step.

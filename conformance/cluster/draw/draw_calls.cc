@@ -31,7 +31,7 @@ class CallDrawer {
  public:
   CallDrawer(uint64_t seed, ClusterPlan& plan) : random_(seed), plan_(plan) {}
 
-  void Draw() {
+  void Draw(bool has_plain_quorum) {
     const bool calls = Chance(30);
     const bool votes = Chance(4);
     for (ClusterStep& step : std::exchange(plan_.steps, {})) {
@@ -41,9 +41,7 @@ class CallDrawer {
       if (calls && Chance(25)) Add(kHarmlessCalls[random_.Below(kHarmlessCalls.size())]);
       if (votes && Chance(25)) Add(kVotingCalls[random_.Below(kVotingCalls.size())]);
     }
-    const bool is_plain = plan_.corosync.find("quorum") == std::string::npos &&
-                          std::ranges::none_of(plan_.steps, &ClusterStep::changes_nodelist);
-    if (is_plain && !votes && Chance(20)) AddDevice();
+    if (has_plain_quorum && !votes && Chance(20)) AddDevice();
   }
 
  private:
@@ -82,7 +80,9 @@ class CallDrawer {
 
 }  // namespace
 
-void DrawCalls(uint64_t seed, ClusterPlan& plan) { CallDrawer(seed, plan).Draw(); }
+void DrawCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan) {
+  CallDrawer(seed, plan).Draw(has_plain_quorum);
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -1,0 +1,57 @@
+// The settings that generated plans add, change and remove at run time, as corosync.conf(5) and
+// votequorum(5) allow it.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace cluster {
+
+// What a cluster must have for a setting.
+enum class Needs : uint8_t { kNothing, kKnet, kCipher, kLinks, kPlainQuorum, kTwoNodes };
+// The fault in which a daemon behaves otherwise if it has missed the change.
+enum class ShownBy : uint8_t { kNone, kDeath, kPartition, kRestart, kLoss, kOneWayCut, kLinkCut };
+
+struct ReloadedSetting {
+  std::string_view key;
+  // {0} is one more than the cluster has nodes, and {1} is twice as many as it has.
+  std::string_view values[2];
+  Needs needs = Needs::kNothing;
+  ShownBy fault = ShownBy::kNone;
+};
+
+inline constexpr ReloadedSetting kSettingsWithFault[] = {
+    {"totem.token", {"1500", "2500"}, Needs::kNothing, ShownBy::kDeath},
+    {"totem.token_coefficient", {"0", "1000"}, Needs::kNothing, ShownBy::kDeath},
+    {"totem.consensus", {"7000", "9000"}, Needs::kNothing, ShownBy::kDeath},
+    {"totem.token_retransmits_before_loss_const", {"6", "10"}, Needs::kNothing, ShownBy::kLoss},
+    {"totem.max_messages", {"5", "25"}, Needs::kNothing, ShownBy::kLoss},
+    {"totem.fail_recv_const", {"50", "500"}, Needs::kNothing, ShownBy::kOneWayCut},
+    {"totem.secauth", {"on", "off"}, Needs::kCipher, ShownBy::kRestart},
+    {"totem.crypto_hash", {"sha1", "sha256"}, Needs::kCipher, ShownBy::kRestart},
+    {"totem.knet_compression_model", {"zlib", "none"}, Needs::kKnet, ShownBy::kRestart},
+    {"totem.interface.1.knet_link_priority", {"20", "1"}, Needs::kLinks, ShownBy::kLinkCut},
+    {"quorum.expected_votes", {"{0}", "{1}"}, Needs::kPlainQuorum, ShownBy::kPartition},
+    {"quorum.two_node", {"1", "0"}, Needs::kTwoNodes, ShownBy::kDeath},
+    {"nodelist.node.0.quorum_votes", {"3", "2"}, Needs::kPlainQuorum, ShownBy::kPartition},
+};
+
+// Only `reload.keys` judges these. A cluster goes on if only some of its nodes have reloaded them.
+inline constexpr ReloadedSetting kOtherSettings[] = {
+    {"totem.block_unlisted_ips", {"no", "yes"}},
+    {"totem.cancel_token_hold_on_retransmit", {"yes", "no"}},
+    {"totem.downcheck", {"500", "2000"}},
+    {"totem.join", {"70", "100"}},
+    {"totem.knet_compression_threshold", {"1", "500"}},
+    {"totem.knet_pmtud_interval", {"10", "60"}},
+    {"totem.max_network_delay", {"30", "100"}},
+    {"totem.merge", {"100", "400"}},
+    {"totem.miss_count_const", {"2", "10"}},
+    {"totem.token_warning", {"0", "100"}},
+    {"totem.window_size", {"20", "300"}},
+    {"logging.syslog_facility", {"local0", "daemon"}},
+};
+
+}  // namespace cluster
+}  // namespace cmapsim
