@@ -58,7 +58,7 @@ class Drawer {
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     DrawOrder(has_own_jitter);
-    if (!udpu_ && reloaded_.needs != Needs::kCipher && Chance(35)) DrawEncryption();
+    if (!udpu_ && Chance(35)) DrawEncryption();
     const bool weighs = !has_options_ && Chance(20);
     const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
     if (weighs) DrawVotes();
@@ -133,9 +133,7 @@ class Drawer {
     const uint64_t percent = random_.Below(100);
     if (percent < 16) {
       opening_ = &Drawer::Reconfigure;
-      do {
-        reloaded_ = kSettingsWithFault[random_.Below(std::size(kSettingsWithFault))];
-      } while (reloaded_.needs == Needs::kCipher && options_.needs_cipher);
+      reloaded_ = kSettingsWithFault[random_.Below(std::size(kSettingsWithFault))];
     } else if (percent < 28) {
       opening_ = &Drawer::UseGroups;
     } else if (percent < 33) {
@@ -166,7 +164,7 @@ class Drawer {
     DrawOpening();
     const Needs needs = reloaded_.needs;
     const bool has_links = needs == Needs::kLinks || opening_ == &Drawer::CutLink;
-    const bool needs_knet = has_links || needs == Needs::kKnet || needs == Needs::kCipher;
+    const bool needs_knet = has_links || needs == Needs::kKnet;
     const int nodes = needs == Needs::kTwoNodes ? 2
                       : opening_ != nullptr
                           ? Pick({2, 3, 3, needs_knet ? 2 : 4})
@@ -469,7 +467,8 @@ class Drawer {
   std::pair<std::string, std::string> DrawChange(const ReloadedSetting& setting) {
     std::array<std::string, 3> values = {"", "", kRemovedValue};
     for (size_t i = 0; i < 2; ++i)
-      values[i] = fmt::format(fmt::runtime(setting.values[i]), plan_.size() + 1, 2 * plan_.size());
+      values[i] =
+          fmt::format(fmt::runtime(setting.values[i]), plan_.size() + 1, 2 * plan_.size() - 1);
     const auto [before, after] =
         Pick<std::pair<size_t, size_t>>({{2, 0}, {0, 2}, {0, 2}, {0, 1}, {1, 0}});
     Configure(setting.key, before == 2 ? "" : values[before]);

@@ -1,3 +1,4 @@
+#include <corosync/corotypes.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -111,7 +112,7 @@ class JoinJudge : public EventJudge {
     for (const Process member : all.subspan(sees.left + sees.joined)) {
       if (!told.contains(member) && !is_first)
         find("group.change/several", "has {}, contrary to its joined and left lists", member);
-      joiner.view.insert(told.contains(member) ? *told.find(member) : std::pair(member, event.at));
+      joiner.view[member] = told.contains(member) ? told.at(member) : event.at;
     }
     for (const auto& [member, since] : told) {
       if (!joiner.view.contains(member))
@@ -130,7 +131,8 @@ class JoinJudge : public EventJudge {
     if (hears.message == 0)
       return find("group.whole/several", "gets a message of {} that was not sent there");
     if (!joiner.view.contains(hears.process))
-      find("group.leave/still-hears", "gets a message of {}, though it is no member");
+      find(joiner.left_at ? "group.leave/still-hears" : "group.whole/before-join",
+           "gets a message of {}, though it is no member");
     if (hears.message <= std::exchange(joiner.heard[hears.sender], hears.message))
       find("group.once/several", "gets a message of {} again, or after a later one");
   }

@@ -108,6 +108,20 @@
   replace: memset(crypto_cfg.private_key, 0,
   effect: A node with another key becomes a member of an encrypted cluster.
 
+- name: knet-priority-not-reloaded
+  file: totemknet.c
+  function: totemknet_refresh_config
+  find: err = knet_link_set_priority(
+  replace: err = 0; (void)(
+  effect: A reload does not move the traffic to the link with the highest priority.
+
+- name: knet-active-is-passive
+  file: totemknet.c
+  function: totemknet_initialize
+  find: KNET_LINK_POLICY_ACTIVE
+  replace: KNET_LINK_POLICY_PASSIVE
+  effect: With `link_mode` active, only one link carries the traffic.
+
 - name: udpu-own-packets-blocked
   file: totemudpu.c
   function: net_deliver_fn
@@ -174,6 +188,13 @@
   find: pi->pid == pid &&
   replace: ''
   effect: When a process leaves, the others of its node vanish from the CPG group, and their messages are dropped.
+
+- name: cpg-leave-takes-other-groups
+  file: cpg.c
+  function: do_proc_leave
+  find: mar_name_compare (&pi->group, name)==0
+  replace: '1'
+  effect: A process that leaves one CPG group vanishes from its others.
 
 - name: cpg-leaver-misses-messages
   file: cpg.c

@@ -79,7 +79,9 @@ class MemberProcess {
     GroupConnection& group = groups_[name];
     if (request.joins == group.is_in) return;
     Note(node_, ev::Asks{self_, name, request.joins});
-    cs_error_t result = group.descriptor < 0 ? Open(group) : CS_OK;
+    // After cpg_leave, corosync never lets the same connection join again (findings.md).
+    if (request.joins && group.descriptor >= 0) cpg_.Insist("cpg_finalize", group.handle);
+    cs_error_t result = request.joins ? Open(group) : CS_OK;
     if (request.finalizes) {
       result = cpg_.Insist("cpg_finalize", group.handle);
       group = {};
