@@ -16,7 +16,7 @@ int main(int argc, char** argv) {
     std::cerr << "usage: bazel run //docs:write_schemas [-- DIR]\n";
     return 2;
   }
-  const std::string folder = argc == 2 ? argv[1] : std::string(workspace) + "/docs";
+  const std::string directory = argc == 2 ? argv[1] : std::string(workspace) + "/docs";
   const std::pair<const char*, std::string> schemas[] = {
       {"schemas/plan.schema.json", cmapsim::PlanSchema()},
       {"schemas/expectations.schema.json", cmapsim::ExpectationsSchema()},
@@ -26,7 +26,7 @@ int main(int argc, char** argv) {
       {"reference/cluster-plans.md", cmapsim::ClusterPlansPage()},
   };
   for (const auto& [name, text] : schemas) {
-    const std::string path = folder + "/" + name;
+    const std::string path = directory + "/" + name;
     std::ofstream out(path, std::ios::trunc);
     out << text;
     if (!out.flush()) {

@@ -62,7 +62,7 @@ grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no tr
 
 # For debuggers, bodies can run in the test program itself. It stops where a body cannot go on.
 ends_with() { # STATUS TEST
-  # cat waits for the world's keeper too, which removes the folder in /dev/shm of a dead program.
+  # cat waits for the world's keeper too, which removes the directory in /dev/shm of a dead program.
   CMAPSIM_NO_FORK=1 "$program" --gtest_filter="Bad.$2" 2>&1 | cat >"$log"
   local status=${PIPESTATUS[0]}
   ((status == $1)) || fail "$2 in one process: exit status $status, expected $1"

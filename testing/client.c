@@ -22,14 +22,14 @@ static void (*g_on_wrong_use)(const char* message);
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
-/* Finds FOLDER/cmapsim/tools/cmapsim: there Bazel puts the command among a test's runfiles. As a
+/* Finds DIRECTORY/cmapsim/tools/cmapsim: there Bazel puts the command among a test's runfiles. As a
  * module cmapsim has another name: one in Bazel 8, two in Bazel 7, and one in its own workspace. */
-static int find_in(const char* folder, const char* behind, char* path, size_t size) {
+static int find_in(const char* directory, const char* behind, char* path, size_t size) {
   static const char* const names[] = {"cmapsim", "cmapsim+", "cmapsim~", "cmapsim~override",
                                       "_main"};
-  if (folder == NULL || folder[0] == '\0') return 0;
+  if (directory == NULL || directory[0] == '\0') return 0;
   for (size_t i = 0; i < sizeof names / sizeof *names; ++i) {
-    const int length = snprintf(path, size, "%s%s/%s/tools/cmapsim", folder, behind, names[i]);
+    const int length = snprintf(path, size, "%s%s/%s/tools/cmapsim", directory, behind, names[i]);
     if (length > 0 && (size_t)length < size && is_program(path)) return 1;
   }
   return 0;

@@ -26,7 +26,7 @@ has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
-# Newer versions of Bazel give cmapsim's folder another name.
+# Newer versions of Bazel give cmapsim's directory another name.
 for name in cmapsim+ cmapsim~ _main; do
   runfiles=$TEST_TMPDIR/runfiles_$name
   mkdir -p "$runfiles/$name/tools"

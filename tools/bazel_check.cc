@@ -9,7 +9,7 @@ void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin
   if (bazel.seed) search.seed = bazel.seed;
   search.limits.shard = {.index = bazel.shard_index, .total = bazel.shard_total};
   if (!bazel.filter.empty()) search.clause = bazel.filter;
-  search.findings = bazel.FindingsFolder();
+  search.findings = bazel.FindingsDirectory();
   search.junit = bazel.xml_output_file;
   if (!bazel.outputs_dir.empty()) search.json = bazel.outputs_dir + "/result.json";
   if (bazel.timeout.count() > 0) options.shrink_deadline = begin + bazel.timeout * 3 / 4;

@@ -10,8 +10,8 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-std::string FindingsFolderIn(const std::string& folder) {
-  return folder.empty() ? "cmapsim-findings" : folder + "/cmapsim-findings";
+std::string FindingsDirectoryIn(const std::string& directory) {
+  return directory.empty() ? "cmapsim-findings" : directory + "/cmapsim-findings";
 }
 
 std::string TextOf(const Variable& variable, const char* name) {
@@ -62,8 +62,8 @@ ErrorOr<BazelTest> BeginBazelTest() {
   return bazel;
 }
 
-std::string BazelTest::FindingsFolder() const {
-  return FindingsFolderIn(outputs_dir.empty() ? tmpdir : outputs_dir);
+std::string BazelTest::FindingsDirectory() const {
+  return FindingsDirectoryIn(outputs_dir.empty() ? tmpdir : outputs_dir);
 }
 
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what) {
@@ -74,8 +74,8 @@ void ReportMachineFailure(const BazelTest& bazel, const std::string& what) {
   std::ofstream(bazel.infrastructure_failure_file) << "machine\n" << line << '\n';
 }
 
-std::string FindingsFolder(const Variable& variable) {
-  return FindingsFolderIn(TextOf(variable, "TEST_UNDECLARED_OUTPUTS_DIR"));
+std::string FindingsDirectory(const Variable& variable) {
+  return FindingsDirectoryIn(TextOf(variable, "TEST_UNDECLARED_OUTPUTS_DIR"));
 }
 
 }  // namespace tools

@@ -2,7 +2,7 @@
 //
 //   auto bazel = ReadBazelTest(&std::getenv);         // the error names a malformed variable
 //   options.seed = bazel->seed.value_or(1);           // --runs_per_test: each run has its own
-//   options.folder = FindingsFolder(&std::getenv);    // for a command, which may run in a test
+//   options.directory = FindingsDirectory(&std::getenv);    // for a command, which may run in a test
 //
 // No other code of cmapsim reads these variables, except tests. If the program is run by hand, all
 // are absent. tools/bazel_check.h says how a check uses them.
@@ -36,9 +36,9 @@ struct BazelTest {
   // not the tested library.
   std::string infrastructure_failure_file;
 
-  // The folder for a test's findings: in outputs_dir, else in tmpdir, else in the working
+  // The directory for a test's findings: in outputs_dir, else in tmpdir, else in the working
   // directory.
-  [[nodiscard]] std::string FindingsFolder() const;
+  [[nodiscard]] std::string FindingsDirectory() const;
 };
 
 [[nodiscard]] ErrorOr<BazelTest> ReadBazelTest(const Variable& variable);
@@ -50,9 +50,9 @@ struct BazelTest {
 // file, or if the file cannot be written. The test fails anyway.
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what);
 
-// The folder for a command's findings: among the outputs of the test that runs it, else in the
+// The directory for a command's findings: among the outputs of the test that runs it, else in the
 // working directory.
-[[nodiscard]] std::string FindingsFolder(const Variable& variable);
+[[nodiscard]] std::string FindingsDirectory(const Variable& variable);
 
 }  // namespace tools
 }  // namespace cmapsim

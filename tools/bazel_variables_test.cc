@@ -67,21 +67,21 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
   }
 }
 
-TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryFolder) {
+TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryDirectory) {
   CheckOptions options;
   ApplyTo(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);
   EXPECT_EQ(options.search.findings, "/tmpdir/cmapsim-findings");
 }
 
 // A command does not use TEST_TMPDIR, and ignores malformed variables that it does not need.
-TEST(BazelTestEnvironment, GivesACommandTheFolderOfOutputs) {
-  const auto folder = [](const Environment& environment) {
-    return FindingsFolder(VariablesOf(environment));
+TEST(BazelTestEnvironment, GivesACommandTheDirectoryOfOutputs) {
+  const auto directory = [](const Environment& environment) {
+    return FindingsDirectory(VariablesOf(environment));
   };
-  EXPECT_EQ(folder({{"TEST_UNDECLARED_OUTPUTS_DIR", "/outputs"}}), "/outputs/cmapsim-findings");
-  EXPECT_EQ(folder({{"TEST_UNDECLARED_OUTPUTS_DIR", ""}}), "cmapsim-findings");
-  EXPECT_EQ(folder({{"TEST_TMPDIR", "/tmpdir"}, {"TEST_TIMEOUT", "x"}}), "cmapsim-findings");
-  EXPECT_EQ(folder({}), "cmapsim-findings");
+  EXPECT_EQ(directory({{"TEST_UNDECLARED_OUTPUTS_DIR", "/outputs"}}), "/outputs/cmapsim-findings");
+  EXPECT_EQ(directory({{"TEST_UNDECLARED_OUTPUTS_DIR", ""}}), "cmapsim-findings");
+  EXPECT_EQ(directory({{"TEST_TMPDIR", "/tmpdir"}, {"TEST_TIMEOUT", "x"}}), "cmapsim-findings");
+  EXPECT_EQ(directory({}), "cmapsim-findings");
 }
 
 TEST(ReportMachineFailure, WritesThePartAndTheReasonInTwoLines) {

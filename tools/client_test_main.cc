@@ -98,11 +98,12 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
 }
 
 // Makes a page of the results, if the search came so far that it wrote them.
-void WritePage(const std::string& folder) {
-  if (folder.empty()) return;
-  const auto file = ReadAnyResults(ReadFile(folder + "/result.json").value_or(""), "result.json");
+void WritePage(const std::string& directory) {
+  if (directory.empty()) return;
+  const auto file =
+      ReadAnyResults(ReadFile(directory + "/result.json").value_or(""), "result.json");
   if (!file) return;
-  const auto written = WriteOutput(folder + "/report.html", FormatPage(ReportData({*file})));
+  const auto written = WriteOutput(directory + "/report.html", FormatPage(ReportData({*file})));
   if (!written) static_cast<void>(FailWith(written.error()));
 }
 
@@ -116,8 +117,8 @@ int Main(int argc, char** argv) {
   if (!words) return FailWith(words.error());
   std::vector<char*> pointers = Pointers(*words);
   CommandLine line("the program behind cmap_client_test", "client_test");
-  const std::string folder = bazel->FindingsFolder();
-  const Command commands[] = {AddSweep(line, folder), AddFuzz(line, folder)};
+  const std::string directory = bazel->FindingsDirectory();
+  const Command commands[] = {AddSweep(line, directory), AddFuzz(line, directory)};
   const auto status = line.Parse(static_cast<int>(words->size()), pointers.data(), FailWith);
   if (status) return *status;
   const int result = (commands[0].line->parsed() ? commands[0] : commands[1]).run();

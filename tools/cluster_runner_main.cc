@@ -30,10 +30,10 @@ std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& comm
   std::vector<std::string> words = {command, mode == "table" ? "cluster" : mode};
   if (mode == "cluster") {
     words.push_back("--trace=" +
-                    fs::path(bazel.FindingsFolder()).replace_filename("cluster.trace").string());
+                    fs::path(bazel.FindingsDirectory()).replace_filename("cluster.trace").string());
   } else {
     words.insert(words.end(), {mode == "table" ? "--each-failure" : "--cluster", "--jobs=1",
-                               "--output=" + bazel.FindingsFolder(),
+                               "--output=" + bazel.FindingsDirectory(),
                                "--shard=" + std::to_string(bazel.shard_index + 1) + "/" +
                                    std::to_string(bazel.shard_total)});
   }

@@ -84,7 +84,7 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
           }};
 }
 
-// A test's command is below a folder that is gone when people read of it.
+// A test's command is below a directory that is gone when people read of it.
 std::string CommandWord(const std::string& argv0) {
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel || !bazel->tmpdir.empty()) return "cmapsim";
@@ -102,7 +102,8 @@ int Main(int argc, char** argv) {
   argv = pointers.data();
   CommandLine line(kDescription, "cmapsim");
   line.SetVersion("cmapsim " + std::string(kVersion));
-  const std::string findings = FindingsFolder([](const char* name) { return std::getenv(name); });
+  const std::string findings =
+      FindingsDirectory([](const char* name) { return std::getenv(name); });
   const std::pair<std::string_view, std::function<Command()>> all[] = {
       {"check", [&] { return AddCheck(line, findings); }},
       {"compare", [&] { return AddCompare(line, findings); }},

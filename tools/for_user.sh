@@ -2,7 +2,7 @@
 # Runs the program of a Bazel test, and puts paths of the user's machine into its log, its XML and
 # its outputs: for_user.sh RUNFILES COMMAND PROGRAM ARG...
 #
-# The test runs in a sandbox that is gone when people read of it. RUNFILES is the folder of its
+# The test runs in a sandbox that is gone when people read of it. RUNFILES is the directory of its
 # runfiles, and COMMAND is cmapsim, both as seen from the root of the user's workspace. Outputs get
 # their paths within outputs.zip.
 set -uo pipefail

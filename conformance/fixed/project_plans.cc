@@ -33,17 +33,17 @@ ParsedPlans ParseAll(const std::vector<ProjectPlan>& files) {
   return plans;
 }
 
-std::vector<ProjectPlan> PlansIn(std::string_view folder) {
-  const std::map<std::string_view, EmbeddedTexts> folders = {
+std::vector<ProjectPlan> PlansIn(std::string_view directory) {
+  const std::map<std::string_view, EmbeddedTexts> directories = {
       {"scenarios", kScenarioPlanTexts},
       {"expectations", kExpectationPlanTexts},
       {"tasks", kTaskPlanTexts},
       {"errors", kErrorPlanTexts},
       {"recorded", kRecordedPlanTexts}};
   std::vector<ProjectPlan> plans;
-  for (const EmbeddedText& text : folders.at(folder)) {
+  for (const EmbeddedText& text : directories.at(directory)) {
     plans.push_back(
-        {"fixtures/plans/" + std::string(folder) + "/" + std::string(text.name), text.text});
+        {"fixtures/plans/" + std::string(directory) + "/" + std::string(text.name), text.text});
   }
   return plans;
 }
@@ -51,8 +51,8 @@ std::vector<ProjectPlan> PlansIn(std::string_view folder) {
 const std::vector<ProjectPlan>& ProjectPlans() {
   static const std::vector<ProjectPlan> all = [] {
     std::vector<ProjectPlan> plans;
-    for (const char* folder : {"scenarios", "expectations", "tasks", "errors"}) {
-      for (ProjectPlan& plan : PlansIn(folder)) plans.push_back(std::move(plan));
+    for (const char* directory : {"scenarios", "expectations", "tasks", "errors"}) {
+      for (ProjectPlan& plan : PlansIn(directory)) plans.push_back(std::move(plan));
     }
     return plans;
   }();

@@ -21,8 +21,8 @@ struct ProjectPlan {
   [[nodiscard]] std::string stem() const;  // "one-deleted-tracker"
 };
 
-// Returns the plans of a folder of fixtures/plans, in the order of their names.
-[[nodiscard]] std::vector<ProjectPlan> PlansIn(std::string_view folder);
+// Returns the plans of a directory of fixtures/plans, in the order of their names.
+[[nodiscard]] std::vector<ProjectPlan> PlansIn(std::string_view directory);
 
 // Returns the plans of fixtures/plans/{scenarios,expectations,tasks,errors}, in this order.
 [[nodiscard]] const std::vector<ProjectPlan>& ProjectPlans();

@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace fixed {
 
 // "-" is standard input. Fails if the file is longer than 64 MiB. The project's own plans,
-// "fixtures/plans/...", are found from any folder, because messages name them so.
+// "fixtures/plans/...", are found from any directory, because messages name them so.
 [[nodiscard]] ErrorOr<std::string> ReadFile(const std::string& path);
 
 }  // namespace fixed

@@ -1,7 +1,7 @@
 // Compares runs of the system's libcmap with their recordings, and tests that a difference is
 // reported.
 //
-// To record the runs again after an intended change, set CMAPSIM_RECORD to the folder of the
+// To record the runs again after an intended change, set CMAPSIM_RECORD to the directory of the
 // recordings (see "Whole runs" in docs/reference/testing.md).
 #include "conformance/fixed/recorded_runs.h"
 
@@ -40,11 +40,11 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(GetParam());
   ASSERT_NE(target, nullptr);
-  if (const char* const folder = std::getenv("CMAPSIM_RECORD")) {
+  if (const char* const directory = std::getenv("CMAPSIM_RECORD")) {
     for (const auto& [file, plan] : ParseAll(PlansIn("recorded"))) {
       const auto trace = target->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
-      Record(std::string(folder) + "/" + file.stem(), GetParam(), RecordingOf(*trace));
+      Record(std::string(directory) + "/" + file.stem(), GetParam(), RecordingOf(*trace));
     }
     return;
   }

@@ -1,4 +1,4 @@
-// Reports for the tests of this folder.
+// Reports for the tests of this directory.
 //
 //   Report({Of("c.one", "p/a", kFail, kPass, "why")})
 #pragma once

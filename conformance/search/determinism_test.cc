@@ -46,7 +46,7 @@ TEST(Determinism, DrawnPlansWithFaultsGiveTheSameTraceInTwoProcesses) {
   WorkerOptions start;
   start.executable = kWorkerForTest;
   start.arguments = {std::string("--library=") + kLibraryForTest};
-  start.library_folder = std::filesystem::path(kLibraryForTest).parent_path();
+  start.library_directory = std::filesystem::path(kLibraryForTest).parent_path();
   start.hang_cpu_ms = 200;  // so that a hang costs little
   const auto first = WorkerProcess::Start(start);
   const auto second = WorkerProcess::Start(start);

@@ -11,7 +11,7 @@
 #include "conformance/search/derived_results.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/findings/c_program.h"
-#include "conformance/search/findings/finding_folder.h"
+#include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/findings/shrink_findings.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/search/lists.h"
@@ -52,7 +52,7 @@ class CheckRun {
         targets_(std::move(targets)),
         info_(targets_[0]->info()),
         weighing_(*options.expectations, {info_.version, info_.libqb}, real_time()),
-        folder_(options.findings_folder, info_, options.seed) {}
+        directory_(options.findings_directory, info_, options.seed) {}
 
   TargetReport Run(const std::vector<Property>& properties) {
     TargetReport report;
@@ -308,7 +308,7 @@ class CheckRun {
 
   void AnnounceFlaky(const SearchJob& job, std::string_view clause, const Failing& failing) {
     CaseFinding flaky(job.property->name, failing);
-    if (!Note(folder_.WriteDrawn(flaky, CaseOf(job, failing.case_index)))) return;
+    if (!Note(directory_.WriteDrawn(flaky, CaseOf(job, failing.case_index)))) return;
     Note(WriteBeside(flaky, ".trace", failing.trace));
     options_.say("flaky: " + info_.name + ": " + flaky.id + " by " + flaky.property + ", " +
                  std::string(kNotTheTargets) + ": " + flaky.path);
@@ -333,7 +333,7 @@ class CheckRun {
   // in many properties, so only the first few are announced, and the others are counted.
   void Announce(const SearchJob& job, std::string_view clause) {
     CaseFinding found(job.property->name, *job.tally.clauses().at(clause).first_failing);
-    const auto written = folder_.WriteDrawn(found, CaseOf(job, found.failing.case_index));
+    const auto written = directory_.WriteDrawn(found, CaseOf(job, found.failing.case_index));
     if (!written && unwritten_.empty()) unwritten_ = written.error();
     if (written && ++announced_[clause] > kPropertiesAnnounced) {
       ++unannounced_;
@@ -347,7 +347,7 @@ class CheckRun {
   void Announce(const FixedCase& fixed, Result& result) const {
     if (fixed.finding) {
       CaseFinding found(fixed.property, {0, *fixed.seen});
-      if (Note(folder_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
+      if (Note(directory_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
       result.plan = found.path;
     }
     options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
@@ -406,7 +406,7 @@ class CheckRun {
       }
       CaseFinding small(job.property->name, failing);
       small.rank = CountSteps(shrunk.plan.plan);
-      if (Note(folder_.WriteShrunk(small, shrunk.plan, shrunk.reproduced)) && !late) {
+      if (Note(directory_.WriteShrunk(small, shrunk.plan, shrunk.reproduced)) && !late) {
         Keep(small, shrunk.plan.plan);
       }
       examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
@@ -523,7 +523,7 @@ class CheckRun {
   std::vector<std::unique_ptr<Target>> targets_;  // one for each thread, until Repeat
   const TargetInfo info_;
   Weighing weighing_;
-  FindingFolder folder_;
+  FindingDirectory directory_;
   const FindingFn announce_ = [this](const SearchJob& job, std::string_view clause) {
     if (asked_.Needs(clause)) Announce(job, clause);
   };

@@ -60,7 +60,7 @@ struct RunnerOptions : CaseOptions {
   // Shrinking ends at this time, even if the limit is not reached.
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
-  std::string findings_folder = "cmapsim-findings";
+  std::string findings_directory = "cmapsim-findings";
   // Runs after the search, on one target object. Empty: there are no fixed cases.
   FixedCasesFn fixed_cases;
   // Prints findings for the user as soon as they are made.

@@ -115,8 +115,8 @@ std::vector<Observation> JudgeLeniently(const Plan&, std::string_view, const Jud
 class Runs : public testing::Test {
  protected:
   Runs() {
-    options_.findings_folder = fs::path(testing::TempDir()) / "runner_test_findings";
-    fs::remove_all(options_.findings_folder);
+    options_.findings_directory = fs::path(testing::TempDir()) / "runner_test_findings";
+    fs::remove_all(options_.findings_directory);
     options_.cases = 200;
     options_.clause_glob = "test.*";
     options_.judge = &JudgeSleeps;
@@ -410,7 +410,7 @@ TEST_F(Runs, WriteNothingWithoutAFinding) {
   options_.judge = &JudgeLeniently;
   Check();
   EXPECT_TRUE(said_.empty());
-  EXPECT_FALSE(fs::exists(options_.findings_folder));
+  EXPECT_FALSE(fs::exists(options_.findings_directory));
 }
 
 TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
@@ -426,7 +426,7 @@ TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
   EXPECT_EQ(result.verdict, Verdict::kExpectedFail);
   EXPECT_EQ(result.plan, "evidence.yaml");
   EXPECT_FALSE(IsBad(report));
-  EXPECT_FALSE(fs::exists(options_.findings_folder));
+  EXPECT_FALSE(fs::exists(options_.findings_directory));
 }
 
 TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {

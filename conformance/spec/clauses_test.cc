@@ -22,7 +22,7 @@ namespace cmapsim {
 inline namespace spec {
 namespace {
 
-constexpr char kFolder[] = "../system/share/man/man3/";
+constexpr char kDirectory[] = "../system/share/man/man3/";
 constexpr char kNoPages[] = "no manual page of cmap is installed: install libcmap-dev";
 
 // Returns "cmap_dispatch" for "cmap_dispatch(3)".
@@ -42,7 +42,7 @@ std::map<std::string, std::string> Sources() {
   std::map<std::string, std::string> files = {
       {"corosync/cmap.h", "../system/include/corosync/cmap.h"},
       {"cmap_keys", "../system/share/man/man7/cmap_keys.7.gz"}};
-  for (const std::string& page : Pages()) files[page] = kFolder + page + ".3.gz";
+  for (const std::string& page : Pages()) files[page] = kDirectory + page + ".3.gz";
   return files;
 }
 
@@ -94,7 +94,7 @@ TEST_P(PageTest, SaysWhatItsClausesRestate) {
     EXPECT_TRUE(restated.contains(hash)) << "no clause restates " << text;
   }
 
-  if (!file.starts_with(kFolder)) return;
+  if (!file.starts_with(kDirectory)) return;
   EXPECT_EQ(codes.size() >= 8U, page != "cmap_overview") << "that page describes no function";
   EXPECT_EQ(codes, codes_with_clause)
       << "each code needs a clause " << errors << "CODE and its row in the table of error codes";
@@ -109,9 +109,9 @@ TEST(SentencesTest, TheExamplesOfTheSplitterHold) {
 TEST(ClausesTest, ExistForEveryPage) { EXPECT_EQ(Pages().size(), 18U); }
 
 TEST(ClausesTest, ExistForEachInstalledPage) {
-  if (!std::filesystem::exists(kFolder)) GTEST_SKIP() << kNoPages;
+  if (!std::filesystem::exists(kDirectory)) GTEST_SKIP() << kNoPages;
   const std::set<std::string> pages = Pages();
-  for (const auto& file : std::filesystem::directory_iterator(kFolder)) {
+  for (const auto& file : std::filesystem::directory_iterator(kDirectory)) {
     const std::string name = file.path().filename().string();
     if (!name.starts_with("cmap_")) continue;
     EXPECT_TRUE(pages.contains(name.substr(0, name.find('.')))) << name << " has no clauses";

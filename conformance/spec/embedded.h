@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace spec {
 
 struct EmbeddedText {
-  std::string_view name;  // of the file, without its folder
+  std::string_view name;  // of the file, without its directory
   std::string_view text;
 };
 using EmbeddedTexts = std::span<const EmbeddedText>;

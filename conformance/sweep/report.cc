@@ -93,12 +93,12 @@ void MarkKnown(UnitReport& report, const KnownFindings& known) {
   }
 }
 
-ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
+ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
                             const TargetInfo& target) {
   FileNames names;
   for (auto& [id, found] : report.found) {
     if (!found.known.empty()) continue;
-    const std::string path = folder + "/sweep/" + names.Of(id) + ".yaml";
+    const std::string path = directory + "/sweep/" + names.Of(id) + ".yaml";
     found.debug = DebugCommand(target, path,
                                id.starts_with("crash")     ? "crash"
                                : found.plan.faults.empty() ? "auto"

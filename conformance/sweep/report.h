@@ -21,7 +21,7 @@ inline namespace sweep {
 void MarkKnown(UnitReport& report, const KnownFindings& known);
 
 // Writes the plan of each finding that is not known, and gives the finding its path.
-[[nodiscard]] ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
+[[nodiscard]] ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
                                           const TargetInfo& target);
 
 // "one at a time: 12 points, 12 of them taken; 80 faults, ...: complete"

@@ -1,4 +1,4 @@
-// Makes the command that runs a plan again on a target. Users can paste it in any folder.
+// Makes the command that runs a plan again on a target. Users can paste it in any directory.
 //
 //   ReplayCommand(info, "findings/a.yaml")
 //       // "cmapsim replay --library=/lib/libcmap.so.4 /home/ann/findings/a.yaml"

@@ -117,8 +117,8 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   // The worker gets nothing of the caller's environment, because that could reach a trace.
   std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=" + options_.path,
                                         "LD_BIND_NOW=1"};
-  if (!options_.library_folder.empty()) {
-    variables.push_back("LD_LIBRARY_PATH=" + options_.library_folder);
+  if (!options_.library_directory.empty()) {
+    variables.push_back("LD_LIBRARY_PATH=" + options_.library_directory);
   }
   if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
   variables.insert(variables.end(), options_.variables.begin(), options_.variables.end());

@@ -39,7 +39,7 @@ struct WorkerOptions {
   std::string path = kSystemPath;           // its PATH
   std::string client = "the library";       // what the worker loads or is, for messages
   bool names_descriptors = true;            // as arguments; false: the worker knows their numbers
-  std::string library_folder;               // put first on the worker's library path; empty: none
+  std::string library_directory;            // put first on the worker's library path; empty: none
   int64_t hang_cpu_ms = 1000;
   int64_t hang_sleep_ms = 10'000;
   bool watch_calls = true;  // false: the worker watches its cases itself (live)

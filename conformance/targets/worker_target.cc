@@ -44,13 +44,13 @@ WorkerOptions WorkerTarget::OptionsFor(const std::string& executable, const std:
   WorkerOptions options;
   options.executable = executable;
   options.arguments = {"--library=" + (bare ? "./" + library : library)};
-  options.library_folder = bare ? "." : library.substr(0, slash);
-  // In corosync's build tree, libcorosync_common and libqb are in other folders than libcmap.
+  options.library_directory = bare ? "." : library.substr(0, slash);
+  // In corosync's build tree, libcorosync_common and libqb are in other directories than libcmap.
   constexpr std::string_view kOfTree = "lib/.libs";
-  if (options.library_folder.ends_with(kOfTree)) {
+  if (options.library_directory.ends_with(kOfTree)) {
     const std::string tree =
-        options.library_folder.substr(0, options.library_folder.size() - kOfTree.size());
-    options.library_folder +=
+        options.library_directory.substr(0, options.library_directory.size() - kOfTree.size());
+    options.library_directory +=
         ":" + tree + "common_lib/.libs:" + tree + "libqb/lib/.libs:" + tree + "../libqb/lib/.libs";
   }
   return options;

@@ -17,7 +17,7 @@ inline namespace targets {
 // All that is needed to open a target. Each kind of target takes what concerns it.
 struct TargetSpec {
   std::string worker;        // path of the worker; for a DriverTarget, of libcmapsim_driver.so
-  std::string library = {};  // its folder is searched first for the libraries that it needs
+  std::string library = {};  // its directory is searched first for the libraries that it needs
   std::string driver = {};   // a shell command that makes the calls, in place of a library
   std::string library_sha256 = {};
   std::string version = {};               // of the library; empty: unknown
@@ -60,8 +60,8 @@ class WorkerTarget : public Target {
  protected:
   WorkerTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker)
       : info_(std::move(info)), worker_(std::move(worker)) {}
-  // Returns the options of a worker for this library. The library's folder comes first on the
-  // library path. A name without a slash is a file in the current folder.
+  // Returns the options of a worker for this library. The library's directory comes first on the
+  // library path. A name without a slash is a file in the current directory.
   [[nodiscard]] static WorkerOptions OptionsFor(const std::string& executable,
                                                 const std::string& library);
   // Returns the rest of the line that begins with `name` and ": ". Empty: there is none.

@@ -2,7 +2,7 @@
 # A CI job for any distribution: ci_job.sh ARCHIVE BUILD [PROGRAM ARG...]
 #
 # Checks the libcmap of BUILD, which is a built tree of corosync or the library itself. If a program
-# is named, it sweeps that too. It needs no root. Keep the folder cmapsim-results as an artifact.
+# is named, it sweeps that too. It needs no root. Keep the directory cmapsim-results as an artifact.
 set -eu
 archive=$1 build=$2
 shift 2

@@ -28,7 +28,7 @@ bool VirtualPath::Append(std::string_view more) {
     text[size] = '\0';
     return true;
   }
-  as_folder = more.ends_with('/');
+  as_directory = more.ends_with('/');
   ends_in_dot = more == "." || more.ends_with("/.");
   while (!more.empty()) {
     const size_t end = more.find('/');

@@ -1,8 +1,8 @@
-// The paths on which calls are counted: /dev/shm with libqb's files, and the folder of the file
+// The paths on which calls are counted: /dev/shm with libqb's files, and the directory of the file
 // that would make libqb use sockets in the file system. The virtual host has them for itself.
 //
 //   VirtualPath path;
-//   if (path.Append(folder) && path.Append("qb-request-cmap-data") && path.IsVirtual()) ...
+//   if (path.Append(directory) && path.Append("qb-request-cmap-data") && path.IsVirtual()) ...
 //
 // Paths are resolved as text: this removes ".", ".." and repeated slashes. The virtual host has no
 // links.
@@ -21,7 +21,7 @@ struct VirtualPath {
 
   char text[PATH_MAX];
   size_t size = 0;
-  bool as_folder = false;  // the path ended with a slash
+  bool as_directory = false;  // the path ended with a slash
   bool ends_in_dot = false;
 
   [[nodiscard]] std::string_view view() const { return {text, size}; }

@@ -36,14 +36,14 @@ std::string EncryptionFor(const std::string& daemon, const std::string& librarie
 
 ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name) {
   CorosyncBuild build = {.daemon = name};
-  if (IsFolder(name)) {
+  if (IsDirectory(name)) {
     const BuildTree tree = LookIntoTree(name);
     if (tree.daemon.empty()) {
       return Error("--corosync=" + name + ": there is no daemon in this directory; looked for " +
                    PlacesOfDaemon() + "; build it (make) or name the program");
     }
     build.daemon = tree.daemon;
-    build.libraries = tree.folders;
+    build.libraries = tree.directories;
   } else if (name == kMachinesCorosync) {
     const auto found = FindCorosync();
     if (!found) {

@@ -26,7 +26,7 @@ constexpr std::array<std::string_view, 7> kLibraries = {"lib/.libs",
                                                         "usr/lib",
                                                         "usr/lib64",
                                                         "usr/lib/x86_64-linux-gnu"};
-// Other folders of a build, if they exist. A libqb that is built beside corosync is taken before
+// Other directories of a build, if they exist. A libqb that is built beside corosync is taken before
 // the system's.
 constexpr std::array<std::string_view, 3> kOthers = {"common_lib/.libs", "libqb/lib/.libs",
                                                      "../libqb/lib/.libs"};
@@ -38,8 +38,8 @@ std::string Absolute(const std::string& path) {
   return real ? std::string(real.get()) : path;
 }
 
-void AddFolder(const std::string& folder, std::string& folders) {
-  if (IsFolder(folder)) folders += (folders.empty() ? "" : ":") + folder;
+void AddDirectory(const std::string& directory, std::string& directories) {
+  if (IsDirectory(directory)) directories += (directories.empty() ? "" : ":") + directory;
 }
 
 std::string Listed(std::span<const std::string_view> places, std::string_view behind) {
@@ -52,13 +52,13 @@ std::string Listed(std::span<const std::string_view> places, std::string_view be
 
 }  // namespace
 
-bool IsFolder(const std::string& path) {
+bool IsDirectory(const std::string& path) {
   struct stat status = {};
   return stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
 }
 
-BuildTree LookIntoTree(const std::string& folder) {
-  const std::string root = Absolute(folder) + "/";
+BuildTree LookIntoTree(const std::string& directory) {
+  const std::string root = Absolute(directory) + "/";
   BuildTree tree;
   for (const std::string_view place : kDaemons) {
     const std::string path = root + std::string(place);
@@ -70,10 +70,11 @@ BuildTree LookIntoTree(const std::string& folder) {
     const std::string path = root + std::string(place);
     if (!IsFile(path + "/" + std::string(kLibrary))) continue;
     tree.library = path + "/" + std::string(kLibrary);
-    AddFolder(path, tree.folders);
+    AddDirectory(path, tree.directories);
     break;
   }
-  for (const std::string_view place : kOthers) AddFolder(root + std::string(place), tree.folders);
+  for (const std::string_view place : kOthers)
+    AddDirectory(root + std::string(place), tree.directories);
   return tree;
 }
 

@@ -1,10 +1,10 @@
-// Finds the parts of a build of corosync in a folder. The folder is a tree as autotools leaves it,
+// Finds the parts of a build of corosync in a directory. The directory is a tree as autotools leaves it,
 // or a prefix into which corosync was installed.
 //
 //   auto tree = LookIntoTree("/home/me/corosync");
 //   tree.daemon        // ".../exec/.libs/corosync"; empty if there is none
 //   tree.library       // ".../lib/.libs/libcmap.so.4"; empty if there is none
-//   tree.folders       // ".../lib/.libs:.../common_lib/.libs", for LD_LIBRARY_PATH
+//   tree.directories       // ".../lib/.libs:.../common_lib/.libs", for LD_LIBRARY_PATH
 #pragma once
 
 #include <string>
@@ -15,13 +15,13 @@ inline namespace corosync {
 struct BuildTree {
   std::string daemon;
   std::string library;
-  std::string folders;
+  std::string directories;
 };
 
-[[nodiscard]] bool IsFolder(const std::string& path);
+[[nodiscard]] bool IsDirectory(const std::string& path);
 
 // Loads nothing and runs nothing.
-[[nodiscard]] BuildTree LookIntoTree(const std::string& folder);
+[[nodiscard]] BuildTree LookIntoTree(const std::string& directory);
 
 // The places that LookIntoTree searches, for messages.
 [[nodiscard]] std::string PlacesOfDaemon();

@@ -81,11 +81,11 @@ Plan HandedOn() {
 
 // Returns 1 if /proc cannot be read.
 int CountThreads() {
-  DIR* const folder = opendir("/proc/self/task");
-  if (folder == nullptr) return 1;
+  DIR* const directory = opendir("/proc/self/task");
+  if (directory == nullptr) return 1;
   int count = 0;
-  while (const dirent* const entry = readdir(folder)) count += entry->d_name[0] != '.' ? 1 : 0;
-  closedir(folder);
+  while (const dirent* const entry = readdir(directory)) count += entry->d_name[0] != '.' ? 1 : 0;
+  closedir(directory);
   return count;
 }
 

@@ -35,12 +35,12 @@ std::array<char, 4 * kPage> own_vdso;
 std::array<uint64_t, 16> own_processors;
 stack_t own_handler_stack;
 
-void RemoveTree(long folder, const char* name) {
-  if (Syscall(SYS_unlinkat, folder, name, 0) != -EISDIR) return;
-  if (Syscall(SYS_unlinkat, folder, name, AT_REMOVEDIR) == 0) return;
+void RemoveTree(long directory, const char* name) {
+  if (Syscall(SYS_unlinkat, directory, name, 0) != -EISDIR) return;
+  if (Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR) == 0) return;
   constexpr int kOwnRights = 0700;
-  Syscall(SYS_fchmodat, folder, name, kOwnRights);
-  const long fd = Syscall(SYS_openat, folder, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
+  Syscall(SYS_fchmodat, directory, name, kOwnRights);
+  const long fd = Syscall(SYS_openat, directory, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
   alignas(dirent64) std::array<char, 1024> entries;
   for (long size = 0; (size = Syscall(SYS_getdents64, fd, entries.data(), entries.size())) > 0;) {
     for (long at = 0; at < size;) {
@@ -51,7 +51,7 @@ void RemoveTree(long folder, const char* name) {
     }
   }
   Syscall(SYS_close, fd);
-  Syscall(SYS_unlinkat, folder, name, AT_REMOVEDIR);
+  Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR);
 }
 
 bool IsOwnerGone() {

@@ -21,7 +21,7 @@ inline namespace kernel {
 namespace {
 
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
-std::string_view OwnFolder() { return TheConfig().directory.c_str(); }
+std::string_view OwnDirectory() { return TheConfig().directory.c_str(); }
 
 // Abstract names begin with this: each node has its own.
 constexpr size_t kMarkSize = 8;
@@ -29,7 +29,7 @@ Text<kMarkSize + 1> Mark() {
   constexpr int kFirst = 'a';
   const auto node = static_cast<char>(kFirst + Me().node);
   Text<kMarkSize + 1> mark({&node, 1});
-  return mark << OwnFolder().substr(OwnFolder().size() - kMarkSize + 1);
+  return mark << OwnDirectory().substr(OwnDirectory().size() - kMarkSize + 1);
 }
 
 bool IsRemembered(uint64_t file) {

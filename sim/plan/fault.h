@@ -113,7 +113,7 @@ struct FaultRow {
 }
 [[nodiscard]] inline FaultMeaning MeaningOf(FaultKind kind) { return RowOf(kind).meaning; }
 
-// The name of a program's file, without its folder, and zeros after it. It is no string, because
+// The name of a program's file, without its directory, and zeros after it. It is no string, because
 // faults also stand in memory that processes share.
 using ProgramName = std::array<char, 32>;
 [[nodiscard]] constexpr bool FitsProgramName(char c) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests which shared libraries the workers and the preloaded libraries need. One more source in a
-# joined folder can add one (`apart` in BUILD files), and nothing else would report that:
+# joined directory can add one (`apart` in BUILD files), and nothing else would report that:
 # - a worker with libcmap or libqb binds the target's own calls to them;
 # - a preloaded library brings what it needs into each program, and into each run's time.
 set -uo pipefail

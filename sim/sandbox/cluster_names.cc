@@ -30,10 +30,10 @@ std::optional<std::string> ServiceOf(std::string_view name) {
   return std::nullopt;
 }
 
-// The first component of `path` below `folder`; empty if `path` is not below it.
-std::string_view Below(std::string_view path, std::string_view folder) {
-  if (!path.starts_with(folder)) return {};
-  path.remove_prefix(folder.size());
+// The first component of `path` below `directory`; empty if `path` is not below it.
+std::string_view Below(std::string_view path, std::string_view directory) {
+  if (!path.starts_with(directory)) return {};
+  path.remove_prefix(directory.size());
   if (!path.starts_with('/')) return {};
   path.remove_prefix(1);
   return path.substr(0, path.find('/'));
@@ -58,9 +58,9 @@ std::optional<std::string> ServiceOfSocketPath(std::string_view path) {
 }
 
 bool IsLibqbFile(std::string_view path, std::string_view shm) {
-  for (const std::string_view folder :
+  for (const std::string_view directory :
        {shm, std::string_view("/run"), std::string_view("/var/run")}) {
-    if (Below(path, folder).starts_with("qb-")) return true;
+    if (Below(path, directory).starts_with("qb-")) return true;
   }
   return false;
 }

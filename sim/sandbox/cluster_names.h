@@ -27,11 +27,11 @@ inline namespace sandbox {
 // names of datagram sockets from a service's name; they count too.
 [[nodiscard]] std::optional<std::string> ServiceOfAbstractName(std::string_view name);
 
-// `path`: without symbolic links. The folder does not matter: it is chosen when libqb is built.
+// `path`: without symbolic links. The directory does not matter: it is chosen when libqb is built.
 [[nodiscard]] std::optional<std::string> ServiceOfSocketPath(std::string_view path);
 
 // `path`: without symbolic links. `shm`: the path of /dev/shm, without symbolic links. If libqb
-// cannot use that folder, it uses its folder of sockets, /run or /var/run.
+// cannot use that directory, it uses its directory of sockets, /run or /var/run.
 [[nodiscard]] bool IsLibqbFile(std::string_view path, std::string_view shm);
 
 // The server's process by the name of a libqb file, or 0 if the name has none: 7 for

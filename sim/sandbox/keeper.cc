@@ -19,7 +19,7 @@ inline namespace sandbox {
 namespace {
 
 // Keeper and caller say, in this order:
-//   keeper  its folder in /proc
+//   keeper  its directory in /proc
 //   caller  kDone, when it has mapped the users
 //   keeper  kDone when the process inside runs, or what has failed
 //   keeper  the status of that process

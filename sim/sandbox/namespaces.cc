@@ -26,7 +26,7 @@ inline namespace sandbox {
 namespace {
 
 constexpr char kShm[] = "/dev/shm";
-// At most this many folders and programs of the machine's /dev/shm stay visible.
+// At most this many directories and programs of the machine's /dev/shm stay visible.
 constexpr size_t kMaxKept = 256;
 
 // Files in /proc take their text in one write(2).
@@ -70,10 +70,10 @@ std::string Identity(const char* own_map) {
 
 struct Kept {
   std::string name;
-  bool folder;
+  bool directory;
 };
 
-// Keeps folders and programs, which a caller may name. Drops the shared memory of processes.
+// Keeps directories and programs, which a caller may name. Drops the shared memory of processes.
 std::vector<Kept> KeptIn(int shm) {
   std::vector<Kept> kept;
   const int fd = openat(shm, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -94,7 +94,7 @@ std::vector<Kept> KeptIn(int shm) {
 void Keep(int shm, const Kept& kept) {
   const std::string from = "/proc/self/fd/" + std::to_string(shm) + "/" + kept.name;
   const std::string to = std::string(kShm) + "/" + kept.name;
-  if (kept.folder) {
+  if (kept.directory) {
     if (mkdir(to.c_str(), 0700) != 0) return;
   } else {
     const int fd = open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
@@ -102,7 +102,7 @@ void Keep(int shm, const Kept& kept) {
     close(fd);
   }
   if (mount(from.c_str(), to.c_str(), nullptr, MS_BIND | MS_REC, nullptr) == 0) return;
-  kept.folder ? rmdir(to.c_str()) : unlink(to.c_str());
+  kept.directory ? rmdir(to.c_str()) : unlink(to.c_str());
 }
 
 ErrorOr<void> OwnSharedMemory() {

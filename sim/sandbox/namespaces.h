@@ -14,7 +14,7 @@ inline namespace sandbox {
 // Whom a sandbox is for. All files that are not named here are the machine's.
 enum class Tenant {
   // A user's program, in a world or not. It keeps its user and group. /dev/shm shows only the
-  // machine's folders and executable files that are not libqb's. Connections to corosync's sockets
+  // machine's directories and executable files that are not libqb's. Connections to corosync's sockets
   // in /run are refused.
   kProgram,
   // A real corosync and its clients in a world. They are root, and /run and /dev/shm are empty.
@@ -42,7 +42,7 @@ enum class NamespaceKind {
 [[nodiscard]] bool HasOwnUsers(NamespaceKind kind);
 [[nodiscard]] bool HasOwnProcesses(NamespaceKind kind);
 
-// Call this outside, for the process in a new user namespace. `proc_id` is its folder in /proc.
+// Call this outside, for the process in a new user namespace. `proc_id` is its directory in /proc.
 [[nodiscard]] ErrorOr<void> MapUsers(Tenant tenant, pid_t proc_id);
 
 // Call this in the new process, when its users are mapped.

@@ -26,8 +26,8 @@ namespace {
 constexpr uint64_t kPage = 4096;
 
 // The numbers after a name in a status file: one for each namespace, from that of /proc inwards.
-std::vector<pid_t> StatusNumbers(const std::string& folder, const std::string& name) {
-  const std::vector<int64_t> numbers = NumbersIn(FieldOf(folder + "/status", name + ":"));
+std::vector<pid_t> StatusNumbers(const std::string& directory, const std::string& name) {
+  const std::vector<int64_t> numbers = NumbersIn(FieldOf(directory + "/status", name + ":"));
   return {numbers.begin(), numbers.end()};
 }
 
@@ -49,9 +49,11 @@ pid_t OwnNumber(const std::vector<pid_t>& numbers) {
   return further_in < numbers.size() ? numbers[further_in] : 0;
 }
 
-std::string ProcFolder(pid_t process) { return ProcOf(ProcIdOf(process)); }
+std::string ProcDirectory(pid_t process) { return ProcOf(ProcIdOf(process)); }
 
-std::string ProcPath(pid_t process, const char* name) { return ProcFolder(process) + "/" + name; }
+std::string ProcPath(pid_t process, const char* name) {
+  return ProcDirectory(process) + "/" + name;
+}
 
 std::string ReadLink(const std::string& path) {
   std::array<char, PATH_MAX> target;
@@ -129,28 +131,28 @@ MemoryRead ReadString(pid_t process, uint64_t address, std::string& to) {
   return MemoryRead::kNotMapped;
 }
 
-std::string ResolveFor(pid_t process, int folder, const std::string& path, bool follow) {
+std::string ResolveFor(pid_t process, int directory, const std::string& path, bool follow) {
   // In this process, /proc/self would mean this process.
   constexpr std::string_view kSelf = "/proc/self/";
   if (path.starts_with(kSelf)) {
     const std::string of_process = ProcPath(process, "");
-    return ResolveFor(process, folder, of_process + path.substr(kSelf.size()), follow);
+    return ResolveFor(process, directory, of_process + path.substr(kSelf.size()), follow);
   }
   std::string from;
   if (path.starts_with('/')) {
     from = ProcPath(process, "root");
-  } else if (folder == AT_FDCWD) {
+  } else if (directory == AT_FDCWD) {
     from = ProcPath(process, "cwd/");
   } else {
-    from = ProcPath(process, "fd/") + std::to_string(folder) + "/";
+    from = ProcPath(process, "fd/") + std::to_string(directory) + "/";
   }
   const std::string whole = from + path;
   const int flags = O_PATH | O_CLOEXEC | (follow ? 0 : O_NOFOLLOW);
   if (std::string found = PathOf(open(whole.c_str(), flags)); !found.empty()) return found;
   const size_t slash = whole.rfind('/');
-  std::string of_folder = PathOf(open(whole.substr(0, slash + 1).c_str(), O_PATH | O_CLOEXEC));
-  if (of_folder.empty()) return {};
-  return of_folder + (of_folder.ends_with('/') ? "" : "/") + whole.substr(slash + 1);
+  std::string of_directory = PathOf(open(whole.substr(0, slash + 1).c_str(), O_PATH | O_CLOEXEC));
+  if (of_directory.empty()) return {};
+  return of_directory + (of_directory.ends_with('/') ? "" : "/") + whole.substr(slash + 1);
 }
 
 std::string ProgramOf(pid_t process) {
@@ -159,7 +161,7 @@ std::string ProgramOf(pid_t process) {
 }
 
 pid_t ProcessOf(pid_t thread) {
-  const pid_t process = OwnNumber(StatusNumbers(ProcFolder(thread), "NStgid"));
+  const pid_t process = OwnNumber(StatusNumbers(ProcDirectory(thread), "NStgid"));
   return process > 0 ? process : thread;
 }
 
@@ -178,15 +180,15 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
 
 std::vector<pid_t> Descendants() {
   std::vector<pid_t> found;
-  DIR* const folder = opendir("/proc");
-  if (folder == nullptr) return found;
-  while (const dirent* const entry = readdir(folder)) {
+  DIR* const directory = opendir("/proc");
+  if (directory == nullptr) return found;
+  while (const dirent* const entry = readdir(directory)) {
     const pid_t process = std::atoi(entry->d_name);
     if (process > 0 && process != getpid() && IsDescendant(process, getpid())) {
       found.push_back(process);
     }
   }
-  closedir(folder);
+  closedir(directory);
   return found;
 }
 

@@ -19,7 +19,7 @@
 namespace cmapsim {
 inline namespace sandbox {
 
-// The name of a process's folder in /proc; 0: there is none. If /proc belongs to an outer
+// The name of a process's directory in /proc; 0: there is none. If /proc belongs to an outer
 // namespace, only the first thread of a process is found.
 [[nodiscard]] pid_t ProcIdOf(pid_t process);
 [[nodiscard]] pid_t OwnProcId();
@@ -33,10 +33,10 @@ enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 [[nodiscard]] MemoryRead ReadString(pid_t process, uint64_t address, std::string& to);
 
 // The file that `path` names for the process, as a path without symbolic links. A relative path
-// starts at `folder`: AT_FDCWD, or one of the process's descriptors. If the file does not exist,
-// returns the path of its folder with the last component. If the folder does not exist either,
+// starts at `directory`: AT_FDCWD, or one of the process's descriptors. If the file does not exist,
+// returns the path of its directory with the last component. If the directory does not exist either,
 // returns an empty string. `follow`: also follows a link in the last component.
-[[nodiscard]] std::string ResolveFor(pid_t process, int folder, const std::string& path,
+[[nodiscard]] std::string ResolveFor(pid_t process, int directory, const std::string& path,
                                      bool follow);
 
 // The path of the program that the process runs, or "?" if it is unknown.

@@ -1,7 +1,7 @@
 // Carries messages between the service and one client after the set-up of the connection: over
 // shared memory or over sockets, like libqb 2.0.6's server (docs/corosync/wire.md).
 //
-//   auto channel = OpenSocketChannel({.folder = folder, .service = "cmap", ...}, names);
+//   auto channel = OpenSocketChannel({.directory = directory, .service = "cmap", ...}, names);
 //   std::string request;
 //   if ((*channel)->Receive(request) == Received::kMessage) (*channel)->Reply(reply);
 //   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no room now: try again later
@@ -51,8 +51,8 @@ class Channel {
 };
 
 struct ChannelOptions {
-  std::string folder;   // exists, below /dev/shm
-  std::string service;  // "cmap"
+  std::string directory;  // exists, below /dev/shm
+  std::string service;    // "cmap"
   uint32_t max_message = 0;
   Owner owner;                         // the client
   std::function<bool()> spoils_chunk;  // asked for each chunk in a ring (endpoint.h)
@@ -67,7 +67,7 @@ using OpenedChannel = tl::expected<std::unique_ptr<Channel>, int>;
 // Header and data of each ring: for requests, responses and events.
 using RingFiles = std::array<std::shared_ptr<SharedFile>, 6>;
 [[nodiscard]] tl::expected<RingFiles, int> CreateRingFiles(const ChannelOptions& options);
-// `files` are in the folder of `options`, and no channel has used them.
+// `files` are in the directory of `options`, and no channel has used them.
 [[nodiscard]] std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options,
                                                        const RingFiles& files, ChannelNames& names);
 [[nodiscard]] OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names);

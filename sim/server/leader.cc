@@ -78,7 +78,7 @@ Leader::Leader(LeaderOptions options)
                 .has_plan_client = options_.has_plan_client,
                 .tells_last_keys = options_.tells_last_keys,
                 .surroundings = options_.surroundings,
-                .spare_folder = options_.spare_folder}),
+                .spare_directory = options_.spare_directory}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);

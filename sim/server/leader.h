@@ -60,7 +60,7 @@ struct LeaderOptions {
   bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
   // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
-  std::string spare_folder = {};  // for SpareRings
+  std::string spare_directory = {};  // for SpareRings
 };
 
 class Leader {

@@ -97,7 +97,7 @@ class RingChannel final : public Channel {
 };
 
 std::array<std::string, 3> NamesOfRings(const ChannelOptions& options) {
-  const std::string base = options.folder + "/qb-";
+  const std::string base = options.directory + "/qb-";
   return {base + "request-" + options.service, base + "response-" + options.service,
           base + "event-" + options.service};
 }

@@ -57,7 +57,7 @@ tl::expected<std::unique_ptr<Server>, std::string> Server::Listen(ServerOptions 
 
 Server::Server(ServerOptions options)
     : options_(std::move(options)),
-      spare_(options_.transport == Transport::kShm ? options_.spare_folder : "", options_.name),
+      spare_(options_.transport == Transport::kShm ? options_.spare_directory : "", options_.name),
       state_(options_.state != nullptr ? *options_.state : own_state_),
       faults_(options_.faults, options_.seed, state_),
       strike_([this](FaultKind kind, int64_t nth) {

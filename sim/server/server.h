@@ -63,7 +63,7 @@ struct ServerOptions {
   bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
   Surroundings* surroundings = nullptr;
-  std::string spare_folder = {};  // for SpareRings
+  std::string spare_directory = {};  // for SpareRings
 };
 
 // The most bytes of events that may wait for clients to read them. Beyond this, the client with the
@@ -92,8 +92,8 @@ class Server : private Endpoint::Below {
     std::string received;  // part of the set-up request
     // The members below are used once the client is connected.
     std::unique_ptr<Channel> channel;
-    std::string folder;
-    uintmax_t folder_size = 0;  // beside a guest: of its files, as they were made
+    std::string directory;
+    uintmax_t directory_size = 0;  // beside a guest: of its files, as they were made
     uint32_t max_message = 0;
     size_t unsent_wakeups = 0;  // events whose byte found no room in the stream
   };

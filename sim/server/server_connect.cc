@@ -60,7 +60,7 @@ std::string NameOfProcess(pid_t pid) {
 }
 
 // In pages.
-uintmax_t SizeOfFolder(const std::string& path) {
+uintmax_t SizeOfDirectory(const std::string& path) {
   constexpr uintmax_t kPage = 4096;
   uintmax_t size = 0;
   std::error_code error;
@@ -70,15 +70,15 @@ uintmax_t SizeOfFolder(const std::string& path) {
   return size;
 }
 
-void RemoveFolder(const std::string& path) {
+void RemoveDirectory(const std::string& path) {
   if (path.empty()) return;
-  const int folder = open(path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-  DIR* const stream = folder < 0 ? nullptr : fdopendir(folder);
+  const int directory = open(path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  DIR* const stream = directory < 0 ? nullptr : fdopendir(directory);
   if (stream != nullptr) {
-    while (const dirent* const entry = readdir(stream)) unlinkat(folder, entry->d_name, 0);
+    while (const dirent* const entry = readdir(stream)) unlinkat(directory, entry->d_name, 0);
     closedir(stream);
-  } else if (folder >= 0) {
-    close(folder);
+  } else if (directory >= 0) {
+    close(directory);
   }
   rmdir(path.c_str());
 }
@@ -175,25 +175,25 @@ bool Server::MayConnect(const Owner& owner) const {
 }
 
 int Server::Connect(Client& client, std::string& response) {
-  std::array<char, 96> folder;
-  std::snprintf(folder.data(), folder.size(), "/dev/shm/qb-%d-%d-%d-XXXXXX", getpid(), client.pid,
-                client.stream);
-  if (!MakeDirectoryWithSuffix(folder.data())) return errno;
-  client.folder = folder.data();
+  std::array<char, 96> directory;
+  std::snprintf(directory.data(), directory.size(), "/dev/shm/qb-%d-%d-%d-XXXXXX", getpid(),
+                client.pid, client.stream);
+  if (!MakeDirectoryWithSuffix(directory.data())) return errno;
+  client.directory = directory.data();
   client.max_message = wire::ReadSetupRequest(client.received.data()).max_message;
-  const ChannelOptions options = {client.folder, options_.name, client.max_message, client.owner,
+  const ChannelOptions options = {client.directory, options_.name, client.max_message, client.owner,
                                   [this] { return endpoint_.SpoilsChunk(); }};
   const bool shm = options_.transport == Transport::kShm;
   ChannelNames names;
   auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);
   if (!channel) return channel.error();
-  // The client gets the folder only now. This process may be root, so it must not create files by
-  // name in a folder that the client can change.
-  if (chmod(client.folder.c_str(), 0770) != 0) return errno;
-  GiveTo(client.owner, AT_FDCWD, client.folder.c_str());
+  // The client gets the directory only now. This process may be root, so it must not create files by
+  // name in a directory that the client can change.
+  if (chmod(client.directory.c_str(), 0770) != 0) return errno;
+  GiveTo(client.owner, AT_FDCWD, client.directory.c_str());
   client.channel = std::move(*channel);
   // Over sockets the client removes the one file when it finalizes.
-  if (options_.has_guest && shm) client.folder_size = SizeOfFolder(client.folder);
+  if (options_.has_guest && shm) client.directory_size = SizeOfDirectory(client.directory);
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};
   const int requests = client.channel->request_fd();
@@ -216,14 +216,15 @@ int Server::Connect(Client& client, std::string& response) {
 void Server::Disconnect(Client& client) {
   const std::unique_ptr<Client> gone = std::move(clients_.extract(client.id).mapped());
   state_.clients = std::ssize(clients_);
-  if (gone->folder_size != 0 && SizeOfFolder(gone->folder) < gone->folder_size) ++state_.damaged;
+  if (gone->directory_size != 0 && SizeOfDirectory(gone->directory) < gone->directory_size)
+    ++state_.damaged;
   full_.erase(gone->id);
   unsynced_.erase(gone->id);
   endpoint_.Forget(gone->id);
   close(gone->stream);
   if (gone->channel != nullptr) service_.Disconnect(gone->id);
   gone->channel.reset();
-  if (!spare_.TakeBack(gone->folder)) RemoveFolder(gone->folder);
+  if (!spare_.TakeBack(gone->directory)) RemoveDirectory(gone->directory);
 }
 
 void Server::DisconnectDoomed() {

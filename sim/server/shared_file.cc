@@ -60,9 +60,9 @@ char* MapCopies(int fd, size_t size, int copies) {
 
 }  // namespace
 
-void GiveTo(const Owner& owner, int folder, const char* path) {
+void GiveTo(const Owner& owner, int directory, const char* path) {
   // An ordinary user may not do this. Root can use the file all the same, and others cannot.
-  static_cast<void>(fchownat(folder, path, owner.uid, owner.gid, AT_EMPTY_PATH) == 0);
+  static_cast<void>(fchownat(directory, path, owner.uid, owner.gid, AT_EMPTY_PATH) == 0);
 }
 
 SharedFile::SharedFile(char* data, size_t mapped) : data_(data), mapped_(mapped) {

@@ -149,8 +149,8 @@ class SocketChannel final : public Channel {
 }  // namespace
 
 OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names) {
-  const std::string base = options.folder + "/qb-" + options.service;
-  names = {options.folder + "/qb-control-" + options.service, base, {}};
+  const std::string base = options.directory + "/qb-" + options.service;
+  names = {options.directory + "/qb-control-" + options.service, base, {}};
   auto control = SharedFile::Create(names.request, kControlSize, 1, options.owner);
   if (!control) return tl::unexpected(control.error());
   auto channel = std::make_unique<SocketChannel>(std::move(*control), options.max_message);

@@ -2,8 +2,8 @@
 // that is before the snapshot, so its runs share these files and mappings.
 //
 //   SpareRings spare("/sys/cmapsim/rings", "cmap");
-//   if (const RingFiles* const files = spare.Lend(options)) ...   // they are in options.folder now
-//   if (!spare.TakeBack(options.folder)) ...                      // it is another folder
+//   if (const RingFiles* const files = spare.Lend(options)) ...   // they are in options.directory now
+//   if (!spare.TakeBack(options.directory)) ...                      // it is another directory
 #pragma once
 
 #include <optional>
@@ -15,13 +15,13 @@ namespace cmapsim::server {
 
 class SpareRings {
  public:
-  // Makes `folder`, on the file system of /dev/shm. If it exists or has no name, there are none.
-  SpareRings(std::string folder, const std::string& service);
+  // Makes `directory`, on the file system of /dev/shm. If it exists or has no name, there are none.
+  SpareRings(std::string directory, const std::string& service);
 
-  // Null: they do not fit this client, or have been used. Its folder must be empty.
+  // Null: they do not fit this client, or have been used. Its directory must be empty.
   [[nodiscard]] const RingFiles* Lend(const ChannelOptions& options);
-  // Makes this folder disappear, if it has the rings.
-  [[nodiscard]] bool TakeBack(const std::string& folder);
+  // Makes this directory disappear, if it has the rings.
+  [[nodiscard]] bool TakeBack(const std::string& directory);
 
  private:
   ChannelOptions own_;

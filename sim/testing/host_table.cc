@@ -32,10 +32,10 @@ TestResult& Result() {
 
 // With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.
 void KeepTrace(std::string name, const std::string& trace) {
-  const char* const folder = std::getenv("CMAPSIM_TRACE");
-  if (folder == nullptr || *folder == '\0') return;
+  const char* const directory = std::getenv("CMAPSIM_TRACE");
+  if (directory == nullptr || *directory == '\0') return;
   std::replace(name.begin(), name.end(), '/', '_');
-  const std::string path = std::string(folder) + "/" + name + ".trace";
+  const std::string path = std::string(directory) + "/" + name + ".trace";
   std::FILE* const file = std::fopen(path.c_str(), "we");
   const bool written =
       file != nullptr && std::fwrite(trace.data(), 1, trace.size(), file) == trace.size();

@@ -92,7 +92,7 @@ void TestResult::AddLeaks() {
   std::string_view left = SummaryIn(end_.trace, "left");
   while (!left.empty()) {
     const TraceField field = TakeField(left);
-    // Empty folders are libqb's own: no client can remove them after a service has died.
+    // Empty directories are libqb's own: no client can remove them after a service has died.
     const bool of_client = field.name != "empty_folders" && field.name != "damaged";
     if (field.value == "0" || !of_client) continue;
     leaks.append(leaks.empty() ? "" : ", ").append(field.name).append("=").append(field.value);

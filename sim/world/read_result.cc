@@ -190,7 +190,7 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   run.crash = world.program.crash;
   run.obstacle = world.snapshot.obstacle;
   run.may_have_files =
-      ((world.snapshot.used_folders | world.snapshot.used_before) & kUsedOtherFolders) != 0;
+      ((world.snapshot.used_directories | world.snapshot.used_before) & kUsedOtherDirectories) != 0;
   run.ending = RunEnding::Parse(*ending);
   const bool orderly =
       stopped.empty() && (world.end.closing != WorldEnd::kNone || world.end.how == WorldEnd::kNone);

@@ -79,10 +79,10 @@ int64_t Occurred(const Fault& fault, const CallCounts& counts) {
 
 }  // namespace
 
-WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
+WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string directory,
                              const std::vector<int>& outputs)
     : world_(world),
-      folder_(std::move(folder)),
+      directory_(std::move(directory)),
       parts_(PartsOf(world)),
       elapsed_(world.scheduler.gate == Gate::kShut ? 0
                                                    : world.clock.now - world.init.program_start),
@@ -97,10 +97,10 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
       pages_[piece.data()].assign(piece.begin(), piece.end());
     });
   }
-  world.snapshot.used_before = world.snapshot.used_folders;
+  world.snapshot.used_before = world.snapshot.used_directories;
   KeepSpareFiles();
   std::error_code error;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(folder_, error)) {
+  for (const auto& file : std::filesystem::recursive_directory_iterator(directory_, error)) {
     Entry& entry = entries_[file.path()];
     struct stat status = {};
     lstat(file.path().c_str(), &status);
@@ -121,15 +121,15 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
 // run may end while they are lent.
 void WorldSnapshot::KeepSpareFiles() {
   std::error_code error;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(SpareFolder(), error)) {
-    const std::string kept = folder_ + "/spare-" + std::to_string(spare_files_.size());
+  for (const auto& file : std::filesystem::recursive_directory_iterator(SpareDirectory(), error)) {
+    const std::string kept = directory_ + "/spare-" + std::to_string(spare_files_.size());
     if (file.is_regular_file(error) && link(file.path().c_str(), kept.c_str()) == 0)
       spare_files_.emplace(file.path(), kept);
   }
 }
 
-std::string WorldSnapshot::SpareFolder() const {
-  return folder_ + "/0" + std::string(kSpareDirectory);
+std::string WorldSnapshot::SpareDirectory() const {
+  return directory_ + "/0" + std::string(kSpareDirectory);
 }
 
 bool WorldSnapshot::PutSpareFileBack(const std::string& path) const {
@@ -157,13 +157,13 @@ bool WorldSnapshot::IsEarlyFor(const StopRequest& request) const {
          (!request.Has(StopReason::kLine) || request.line > lines_ + 1);
 }
 
-void WorldSnapshot::RemoveNew(const std::string& folder) const {
-  DIR* const stream = opendir(folder.c_str());
+void WorldSnapshot::RemoveNew(const std::string& directory) const {
+  DIR* const stream = opendir(directory.c_str());
   if (stream == nullptr) return;
   while (const dirent* const entry = readdir(stream)) {
     const std::string_view name = entry->d_name;
     if (name == "." || name == "..") continue;
-    const std::string path = folder + "/" + entry->d_name;
+    const std::string path = directory + "/" + entry->d_name;
     const auto known = entries_.find(path);
     if (known == entries_.end()) {
       RemoveTree(path);
@@ -178,7 +178,7 @@ void WorldSnapshot::RemoveNew(const std::string& folder) const {
 }
 
 bool WorldSnapshot::PutFilesBack(bool all) const {
-  // Backwards, so that a spare file brings its folder back before that is looked at.
+  // Backwards, so that a spare file brings its directory back before that is looked at.
   return std::all_of(entries_.rbegin(), entries_.rend(), [&](const auto& named) {
     const auto& [path, entry] = named;
     if (!all && entry.size < 0) return true;
@@ -198,13 +198,13 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
 bool WorldSnapshot::PutBack(const std::string& earlier) {
   if (world_.processes.named > world_.processes.names.size())
     return false;  // the oldest names are overwritten
-  const uint32_t used = std::exchange(world_.snapshot.used_folders, 0);
-  const bool all = (used & kUsedOtherFolders) != 0;
-  if (all) RemoveNew(folder_);
+  const uint32_t used = std::exchange(world_.snapshot.used_directories, 0);
+  const bool all = (used & kUsedOtherDirectories) != 0;
+  if (all) RemoveNew(directory_);
   for (int node = 0; node < world_.nodes.count && used == kUsedSharedMemory; ++node) {
-    RemoveNew(folder_ + "/" + std::to_string(node) + "/dev/shm");
+    RemoveNew(directory_ + "/" + std::to_string(node) + "/dev/shm");
   }
-  if (used == kUsedSharedMemory) RemoveNew(SpareFolder());
+  if (used == kUsedSharedMemory) RemoveNew(SpareDirectory());
   for (const std::span<char> part : parts_) {
     ForEachUsed(part, [this](std::span<char> piece) {
       if (!pages_.contains(piece.data())) std::memset(piece.data(), 0, piece.size());
@@ -214,9 +214,9 @@ bool WorldSnapshot::PutBack(const std::string& earlier) {
   const auto cut = [](const auto& output) { return ftruncate(output.first, output.second) == 0; };
   if (!PutFilesBack(all) || !std::ranges::all_of(outputs_, cut)) return false;
   if (earlier.empty()) return true;
-  world_.snapshot.used_folders = kUsedOtherFolders;
+  world_.snapshot.used_directories = kUsedOtherDirectories;
   world_.files.has_opaque = true;
-  return LinkFiles(earlier, folder_).has_value();
+  return LinkFiles(earlier, directory_).has_value();
 }
 
 }  // namespace world

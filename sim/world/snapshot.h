@@ -1,7 +1,7 @@
 // The outside's part of a snapshot (sim/kernel/snapshot/snapshot.h): the shared memory, the world's
 // directory, and the files of its output.
 //
-//   WorldSnapshot snapshot(world, folder, {output, errors});    // after SnapshotNews::kTaken
+//   WorldSnapshot snapshot(world, directory, {output, errors});    // after SnapshotNews::kTaken
 //   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack({})) ...  // before each run
 #pragma once
 
@@ -22,13 +22,13 @@ inline namespace world {
 
 class WorldSnapshot {
  public:
-  WorldSnapshot(WorldMemory& world, std::string folder, const std::vector<int>& outputs);
+  WorldSnapshot(WorldMemory& world, std::string directory, const std::vector<int>& outputs);
 
   // Whether no fault of this plan would have struck before, and its horizon is still ahead.
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
   // Whether a world would not have stopped before, nor have begun otherwise.
   [[nodiscard]] bool IsEarlyFor(const StopRequest& request) const;
-  // False: a run has done to the folder what cannot be undone. `earlier`: as in FileSpec, for the
+  // False: a run has done to the directory what cannot be undone. `earlier`: as in FileSpec, for the
   // next run.
   [[nodiscard]] bool PutBack(const std::string& earlier);
   // The one on which all processes of the world run.
@@ -41,14 +41,14 @@ class WorldSnapshot {
     std::string bytes;  // of a small one
   };
 
-  [[nodiscard]] std::string SpareFolder() const;
+  [[nodiscard]] std::string SpareDirectory() const;
   void KeepSpareFiles();
   [[nodiscard]] bool PutSpareFileBack(const std::string& path) const;
   [[nodiscard]] bool PutFilesBack(bool all) const;
-  void RemoveNew(const std::string& folder) const;
+  void RemoveNew(const std::string& directory) const;
 
   WorldMemory& world_;
-  std::string folder_;
+  std::string directory_;
   std::vector<std::span<char>> parts_;              // of the memory, that runs change
   std::map<char*, std::string> pages_;              // their bytes; other pages are zeros
   std::map<std::string, Entry> entries_;            // by path

@@ -1,7 +1,7 @@
-"""Compiles the sources of a folder as one, so that what they include is compiled once.
+"""Compiles the sources of a directory as one, so that what they include is compiled once.
 
 This takes about half of the processor time. Names in unnamed namespaces must therefore differ
-within a folder, but for those of tests. In cmapsim's own workspace,
+within a directory, but for those of tests. In cmapsim's own workspace,
 `build --define=precompiled=off` compiles each source by itself, which is quicker for somebody
 who edits one of them.
 """
@@ -13,7 +13,7 @@ _JOIN = """FNR == 1 { print "#line 1 \\"" FILENAME "\\""; ++files }"""
 _SEPARATE = """FILENAME ~ /_test.cc$$/ { sub(/^namespace [{]$$/, "namespace test" files " {") }"""
 
 def joined(name, srcs, apart = []):
-    """Joins sources by folder.
+    """Joins sources by directory.
 
     Args:
       name: the target's name.
@@ -22,21 +22,21 @@ def joined(name, srcs, apart = []):
     Returns:
       the sources to compile in place of srcs.
     """
-    folders = {}
+    directories = {}
     kept = []
     for src in srcs:
         if src.endswith(".cc") and not src.startswith((":", "//")) and src not in apart:
-            folders.setdefault(src.rpartition("/")[0], []).append(src)
+            directories.setdefault(src.rpartition("/")[0], []).append(src)
         else:
             kept.append(src)
-    for folder, sources in folders.items():
+    for directory, sources in directories.items():
         if len(sources) == 1:
             kept += sources
             continue
 
         # .bazelrc knows tests by their names.
         end = "_test.cc" if sources[0].endswith("_test.cc") else ".cc"
-        joined_source = "joined/" + "_".join([name] + folder.split("/")).rstrip("_") + end
+        joined_source = "joined/" + "_".join([name] + directory.split("/")).rstrip("_") + end
         native.genrule(
             name = joined_source + ".joined",
             srcs = sources,

@@ -20,7 +20,7 @@
 
 namespace {
 
-// Bazel puts the data beside the binary. So the binary can run from any folder.
+// Bazel puts the data beside the binary. So the binary can run from any directory.
 void GoToData() {
   std::error_code error;
   const auto binary = std::filesystem::read_symlink("/proc/self/exe", error);

@@ -14,7 +14,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Files of the target's `data`. Their paths are relative to the folder to which main changes.
+// Files of the target's `data`. Their paths are relative to the directory to which main changes.
 inline constexpr char kCmapsim[] = "tools/cmapsim";
 inline constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 inline constexpr char kCorosync[] = "/usr/sbin/corosync";

@@ -125,9 +125,9 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
 
 }  // namespace
 
-Command AddCheck(CommandLine& line, const std::string& findings_folder) {
+Command AddCheck(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<CheckCommandOptions>();
-  options->check.search.findings = findings_folder;
+  options->check.search.findings = findings_directory;
   CommandLine& check = line.AddSubcommand(
       "check", "Check a client library against the promises of the manual pages");
   check.SetForms({.usual = kCheckLibrary,

@@ -11,7 +11,7 @@
 #include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
-#include "conformance/search/findings/finding_folder.h"
+#include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/runner.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
@@ -87,7 +87,7 @@ class Check {
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(bench_, live); });
-    findings_ = FindingFolderOf(search_.findings, bench_.library.sha256, *search_.seed) +
+    findings_ = FindingDirectoryOf(search_.findings, bench_.library.sha256, *search_.seed) +
                 search_.ShardSuffix();
     if (auto cleared = ClearFindings(findings_); !cleared) return Error(cleared.error());
     CheckOutcome outcome = CheckAll(planned);
@@ -224,7 +224,7 @@ class Check {
       };
       runner.shrink_limit =
           std::chrono::milliseconds(shrink_ms / static_cast<int64_t>(planned.size()));
-      runner.findings_folder = findings_;
+      runner.findings_directory = findings_;
       runner.shard = search_.limits.shard;
       runner.shrink_deadline = options_.shrink_deadline;
       runner.announce = [this](const std::string& line) {
@@ -250,7 +250,7 @@ class Check {
     return outcome;
   }
 
-  // Writes an index of the folder of findings. If this fails, the check is not complete.
+  // Writes an index of the directory of findings. If this fails, the check is not complete.
   void WriteIndex(CheckOutcome& outcome) const {
     std::vector<std::string> lines;
     for (const TargetReport& report : outcome.reports) {
@@ -267,7 +267,7 @@ class Check {
   CheckOptions& options_;
   SearchOptions& search_;
   Progress& progress_;
-  std::string findings_;  // the folder of this check
+  std::string findings_;  // the directory of this check
   Expectations expectations_;
   TestSetup bench_;
   std::vector<std::string> skipped_;

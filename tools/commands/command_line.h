@@ -119,7 +119,7 @@ class CommandLine {
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
 
-  // For a subcommand: this option, whose value is a program or a folder, may stand without one. It
+  // For a subcommand: this option, whose value is a program or a directory, may stand without one. It
   // then gets `alone`.
   void AllowAlone(const std::string& name, const std::string& alone) { alone_ = {name, alone}; }
 

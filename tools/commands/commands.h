@@ -19,18 +19,18 @@ struct Command {
   std::function<int()> run;
 };
 
-// `findings_folder`: where the plans of findings are written.
-[[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_folder);
-[[nodiscard]] Command AddCluster(CommandLine& line, const std::string& findings_folder);
-[[nodiscard]] Command AddCompare(CommandLine& line, const std::string& findings_folder);
-[[nodiscard]] Command AddReport(CommandLine& line, const std::string& findings_folder);
+// `findings_directory`: where the plans of findings are written.
+[[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_directory);
+[[nodiscard]] Command AddCluster(CommandLine& line, const std::string& findings_directory);
+[[nodiscard]] Command AddCompare(CommandLine& line, const std::string& findings_directory);
+[[nodiscard]] Command AddReport(CommandLine& line, const std::string& findings_directory);
 [[nodiscard]] Command AddReplay(CommandLine& line);
 [[nodiscard]] Command AddDriverTest(CommandLine& line);
 [[nodiscard]] Command AddExplain(CommandLine& line);
 [[nodiscard]] Command AddRun(CommandLine& line);
-[[nodiscard]] Command AddSweep(CommandLine& line, const std::string& findings_folder);
+[[nodiscard]] Command AddSweep(CommandLine& line, const std::string& findings_directory);
 [[nodiscard]] Command AddShrink(CommandLine& line);
-[[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_folder);
+[[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_directory);
 [[nodiscard]] Command AddServe(CommandLine& line);
 
 // The program's name, with which its messages begin. Other programs than the command set it first.

@@ -106,7 +106,7 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
 
 }  // namespace
 
-Command AddCompare(CommandLine& line, const std::string& findings_folder) {
+Command AddCompare(CommandLine& line, const std::string& findings_directory) {
   auto paths = std::make_shared<std::vector<std::string>>();
   CommandLine& compare =
       line.AddSubcommand("compare", "Report what changed between the results of two searches");
@@ -122,7 +122,7 @@ Command AddCompare(CommandLine& line, const std::string& findings_folder) {
       "Example:\n"
       "  cmapsim compare release.json build.json");
   return {&compare,
-          [paths, findings_folder] { return StatusOrFail(Run(*paths, findings_folder)); }};
+          [paths, findings_directory] { return StatusOrFail(Run(*paths, findings_directory)); }};
 }
 
 }  // namespace tools

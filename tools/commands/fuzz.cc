@@ -47,11 +47,11 @@ std::string TextOf(const FuzzCase& one) {
          FormatPlan(TrialPlan(one.trial, one.transport));
 }
 
-// A folder of cases. Each file is named by a hash of its content, so users can merge corpora of
+// A directory of cases. Each file is named by a hash of its content, so users can merge corpora of
 // several machines by copying the files.
-class CorpusFolder {
+class CorpusDirectory {
  public:
-  explicit CorpusFolder(std::string path) : path_(std::move(path)) {}
+  explicit CorpusDirectory(std::string path) : path_(std::move(path)) {}
 
   // Reads cases until `late`.
   ErrorOr<std::vector<FuzzCase>> Read(const std::function<bool()>& late) {
@@ -116,7 +116,7 @@ std::string StateLine(const FuzzState& state, double seconds) {
 
 class Watch : public FuzzWatch {
  public:
-  Watch(CorpusFolder& corpus, StatusScreen& screen, int64_t runs, const SearchLimits& limits)
+  Watch(CorpusDirectory& corpus, StatusScreen& screen, int64_t runs, const SearchLimits& limits)
       : corpus_(corpus), screen_(screen), runs_(runs), limits_(limits) {}
 
   void Keep(const FuzzCase& fresh) override { corpus_.Write(fresh); }
@@ -133,7 +133,7 @@ class Watch : public FuzzWatch {
   }
 
  private:
-  CorpusFolder& corpus_;
+  CorpusDirectory& corpus_;
   StatusScreen& screen_;
   const int64_t runs_;
   const SearchLimits limits_;
@@ -148,7 +148,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   if (!search) return Error(search.error());
   StatusScreen screen(stderr, "fuzz " + search->command.Name());
   // Half of the time stays for runs.
-  CorpusFolder corpus(options.corpus);
+  CorpusDirectory corpus(options.corpus);
   auto cases = corpus.Read(
       [half = SearchLimits{.duration = (limits.duration + 1) / 2}] { return half.IsLate(); });
   if (!cases) return Error(cases.error());
@@ -188,14 +188,14 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
                        .of_whole = {{"seed", seed}},
                        .trouble = trouble,
                        .seconds = screen.Seconds(),
-                       .folder_suffix = common.ShardSuffix()});
+                       .directory_suffix = common.ShardSuffix()});
 }
 
 }  // namespace
 
-Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
+Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<FuzzCommandOptions>();
-  options->search.findings = findings_folder;
+  options->search.findings = findings_directory;
   CommandLine& fuzz =
       line.AddSubcommand("fuzz", "Search for combinations of faults that break a program");
   fuzz.SetForms({.usual = kFuzzProgram,

@@ -37,9 +37,9 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
     }
   }
   const size_t slash = path.rfind('/');
-  const std::string folder = slash == std::string::npos ? "." : path.substr(0, slash + 1);
-  if (access(folder.c_str(), W_OK | X_OK) != 0) {
-    return SystemError(said + "cannot be written: directory " + folder);
+  const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
+  if (access(directory.c_str(), W_OK | X_OK) != 0) {
+    return SystemError(said + "cannot be written: directory " + directory);
   }
   return {};
 }

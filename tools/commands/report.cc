@@ -115,9 +115,9 @@ ErrorOr<int> Run(const ReportOptions& options) {
 
 }  // namespace
 
-Command AddReport(CommandLine& line, const std::string& findings_folder) {
+Command AddReport(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<ReportOptions>();
-  options->findings = findings_folder;
+  options->findings = findings_directory;
   CommandLine& report =
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
   report.AddOption("results", "RESULT.json...", options->results, "Files of results").Required();

@@ -185,9 +185,9 @@ ErrorOr<int> Run(SweepCommandOptions& options) {
 
 }  // namespace
 
-Command AddSweep(CommandLine& line, const std::string& findings_folder) {
+Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<SweepCommandOptions>();
-  options->search.findings = findings_folder;
+  options->search.findings = findings_directory;
   CommandLine& sweep = line.AddSubcommand(
       "sweep", "Inject every fault at every point of a program's run, or of a plan");
   sweep.SetForms({kSweepPlans, kSweepProgram, kSweepCluster,

@@ -113,19 +113,19 @@ Written NotePlans(const Options& options) {
 
 // --- Checks -------------------------------------------------------------------
 
-// A temporary folder for findings, which the baseline does not use.
-class ScratchFolder {
+// A temporary directory for findings, which the baseline does not use.
+class ScratchDirectory {
  public:
-  ScratchFolder() {
+  ScratchDirectory() {
     std::string path = std::filesystem::temp_directory_path() / "cmapsim-baseline-XXXXXX";
     if (mkdtemp(path.data()) != nullptr) path_ = path;
   }
-  ~ScratchFolder() {
+  ~ScratchDirectory() {
     std::error_code ignored;
     if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
   }
-  ScratchFolder(const ScratchFolder&) = delete;
-  ScratchFolder& operator=(const ScratchFolder&) = delete;
+  ScratchDirectory(const ScratchDirectory&) = delete;
+  ScratchDirectory& operator=(const ScratchDirectory&) = delete;
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
@@ -210,7 +210,7 @@ Written NoteChecks(const Options& options) {
   auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
   TakeVersions(*expectations, bench->library);
-  const ScratchFolder scratch;
+  const ScratchDirectory scratch;
   Results results;
   std::vector<std::string> lines;
   for (int64_t seed = 1; seed <= options.seeds; ++seed) {
@@ -223,7 +223,7 @@ Written NoteChecks(const Options& options) {
       // One thread keeps the order of the runs the same.
       runner.threads = 1;
       runner.shrink_limit = std::chrono::milliseconds(0);
-      runner.findings_folder = scratch.path();
+      runner.findings_directory = scratch.path();
       runner.judge = std::bind_front(&Seen::Judge, &seen);
       // Fixed cases are the same for each seed, so they run only once.
       if (seed == 1 && !options.drawn_alone) runner.fixed_cases = &RunFixedCases;

@@ -16,11 +16,11 @@ if [[ ! -e $library ]]; then
   exit 0
 fi
 
-# note FOLDER LIBRARY: writes the results of two plans and a small check.
+# note DIRECTORY LIBRARY: writes the results of two plans and a small check.
 note() {
   mkdir -p "$work/$1"
   "$program" plans --library="$2" --output="$work/$1/plans.txt" fixtures/plans/scenarios/whole.yaml \
-    fixtures/plans/sweep/death-leaves-an-empty-folder.yaml || fail "plans of $2"
+    fixtures/plans/sweep/death-leaves-an-empty-directory.yaml || fail "plans of $2"
   "$program" check --library="$2" --output="$work/$1/check.txt" --clause='cmap_initialize*' --seeds=2 \
     --cases=60 || fail "check of $2"
 }

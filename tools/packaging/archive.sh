@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes an installed folder independent of its place and of Debian: archive.sh PREFIX
+# Makes an installed directory independent of its place and of Debian: archive.sh PREFIX
 #
 # It then needs only the C library and libstdc++ of the system.
 set -euo pipefail

@@ -48,7 +48,7 @@ _cmapsim() {
   case ${kind:-argument} in
     text) ;;
     words*) _cmapsim_reply < <(compgen -W "$(tr '|' ' ' <<<"${kind#words }")" -- "$current") ;;
-    folder) compopt -o filenames 2>/dev/null && _cmapsim_reply < <(compgen -d -- "$current") ;;
+    directory) compopt -o filenames 2>/dev/null && _cmapsim_reply < <(compgen -d -- "$current") ;;
     clause) _cmapsim_reply < <(_cmapsim_clauses "$1" "$current") ;;
     argument)
       case $command in

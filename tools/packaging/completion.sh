@@ -7,7 +7,7 @@ cmapsim=$1
 shell=$2
 
 # A row for each option and argument of each command: COMMAND, NAME, KIND, DESCRIPTION, with tabs. A
-# name without dashes is an argument's. KIND says what a value is: none, words A|B, file, folder,
+# name without dashes is an argument's. KIND says what a value is: none, words A|B, file, directory,
 # clause, command, or text.
 rows() {
   local command
@@ -134,7 +134,7 @@ MIDDLE
     case $kind in
       words*) action="(${kind#words })" action=${action//|/ } ;;
       file) action=_files ;;
-      folder) action='_files -/' ;;
+      directory) action='_files -/' ;;
       clause) action=_cmapsim_clauses ;;
       command) action=_cmapsim_commands ;;
       *) action=' ' ;;

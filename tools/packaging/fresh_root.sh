@@ -41,7 +41,7 @@ done
 mapfile -t packages < <(printf '%s\n' "${!known[@]}" | sort)
 
 mkdir -p "$root"/{usr/{bin,sbin,lib,lib64},etc,proc,dev,tmp,run,var/lib/dpkg/{info,updates}}
-for folder in bin sbin lib lib64; do ln -s "usr/$folder" "$root/$folder"; done
+for directory in bin sbin lib lib64; do ln -s "usr/$directory" "$root/$directory"; done
 dpkg --listfiles "${packages[@]}" | grep -vE '^/usr/share/(doc|man|locale|info|lintian)/' | sort -u |
   while IFS= read -r path; do [[ ! -f $path && ! -L $path ]] || echo "${path#/}"; done |
   tar --create --directory=/ --no-recursion --files-from=- |

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that the files of tools/install work from any working directory, without the source tree,
-# and after the folder was moved.
+# and after the directory was moved.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
@@ -34,7 +34,7 @@ while IFS= read -r program; do
 done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"
 
-# A folder with a blank works, and --uninstall leaves what was there before.
+# A directory with a blank works, and --uninstall leaves what was there before.
 blank="$work/with space"
 mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
@@ -50,7 +50,7 @@ prefix=$work/moved
 mkdir "$work/elsewhere"
 cd "$work/elsewhere" || exit 1
 export PATH=$prefix/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# Moves the folder, and changes the one line that docs/guides/install.md names.
+# Moves the directory, and changes the one line that docs/guides/install.md names.
 sed -i "s|^prefix=.*|prefix=$prefix|" "$prefix/lib/pkgconfig/cmapsim.pc"
 export PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 

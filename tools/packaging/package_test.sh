@@ -34,19 +34,19 @@ else
   echo "SKIPPED check in the fresh root: this machine refuses another root: $said"
 fi
 
-# The archive runs from a folder with a blank, and without the package's libraries.
+# The archive runs from a directory with a blank, and without the package's libraries.
 if ! command -v patchelf >/dev/null; then
   echo 'SKIPPED archive: install the package patchelf'
 elif tools/packaging/in_root.sh "$work/root" true 2>/dev/null; then
-  folder='/opt/my tools'
-  mkdir -p "$work/root$folder"
+  directory='/opt/my tools'
+  mkdir -p "$work/root$directory"
   chmod 1777 "$work/root/tmp"
-  tar --extract --file="$(tools/package --archive "$work")" --directory="$work/root$folder" --strip-components=1 || exit 1
-  grep -q 'glibc 2.34 or later' "$work/root$folder/bin/cmapsim" || fail 'the archive needs a later glibc than 2.34'
-  grep -q 'GLIBCXX_3.4.29"' "$work/root$folder/bin/cmapsim" || fail 'the archive needs a later libstdc++ than that of GCC 11'
+  tar --extract --file="$(tools/package --archive "$work")" --directory="$work/root$directory" --strip-components=1 || exit 1
+  grep -q 'glibc 2.34 or later' "$work/root$directory/bin/cmapsim" || fail 'the archive needs a later glibc than 2.34'
+  grep -q 'GLIBCXX_3.4.29"' "$work/root$directory/bin/cmapsim" || fail 'the archive needs a later libstdc++ than that of GCC 11'
   rm "$work"/root/usr/lib/*/lib{fmt,yaml-cpp,dw,elf,seccomp}[.-]*
   in_archive() { # PATTERN ARG...
-    tools/packaging/in_root.sh "$work/root" "$folder/bin/cmapsim" "${@:2}" >"$work/out" 2>&1
+    tools/packaging/in_root.sh "$work/root" "$directory/bin/cmapsim" "${@:2}" >"$work/out" 2>&1
     grep -qE -- "$1" "$work/out" || fail "the archive: ${*:2}: $(tail -n 20 "$work/out")"
   }
   in_archive '^(conforms in what|no difference)' check --service=sim --transport=shm --clause='cmap_get.*' --cases=30

@@ -157,7 +157,7 @@ TESTS = {
         "//fixtures/programs:reconnecting",
         "//fixtures/programs:uses_cmap_last",
     ],
-    "run_folders_test": ["//fixtures/programs:folders"],
+    "run_directories_test": ["//fixtures/programs:directories"],
     "run_own_files_test": [],
     "run_processes_test": [
         "//sim/kernel/tests:descriptors_test_program",
@@ -319,7 +319,7 @@ sh_test(
 # likes with `bazel run //tools/tests:repeats -- 50`.
 REPEATED = COMMAND + [
     "//fixtures/plans:run/quorum-device.conf",
-    "//fixtures/programs:folders",
+    "//fixtures/programs:directories",
     "//fixtures/programs:libqb_timer",
     "//fixtures/programs:others",
     "//fixtures/programs:reconnecting",

@@ -148,7 +148,7 @@ class Searcher {
   }
 
   ErrorOr<void> Write(Found& cause) {
-    const std::string name = settings_.folder + "/" + names_.Of(cause.id);
+    const std::string name = settings_.directory + "/" + names_.Of(cause.id);
     cause.path = name + ".yaml";
     cause.trace = TraceIn(cause.result);
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());

@@ -1,6 +1,6 @@
 // Runs many plans of clusters, groups what they show by id, and shrinks a plan for each.
 //
-//   RunClusterSearch({.folder = "found"}, builds, {.runs = 9, .plan_of = ...});
+//   RunClusterSearch({.directory = "found"}, builds, {.runs = 9, .plan_of = ...});
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,7 @@ struct ClusterSearchSettings {
   bool stops_at_trouble = false;
   SearchLimits limits = {};
   int shrink_runs = 0;
-  std::string folder = {};  // for the findings
+  std::string directory = {};  // for the findings
   // Only such a finding is shrunk, and stops a search.
   std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
   // And it stops it only if this holds, too.

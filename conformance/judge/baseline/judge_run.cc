@@ -281,7 +281,7 @@ class RunJudging {
     Add("damages files", struck_in_, std::to_string(run_.Left("damaged")) + " times");
   }
 
-  // Returns how many files may be left because calls of the clean-up failed. If the folder cannot
+  // Returns how many files may be left because calls of the clean-up failed. If the directory cannot
   // be opened, the two files of a ring stay.
   int64_t FilesThatCannotGo() const {
     constexpr int64_t kFilesOfRing = 2;

@@ -32,7 +32,7 @@ struct RunRecord {
   bool has_summary = false;  // not after a crash or a hang
   Occurrences counts;
   Occurrences at_strike;  // the counts at the last strike
-  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_folders (in
+  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_directories (in
   // /dev/shm), and damaged (how often the client damaged files of a living service).
   std::string_view left;
 

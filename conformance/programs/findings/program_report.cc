@@ -92,7 +92,7 @@ std::string TroubleSentences(const Trial& trial) {
 }
 
 std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
-                     const std::string& folder) {
+                     const std::string& directory) {
   const FindingKind kind = cause.finding.kind;
   std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" +
@@ -114,8 +114,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   }
   if (const std::string story = FormatDivergence(cause.baseline, cause.run); !story.empty())
     text += "\nWhere the run leaves the baseline run:\n" + story;
-  const std::string place = fs::absolute(folder).lexically_normal();
-  return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, folder) +
+  const std::string place = fs::absolute(directory).lexically_normal();
+  return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, directory) +
          "\n\nRepeat it:\n  " + command.cmapsim + " run" + BoundOptionsFor(cause) +
          command.run_words + " --plan=" + ShellWord(place + "/plan.yaml") + " -- " +
          command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
@@ -123,21 +123,21 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
          command.TextAnywhere() + "\n";
 }
 
-// Removes old folders of findings, and nothing else. A folder of a known finding stays, because the
+// Removes old directories of findings, and nothing else. A directory of a known finding stays, because the
 // user's expectations may refer to it.
-void RemoveOld(const std::string& folder, const std::vector<ProgramCause>& causes) {
-  std::set<std::string> old = ReadFindingIds(folder).value_or(std::set<std::string>());
+void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& causes) {
+  std::set<std::string> old = ReadFindingIds(directory).value_or(std::set<std::string>());
   for (const ProgramCause& one : causes) {
     if (one.known.empty()) continue;
     old.erase(one.id);
     old.erase(one.id.substr(0, one.id.size() - one.function_in_id.size()));
   }
   std::error_code error;
-  for (const std::string& id : old) fs::remove_all(fs::path(folder) / id, error);
+  for (const std::string& id : old) fs::remove_all(fs::path(directory) / id, error);
 }
 
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
-                       const std::string& folder) {
+                       const std::string& directory) {
   // With these, the directory stays below 5 MB.
   constexpr size_t kMostTrace = 3'000'000;
   constexpr size_t kMostOutput = 500'000;
@@ -147,7 +147,7 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                         FormatPlan(cause.plan)},
       // The trial alone. `sweep --again` adds it to the plan of a new baseline run.
       {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},
-      {std::string(kText), Describe(cause, command, folder)},
+      {std::string(kText), Describe(cause, command, directory)},
       {"output.diff",
        WithoutMiddle("--- without the fault, standard output\n+++ with it\n" +
                          DiffOf(cause.baseline.output, cause.run.output) +
@@ -160,7 +160,7 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                      kMostOutput)},
       {"trace.txt", WithoutMiddle(cause.run.trace, kMostTrace)}};
   for (const auto& [name, text] : files) {
-    if (auto written = WriteFindingFile(fs::path(folder) / name, text); !written) return written;
+    if (auto written = WriteFindingFile(fs::path(directory) / name, text); !written) return written;
   }
   return {};
 }
@@ -235,19 +235,19 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
 }
 
 std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
-                            const std::string& folder) {
-  const std::string plan = (fs::absolute(folder) / "plan.yaml").lexically_normal();
+                            const std::string& directory) {
+  const std::string plan = (fs::absolute(directory) / "plan.yaml").lexically_normal();
   return command.cmapsim + " run" + DebugOptionsFor(cause) + BoundOptionsFor(cause) +
          command.run_words + " --plan=" + ShellWord(plan) + " -- " + command.TextAnywhere();
 }
 
-ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& folder,
+ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& directory,
                                    std::vector<ProgramCause>& causes, bool whole) {
-  if (whole) RemoveOld(folder, causes);
+  if (whole) RemoveOld(directory, causes);
   ErrorOr<void> all;
   for (ProgramCause& one : causes) {
     if (!one.known.empty()) continue;
-    const std::string path = folder + "/" + one.id;
+    const std::string path = directory + "/" + one.id;
     auto written = WriteOne(one, command, path);
     if (written) {
       one.path = path;
@@ -258,14 +258,14 @@ ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::str
   return all;
 }
 
-ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder) {
+ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory) {
   std::error_code error;
   std::set<std::string> ids;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
+  for (const fs::directory_entry& entry : fs::directory_iterator(directory, error)) {
     std::error_code none;
     if (fs::exists(entry.path() / kText, none)) ids.insert(entry.path().filename());
   }
-  if (error) return Error(folder + ": " + error.message());
+  if (error) return Error(directory + ": " + error.message());
   return ids;
 }
 

@@ -1,12 +1,12 @@
-// Writes the results of a sweep or a fuzzing of a program: a folder for each finding, and a
+// Writes the results of a sweep or a fuzzing of a program: a directory for each finding, and a
 // summary.
 //
 //   const ProgramCommand command = {"/usr/sbin/corosync-cmapctl", {"-g", "totem.token"}};
 //   NameCauses(report.causes, known);
-//   auto written = WriteProgramFindings(command, folder, report.causes, true);
+//   auto written = WriteProgramFindings(command, directory, report.causes, true);
 //   std::string text = FormatCauses(report.causes, command);
 //
-// A folder has
+// A directory has
 //   plan.yaml      the shortest plan that shows the finding
 //   trial.yaml     what goes wrong in it, for `sweep --again`
 //   finding.txt    what happens, where, and the commands that repeat it
@@ -33,7 +33,7 @@ struct ProgramCommand {
   std::string run_words = {};
 
   [[nodiscard]] std::string Text() const;  // quoted for a shell
-  // Like Text, but finds the program from any folder.
+  // Like Text, but finds the program from any directory.
   [[nodiscard]] std::string TextAnywhere() const;
   // The name of the program or script, and not of what only starts it, such as env or python3. For
   // `sh -c`, a trace of it tells which program uses CMAP.
@@ -45,21 +45,21 @@ struct ProgramCommand {
 // That of a crash then gets "-in-FUNCTION", if the build has symbols.
 void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 
-// The command that opens the finding in gdb. `folder`: the finding's own.
+// The command that opens the finding in gdb. `directory`: the finding's own.
 [[nodiscard]] std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
-                                          const std::string& folder);
+                                          const std::string& directory);
 
-// Writes a folder for each cause that counts. `whole`: the search was complete, so the folders of
+// Writes a directory for each cause that counts. `whole`: the search was complete, so the directories of
 // findings that it did not meet are removed. After an error, such as a full disk, the written files
 // stay.
 [[nodiscard]] ErrorOr<void> WriteProgramFindings(const ProgramCommand& command,
-                                                 const std::string& folder,
+                                                 const std::string& directory,
                                                  std::vector<ProgramCause>& causes, bool whole);
 inline constexpr std::string_view kTrialFile = "trial.yaml";
-// Returns the ids of the findings in a folder that WriteProgramFindings wrote.
-[[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder);
+// Returns the ids of the findings in a directory that WriteProgramFindings wrote.
+[[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory);
 
-// Formats the causes that count. If a cause has no folder, the text has its plan.
+// Formats the causes that count. If a cause has no directory, the text has its plan.
 [[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes,
                                        const ProgramCommand& command);
 // Formats the defects of the client libraries, with one line for each cause.

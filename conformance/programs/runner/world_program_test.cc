@@ -147,7 +147,7 @@ TEST(WorldProgram, TheRealCorosyncStartsOnce) {
 
 // What a run has changed in its process is undone.
 TEST(WorldProgram, RunsInOneProcessDoNotSeeEachOther) {
-  for (const char* const change : {"memory", "files", "signal", "constant", "shared", "folder",
+  for (const char* const change : {"memory", "files", "signal", "constant", "shared", "directory",
                                    "mask", "limit", "thread", "child"}) {
     SCOPED_TRACE(change);
     const auto program = Make("fixtures/programs/changes_process", {change});

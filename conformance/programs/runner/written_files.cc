@@ -25,8 +25,8 @@ std::optional<std::string> ContentOf(const std::string& path) {
 
 std::string NameOf(const std::string& path) {
   std::error_code error;
-  const std::string folder = std::filesystem::current_path(error).string() + "/";
-  return path.starts_with(folder) ? path.substr(folder.size()) : path;
+  const std::string directory = std::filesystem::current_path(error).string() + "/";
+  return path.starts_with(directory) ? path.substr(directory.size()) : path;
 }
 
 }  // namespace
@@ -40,9 +40,9 @@ std::string LinesOfFiles(const std::string& directory, const std::set<std::strin
   return lines;
 }
 
-std::string LinesBelowRun(const std::string& folder) {
+std::string LinesBelowRun(const std::string& directory) {
   namespace fs = std::filesystem;
-  const std::string root = folder + "/0";  // of the program's node
+  const std::string root = directory + "/0";  // of the program's node
   std::set<std::string> paths;
   std::error_code error;
   for (fs::recursive_directory_iterator

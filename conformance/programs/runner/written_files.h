@@ -14,8 +14,8 @@ inline namespace programs {
 [[nodiscard]] std::string LinesOfFiles(const std::string& directory,
                                        const std::set<std::string>& paths);
 
-// The same for the files below /run. They are in the world's `folder`, and end with the world.
-[[nodiscard]] std::string LinesBelowRun(const std::string& folder);
+// The same for the files below /run. They are in the world's `directory`, and end with the world.
+[[nodiscard]] std::string LinesBelowRun(const std::string& directory);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -29,7 +29,7 @@ function whereAndWhen(finding) {
   ].filter(Boolean).join(' · ');
 }
 
-// Results of earlier versions lack all of this but the folder.
+// Results of earlier versions lack all of this but the directory.
 function findingEvidence(finding, operations) {
   return h('div', {class: 'body'},
     finding.known && h('p', {}, `Known: ${finding.known}`),
@@ -38,7 +38,7 @@ function findingEvidence(finding, operations) {
       sequence(finding.trace, finding.plan, operations, `Trace of ${finding.id}`)),
     finding.again && h('section', {}, h('h3', {}, 'See it again'),
       copyable(withPlan(finding.again, finding.plan), 'The command with its plan', 'command')),
-    finding.folder && h('p', {class: 'muted'}, 'Its files: ', breakable(finding.folder)));
+    finding.directory && h('p', {class: 'muted'}, 'Its files: ', breakable(finding.directory)));
 }
 
 function findingRow(finding, operations) {

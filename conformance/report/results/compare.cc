@@ -332,7 +332,7 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
                    "not found",
                    "in " + Count(one.cause.runs, "run"),
                    one.cause.detail,
-                   one.folder});
+                   one.directory});
   }
   const Kind gone = after.search == "sweep" && after.trouble.empty() ? Kind::kFixed : Kind::kByDraw;
   for (const RecordedFinding& one : before.findings) {

@@ -65,7 +65,7 @@ RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& comman
   return {.id = cause.id,
           .cause = RecordOf(cause),
           .known = cause.known,
-          .folder = cause.path,
+          .directory = cause.path,
           .sentence = std::string(FindingKindSentence(cause.finding.kind)),
           .plan = FormatPlan(cause.plan),
           .again = command.cmapsim + " run --plan=" + plan + BoundOptionsFor(cause) +
@@ -86,7 +86,7 @@ std::string Failure(const RecordedFinding& finding) {
   const std::pair<const char*, std::string> facts[] = {{"call", finding.cause.call},
                                                        {"injected in", finding.injected_in},
                                                        {"wrong in", finding.wrong_in},
-                                                       {"directory", finding.folder},
+                                                       {"directory", finding.directory},
                                                        {"again", finding.again}};
   for (const auto& [label, text] : facts) {
     if (!text.empty()) evidence += fmt::format("{}: {}\n", label, text);
@@ -133,7 +133,7 @@ void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSea
     finding.id = id;
     finding.cause = cause;
     finding.known = found.known;
-    finding.folder = found.path;
+    finding.directory = found.path;
     finding.plan = FormatPlan(found.plan);
     finding.again = ReplayCommand(target, found.path.empty() ? "plan.yaml" : found.path);
     finding.debug = found.debug;

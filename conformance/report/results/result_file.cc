@@ -283,7 +283,7 @@ void Fields(auto& field, RecordedFinding& finding) {
   field("id", finding.id, Key::kSpare);
   Fields(field, finding.cause);
   field("known", OrNull{finding.known}, Key::kSpare);
-  field("folder", OrNull{finding.folder}, Key::kSpare);
+  field("folder", OrNull{finding.directory}, Key::kSpare);
   field("sentence", finding.sentence, Key::kLater);
   field("plan", finding.plan, Key::kLater);
   field("again", finding.again, Key::kLater);

@@ -81,7 +81,7 @@ struct RecordedFinding {
   std::string id;
   RecordedCause cause;
   std::string known;  // empty: it is new
-  std::string folder;
+  std::string directory;
   std::string sentence;
   std::string plan;
   std::string again;   // the command that shows it

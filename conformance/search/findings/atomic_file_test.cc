@@ -15,21 +15,21 @@ namespace fs = std::filesystem;
 
 class AtomicFile : public testing::Test {
  protected:
-  AtomicFile() : folder_(fs::path(testing::TempDir()) / "atomic_file") {
-    fs::remove_all(folder_);
-    fs::create_directory(folder_);
+  AtomicFile() : directory_(fs::path(testing::TempDir()) / "atomic_file") {
+    fs::remove_all(directory_);
+    fs::create_directory(directory_);
   }
-  [[nodiscard]] std::string Path(const char* name) const { return folder_ / name; }
+  [[nodiscard]] std::string Path(const char* name) const { return directory_ / name; }
   static std::string Read(const std::string& path) {
     std::ifstream file(path);
     return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
   }
   [[nodiscard]] size_t Files() const {
     return static_cast<size_t>(
-        std::distance(fs::directory_iterator(folder_), fs::directory_iterator()));
+        std::distance(fs::directory_iterator(directory_), fs::directory_iterator()));
   }
 
-  fs::path folder_;
+  fs::path directory_;
 };
 
 TEST_F(AtomicFile, HoldsTheTextAndLeavesNoOtherFile) {

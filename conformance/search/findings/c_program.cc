@@ -293,7 +293,7 @@ class Program {
   std::string Text(std::string_view shows, const std::string& file, const std::string& library) {
     const bool named = file.ends_with(".c");
     const std::string program = named ? file.substr(0, file.size() - 2) : file + ".out";
-    // A file in the current folder needs "./" to be run.
+    // A file in the current directory needs "./" to be run.
     const std::string run = program.find('/') == std::string::npos ? "./" + program : program;
     std::string comment = "// ";
     // A backslash at the end would continue the comment.

@@ -80,10 +80,10 @@ std::string WithoutMiddle(std::string_view text, size_t most) {
 }
 
 ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
-  const std::string folder = std::filesystem::path(path).parent_path();
+  const std::string directory = std::filesystem::path(path).parent_path();
   std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) return Error(folder + ": cannot create this directory: " + error.message());
+  std::filesystem::create_directories(directory, error);
+  if (error) return Error(directory + ": cannot create this directory: " + error.message());
   return WriteFileAtomically(path, text);
 }
 

@@ -4,7 +4,7 @@
 //   Finding& finding = found["crash: cmap_get"];
 //   if (finding.AddRuns(1, plan.steps.size())) finding.detail = "SIGSEGV";     // the smallest run
 //   if (const KnownFinding* entry = known.Find(finding.id)) finding.known = entry->reason;
-//   finding.path = folder + "/" + FileNameOf(finding.id) + ".yaml";
+//   finding.path = directory + "/" + FileNameOf(finding.id) + ".yaml";
 //   WriteFindingFile(finding.path, FindingHead({{"finding", finding.id}}) + FormatPlan(plan));
 #pragma once
 
@@ -26,7 +26,7 @@ struct Finding {
   std::string id = {};      // the same defect has the same id on every machine
   std::string detail = {};  // what the example shows
   std::string known = {};   // why the finding does not count; empty: it counts
-  std::string path = {};    // of its plan or its folder; empty: nothing was written
+  std::string path = {};    // of its plan or its directory; empty: nothing was written
   int64_t runs = 0;         // that showed it
   size_t rank = 0;          // of the example: its size, or its place among the runs
 
@@ -77,7 +77,7 @@ using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
 // Leaves out lines in the middle of a text of more than `most` bytes, and says which.
 [[nodiscard]] std::string WithoutMiddle(std::string_view text, size_t most);
 
-// Makes the file's folder, and writes the file completely or not at all.
+// Makes the file's directory, and writes the file completely or not at all.
 [[nodiscard]] ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text);
 
 }  // namespace search

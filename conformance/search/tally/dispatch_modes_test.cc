@@ -48,7 +48,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
     options.cases = 4 * cases_of_mode;
     options.clause_glob = glob;
     options.expectations = &CorosyncExpectations();
-    options.findings_folder = testing::TempDir();
+    options.findings_directory = testing::TempDir();
     options.fixed_cases = fixed;
     return CheckTarget(properties, options).value();
   }

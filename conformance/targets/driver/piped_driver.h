@@ -51,7 +51,7 @@ class PipedDriver : public Exchange {
 
   const std::string command_;
   pid_t pid_ = -1;
-  pid_t proc_id_ = 0;  // its folder in /proc
+  pid_t proc_id_ = 0;  // its directory in /proc
   int to_ = -1;
   int from_ = -1;
   std::string read_;  // bytes that were read but not yet used

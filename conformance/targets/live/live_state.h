@@ -36,7 +36,7 @@ struct LiveState {
   std::atomic<LiveActivity> activity = LiveActivity::kBetweenCalls;
   // When the first of the plan's own waits ends that its tasks are in, on MonotonicNow. 0: none.
   std::atomic<int64_t> wakes_ns = 0;
-  std::atomic<int32_t> proc_id = 0;   // the client's folder in /proc
+  std::atomic<int32_t> proc_id = 0;   // the client's directory in /proc
   std::atomic<int64_t> begin_ns = 0;  // MonotonicNow, when the run began
   // The worker is carrying out a step. Its line may have to stand before the client's next line.
   std::atomic<bool> in_flight = false;

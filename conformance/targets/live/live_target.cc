@@ -15,7 +15,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
   WorkerOptions worker_options = OptionsFor(spec.worker, spec.library);
   if (is_driver) {
     worker_options.arguments = {"--driver=" + spec.driver};
-    worker_options.library_folder.clear();
+    worker_options.library_directory.clear();
   }
   const bool by_command = spec.service.starts_with(kByCommand);
   if (by_command) {

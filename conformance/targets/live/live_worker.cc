@@ -9,7 +9,7 @@
 // On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
 // whose first process is this program again.
 //
-// The library's folder comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
+// The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
 // and the peer get an environment without it. This program links neither libcmap nor libqb.
 
 #include <dlfcn.h>
@@ -292,7 +292,7 @@ std::filesystem::path OwnProgram() {
   return std::filesystem::read_symlink("/proc/self/exe", error);
 }
 
-// The shim is in the folder of this program. A daemon cannot load a shim that is built for a
+// The shim is in the directory of this program. A daemon cannot load a shim that is built for a
 // sanitizer.
 std::string ShimPath() {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)

@@ -28,8 +28,8 @@ constexpr char kWrongLibrary[] = "conformance/targets/live_worker_test_library.s
 
 std::optional<std::string> InstalledLibcmap() {
   std::error_code error;
-  for (const auto& folder : std::filesystem::directory_iterator("/usr/lib", error)) {
-    const auto path = folder.path() / "libcmap.so.4";
+  for (const auto& directory : std::filesystem::directory_iterator("/usr/lib", error)) {
+    const auto path = directory.path() / "libcmap.so.4";
     if (std::filesystem::exists(path, error)) return path.string();
   }
   return std::nullopt;
@@ -60,7 +60,7 @@ ErrorOr<std::unique_ptr<WorkerProcess>> StartWorker(const WorkerUse& use) {
   options.arguments = {"--library=" + std::filesystem::absolute(library).string(),
                        "--transport=" + use.transport};
   options.arguments.insert(options.arguments.end(), use.arguments.begin(), use.arguments.end());
-  options.library_folder = std::filesystem::absolute(library).parent_path();
+  options.library_directory = std::filesystem::absolute(library).parent_path();
   options.watch_calls = false;
   return WorkerProcess::Start(options);
 }

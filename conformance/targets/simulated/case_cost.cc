@@ -67,8 +67,8 @@ class SystemCallCount {
   }
 
   bool Attach() {
-    for (const std::string& folder : ThreadsOf(pid_)) {
-      const pid_t thread = std::atoi(folder.substr(folder.rfind('/') + 1).c_str());
+    for (const std::string& directory : ThreadsOf(pid_)) {
+      const pid_t thread = std::atoi(directory.substr(directory.rfind('/') + 1).c_str());
       if (ptrace(PTRACE_SEIZE, thread, nullptr, PTRACE_O_TRACESYSGOOD) != 0) return false;
       threads_.push_back(thread);
       if (!Stop(thread)) return false;

@@ -28,7 +28,7 @@ namespace cmapsim {
 inline namespace targets {
 namespace {
 
-constexpr char kFolder[] = "fixtures/plans/faults";
+constexpr char kDirectory[] = "fixtures/plans/faults";
 
 std::string ReadText(const std::string& path) {
   std::ifstream file(path);
@@ -39,7 +39,7 @@ std::string ReadText(const std::string& path) {
 
 std::vector<std::string> FaultPlanNames() {
   std::vector<std::string> names;
-  for (const auto& entry : std::filesystem::directory_iterator(kFolder)) {
+  for (const auto& entry : std::filesystem::directory_iterator(kDirectory)) {
     if (entry.path().extension() == ".yaml") names.push_back(entry.path().stem());
   }
   std::sort(names.begin(), names.end());
@@ -47,7 +47,7 @@ std::vector<std::string> FaultPlanNames() {
 }
 
 std::string PlanPath(const std::string& name) {
-  return std::string(kFolder) + "/" + name + ".yaml";
+  return std::string(kDirectory) + "/" + name + ".yaml";
 }
 
 Plan HarmlessPlan() {
@@ -68,15 +68,15 @@ bool RunsOver(const std::string& name, Transport transport) {
 
 // A run over sockets has a file of its own only if it differs.
 std::string RecordingFile(const std::string& name, Transport transport) {
-  const std::string file = std::string(kFolder) + "/traces/" + name;
+  const std::string file = std::string(kDirectory) + "/traces/" + name;
   const bool has_own = transport == Transport::kSocket && std::filesystem::exists(file + ".socket");
   return has_own ? file + ".socket" : file;
 }
 
 // Runs over shared memory are recorded first.
 void Compare(const std::string& name, Transport transport, const std::string& trace) {
-  if (const char* const folder = std::getenv("CMAPSIM_RECORD")) {
-    const std::string usual = std::string(folder) + "/" + name;
+  if (const char* const directory = std::getenv("CMAPSIM_RECORD")) {
+    const std::string usual = std::string(directory) + "/" + name;
     const std::string own = transport == Transport::kShm ? usual : usual + ".socket";
     std::filesystem::remove(own);
     if (ReadText(usual) != trace) std::ofstream(own) << trace;
@@ -217,7 +217,7 @@ TEST(FaultPlans, ThereIsOneForEveryRowOfTheTable) {
   }
   for (const FaultRow& row : FaultTable()) {
     EXPECT_TRUE(shown.contains(row.kind))
-        << row.name << " has no plan; write " << kFolder << "/" << row.name << ".yaml";
+        << row.name << " has no plan; write " << kDirectory << "/" << row.name << ".yaml";
   }
 }
 

@@ -12,19 +12,19 @@ inline namespace targets {
 namespace {
 
 // Returns the loaded files of a worker that belong to the target: the library, libqb and corosync's
-// other libraries. Files in the library's folder belong to it too, unless that is the system's
-// folder.
+// other libraries. Files in the library's directory belong to it too, unless that is the system's
+// directory.
 std::vector<std::string> OwnFiles(const std::vector<std::string>& files,
                                   const std::string& library) {
   namespace fs = std::filesystem;
   std::vector<std::string> own;
-  const fs::path folder = fs::path(library).parent_path();
+  const fs::path directory = fs::path(library).parent_path();
   const bool of_system = library.starts_with("/usr/lib/") || library.starts_with("/lib/");
   for (const fs::path file : files) {
     const std::string name = file.filename();
     const bool known =
         name.starts_with("libcmap") || name.starts_with("libqb") || name.starts_with("libcorosync");
-    if (known || file == library || (!of_system && file.parent_path() == folder)) {
+    if (known || file == library || (!of_system && file.parent_path() == directory)) {
       own.push_back(file);
     }
   }

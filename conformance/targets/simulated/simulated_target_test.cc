@@ -43,7 +43,7 @@ TEST(SimulatedTargetTest, TheTargetUsesOnlyItsOwnFiles) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto target = OpenForTest(Transport::kShm);
   ASSERT_NE(target, nullptr);
-  // Both stand beside each other in the folder that was given, so both must come from there.
+  // Both stand beside each other in the directory that was given, so both must come from there.
   EXPECT_NE(target->information().find("../system/lib/x86_64-linux-gnu/libcmap.so.4"),
             std::string::npos)
       << target->information();

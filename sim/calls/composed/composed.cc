@@ -93,8 +93,8 @@ int open(const char* path, int flags, ...) {
 int __xstat(int, const char* path, struct stat* out) noexcept { return stat(path, out); }
 int __lxstat(int, const char* path, struct stat* out) noexcept { return lstat(path, out); }
 int __fxstat(int, int fd, struct stat* out) noexcept { return fstat(fd, out); }
-int __fxstatat(int, int folder, const char* path, struct stat* out, int flags) noexcept {
-  return fstatat(folder, path, out, flags);
+int __fxstatat(int, int directory, const char* path, struct stat* out, int flags) noexcept {
+  return fstatat(directory, path, out, flags);
 }
 
 // Under the address sanitizer a process must use the sanitizer's own.

@@ -3,7 +3,7 @@
 //
 //   CALLS(FUNCTION, (parameters), expression)
 //   SAME_AS(FUNCTION, other function)            another name of that function
-//   BY_HAND(FUNCTION)                            a source in this folder defines it
+//   BY_HAND(FUNCTION)                            a source in this directory defines it
 
 // Descriptors.
 CALLS(accept, (fd, address, size), accept4(fd, address, size, 0))

@@ -10,13 +10,13 @@
 //   Plain                        likewise, and the line has only the result
 //   OnDescriptor                 the first parameter; in a world only if IsCounted
 //   Moves                        likewise, and a fault can lower the parameter `size`
-//   OnPath        folder, path   if that is a virtual path
+//   OnPath        directory, path   if that is a virtual path
 //   OnThreads                    always; it returns its error, and leaves errno alone
 //   InWorld       failed         only in a world; `failed` is the result if a fault strikes
 //   ErrorInWorld                 only in a world; it returns its error
 //   Works                        never, but in a world it takes time: a program may call it again
 //                                and again until another thread has done something
-//   ByHand                       without parameters: a source in this folder defines it
+//   ByHand                       without parameters: a source in this directory defines it
 
 // Sockets.
 COUNTED(ByHand, socket)
@@ -70,14 +70,14 @@ COUNTED(ByHand, epoll_wait)
 COUNTED(ByHand, epoll_pwait)
 COUNTED(ByHand, epoll_pwait2)
 
-// Paths and folders.
-COUNTED(OnPath, faccessat, (folder, path, mode, flags), folder, path)
+// Paths and directories.
+COUNTED(OnPath, faccessat, (directory, path, mode, flags), directory, path)
 COUNTED(OnPath, truncate, (path, size), AT_FDCWD, path)
-COUNTED(OnPath, unlinkat, (folder, path, flags), folder, path)
+COUNTED(OnPath, unlinkat, (directory, path, flags), directory, path)
 COUNTED(OnPath, rmdir, (path), AT_FDCWD, path)
-COUNTED(OnPath, mkdirat, (folder, path, mode), folder, path)
-COUNTED(OnPath, fchmodat, (folder, path, mode, flags), folder, path)
-COUNTED(OnPath, fchownat, (folder, path, user, group, flags), folder, path)
+COUNTED(OnPath, mkdirat, (directory, path, mode), directory, path)
+COUNTED(OnPath, fchmodat, (directory, path, mode, flags), directory, path)
+COUNTED(OnPath, fchownat, (directory, path, user, group, flags), directory, path)
 COUNTED(ByHand, openat)
 COUNTED(ByHand, fstatat)
 COUNTED(ByHand, renameat2)

@@ -53,12 +53,12 @@ auto OnDescriptor(LibcCall id, int fd, RealCall real) {
 }
 
 // Whether client code runs and the path is virtual. `at` gets its plain form.
-[[nodiscard]] bool IsCountedPath(int folder, const char* path, VirtualPath& at);
+[[nodiscard]] bool IsCountedPath(int directory, const char* path, VirtualPath& at);
 
 template <typename RealCall>
-int OnPath(LibcCall id, int folder, const char* path, RealCall real) {
+int OnPath(LibcCall id, int directory, const char* path, RealCall real) {
   VirtualPath at;
-  return IsCountedPath(folder, path, at) ? Counted(id, real, at.text) : real(kNoLimit);
+  return IsCountedPath(directory, path, at) ? Counted(id, real, at.text) : real(kNoLimit);
 }
 
 // A call that returns its error and leaves errno alone, as the functions of pthreads do.

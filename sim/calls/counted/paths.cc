@@ -1,4 +1,4 @@
-// Calls on paths, and the streams of folders: see counted.inc.
+// Calls on paths, and the streams of directories: see counted.inc.
 #include <array>
 
 #include "sim/calls/counted/counting.h"
@@ -7,12 +7,12 @@
 namespace cmapsim {
 inline namespace calls {
 
-bool IsCountedPath(int folder, const char* path, VirtualPath& at) {
+bool IsCountedPath(int directory, const char* path, VirtualPath& at) {
   if (!InClient() || IsEmptyPath(path)) return false;
   if (path[0] != '/') {
-    if (folder < 0) return false;
+    if (directory < 0) return false;
     std::array<char, 64> link;
-    std::snprintf(link.data(), link.size(), "/proc/self/fd/%d", folder);
+    std::snprintf(link.data(), link.size(), "/proc/self/fd/%d", directory);
     std::array<char, PATH_MAX> name;
     const ssize_t size = readlink(link.data(), name.data(), name.size());
     if (size <= 0 || name[0] != '/' || !at.Append({name.data(), static_cast<size_t>(size)})) {
@@ -38,11 +38,11 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-int openat(int folder, const char* path, int flags, ...) {
+int openat(int directory, const char* path, int flags, ...) {
   const auto mode = CMAPSIM_ARGUMENT_AFTER(flags, mode_t);
-  const auto real = [&](size_t) { return Real().openat(folder, path, flags, mode); };
+  const auto real = [&](size_t) { return Real().openat(directory, path, flags, mode); };
   VirtualPath at;
-  if (IsCountedPath(folder, path, at) && (flags & O_TMPFILE) != O_TMPFILE) {
+  if (IsCountedPath(directory, path, at) && (flags & O_TMPFILE) != O_TMPFILE) {
     return Counted(LibcCall::open, real, at.text);
   }
   const int fd = real(0);
@@ -50,20 +50,22 @@ int openat(int folder, const char* path, int flags, ...) {
   return fd;
 }
 
-int fstatat(int folder, const char* path, struct stat* out, int flags) noexcept {
-  if ((flags & AT_EMPTY_PATH) != 0 && folder >= 0 && IsEmptyPath(path)) return fstat(folder, out);
-  return OnPath(LibcCall::stat, folder, path,
-                [&](size_t) { return Real().fstatat(folder, path, out, flags); });
+int fstatat(int directory, const char* path, struct stat* out, int flags) noexcept {
+  if ((flags & AT_EMPTY_PATH) != 0 && directory >= 0 && IsEmptyPath(path))
+    return fstat(directory, out);
+  return OnPath(LibcCall::stat, directory, path,
+                [&](size_t) { return Real().fstatat(directory, path, out, flags); });
 }
 
-int renameat2(int old_folder, const char* old_path, int folder, const char* path,
+int renameat2(int old_directory, const char* old_path, int directory, const char* path,
               unsigned flags) noexcept {
   const auto real = [&](size_t) {
-    return Real().renameat2(old_folder, old_path, folder, path, flags);
+    return Real().renameat2(old_directory, old_path, directory, path, flags);
   };
   VirtualPath from;
-  if (IsCountedPath(old_folder, old_path, from)) return Counted(LibcCall::rename, real, from.text);
-  return OnPath(LibcCall::rename, folder, path, real);
+  if (IsCountedPath(old_directory, old_path, from))
+    return Counted(LibcCall::rename, real, from.text);
+  return OnPath(LibcCall::rename, directory, path, real);
 }
 
 DIR* opendir(const char* path) {

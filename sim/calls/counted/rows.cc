@@ -74,9 +74,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
                     size = std::min(size, most);                                          \
                     return Real().name parameters;                                        \
                   }))
-#define CMAPSIM_OnPath(name, parameters, folder, path) \
-  CMAPSIM_RETURNS(name, parameters,                    \
-                  OnPath(counted_as::name, folder, path, CMAPSIM_REAL(name, parameters)))
+#define CMAPSIM_OnPath(name, parameters, directory, path) \
+  CMAPSIM_RETURNS(name, parameters,                       \
+                  OnPath(counted_as::name, directory, path, CMAPSIM_REAL(name, parameters)))
 #define CMAPSIM_OnThreads(name, parameters) \
   CMAPSIM_RETURNS(name, parameters, OnThreads(counted_as::name, CMAPSIM_REAL(name, parameters)))
 #define CMAPSIM_InWorld(name, parameters, failed) \

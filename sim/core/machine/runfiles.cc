@@ -24,7 +24,7 @@ std::string& RememberedCommand() {
   return command;
 }
 
-std::string FolderOf(const std::string& path) {
+std::string DirectoryOf(const std::string& path) {
   const size_t slash = path.rfind('/');
   return slash == std::string::npos ? "." : path.substr(0, slash);
 }
@@ -37,11 +37,11 @@ std::string OwnPath() {
 
 std::vector<std::string> Roots() {
   const std::string own = OwnPath();
-  std::vector<std::string> roots = {FolderOf(own) + "/..", own + ".runfiles/cmapsim"};
+  std::vector<std::string> roots = {DirectoryOf(own) + "/..", own + ".runfiles/cmapsim"};
   // A name without a slash was found in PATH, and does not show where the command is.
   const std::string& called = RememberedCommand();
   if (called.find('/') != std::string::npos) {
-    roots.push_back(FolderOf(called) + "/..");
+    roots.push_back(DirectoryOf(called) + "/..");
     roots.push_back(called + ".runfiles/cmapsim");
   }
   return roots;
@@ -61,12 +61,12 @@ std::string Missing(std::string_view place) {
 }
 
 // LD_PRELOAD takes blanks and colons for separators, and has no quotes. So a library whose path has
-// one gets a link in a temporary folder, until the command ends.
+// one gets a link in a temporary directory, until the command ends.
 class PlainNames {
  public:
   ~PlainNames() {
     std::error_code error;
-    if (getpid() == owner_) std::filesystem::remove_all(folder_, error);
+    if (getpid() == owner_) std::filesystem::remove_all(directory_, error);
   }
 
   ErrorOr<std::string> Of(const std::string& path) {
@@ -75,21 +75,21 @@ class PlainNames {
                                 ": cannot be preloaded from a path with a blank or a colon, and a "
                                 "link in /tmp cannot be made";
     if (owner_ == 0) {
-      if (mkdtemp(folder_.data()) == nullptr) return SystemError(problem);
+      if (mkdtemp(directory_.data()) == nullptr) return SystemError(problem);
       owner_ = getpid();
-      chmod(folder_.c_str(), 0755);  // a program may become another user
+      chmod(directory_.c_str(), 0755);  // a program may become another user
     }
-    // The link is to the library's folder, from which the library finds others.
+    // The link is to the library's directory, from which the library finds others.
     const std::string name = path.substr(path.rfind('/'));
-    const std::string link = folder_ + name + ".in";
-    if (symlink(FolderOf(path).c_str(), link.c_str()) != 0 && errno != EEXIST)
+    const std::string link = directory_ + name + ".in";
+    if (symlink(DirectoryOf(path).c_str(), link.c_str()) != 0 && errno != EEXIST)
       return SystemError(problem);
     return link + name;
   }
 
  private:
   std::mutex mutex_;
-  std::string folder_ = "/tmp/cmapsim-XXXXXX";
+  std::string directory_ = "/tmp/cmapsim-XXXXXX";
   pid_t owner_ = 0;
 };
 

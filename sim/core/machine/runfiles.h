@@ -4,7 +4,7 @@
 //
 // All files of the command are below one root, at the same paths as in the repository. The command
 // itself is ROOT/tools/cmapsim. The root is PREFIX/lib/cmapsim after an installation, or Bazel's
-// output folder after a build. docs/guides/install.md explains this to users.
+// output directory after a build. docs/guides/install.md explains this to users.
 #pragma once
 
 #include <optional>

@@ -16,12 +16,12 @@ inline namespace core {
 std::vector<std::string> ThreadsOf(pid_t pid) {
   std::vector<std::string> threads;
   const std::string tasks = ProcOf(pid) + "/task/";
-  DIR* const folder = opendir(tasks.c_str());
-  if (folder == nullptr) return threads;
-  while (const dirent* const task = readdir(folder)) {
+  DIR* const directory = opendir(tasks.c_str());
+  if (directory == nullptr) return threads;
+  while (const dirent* const task = readdir(directory)) {
     if (task->d_name[0] != '.') threads.push_back(tasks + task->d_name);
   }
-  closedir(folder);
+  closedir(directory);
   return threads;
 }
 
@@ -48,8 +48,8 @@ std::vector<int64_t> NumbersIn(const std::string& text) {
 
 // proc(5): the second field is a name in brackets, which may contain any character. The state
 // follows, and then numbers, from the fourth field on.
-ProcStat StatOf(const std::string& folder) {
-  const std::string text = ReadWhole(folder + "/stat").value_or("");
+ProcStat StatOf(const std::string& directory) {
+  const std::string text = ReadWhole(directory + "/stat").value_or("");
   const size_t bracket = text.rfind(") ");
   if (bracket == text.npos || bracket + 3 > text.size()) return {};
   const std::vector<int64_t> numbers = NumbersIn(text.substr(bracket + 3));
@@ -68,8 +68,8 @@ Nanos ProcessCpuTime(pid_t pid) {
   return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? RealNow(clock) : 0;
 }
 
-bool IsTraced(const std::string& folder) {
-  const std::string tracer = FieldOf(folder + "/status", "TracerPid:");
+bool IsTraced(const std::string& directory) {
+  const std::string tracer = FieldOf(directory + "/status", "TracerPid:");
   return !tracer.empty() && tracer != "0";
 }
 

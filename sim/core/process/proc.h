@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace core {
 
 [[nodiscard]] inline std::string ProcOf(pid_t pid) { return "/proc/" + std::to_string(pid); }
-// The folder of each thread.
+// The directory of each thread.
 [[nodiscard]] std::vector<std::string> ThreadsOf(pid_t pid);
 
 // The rest of the file's first line that begins with `name`, without the blanks before it.
@@ -34,10 +34,10 @@ struct ProcStat {
   Nanos user_ns = 0;
   Nanos system_ns = 0;
 };
-// `folder` is that of a process or of a thread.
-[[nodiscard]] ProcStat StatOf(const std::string& folder);
+// `directory` is that of a process or of a thread.
+[[nodiscard]] ProcStat StatOf(const std::string& directory);
 // Whether a debugger is attached to it.
-[[nodiscard]] bool IsTraced(const std::string& folder);
+[[nodiscard]] bool IsTraced(const std::string& directory);
 
 // Asks the process's clock, which is finer than StatOf. `pid` is of the caller's namespace.
 [[nodiscard]] Nanos ProcessCpuTime(pid_t pid);

@@ -101,10 +101,10 @@ std::optional<std::string> OutputOf(std::vector<std::string> command,
 std::optional<std::string> FindInPath(const std::string& name, std::string_view more) {
   const char* const variable = std::getenv("PATH");
   const std::string all = std::string(variable == nullptr ? "" : variable).append(more);
-  for (std::string_view folders = all; !folders.empty();) {
-    const std::string folder(TakeTo(folders, ":"));
-    std::string path = std::string(folder).append("/").append(name);
-    if (!folder.empty() && IsFile(path, X_OK)) return path;
+  for (std::string_view directories = all; !directories.empty();) {
+    const std::string directory(TakeTo(directories, ":"));
+    std::string path = std::string(directory).append("/").append(name);
+    if (!directory.empty() && IsFile(path, X_OK)) return path;
   }
   return std::nullopt;
 }

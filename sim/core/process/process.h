@@ -56,7 +56,7 @@ struct EndedProcess {
 [[nodiscard]] std::optional<std::string> OutputOf(std::vector<std::string> command,
                                                   std::vector<std::string> changes = {});
 
-// Looks for a program in PATH, and then in the folders of `more`, which begins with a colon.
+// Looks for a program in PATH, and then in the directories of `more`, which begins with a colon.
 [[nodiscard]] std::optional<std::string> FindInPath(const std::string& name, std::string_view more);
 
 }  // namespace core

@@ -91,8 +91,8 @@ void UseLargePages(bool may_be_saved) {
 }  // namespace
 
 Daemon::Daemon(DaemonOptions options) : options_(std::move(options)) {
-  if (options_.log_path.empty()) options_.log_path = options_.folder + "/corosync.log";
-  if (IsCorosync() && !options_.in_world) lock_folder_ = LockFolder(options_.binary);
+  if (options_.log_path.empty()) options_.log_path = options_.directory + "/corosync.log";
+  if (IsCorosync() && !options_.in_world) lock_directory_ = LockDirectory(options_.binary);
   if (!options_.shim.empty()) MakeOrders();
 }
 
@@ -152,7 +152,7 @@ ErrorOr<void> Daemon::Start() {
 
 ErrorOr<void> Daemon::StartService() {
   std::error_code error;
-  std::filesystem::create_directories(options_.folder, error);
+  std::filesystem::create_directories(options_.directory, error);
   ErrorOr<void> started = Launch();
   if (started) started = WaitUntilReady();
   if (!started) {
@@ -166,7 +166,7 @@ ErrorOr<void> Daemon::StartService() {
 
 ErrorOr<void> Daemon::StartOnce() {
   std::error_code error;
-  std::filesystem::create_directories(options_.folder, error);
+  std::filesystem::create_directories(options_.directory, error);
   if (crypto_ > 0) {
     if (auto written = WriteFile("authkey", AuthKey()); !written) return written;
   }
@@ -190,18 +190,18 @@ std::string Daemon::Configuration() const {
   std::string encryption;
   if (crypto_ > 0) {
     encryption.append(kCryptos[crypto_]).append(kWithEncryption);
-    encryption += "  keyfile: " + options_.folder + "/authkey\n";
+    encryption += "  keyfile: " + options_.directory + "/authkey\n";
   }
   // Root inside the sandbox has root's rights outside, so the daemon gets no real-time priority.
   std::string system = TransportLine(options_.transport) + "  sched_rr: no\n";
   if (options_.shim.empty() && !GrantsKnetsBuffers())
     system += "  allow_knet_handle_fallback: yes\n";
   return ConfigurationOf({{"node1", {"127.0.0.1"}}}, encryption) +
-         ContainmentSections(options_.folder, system) + options_.configuration_appendix;
+         ContainmentSections(options_.directory, system) + options_.configuration_appendix;
 }
 
 ErrorOr<void> Daemon::WriteFile(const char* name, const std::string& text) const {
-  const std::string path = options_.folder + "/" + name;
+  const std::string path = options_.directory + "/" + name;
   std::ofstream file(path, std::ios::binary);
   file << text;
   file.close();
@@ -219,8 +219,8 @@ void Daemon::RunDaemon(int failure_pipe, int log) const {
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   signal(SIGPIPE, SIG_DFL);
-  if (!lock_folder_.empty()) {
-    if (const auto made = MakeOwnFolder(lock_folder_, options_.folder); !made) {
+  if (!lock_directory_.empty()) {
+    if (const auto made = MakeOwnDirectory(lock_directory_, options_.directory); !made) {
       launching.error = EPERM;
       snprintf(launching.what.data(), launching.what.size(), "%s", made.error().c_str());
       if (write(failure_pipe, &launching, sizeof launching) < 0) _exit(126);
@@ -233,7 +233,7 @@ void Daemon::RunDaemon(int failure_pipe, int log) const {
   dup2(log, STDERR_FILENO);
   if (IsCorosync()) {
     UseLargePages(/*may_be_saved=*/options_.in_world && !has_started_);
-    ExecuteDaemon(options_.binary, options_.folder + "/corosync.conf", environ);
+    ExecuteDaemon(options_.binary, options_.directory + "/corosync.conf", environ);
   } else {
     ExecuteServiceCommand(options_.command, options_.transport);
   }
@@ -275,7 +275,7 @@ ErrorOr<void> Daemon::Launch() {
   if (launching.error == 0) return {};
   Kill();
   if (launching.what[0] != '\0') {
-    return Error(NoLockFolder(lock_folder_, launching.what.data()));
+    return Error(NoLockDirectory(lock_directory_, launching.what.data()));
   }
   if (!IsCorosync()) {
     return Error(std::string("cannot execute /bin/sh: ") + strerror(launching.error));

@@ -9,7 +9,7 @@
 //   daemon.Start();           // it is back, with its first keys
 //
 // If a build refuses to run without encryption, it gets a key and a cipher. The first start in a
-// process finds this out. The lock file is in a private folder, whatever the daemon's prefix
+// process finds this out. The lock file is in a private directory, whatever the daemon's prefix
 // (daemon_places.h).
 //
 // With `command`, it runs any other service that listens as `cmap` (service_command.h).
@@ -41,9 +41,9 @@ struct DaemonOptions {
   Transport transport = Transport::kShm;
   // The shim to preload. It carries out faults of the service (service_shim.h). Empty: none.
   std::string shim = {};
-  // Start makes this folder for the configuration and corosync's state.
-  std::string folder = "/run/cmapsim";
-  // The daemon appends its log to this file. Empty: corosync.log in `folder`.
+  // Start makes this directory for the configuration and corosync's state.
+  std::string directory = "/run/cmapsim";
+  // The daemon appends its log to this file. Empty: corosync.log in `directory`.
   std::string log_path = {};
   // Added to corosync.conf as it is.
   std::string configuration_appendix = {};
@@ -76,7 +76,7 @@ class Daemon {
   [[nodiscard]] bool running();
   [[nodiscard]] bool stopped() const { return stopped_; }
   [[nodiscard]] const std::string& ended_by() const { return ended_by_; }
-  // The name of its folder in /proc. It differs from the process id if /proc belongs to an outer
+  // The name of its directory in /proc. It differs from the process id if /proc belongs to an outer
   // namespace.
   [[nodiscard]] pid_t proc_id() const { return proc_id_; }
 
@@ -102,7 +102,7 @@ class Daemon {
   [[nodiscard]] std::string WithLog(const std::string& what) const;
 
   DaemonOptions options_;
-  std::string lock_folder_;
+  std::string lock_directory_;
   size_t crypto_ = 0;  // see kCryptos
   DaemonProcess process_;
   pid_t proc_id_ = -1;

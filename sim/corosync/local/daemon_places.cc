@@ -27,7 +27,7 @@ constexpr std::string_view kElf =
     "ELF";
 
 // Finds the path of the lock file, which is a string constant of the program.
-std::string LockFolderIn(std::string_view program) {
+std::string LockDirectoryIn(std::string_view program) {
   const size_t end = program.find(kLockFile.data(), 0, kLockFile.size() + 1);  // with its NUL
   if (end == std::string_view::npos) return {};
   size_t begin = end;
@@ -39,7 +39,7 @@ std::string LockFolderIn(std::string_view program) {
 }
 
 // Tries the programs whose absolute paths are words of the script, in order.
-std::string LockFolderOfScript(std::string_view script) {
+std::string LockDirectoryOfScript(std::string_view script) {
   constexpr std::string_view kBetween = " \t\n\"'`;|&()=$";
   while (!script.empty()) {
     const std::string word(TakeTo(script, kBetween));
@@ -47,19 +47,19 @@ std::string LockFolderOfScript(std::string_view script) {
     if (!word.starts_with('/') || !fs::is_regular_file(word, error)) continue;
     const std::string program = ReadWhole(word).value_or("");
     if (!program.starts_with(kElf)) continue;
-    if (std::string folder = LockFolderIn(program); !folder.empty()) return folder;
+    if (std::string directory = LockDirectoryIn(program); !directory.empty()) return directory;
   }
   return {};
 }
 
-bool IsIn(const fs::path& path, const std::string& folder) {
+bool IsIn(const fs::path& path, const std::string& directory) {
   const std::string text = path.string();
-  return text == folder || text.starts_with(folder + "/");
+  return text == directory || text.starts_with(directory + "/");
 }
 
-// Makes `entry` appear in `folder` as well.
-ErrorOr<void> BindInto(const fs::path& entry, const fs::path& folder) {
-  const fs::path place = folder / entry.filename();
+// Makes `entry` appear in `directory` as well.
+ErrorOr<void> BindInto(const fs::path& entry, const fs::path& directory) {
+  const fs::path place = directory / entry.filename();
   std::error_code error;
   if (fs::is_symlink(fs::symlink_status(entry, error))) {
     fs::copy_symlink(entry, place, error);
@@ -71,12 +71,12 @@ ErrorOr<void> BindInto(const fs::path& entry, const fs::path& folder) {
     std::ofstream(place).close();
   }
   if (mount(entry.c_str(), place.c_str(), nullptr, MS_BIND | MS_REC, nullptr) == 0) return {};
-  // The entry was deleted meanwhile: other processes use the folder too.
+  // The entry was deleted meanwhile: other processes use the directory too.
   if (errno == ENOENT) return {};
   return SystemError("binding " + entry.string());
 }
 
-// Makes `shadow` a folder that shows all entries of `original` and can get more.
+// Makes `shadow` a directory that shows all entries of `original` and can get more.
 ErrorOr<void> MakeShadow(const fs::path& original, const fs::path& shadow) {
   std::error_code error;
   fs::create_directories(shadow, error);
@@ -89,22 +89,22 @@ ErrorOr<void> MakeShadow(const fs::path& original, const fs::path& shadow) {
   return {};
 }
 
-// Returns the nearest existing folder above `path`, as a canonical path.
+// Returns the nearest existing directory above `path`, as a canonical path.
 fs::path ExistingAbove(fs::path path) {
   std::error_code error;
   while (path.has_relative_path() && !fs::is_directory(path, error)) path = path.parent_path();
   return path;
 }
 
-ErrorOr<void> AddMissing(const fs::path& folder, const fs::path& above,
+ErrorOr<void> AddMissing(const fs::path& directory, const fs::path& above,
                          const std::string& scratch) {
   std::error_code error;
   const fs::path real = fs::canonical(above, error);
-  const fs::path rest = folder.lexically_relative(above);
+  const fs::path rest = directory.lexically_relative(above);
   const fs::path shadow = fs::path(scratch) / "places";
   if (auto made = MakeShadow(real, shadow); !made) return made;
   fs::create_directories(shadow / rest, error);
-  if (error) return Error("making " + folder.string() + ": " + error.message());
+  if (error) return Error("making " + directory.string() + ": " + error.message());
   if (real == "/") {
     if (chroot(shadow.c_str()) == 0 && chdir("/") == 0) return {};
     return SystemError("chroot");
@@ -115,14 +115,14 @@ ErrorOr<void> AddMissing(const fs::path& folder, const fs::path& above,
 
 }  // namespace
 
-std::string LockFolder(const std::string& program) {
+std::string LockDirectory(const std::string& program) {
   const std::string bytes = ReadWhole(program).value_or("");
-  return bytes.starts_with("#!") ? LockFolderOfScript(bytes) : LockFolderIn(bytes);
+  return bytes.starts_with("#!") ? LockDirectoryOfScript(bytes) : LockDirectoryIn(bytes);
 }
 
-ErrorOr<void> MakeOwnFolder(const std::string& folder, const std::string& scratch) {
+ErrorOr<void> MakeOwnDirectory(const std::string& directory, const std::string& scratch) {
   std::error_code error;
-  const fs::path wanted = fs::path(folder).lexically_normal();
+  const fs::path wanted = fs::path(directory).lexically_normal();
   const fs::path above = ExistingAbove(wanted);
   const fs::path real = fs::canonical(above, error);
   if (error) return Error("looking for " + above.string() + ": " + error.message());

@@ -1,9 +1,9 @@
-// Gives a daemon a private folder for its lock file, so that another daemon does not keep it from
+// Gives a daemon a private directory for its lock file, so that another daemon does not keep it from
 // starting. The path, LOCALSTATEDIR/run/corosync.pid, is compiled in, and no option changes it.
 //
-//   const std::string folder = LockFolder("/opt/x/sbin/corosync");     // "/opt/x/var/run"
+//   const std::string directory = LockDirectory("/opt/x/sbin/corosync");     // "/opt/x/var/run"
 //   ...                                                                 // in the daemon's process:
-//   if (const auto made = MakeOwnFolder(folder, "/run/cmapsim"); !made) ... made.error() ...
+//   if (const auto made = MakeOwnDirectory(directory, "/run/cmapsim"); !made) ... made.error() ...
 //   execl(...);
 #pragma once
 
@@ -14,19 +14,21 @@
 namespace cmapsim {
 inline namespace corosync {
 
-// Reads the folder of the lock file from the program's file. For a script, reads the programs that
+// Reads the directory of the lock file from the program's file. For a script, reads the programs that
 // the script names. Empty: not found.
-[[nodiscard]] std::string LockFolder(const std::string& program);
+[[nodiscard]] std::string LockDirectory(const std::string& program);
 
-// Makes `folder` exist, writable and empty, for the calling process only. The process gets mounts
+// Makes `directory` exist, writable and empty, for the calling process only. The process gets mounts
 // of its own, and the real file system does not change. It must have one thread and be root of its
-// namespace. If the folder is in /run, nothing is mounted, because a sandbox has its own /run
-// (sim/sandbox). `scratch` is a folder in /run. The error says what failed.
-[[nodiscard]] ErrorOr<void> MakeOwnFolder(const std::string& folder, const std::string& scratch);
+// namespace. If the directory is in /run, nothing is mounted, because a sandbox has its own /run
+// (sim/sandbox). `scratch` is a directory in /run. The error says what failed.
+[[nodiscard]] ErrorOr<void> MakeOwnDirectory(const std::string& directory,
+                                             const std::string& scratch);
 
 // The message for users if that has failed.
-[[nodiscard]] inline std::string NoLockFolder(const std::string& folder, const std::string& why) {
-  return "cannot give corosync a private directory for its lock file, " + folder + ": " + why +
+[[nodiscard]] inline std::string NoLockDirectory(const std::string& directory,
+                                                 const std::string& why) {
+  return "cannot give corosync a private directory for its lock file, " + directory + ": " + why +
          "; use a build whose --localstatedir is /var";
 }
 

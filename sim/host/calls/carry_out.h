@@ -39,7 +39,7 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
                 const sigset_t* mask);
 
 // files.cc, mappings.cc
-// A stream of a virtual folder is its descriptor. Client code has no other streams.
+// A stream of a virtual directory is its descriptor. Client code has no other streams.
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }

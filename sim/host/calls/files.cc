@@ -10,9 +10,10 @@ inline namespace host {
 namespace {
 
 int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int flags) {
-  if (entry.is_folder()) {
+  if (entry.is_directory()) {
     if ((flags & O_PATH) == 0 && (flags & O_ACCMODE) != O_RDONLY) return -EISDIR;
-    return host.descriptors().Open(std::make_unique<OpenFolder>(host.service(), at.view()), flags);
+    return host.descriptors().Open(std::make_unique<OpenDirectory>(host.service(), at.view()),
+                                   flags);
   }
   if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
   if ((flags & O_PATH) != 0) host.NeedWorld();
@@ -23,7 +24,7 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
 
 int Control(VirtualHost& host, VirtualFile& file, int command, long argument) {
   if (command == F_GETFD) return file.closes_on_exec ? FD_CLOEXEC : 0;
-  if (command == F_GETFL && file.As<OpenFolder>() == nullptr)
+  if (command == F_GETFL && file.As<OpenDirectory>() == nullptr)
     return O_RDWR | (file.nonblocking ? O_NONBLOCK : 0);
   if (command != F_SETFD && command != F_SETFL) host.NeedWorld();
   if (command == F_SETFD) file.closes_on_exec = (argument & FD_CLOEXEC) != 0;
@@ -45,26 +46,27 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
 }
 
 // 0: the machine has no such file.
-mode_t TypeOfReal(int folder, const char* path) {
+mode_t TypeOfReal(int directory, const char* path) {
   struct stat status = {};
-  return Real().fstatat(folder, path, &status, 0) == 0 ? status.st_mode & S_IFMT : 0;
+  return Real().fstatat(directory, path, &status, 0) == 0 ? status.st_mode & S_IFMT : 0;
 }
 
 }  // namespace
 
-bool IsVirtualToChange(int folder, const char* path, VirtualPath& at) {
-  if (IsVirtual(folder, path, at)) return true;
-  if (InClient() && TypeOfReal(folder, path) != 0) g_host->NeedWorld();
+bool IsVirtualToChange(int directory, const char* path, VirtualPath& at) {
+  if (IsVirtual(directory, path, at)) return true;
+  if (InClient() && TypeOfReal(directory, path) != 0) g_host->NeedWorld();
   return false;
 }
 
-// Only a world has a path that leaves a virtual folder, or is about the process itself.
-bool IsVirtual(int folder, const char* path, VirtualPath& at) {
+// Only a world has a path that leaves a virtual directory, or is about the process itself.
+bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   if (!InClient()) return false;
-  const bool in_virtual = Descriptors::IsVirtual(folder) && (IsEmptyPath(path) || path[0] != '/');
+  const bool in_virtual =
+      Descriptors::IsVirtual(directory) && (IsEmptyPath(path) || path[0] != '/');
   if (in_virtual) {
-    VirtualFile* const file = g_host->descriptors().Find(folder);
-    const auto* const open = file == nullptr ? nullptr : file->As<OpenFolder>();
+    VirtualFile* const file = g_host->descriptors().Find(directory);
+    const auto* const open = file == nullptr ? nullptr : file->As<OpenDirectory>();
     if (open == nullptr || IsEmptyPath(path) || !at.Append(open->path())) g_host->NeedWorld();
   } else if (IsEmptyPath(path) || path[0] != '/') {
     return false;
@@ -99,29 +101,30 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-int openat(int folder, const char* path, int flags, ...) {
+int openat(int directory, const char* path, int flags, ...) {
   const auto mode = CMAPSIM_ARGUMENT_AFTER(flags, mode_t);
   VirtualPath at;
-  if (IsVirtual(folder, path, at)) {
+  if (IsVirtual(directory, path, at)) {
     if ((flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE) g_host->NeedWorld();
     return OnPath(LibcCall::open, at, [&](HostCall& call, const ShmEntry& entry) {
       return Open(call.host, at, entry, flags);
     });
   }
   if (InClient() && ((flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0)) {
-    if (const auto type = TypeOfReal(folder, path);
+    if (const auto type = TypeOfReal(directory, path);
         type == 0 ? (flags & O_CREAT) != 0 : type != S_IFCHR)
       g_host->NeedWorld();
   }
-  const int fd = Real().openat(folder, path, flags, mode);
+  const int fd = Real().openat(directory, path, flags, mode);
   if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd)) g_host->NeedWorld();
   return fd;
 }
 
-int fstatat(int folder, const char* path, struct stat* out, int flags) noexcept {
-  if ((flags & AT_EMPTY_PATH) != 0 && folder >= 0 && IsEmptyPath(path)) return fstat(folder, out);
+int fstatat(int directory, const char* path, struct stat* out, int flags) noexcept {
+  if ((flags & AT_EMPTY_PATH) != 0 && directory >= 0 && IsEmptyPath(path))
+    return fstat(directory, out);
   VirtualPath at;
-  if (!IsVirtual(folder, path, at)) return Real().fstatat(folder, path, out, flags);
+  if (!IsVirtual(directory, path, at)) return Real().fstatat(directory, path, out, flags);
   return OnPath(LibcCall::stat, at,
                 [&](HostCall&, const ShmEntry& entry) { return entry.Stat(out); });
 }
@@ -139,11 +142,11 @@ DIR* opendir(const char* path) {
 dirent* readdir(DIR* stream) {
   if (!InClient()) return Real().readdir(stream);
   VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
-  auto* const folder = file == nullptr ? nullptr : file->As<OpenFolder>();
-  if (folder == nullptr) g_host->NeedWorld();
+  auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
+  if (directory == nullptr) g_host->NeedWorld();
   HostCall call(LibcCall::readdir);
   dirent* entry = nullptr;
-  const int64_t result = call.UnlessStruck([&] { return (entry = folder->Next()) != nullptr; });
+  const int64_t result = call.UnlessStruck([&] { return (entry = directory->Next()) != nullptr; });
   if (TraceWriter* const line = call.host.lines().Line("readdir")) {
     line->Word(entry == nullptr ? "" : entry->d_name).Field("result", result).End();
   }

@@ -75,12 +75,12 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 }
 
 // Whether client code runs and the path is virtual. `at` gets its plain form.
-[[nodiscard]] bool IsVirtual(int folder, const char* path, VirtualPath& at);
+[[nodiscard]] bool IsVirtual(int directory, const char* path, VirtualPath& at);
 // The same before a change. If the machine has that file, the run ends, and a world makes it again.
-[[nodiscard]] bool IsVirtualToChange(int folder, const char* path, VirtualPath& at);
-[[nodiscard]] inline bool IsVirtual(int folder, const char* path) {
+[[nodiscard]] bool IsVirtualToChange(int directory, const char* path, VirtualPath& at);
+[[nodiscard]] inline bool IsVirtual(int directory, const char* path) {
   VirtualPath at;
-  return IsVirtual(folder, path, at);
+  return IsVirtual(directory, path, at);
 }
 
 // `body` takes the call and what the path names, if that exists.

@@ -13,14 +13,14 @@
 //   ErrorOnHost  traced         likewise, but the function returns its error and leaves errno alone
 //   OnFile                      `file` is behind the first parameter; a real one passes
 //   OnSocket                    likewise, and `file` is a socket
-//   OnPath       folder, path   `file` is what the virtual path names; a real one passes
-//   ChangesPath  folder, path   likewise, but a real file that exists needs a world
+//   OnPath       directory, path   `file` is what the virtual path names; a real one passes
+//   ChangesPath  directory, path   likewise, but a real file that exists needs a world
 //   OnThreads                   the expression and the result are an errno
 //   OwnLine                     the expression looks at faults, and writes the line
 //   AsClient                    not counted; the expression is client code, and gives the result
 //   World                       without an expression: the plan runs in a world instead
 //   WorldIf      condition      likewise, if that holds; otherwise the call passes
-//   ByHand                      without parameters: a source in this folder defines it
+//   ByHand                      without parameters: a source in this directory defines it
 
 // Sockets.
 INTERPOSED(OnHost, socket, (domain, type, protocol), type, OpenSocket(host, domain, type, protocol))
@@ -76,21 +76,21 @@ INTERPOSED(World, epoll_pwait2, (fd, events, most, timeout, mask))
 // Paths. The virtual host has only what the service makes in /dev/shm.
 INTERPOSED(ByHand, openat)
 INTERPOSED(ByHand, fstatat)
-INTERPOSED(OnPath, faccessat, (folder, path, mode, flags), folder, path, file.Access(mode))
+INTERPOSED(OnPath, faccessat, (directory, path, mode, flags), directory, path, file.Access(mode))
 INTERPOSED(ChangesPath, truncate, (path, size), AT_FDCWD, path, file.Truncate(size))
-INTERPOSED(ChangesPath, unlinkat, (folder, path, flags), folder, path, flags == AT_REMOVEDIR ? file.RemoveFolder() : file.Unlink())
-INTERPOSED(OnPath, rmdir, (path), AT_FDCWD, path, file.RemoveFolder())
-INTERPOSED(WorldIf, statx, (folder, path, flags, mask, out), IsVirtual(folder, path))
+INTERPOSED(ChangesPath, unlinkat, (directory, path, flags), directory, path, flags == AT_REMOVEDIR ? file.RemoveDirectory() : file.Unlink())
+INTERPOSED(OnPath, rmdir, (path), AT_FDCWD, path, file.RemoveDirectory())
+INTERPOSED(WorldIf, statx, (directory, path, flags, mask, out), IsVirtual(directory, path))
 INTERPOSED(WorldIf, remove, (path), IsVirtual(AT_FDCWD, path))
 INTERPOSED(World, mkostemps, (path, suffix, flags))
 INTERPOSED(WorldIf, mkdtemp, (path), IsVirtual(AT_FDCWD, path))
 // Only a world can keep a change from the machine's files.
 INTERPOSED(WorldIf, fopen, (path, mode), std::strpbrk(mode, "wa+") != nullptr)
 INTERPOSED(WorldIf, fopen64, (path, mode), std::strpbrk(mode, "wa+") != nullptr)
-INTERPOSED(World, mkdirat, (folder, path, mode))
+INTERPOSED(World, mkdirat, (directory, path, mode))
 INTERPOSED(World, renameat2, (from_at, from, at, to, flags))
-INTERPOSED(World, fchmodat, (folder, path, mode, flags))
-INTERPOSED(WorldIf, fchownat, (folder, path, user, group, flags), IsVirtual(folder, path))
+INTERPOSED(World, fchmodat, (directory, path, mode, flags))
+INTERPOSED(WorldIf, fchownat, (directory, path, user, group, flags), IsVirtual(directory, path))
 INTERPOSED(ByHand, opendir)
 INTERPOSED(ByHand, readdir)
 INTERPOSED(ByHand, closedir)

@@ -38,11 +38,11 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
              On(counted_as::name, CMAPSIM_FIRST parameters, CMAPSIM_BODY(__VA_ARGS__)))
 #define CMAPSIM_OnFile(...) CMAPSIM_ON(OnFile, __VA_ARGS__)
 #define CMAPSIM_OnSocket(...) CMAPSIM_ON(OnSocket, __VA_ARGS__)
-#define CMAPSIM_OnPath(name, parameters, folder, path, ...) \
-  CMAPSIM_IF(IsVirtual(folder, path, at), name, parameters, \
+#define CMAPSIM_OnPath(name, parameters, directory, path, ...) \
+  CMAPSIM_IF(IsVirtual(directory, path, at), name, parameters, \
              OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
-#define CMAPSIM_ChangesPath(name, parameters, folder, path, ...)    \
-  CMAPSIM_IF(IsVirtualToChange(folder, path, at), name, parameters, \
+#define CMAPSIM_ChangesPath(name, parameters, directory, path, ...)    \
+  CMAPSIM_IF(IsVirtualToChange(directory, path, at), name, parameters, \
              OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
 #define CMAPSIM_OnThreads(name, parameters, ...)                                        \
   CMAPSIM_AsClient(name, parameters,                                                    \

@@ -52,7 +52,7 @@ TEST(StreamBufferTest, LentBytesAreReadLikePushedOnes) {
 }
 
 std::unique_ptr<VirtualFile> AFile() {
-  return std::make_unique<VirtualFile>(VirtualFile::Kind::kFolder);
+  return std::make_unique<VirtualFile>(VirtualFile::Kind::kDirectory);
 }
 
 TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {

@@ -14,7 +14,8 @@ ShmEntry::ShmEntry(VirtualService& service, const VirtualPath& path)
       connection_(service.FindConnection(path.view())),
       ends_in_dot_(path.ends_in_dot) {
   const std::string_view name = path.view();
-  if (connection_ < 0 ? name == "/dev/shm" : connection().folder && name == connection().Folder())
+  if (connection_ < 0 ? name == "/dev/shm"
+                      : connection().directory && name == connection().Directory())
     return;
   error_ = -ENOENT;
   for (kind_ = 0; connection_ >= 0 && kind_ < kFileKinds; ++kind_) {
@@ -24,7 +25,7 @@ ShmEntry::ShmEntry(VirtualService& service, const VirtualPath& path)
     if (!(ends || (name.size() > file.size() && name[file.size()] == '/')) ||
         !name.starts_with(file))
       continue;
-    error_ = ends && !path.as_folder ? 0 : -ENOTDIR;
+    error_ = ends && !path.as_directory ? 0 : -ENOTDIR;
     return;
   }
 }
@@ -33,7 +34,7 @@ VirtualConnection& ShmEntry::connection() const { return service_.connection(con
 
 size_t ShmEntry::Size() const {
   constexpr size_t kOfControl = 24;
-  if (is_folder() || (connection().truncated >> kind_ & 1) != 0) return 0;
+  if (is_directory() || (connection().truncated >> kind_ & 1) != 0) return 0;
   if (kind_ == static_cast<int>(FileKind::kControl)) return kOfControl;
   if (kind_ < static_cast<int>(FileKind::kData)) return wire::kRingHeaderSize;
   return connection().block != nullptr ? connection().block->data_size() : 0;
@@ -45,10 +46,10 @@ int ShmEntry::Stat(struct stat* out) const {
   *out = {};
   out->st_dev = kDevice;
   out->st_ino = connection_ < 0 ? 1 : kFirstNumber + static_cast<ino_t>(connection_ * 8 + kind_);
-  out->st_mode = connection_ < 0 ? S_IFDIR | S_ISVTX | 0777
-                 : is_folder()   ? S_IFDIR | 0770
-                                 : S_IFREG | 0600;
-  out->st_nlink = is_folder() ? 2 : 1;
+  out->st_mode = connection_ < 0  ? S_IFDIR | S_ISVTX | 0777
+                 : is_directory() ? S_IFDIR | 0770
+                                  : S_IFREG | 0600;
+  out->st_nlink = is_directory() ? 2 : 1;
   out->st_size = static_cast<off_t>(Size());
   out->st_blksize = 4096;
   out->st_blocks = (out->st_size + 511) / 512;
@@ -59,7 +60,7 @@ int ShmEntry::Stat(struct stat* out) const {
 // Client code is the superuser. It may do everything except execute a file that nobody may execute.
 int ShmEntry::Access(int mode) const {
   if ((mode & ~(R_OK | W_OK | X_OK)) != 0) return -EINVAL;
-  return is_folder() || (mode & X_OK) == 0 ? 0 : -EACCES;
+  return is_directory() || (mode & X_OK) == 0 ? 0 : -EACCES;
 }
 
 void ShmEntry::NoteDamage() const {
@@ -71,7 +72,7 @@ void ShmEntry::NoteDamage() const {
 int ShmEntry::Truncate(off_t size) const {
   constexpr size_t kPage = 4096;
   const auto pages = [](size_t bytes) { return (bytes + kPage - 1) / kPage; };
-  if (is_folder() || size < 0) return is_folder() ? -EISDIR : -EINVAL;
+  if (is_directory() || size < 0) return is_directory() ? -EISDIR : -EINVAL;
   if (pages(static_cast<size_t>(size)) >= pages(Size())) return 0;
   VirtualConnection& c = connection();
   c.truncated |= 1U << kind_;
@@ -80,25 +81,25 @@ int ShmEntry::Truncate(off_t size) const {
   return 0;
 }
 
-// Over sockets the client itself removes file and folder when it finalizes: that is no damage.
+// Over sockets the client itself removes file and directory when it finalizes: that is no damage.
 int ShmEntry::Unlink() const {
-  if (is_folder()) return -EISDIR;
+  if (is_directory()) return -EISDIR;
   connection().files &= ~(1U << kind_);
   if (connection().shm) NoteDamage();
   return 0;
 }
 
-int ShmEntry::RemoveFolder() const {
-  if (!is_folder()) return -ENOTDIR;
+int ShmEntry::RemoveDirectory() const {
+  if (!is_directory()) return -ENOTDIR;
   if (ends_in_dot_) return -EINVAL;
   if (connection_ < 0) return -EBUSY;
   if (connection().files != 0) return -ENOTEMPTY;
-  connection().folder = false;
+  connection().directory = false;
   if (connection().shm) NoteDamage();
   return 0;
 }
 
-dirent* OpenFolder::Next() {
+dirent* OpenDirectory::Next() {
   const auto add = [this](std::string_view path, unsigned char type) {
     const size_t slash = path.rfind('/');
     if (slash != path.npos && path.substr(0, slash) != path_) return;
@@ -110,7 +111,7 @@ dirent* OpenFolder::Next() {
     for (const char* const name : {".", ".."}) add(name, DT_DIR);
     for (int i = 0; i < service_.connection_count(); ++i) {
       const VirtualConnection& c = service_.connection(i);
-      if (c.folder) add(c.Folder(), DT_DIR);
+      if (c.directory) add(c.Directory(), DT_DIR);
       for (size_t kind = 0; kind < kFileKinds; ++kind) {
         if ((c.files >> kind & 1) != 0) add(c.paths[kind], DT_REG);
       }

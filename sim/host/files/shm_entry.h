@@ -3,7 +3,7 @@
 //   const ShmEntry entry(service, path);
 //   return entry.error() != 0 ? entry.error() : entry.Unlink();
 //
-// The only list of /dev/shm is that of the service's connections: each has a folder and its files.
+// The only list of /dev/shm is that of the service's connections: each has a directory and its files.
 // A library that makes a file there needs a world. The functions return 0 or -errno.
 #pragma once
 
@@ -33,7 +33,7 @@ class ShmEntry {
 
   // If this is not 0, the path names nothing, and no other function may be called.
   [[nodiscard]] int error() const { return error_; }
-  [[nodiscard]] bool is_folder() const { return kind_ == kFileKinds; }
+  [[nodiscard]] bool is_directory() const { return kind_ == kFileKinds; }
   // Of a file.
   [[nodiscard]] VirtualConnection& connection() const;
   [[nodiscard]] int kind() const { return kind_; }
@@ -42,7 +42,7 @@ class ShmEntry {
   [[nodiscard]] int Access(int mode) const;
   [[nodiscard]] int Truncate(off_t size) const;
   [[nodiscard]] int Unlink() const;
-  [[nodiscard]] int RemoveFolder() const;
+  [[nodiscard]] int RemoveDirectory() const;
 
  private:
   [[nodiscard]] size_t Size() const;
@@ -56,15 +56,15 @@ class ShmEntry {
   bool ends_in_dot_;
 };
 
-// A descriptor of a folder: the begin of other paths, or a stream of its entries.
-class OpenFolder final : public VirtualFile {
+// A descriptor of a directory: the begin of other paths, or a stream of its entries.
+class OpenDirectory final : public VirtualFile {
  public:
-  static constexpr Kind kKind = Kind::kFolder;
-  OpenFolder(VirtualService& service, std::string_view path)
+  static constexpr Kind kKind = Kind::kDirectory;
+  OpenDirectory(VirtualService& service, std::string_view path)
       : VirtualFile(kKind), service_(service), path_(path) {}
 
   [[nodiscard]] const std::string& path() const { return path_; }
-  // Null at the end. The first call lists the folder.
+  // Null at the end. The first call lists the directory.
   [[nodiscard]] dirent* Next();
 
  private:

@@ -15,7 +15,7 @@ inline namespace host {
 
 class VirtualFile {
  public:
-  enum class Kind : uint8_t { kStream, kDatagrams, kOfService, kFolder, kEpoll };
+  enum class Kind : uint8_t { kStream, kDatagrams, kOfService, kDirectory, kEpoll };
 
   explicit VirtualFile(Kind kind) : kind_(kind) {}
   virtual ~VirtualFile() = default;

@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-constexpr char kFolder[] = "../system/lib/x86_64-linux-gnu/";
+constexpr char kDirectory[] = "../system/lib/x86_64-linux-gnu/";
 constexpr char kCallsWithoutRow[] = "sim/host/imports_test_library.so";
 
 std::string Bytes(const std::string& path) {
@@ -29,7 +29,7 @@ std::string Bytes(const std::string& path) {
 TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
   std::vector<std::string> files;
   for (const char* name : {"libcmap.so.4", "libqb.so.100", "libcorosync_common.so.4"}) {
-    const std::string path = std::string(kFolder) + name;
+    const std::string path = std::string(kDirectory) + name;
     if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " is not installed";
     files.push_back(path);
   }
@@ -71,7 +71,7 @@ TEST(ImportsTest, AFileThatIsNotElfIsAnError) {
 }
 
 TEST(ImportsTest, ALibraryHasASonameAndSymbolVersions) {
-  const std::string path = std::string(kFolder) + "libcmap.so.4";
+  const std::string path = std::string(kDirectory) + "libcmap.so.4";
   if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " is not installed";
   const auto symbols = ReadDynamicSymbols(path);
   ASSERT_TRUE(symbols.has_value()) << symbols.error();

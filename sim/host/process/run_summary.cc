@@ -55,7 +55,7 @@ void WriteLeft(VirtualHost& host) {
     const VirtualConnection& c = host.service().connection(i);
     maps += std::popcount(c.mapped);
     files += std::popcount(c.files);
-    empty += c.folder && c.files == 0 ? 1 : 0;
+    empty += c.directory && c.files == 0 ? 1 : 0;
     damaged += c.damaged;
     connections += c.stage != VirtualConnection::Stage::kGone && host.service().alive() ? 1 : 0;
   }

@@ -70,7 +70,7 @@ struct VirtualConnection {
   std::string base;                           // "/dev/shm/qb-PID-PID-FD-NNNNNN/qb"
   std::array<std::string, kFileKinds> paths;  // of its files: FileKind + ring
   std::string response;
-  bool folder = false;     // the folder of `base` exists
+  bool directory = false;  // the directory of `base` exists
   unsigned files = 0;      // FileKind bits: the file exists
   unsigned truncated = 0;  // FileKind bits: the client cut it short
   int damaged = 0;         // how often the client removed or cut a file that the service still used
@@ -101,7 +101,7 @@ struct VirtualConnection {
   }
   void SetFlowControl(int32_t flow);
 
-  [[nodiscard]] std::string_view Folder() const {
+  [[nodiscard]] std::string_view Directory() const {
     constexpr std::string_view kLast = "/qb";
     return {base.data(), base.empty() ? 0 : base.size() - kLast.size()};
   }
@@ -137,7 +137,7 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] bool IsFull(int connection, size_t buffer);
   // The client has moved bytes, or has learnt that there are no more.
   void NoteProgress() { time_.Progress(); }
-  // The connection whose folder this path or name begins with, or -1.
+  // The connection whose directory this path or name begins with, or -1.
   [[nodiscard]] int FindConnection(std::string_view path) const;
   // Where a connection holds the client's socket of this name. Null: it sends nothing there.
   [[nodiscard]] ServiceDatagrams** FindBound(std::string_view name);

@@ -18,7 +18,7 @@ unsigned Bit(FileKind kind, int ring) { return 1U << (static_cast<int>(kind) + r
 bool IsForgotten(const VirtualConnection& c) {
   return c.stage == VirtualConnection::Stage::kGone && c.stream == nullptr &&
          c.replies == nullptr && c.events == nullptr && !c.accepts_later && c.files == 0 &&
-         !c.folder && c.open == 0 && c.mapped == 0 && c.damaged == 0;
+         !c.directory && c.open == 0 && c.mapped == 0 && c.damaged == 0;
 }
 
 constexpr std::string_view kRingNames[] = {"request", "response", "event"};
@@ -52,7 +52,7 @@ int VirtualService::Connect(ServiceStream* stream) {
   c.requests.clear();
   c.wakeups = c.unsent_wakeups = 0;
   c.files = c.open = c.mapped = c.truncated = 0;
-  c.folder = false;
+  c.directory = false;
   c.damaged = 0;
   c.block = nullptr;
   c.control = nullptr;
@@ -127,7 +127,7 @@ void VirtualService::Establish(VirtualConnection& c, int index) {
     SetUpSocket(c, index);
   }
   if (IsSynchronising()) c.SetFlowControl(wire::kReadsNoRequests);
-  c.folder = true;
+  c.directory = true;
   c.stage = VirtualConnection::Stage::kEstablished;
   service_.Connect(index, plan_->transport);
   c.stream->Lend(c.response);
@@ -190,13 +190,13 @@ void VirtualService::SetUpSocket(VirtualConnection& c, int index) {
   c.files = Bit(FileKind::kControl, 0);
 }
 
-// The folder's name ends with the connection's number: see Name.
+// The directory's name ends with the connection's number: see Name.
 int VirtualService::FindConnection(std::string_view path) const {
   const auto has = [&](int index) {
     if (index < 0 || index >= connection_count_) return false;
-    const std::string_view folder = connections_[static_cast<size_t>(index)]->Folder();
-    return !folder.empty() && path.starts_with(folder) &&
-           (path.size() == folder.size() || path[folder.size()] == '/');
+    const std::string_view directory = connections_[static_cast<size_t>(index)]->Directory();
+    return !directory.empty() && path.starts_with(directory) &&
+           (path.size() == directory.size() || path[directory.size()] == '/');
   };
   int index = connection_count_ - 1;  // most paths are of the newest
   if (has(index)) return index;
@@ -204,8 +204,8 @@ int VirtualService::FindConnection(std::string_view path) const {
   constexpr std::string_view kBegin = "/dev/shm/qb-";
   constexpr size_t kDigits = 6;
   if (!path.starts_with(kBegin)) return -1;
-  const std::string_view folder = path.substr(0, path.find('/', kBegin.size()));
-  std::from_chars(folder.end() - kDigits, folder.end(), index);
+  const std::string_view directory = path.substr(0, path.find('/', kBegin.size()));
+  std::from_chars(directory.end() - kDigits, directory.end(), index);
   return has(index) ? index : -1;
 }
 
@@ -246,7 +246,7 @@ void VirtualService::Disconnect(int index) {
   }
   c.stage = VirtualConnection::Stage::kGone;
   c.files = 0;
-  c.folder = false;
+  c.directory = false;
   c.unsent_wakeups = 0;
   endpoint_.Forget(index);
   if (c.stream != nullptr) c.stream->End(c.wakeups > 0);

@@ -410,10 +410,10 @@ TEST_P(VirtualServiceTest, APathNamesItsConnection) {
     TestClient clients[] = {TestClient(*host_), TestClient(*host_), TestClient(*host_)};
     for (TestClient& client : clients) EXPECT_EQ(client.SetUp(), 0);
     for (TestClient& client : clients) {
-      const std::string folder(client.c().Folder());
-      EXPECT_EQ(&Entry(folder).connection(), &client.c());
-      EXPECT_EQ(service().FindConnection(folder + "/file"), client.connection());
-      EXPECT_EQ(service().FindConnection(folder + "0"), -1);
+      const std::string directory(client.c().Directory());
+      EXPECT_EQ(&Entry(directory).connection(), &client.c());
+      EXPECT_EQ(service().FindConnection(directory + "/file"), client.connection());
+      EXPECT_EQ(service().FindConnection(directory + "0"), -1);
     }
     for (const char* const path : {"/dev/shm", "/dev/shm/qb-", "/dev/shm/qb-1-1-1-000001/qb"}) {
       EXPECT_EQ(service().FindConnection(path), -1) << path;
@@ -436,15 +436,15 @@ TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
 
 // --- Files
 
-TEST_P(VirtualServiceTest, AConnectionHasFilesInAFolder) {
+TEST_P(VirtualServiceTest, AConnectionHasFilesInADirectory) {
   Run([&] {
     TestClient client(*host_);
     ASSERT_EQ(client.SetUp(), 0);
     const std::string base = client.c().base;
-    const std::string folder(client.c().Folder());
-    EXPECT_TRUE(Entry(folder).is_folder());
+    const std::string directory(client.c().Directory());
+    EXPECT_TRUE(Entry(directory).is_directory());
     EXPECT_EQ(Entry(base + "-nothing-cmap-header").error(), -ENOENT);
-    EXPECT_EQ(Entry(folder).RemoveFolder(), -ENOTEMPTY);
+    EXPECT_EQ(Entry(directory).RemoveDirectory(), -ENOTEMPTY);
     int files = 0;
     for (const std::string& path : client.c().paths) {
       if (Entry(path).error() != 0) continue;
@@ -456,8 +456,8 @@ TEST_P(VirtualServiceTest, AConnectionHasFilesInAFolder) {
       EXPECT_EQ(Entry(path).Unlink(), 0);
     }
     EXPECT_EQ(files, GetParam() == Transport::kShm ? 6 : 1);
-    EXPECT_EQ(Entry(folder).RemoveFolder(), 0);
-    EXPECT_EQ(Entry(folder).error(), -ENOENT);
+    EXPECT_EQ(Entry(directory).RemoveDirectory(), 0);
+    EXPECT_EQ(Entry(directory).error(), -ENOENT);
   });
 }
 
@@ -539,7 +539,7 @@ TEST_P(ServiceOverSharedMemory, AClosedConnectionReleasesItsRings) {
     for (const RingIndex ring : {kRequestRing, kResponseRing, kEventRing}) {
       EXPECT_EQ(client.Ring(ring).References(), 0);
     }
-    EXPECT_EQ(Entry(client.c().Folder()).error(), -ENOENT);
+    EXPECT_EQ(Entry(client.c().Directory()).error(), -ENOENT);
   });
 }
 

@@ -42,7 +42,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
                          .has_plan_client = TheAdopted().is_plan_client,
                          .tells_last_keys = adopts || TheConfig().wants_keys,
                          .surroundings = &trace,
-                         .spare_folder = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
+                         .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);

@@ -119,7 +119,7 @@ long TranslateNames(Call& call, uint8_t paths) {
   for (int i = 0; paths >> i != 0; ++i) {
     if ((paths >> i & 1) == 0) continue;
     const long error =
-        Resolve(call.FolderOf(i), call.Pointer<const char>(i), FollowsLink(call, i), *entry);
+        Resolve(call.DirectoryOf(i), call.Pointer<const char>(i), FollowsLink(call, i), *entry);
     if (error != 0) return error;
     call.arguments[i] = reinterpret_cast<uint64_t>(entry++->name);
   }
@@ -135,7 +135,7 @@ Call CallOf(long number, const greg_t* registers) {
   return {number, {at(REG_RDI), at(REG_RSI), at(REG_RDX), at(REG_R10), at(REG_R8), at(REG_R9)}};
 }
 
-int Call::FolderOf(int argument) const {
+int Call::DirectoryOf(int argument) const {
   return argument > 0 && number >= SYS_openat ? Int(argument - 1) : AT_FDCWD;
 }
 

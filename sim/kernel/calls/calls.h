@@ -30,7 +30,7 @@ struct Call {
     return reinterpret_cast<T*>(arguments[i]);
   }
   // The directory from which the name in this argument begins.
-  [[nodiscard]] int FolderOf(int argument) const;
+  [[nodiscard]] int DirectoryOf(int argument) const;
   // Linux carries it out, with these arguments.
   long Pass() const;
 };

@@ -25,7 +25,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-bool IsFolderOfDescriptors(int fd) {
+bool IsDirectoryOfDescriptors(int fd) {
   Text<16> own;
   own << static_cast<uint64_t>(kMemoryFd);
   std::array<char, 64> name;
@@ -83,7 +83,7 @@ long ListNumbers(const Call& call, int pid) {
 
 }  // namespace
 
-long ListFolder(Call& call) {
+long ListDirectory(Call& call) {
   const int fd = call.Int(0);
   struct statfs system = {};
   if (Syscall(SYS_fstatfs, fd, &system) != 0 || system.f_type != PROC_SUPER_MAGIC) {
@@ -95,7 +95,7 @@ long ListFolder(Call& call) {
   if (const auto [pid, file] = ProcessFileOf(name.view()); file == "task") {
     return ListNumbers(call, pid);
   }
-  if (!IsFolderOfDescriptors(fd)) return call.Pass();
+  if (!IsDirectoryOfDescriptors(fd)) return call.Pass();
   return ListWithout(call, [](const char* number) { return IsOwnDescriptor(NumberIn(number)); });
 }
 

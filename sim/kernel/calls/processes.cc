@@ -215,7 +215,7 @@ void PutBefore(Interpreter& found, std::string_view file, std::string_view argum
   found.count += more;
 }
 
-// The world's own folders begin empty, but programs that the machine has there can be executed.
+// The world's own directories begin empty, but programs that the machine has there can be executed.
 const char* ProgramFile(const char* name, Path& room) {
   const char* const file = FileName(name, room);
   return Syscall(SYS_access, file, 0) == -ENOENT ? name : file;

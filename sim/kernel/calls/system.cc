@@ -73,7 +73,7 @@ long Open(Call& call) {
   if (entry.mount != nullptr && entry.mount->is_device()) return OpenDevice(entry, flags);
   struct stat status = {};
   if ((flags & (O_PATH | O_DIRECTORY)) == 0) {
-    Syscall(SYS_newfstatat, call.FolderOf(flags_at - 1), entry.name, &status, 0);
+    Syscall(SYS_newfstatat, call.DirectoryOf(flags_at - 1), entry.name, &status, 0);
   }
   if (const long error = PrepareOpening(entry, flags, status); error != 0) return error;
   call.arguments[flags_at - 1] = reinterpret_cast<uint64_t>(entry.name);
@@ -147,13 +147,13 @@ long ReadLink(Call& call) {
   const int room = call.Int(first + 2);
   if (name == nullptr || room <= 0) return call.Pass();
   FileEntry& entry = call.files[0];
-  if (const long error = Resolve(call.FolderOf(first), name, /*follows=*/false, entry))
+  if (const long error = Resolve(call.DirectoryOf(first), name, /*follows=*/false, entry))
     return error;
   Path target;
   long size = ReadProcLink(entry.name, target);
   if (size == 0) {
     constexpr size_t kLongest = 4095;
-    size = Syscall(SYS_readlinkat, call.FolderOf(first), entry.name, target.data(), kLongest);
+    size = Syscall(SYS_readlinkat, call.DirectoryOf(first), entry.name, target.data(), kLongest);
     if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
   }
   if (size < 0) return size;
@@ -162,7 +162,7 @@ long ReadLink(Call& call) {
   return static_cast<long>(text.copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
 }
 
-long GetFolder(Call& call) {
+long GetDirectory(Call& call) {
   const long result = call.Pass();
   if (result <= 0) return result;
   auto* const name = call.Pointer<char>(0);

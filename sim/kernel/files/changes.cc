@@ -167,7 +167,7 @@ long MakeInWorld(Call& call) {
     if (S_ISCHR(mode) || S_ISBLK(mode)) return -EPERM;
   }
   if (const long refused = RefuseIfReadOnly(entry); refused != 0)
-    return Syscall(SYS_faccessat, call.FolderOf(FirstName(call.number)), entry.name, F_OK) == 0
+    return Syscall(SYS_faccessat, call.DirectoryOf(FirstName(call.number)), entry.name, F_OK) == 0
                ? -EEXIST
                : refused;
   if (!entry.is_layered()) return call.Pass();
@@ -252,7 +252,7 @@ bool WouldChangeMachine(int fd, uint64_t request) {
 long MakeEntry(Call& call) {
   // Names of rings are resolved without a look for links (resolve.cc).
   if (call.number == SYS_symlink || call.number == SYS_symlinkat) {
-    TheSnapshot().used_folders |= kUsedOtherFolders;
+    TheSnapshot().used_directories |= kUsedOtherDirectories;
   }
   const long result = MakeInWorld(call);
   if (result == 0) NoteEntryChange(call.files[0], /*is_new=*/true);

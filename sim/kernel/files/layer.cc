@@ -202,7 +202,7 @@ long NoteIfFailed(const FileEntry& entry, long error) {
 }
 
 void NoteUse(FileEntry& entry, bool changes) {
-  TheSnapshot().used_folders |= kUsedOtherFolders;
+  TheSnapshot().used_directories |= kUsedOtherDirectories;
   TheFiles().changed_layer |= changes;
   if (struct stat status; changes && TheFiles().device == 0 &&
                           Syscall(SYS_stat, DirectoryOfWorld().c_str(), &status) == 0)

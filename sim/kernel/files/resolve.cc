@@ -87,8 +87,9 @@ class Walk {
   // touched nothing but what is below, and has made no link.
   void SkipRingDirectory() {
     const std::string_view directory = RingDirectoryAbove(given_);
-    const uint32_t used = TheSnapshot().used_folders | TheSnapshot().used_before;
-    if (directory.empty() || (used & kUsedOtherFolders) != 0 || TheFiles().changed_layer) return;
+    const uint32_t used = TheSnapshot().used_directories | TheSnapshot().used_before;
+    if (directory.empty() || (used & kUsedOtherDirectories) != 0 || TheFiles().changed_layer)
+      return;
     const Mount& mount = MountOf(TheConfig().mounts, directory);
     if (!mount.is_own()) return;
     const std::string_view parent = given_.substr(0, given_.rfind('/'));
@@ -246,7 +247,7 @@ class Walk {
     const bool is_in_world = mount_->is_own() || entry_.place == FileEntry::kWorld;
     if (mount_->is_own()) {
       const bool is_of_rings = !RingDirectoryAbove(path_.view()).empty();
-      TheSnapshot().used_folders |= is_of_rings ? kUsedSharedMemory : kUsedOtherFolders;
+      TheSnapshot().used_directories |= is_of_rings ? kUsedSharedMemory : kUsedOtherDirectories;
     }
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
       entry_.name = kNowhere;

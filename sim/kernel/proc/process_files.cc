@@ -139,7 +139,7 @@ void CopyMapping(std::string_view line, Contents& to) {
 }
 
 // "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts:
-// without the folders of worlds, and without the numbers that Linux takes from the free ones.
+// without the directories of worlds, and without the numbers that Linux takes from the free ones.
 void CopyMount(std::string_view line, Contents& to) {
   if (line.find(" /dev/shm/") != line.npos) return;
   if (line.find_first_of(kDecimalDigits) == 0 &&

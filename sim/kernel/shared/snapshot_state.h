@@ -42,9 +42,9 @@ enum class SnapshotNews : uint32_t {
 // A directory of the world that no listing shows, for sim/server/spare_rings.h.
 inline constexpr std::string_view kSpareDirectory = "/sys/cmapsim";
 
-// Bits: where a run has used names in the world's folder.
+// Bits: where a run has used names in the world's directory.
 inline constexpr uint32_t kUsedSharedMemory = 1;  // /dev/shm, and kSpareDirectory
-inline constexpr uint32_t kUsedOtherFolders = 2;
+inline constexpr uint32_t kUsedOtherDirectories = 2;
 
 struct SnapshotState {
   // Set by the command.
@@ -54,7 +54,7 @@ struct SnapshotState {
   std::atomic<SnapshotNews> news;  // a futex
   Obstacle obstacle;
   bool lost;  // a kept process has done what cannot be undone
-  uint32_t used_folders;
+  uint32_t used_directories;
   uint32_t used_before;  // the snapshot; set by the command
 };
 

@@ -70,21 +70,21 @@ Obstacle SavedDescriptors::Add(int number) {
 }
 
 Obstacle SavedDescriptors::Save() {
-  const long folder = Syscall(SYS_open, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder < 0) return Obstacle::kRefused;
+  const long directory = Syscall(SYS_open, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (directory < 0) return Obstacle::kRefused;
   Obstacle obstacle = Obstacle::kNone;
   alignas(dirent64) std::array<char, 2048> entries;
   for (long size = 0;
-       (size = Syscall(SYS_getdents64, folder, entries.data(), entries.size())) > 0;) {
+       (size = Syscall(SYS_getdents64, directory, entries.data(), entries.size())) > 0;) {
     for (long at = 0; at < size && obstacle == Obstacle::kNone;) {
       const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
       at += entry.d_reclen;
       int number = 0;
       for (const char digit : std::string_view(entry.d_name)) number = number * 10 + digit - '0';
-      if (entry.d_name[0] != '.' && number != folder) obstacle = Add(number);
+      if (entry.d_name[0] != '.' && number != directory) obstacle = Add(number);
     }
   }
-  Syscall(SYS_close, folder);
+  Syscall(SYS_close, directory);
   if (obstacle != Obstacle::kNone) return obstacle;
   if (Syscall(SYS_close_range, kLast, kLast, 0) != 0) return Obstacle::kRefused;
   return HasUnread() ? Obstacle::kUnread : obstacle;

@@ -26,7 +26,7 @@ namespace {
 struct Saved {
   int twin;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
   long umask;
-  bool has_moved;  // to another working folder
+  bool has_moved;  // to another working directory
   bool has_limits;
   SignalMask changed;  // actions
   SignalMask resets;   // handlers that run once

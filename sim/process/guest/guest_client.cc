@@ -48,7 +48,7 @@ void NoteLeft(std::optional<int64_t> heap_blocks) {
   add("heap_blocks", heap_blocks.value_or(0));
   add("connections", left.connections);
   // Both are rare, so traces leave out a 0.
-  if (left.empty_folders > 0) add("empty_folders", left.empty_folders);
+  if (left.empty_directories > 0) add("empty_folders", left.empty_directories);
   if (left.damaged > 0) add("damaged", left.damaged);
   fields.copy(TheAdopted().left.data(), TheAdopted().left.size() - 1);
 }

@@ -93,7 +93,7 @@ ServiceLeft LeftInService() {
     if (!entry.is_directory(error)) {
       ++left.files;
     } else if (std::filesystem::is_empty(entry.path(), error)) {
-      ++left.empty_folders;
+      ++left.empty_directories;
     }
   }
   return left;

@@ -23,7 +23,7 @@ struct ServiceLeft {
   int64_t connections = 0;
   int64_t damaged = 0;
   int64_t files = 0;
-  int64_t empty_folders = 0;
+  int64_t empty_directories = 0;
 };
 [[nodiscard]] ServiceLeft LeftInService();
 // Nothing is a stall until the horizon after this much time.

@@ -30,13 +30,13 @@ constexpr char kRemedy[] =
 // would stay open here, and its reader would not see the end.
 void CloseOthers(int kept) {
   std::vector<int> open;
-  DIR* const folder = opendir("/proc/self/fd");
-  if (folder == nullptr) return;
-  while (const dirent* const entry = readdir(folder)) {
+  DIR* const directory = opendir("/proc/self/fd");
+  if (directory == nullptr) return;
+  while (const dirent* const entry = readdir(directory)) {
     const int fd = std::atoi(entry->d_name);
-    if (fd > 2 && fd != kept && fd != dirfd(folder)) open.push_back(fd);
+    if (fd > 2 && fd != kept && fd != dirfd(directory)) open.push_back(fd);
   }
-  closedir(folder);
+  closedir(directory);
   for (const int fd : open) {
     if ((fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0) close(fd);
   }

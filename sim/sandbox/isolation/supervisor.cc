@@ -101,7 +101,7 @@ bool Supervisor::Serve() {
 Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
   const auto process = static_cast<pid_t>(call.pid);
   const auto& arguments = call.data.args;
-  const auto folder = static_cast<int>(arguments[0]);
+  const auto directory = static_cast<int>(arguments[0]);
   if (call.data.arch != AUDIT_ARCH_X86_64 || (call.data.nr & kX32) != 0) {
     return {ENOSYS, Refused::kCall32};
   }
@@ -117,21 +117,21 @@ Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
     case SYS_execve:
       return DecideExec(process, AT_FDCWD, arguments[0], false);
     case SYS_execveat:
-      return DecideExec(process, folder, arguments[1], (arguments[4] & AT_EMPTY_PATH) != 0);
+      return DecideExec(process, directory, arguments[1], (arguments[4] & AT_EMPTY_PATH) != 0);
     case SYS_open:
     case SYS_creat:
     case SYS_truncate:
       return DecideFile(process, AT_FDCWD, arguments[0], true);
     case SYS_openat:
     case SYS_openat2:
-      return DecideFile(process, folder, arguments[1], true);
+      return DecideFile(process, directory, arguments[1], true);
     case SYS_unlink:
     case SYS_rename:
       return DecideFile(process, AT_FDCWD, arguments[0], false);
     case SYS_unlinkat:
     case SYS_renameat:
     case SYS_renameat2:
-      return DecideFile(process, folder, arguments[1], false);
+      return DecideFile(process, directory, arguments[1], false);
     case SYS_kill:
       return DecideSignal(process, static_cast<pid_t>(arguments[0]),
                           static_cast<int>(arguments[1]));
@@ -182,13 +182,13 @@ Supervisor::Answer Supervisor::DecideMessages(pid_t process, uint64_t messages, 
   return {};
 }
 
-Supervisor::Answer Supervisor::DecideFile(pid_t process, int folder, uint64_t address,
+Supervisor::Answer Supervisor::DecideFile(pid_t process, int directory, uint64_t address,
                                           bool follow) {
   std::string path;
   const MemoryRead read = ReadString(process, address, path);
   if (read == MemoryRead::kNotMapped) return {};
   if (read == MemoryRead::kNotAllowed) return {EACCES, Refused::kUnreadable};
-  std::string resolved = ResolveFor(process, folder, path, follow);
+  std::string resolved = ResolveFor(process, directory, path, follow);
   if (resolved.empty()) resolved = path;  // the name as given, if nothing better is known
   if (!IsLibqbFile(resolved, shm_)) return {};
   // Processes that the run itself started may serve each other.
@@ -196,15 +196,16 @@ Supervisor::Answer Supervisor::DecideFile(pid_t process, int folder, uint64_t ad
   return {EACCES, Refused::kFile, std::move(resolved)};
 }
 
-Supervisor::Answer Supervisor::DecideExec(pid_t process, int folder, uint64_t address,
+Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t address,
                                           bool empty_path) {
   std::string path;
   if (ReadString(process, address, path) != MemoryRead::kOk) return {};
   const bool by_descriptor = path.empty() && empty_path;
-  if (by_descriptor) path = "/proc/" + std::to_string(process) + "/fd/" + std::to_string(folder);
-  const std::string resolved = ResolveFor(process, by_descriptor ? AT_FDCWD : folder, path, true);
+  if (by_descriptor) path = "/proc/" + std::to_string(process) + "/fd/" + std::to_string(directory);
+  const std::string resolved =
+      ResolveFor(process, by_descriptor ? AT_FDCWD : directory, path, true);
   if (!by_descriptor) path = resolved;
-  // An exec that fails starts nothing. Shells try each folder of PATH.
+  // An exec that fails starts nothing. Shells try each directory of PATH.
   if (IsFile(path, X_OK) && Is32Bit(path)) return {ENOEXEC, Refused::kProgram32, resolved};
   return {};
 }

@@ -58,8 +58,8 @@ class Supervisor {
   [[nodiscard]] Answer DecideAddress(pid_t process, uint64_t address, uint64_t size);
   [[nodiscard]] Answer DecideMessages(pid_t process, uint64_t messages, uint64_t count,
                                       size_t stride);
-  [[nodiscard]] Answer DecideFile(pid_t process, int folder, uint64_t path, bool follow);
-  [[nodiscard]] Answer DecideExec(pid_t process, int folder, uint64_t path, bool empty_path);
+  [[nodiscard]] Answer DecideFile(pid_t process, int directory, uint64_t path, bool follow);
+  [[nodiscard]] Answer DecideExec(pid_t process, int directory, uint64_t path, bool empty_path);
   [[nodiscard]] static Answer DecideSignal(pid_t process, pid_t target, int signal);
 
   std::function<bool(bool start)> serves_;

@@ -92,7 +92,7 @@ void AddOwn(const WorldSpec& spec, Table& table) {
   for (const std::string& daemon : daemons) {
     for (const char* const path : {"/etc/corosync", "/etc/corosync/uidgid.d"})
       table.Add(Mount::kPersistent, path);
-    const std::filesystem::path run = LockFolder(daemon);
+    const std::filesystem::path run = LockDirectory(daemon);
     std::error_code error;
     if (run.parent_path().has_relative_path())
       AddStateOfClusters(std::filesystem::weakly_canonical(run.parent_path(), error), table);

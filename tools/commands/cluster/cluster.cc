@@ -272,9 +272,9 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
 
 // Saves the plan of the run with this number, which has its variation.
 ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& plan,
-                            const ClusterRun& run, const Builds& builds, const std::string& folder,
-                            int64_t number) {
-  const std::string path = folder + "/run-" + std::to_string(number) + ".yaml";
+                            const ClusterRun& run, const Builds& builds,
+                            const std::string& directory, int64_t number) {
+  const std::string path = directory + "/run-" + std::to_string(number) + ".yaml";
   const auto saved = WriteFindingFile(path, FormatClusterPlan(plan));
   if (options.search.prints_text()) {
     const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run.trace);
@@ -319,14 +319,14 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
     return VariedPlan(file.plan, timing, builds.real_time ? 0 : run);
   };
   const int64_t usual = search.limits.duration > 0 ? kMostRuns : 1;
-  const std::string folder = search.findings + "/runs-" +
-                             Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
-                             search.ShardSuffix();
+  const std::string directory = search.findings + "/runs-" +
+                                Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
+                                search.ShardSuffix();
   ClusterSearchEnd end = RunClusterSearch({.clause = search.clause,
                                            .stops_at_finding = !builds.real_time,
                                            .stops_at_trouble = !builds.real_time,
                                            .limits = search.limits,
-                                           .folder = folder},
+                                           .directory = directory},
                                           builds,
                                           {.seed = file.plan.seed,
                                            .runs = search.runs == 0 ? usual : search.runs,
@@ -349,7 +349,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
         RunCluster(plan, builds, {.source = file.source, .logs = !options.log.empty()});
     if (!run) return Error(run.error());
     if (has_stopped) {
-      const auto shown = ShowStoppedRun(options, plan, *run, builds, folder, end.begun);
+      const auto shown = ShowStoppedRun(options, plan, *run, builds, directory, end.begun);
       return status ? shown : status;
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
@@ -408,9 +408,9 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
 
 }  // namespace
 
-Command AddCluster(CommandLine& line, const std::string& findings_folder) {
+Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<ClusterOptions>();
-  options->search.findings = findings_folder;
+  options->search.findings = findings_directory;
   CommandLine& cluster =
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster

@@ -127,12 +127,13 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   if (!baseline) return Error(baseline.error());
   const auto of_clusters = std::ranges::find_if(*baseline, &IsOfClusters);
   const RecordedTarget* const old = of_clusters == baseline->end() ? nullptr : &*of_clusters;
-  ClusterSearchSettings settings = {.clause = options.clause,
-                                    .stops_at_finding = !options.bisect.empty(),
-                                    .limits = options.limits,
-                                    .shrink_runs = options.shrink_runs,
-                                    .folder = fmt::format("{}/cluster-{}-{}", options.findings,
-                                                          builds.sha256.substr(0, 8), search.seed)};
+  ClusterSearchSettings settings = {
+      .clause = options.clause,
+      .stops_at_finding = !options.bisect.empty(),
+      .limits = options.limits,
+      .shrink_runs = options.shrink_runs,
+      .directory = fmt::format("{}/cluster-{}-{}", options.findings, builds.sha256.substr(0, 8),
+                               search.seed)};
   if (search.is_open_ended && options.runs == 0 && options.limits.duration == 0)
     settings.limits.duration = 60 * kSecond;
   const ExpectedDefects expected(search, VersionOf(builds),

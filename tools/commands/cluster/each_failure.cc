@@ -86,10 +86,10 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && plan.watchdog == 0)
     return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
   if (!plan.steps.empty()) Inform("cmapsim: note: the table leaves the plan's own steps out");
-  const std::string folder =
+  const std::string directory =
       options.findings + "/failures-" + Sha256Hex(FormatClusterPlan(plan)).substr(0, 8);
   auto end = RunTable({options.clause, options.limits, options.runs, file.rings,
-                       table_options.margins, folder, file.source},
+                       table_options.margins, directory, file.source},
                       plan, builds);
   if (!end) return Error(end.error());
   ClusterResults& results = end->results;
@@ -114,10 +114,10 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(AssumedTimes(plan)));
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
-  recorded.json = folder + "/table" + options.ShardSuffix() + ".json";
+  recorded.json = directory + "/table" + options.ShardSuffix() + ".json";
   const Identity identity = IdentityOfTable(recorded, builds, file);
   if (WriteFindingFile(recorded.json, FormatJson({RecordOfClusters(results, identity)}))) {
-    Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(folder));
+    Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
     Inform("cmapsim: for a page: " + OwnCommand() + " report --output=table.html " +
            AbsoluteWord(recorded.json));
   }

@@ -161,7 +161,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
 }
 
-ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& folder,
+ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
                            std::vector<std::string>& paths) {
   const std::string& first = paths.front();
   std::error_code error;
@@ -170,7 +170,7 @@ ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& folder,
     return {};
   }
   const std::string text = FormatClusterPlan(plan);
-  paths = {folder + "/plan-" + Sha256Hex(text).substr(0, 8) + ".yaml"};
+  paths = {directory + "/plan-" + Sha256Hex(text).substr(0, 8) + ".yaml"};
   return WriteFindingFile(paths.front(), text);
 }
 

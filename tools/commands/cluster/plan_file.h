@@ -27,9 +27,9 @@ struct ClusterPlanFile {
 [[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
                                                        const ErrorOr<Builds>& builds);
 
-// A plan that came from a pipe is written into `folder`, so that a command can repeat the search.
+// A plan that came from a pipe is written into `directory`, so that a command can repeat the search.
 // `paths` then names that file.
-[[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& folder,
+[[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
                                          std::vector<std::string>& paths);
 
 // Prints a note for each part of the plan that will not have its likely intended effect.

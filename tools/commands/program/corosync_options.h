@@ -12,10 +12,10 @@ namespace cmapsim {
 inline namespace tools {
 
 struct RealCorosyncOptions {
-  std::string build;          // a program, a folder, or kMachinesCorosync
+  std::string build;          // a program, a directory, or kMachinesCorosync
   std::string configuration;  // a file; empty: a cluster of one node
 
-  // As options of a printed command, each after a blank, for any folder.
+  // As options of a printed command, each after a blank, for any directory.
   [[nodiscard]] std::string Words() const;
 };
 

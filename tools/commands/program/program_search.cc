@@ -178,10 +178,11 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
     }
   }
   NameCauses(found.sorted.causes, search.known);
-  const auto written = WriteProgramFindings(
-      search.command,
-      common.findings + "/" + search.command.Name(found.baseline.run.trace) + found.folder_suffix,
-      found.sorted.causes, found.whole && found.trouble.empty());
+  const auto written =
+      WriteProgramFindings(search.command,
+                           common.findings + "/" + search.command.Name(found.baseline.run.trace) +
+                               found.directory_suffix,
+                           found.sorted.causes, found.whole && found.trouble.empty());
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},

@@ -32,7 +32,7 @@ struct ProgramLine {
   std::vector<std::string> program;  // and its arguments
   std::string plan;
   std::vector<std::string> variables;  // of --env
-  std::string known;                   // a folder of findings
+  std::string known;                   // a directory of findings
   ExpectationOptions expectations;
   std::string cpu_limit = "2s";
   std::string memory_limit = "2GiB";
@@ -76,10 +76,10 @@ struct ProgramFindings {
   bool whole = false;    // no option left anything out
   bool is_sample = false;
   double seconds = 0;
-  std::string folder_suffix = {};
+  std::string directory_suffix = {};
 };
 
-// Writes a folder for each new finding, and the report. Returns the exit status, or an error.
+// Writes a directory for each new finding, and the report. Returns the exit status, or an error.
 [[nodiscard]] ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& search,
                                         const ProgramFindings& found);
 

@@ -22,7 +22,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Reads the plan in a finding's folder, and removes the finding's own faults, steps and switches.
+// Reads the plan in a finding's directory, and removes the finding's own faults, steps and switches.
 ErrorOr<Plan> ReadBaselinePlan(const std::string& finding) {
   auto plan = ReadProgramPlan(finding + "/plan.yaml");
   if (!plan) return plan;
@@ -37,19 +37,20 @@ ErrorOr<Plan> ReadBaselinePlan(const std::string& finding) {
   return plan;
 }
 
-bool IsFinding(const std::string& folder) {
+bool IsFinding(const std::string& directory) {
   std::error_code error;
-  return !folder.empty() && std::filesystem::exists(folder + "/" + std::string(kTrialFile), error);
+  return !directory.empty() &&
+         std::filesystem::exists(directory + "/" + std::string(kTrialFile), error);
 }
 
 // Reads the trials of an earlier search's findings.
-ErrorOr<std::vector<Trial>> ReadTrials(const std::string& folder, Transport transport) {
+ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport transport) {
   std::vector<Trial> trials;
-  if (folder.empty()) return trials;
-  auto ids = IsFinding(folder) ? std::set<std::string>{"."} : ReadFindingIds(folder);
+  if (directory.empty()) return trials;
+  auto ids = IsFinding(directory) ? std::set<std::string>{"."} : ReadFindingIds(directory);
   if (!ids) return Error("--again=" + ids.error());
   for (const std::string& id : *ids) {
-    const auto plan = ReadProgramPlan(std::filesystem::path(folder) / id / kTrialFile);
+    const auto plan = ReadProgramPlan(std::filesystem::path(directory) / id / kTrialFile);
     if (!plan) return Error("--again: " + plan.error());
     if (plan->transport == transport) {
       trials.push_back(TrialIn(*plan));
@@ -59,7 +60,7 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& folder, Transport tran
            std::string(TransportName(plan->transport)));
   }
   if (!trials.empty()) return trials;
-  return Error("--again=" + folder + ": there is no finding to run again");
+  return Error("--again=" + directory + ": there is no finding to run again");
 }
 
 ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {

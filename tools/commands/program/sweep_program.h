@@ -14,7 +14,7 @@ inline namespace tools {
 
 struct ProgramSweepLine {
   ProgramLine program;
-  std::string again;  // a folder of findings: run only these again
+  std::string again;  // a directory of findings: run only these again
   std::string faults = "*";
   bool pairs = false;
   bool every_point = false;        // no sample, and also the points that are like others
@@ -23,7 +23,7 @@ struct ProgramSweepLine {
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);
 
-// Returns the exit status. Findings go into a folder with the program's name.
+// Returns the exit status. Findings go into a directory with the program's name.
 [[nodiscard]] ErrorOr<int> SweepProgramCommand(const SearchOptions& common,
                                                const ProgramSweepLine& options);
 

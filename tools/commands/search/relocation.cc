@@ -37,7 +37,7 @@ std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
 std::vector<KeptPlan> KeptPlansOf(RecordedSearch& search) {
   std::vector<KeptPlan> plans;
   for (RecordedFinding& one : search.findings) {
-    plans.push_back({&one.folder,
+    plans.push_back({&one.directory,
                      &one.plan,
                      {&one.again, &one.debug},
                      search.is_of_library ? "" : "/plan.yaml"});

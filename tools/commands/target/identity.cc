@@ -32,10 +32,10 @@ constexpr std::string_view kService = "service";
 constexpr std::string_view kFileOfService = "file of service";
 
 // The libraries of `shown` that `file` loads, each with its role.
-std::vector<FileIdentity> LibrariesOf(const std::string& file, const std::string& folders,
+std::vector<FileIdentity> LibrariesOf(const std::string& file, const std::string& directories,
                                       std::span<const std::string_view> shown = kShown) {
   std::vector<FileIdentity> found;
-  for (LinkedLibrary& library : LinkedLibraries(file, folders, shown)) {
+  for (LinkedLibrary& library : LinkedLibraries(file, directories, shown)) {
     found.push_back({.role = std::move(library.name), .path = std::move(library.path)});
   }
   return found;
@@ -78,10 +78,10 @@ FileIdentity HashedFile(const std::string& role, const std::string& path) {
   return {role, std::filesystem::absolute(path).lexically_normal(), "", FileSha256(path)};
 }
 
-void AddDaemon(const std::string& role, const std::string& path, const std::string& folders,
+void AddDaemon(const std::string& role, const std::string& path, const std::string& directories,
                Identity& identity) {
   identity.files.push_back(HashedFile(role, path));
-  for (const FileIdentity& library : LibrariesOf(path, folders, kShownOfDaemons)) {
+  for (const FileIdentity& library : LibrariesOf(path, directories, kShownOfDaemons)) {
     const FileIdentity* const other = identity.Find(library.role);
     if (other != nullptr && other->path == library.path) continue;
     identity.files.push_back(
@@ -98,8 +98,9 @@ Identity IdentityWithoutFiles() {
 
 Identity IdentityOfProgram(const std::string& program) {
   Identity identity = IdentityWithoutFiles();
-  const char* const folders = std::getenv("LD_LIBRARY_PATH");
-  identity.files = LibrariesOf(program, folders == nullptr ? "" : folders, kShownOfPrograms);
+  const char* const directories = std::getenv("LD_LIBRARY_PATH");
+  identity.files =
+      LibrariesOf(program, directories == nullptr ? "" : directories, kShownOfPrograms);
   identity.files.insert(identity.files.begin(), {.role = "program", .path = program});
   AddVersionsAndHashes(identity.files);
   return identity;
@@ -113,8 +114,8 @@ Identity IdentityOf(const TestSetup& setup, bool live) {
     return identity;
   }
   files.push_back({.role = "libcmap", .path = setup.library.path});
-  const std::string folder = std::filesystem::path(setup.library.path).parent_path();
-  for (FileIdentity& file : LibrariesOf(setup.library.path, folder)) {
+  const std::string directory = std::filesystem::path(setup.library.path).parent_path();
+  for (FileIdentity& file : LibrariesOf(setup.library.path, directory)) {
     files.push_back(std::move(file));
   }
   if (!setup.service_command.empty()) {

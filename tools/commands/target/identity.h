@@ -27,8 +27,8 @@ inline namespace tools {
 
 // With an absolute path, and without a version.
 [[nodiscard]] FileIdentity HashedFile(const std::string& role, const std::string& path);
-// A daemon, and the libraries of the cluster stack that it loads from `folders` or the system.
-void AddDaemon(const std::string& role, const std::string& path, const std::string& folders,
+// A daemon, and the libraries of the cluster stack that it loads from `directories` or the system.
+void AddDaemon(const std::string& role, const std::string& path, const std::string& directories,
                Identity& identity);
 // The program that a shell command starts, and the files among its arguments, such as a script.
 [[nodiscard]] std::vector<FileIdentity> FilesOfCommand(const std::string& command);

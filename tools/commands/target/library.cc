@@ -31,12 +31,12 @@ constexpr std::string_view kName = "libcmap.so.4";
 constexpr std::string_view kLinker = "/lib64/ld-linux-x86-64.so.2";
 constexpr std::string_view kLibqb[] = {"libqb"};
 
-constexpr std::array<std::string_view, 6> kStandardFolders = {"/lib/x86_64-linux-gnu",
-                                                              "/usr/lib/x86_64-linux-gnu",
-                                                              "/usr/local/lib",
-                                                              "/lib64",
-                                                              "/usr/lib64",
-                                                              "/usr/lib"};
+constexpr std::array<std::string_view, 6> kStandardDirectories = {"/lib/x86_64-linux-gnu",
+                                                                  "/usr/lib/x86_64-linux-gnu",
+                                                                  "/usr/local/lib",
+                                                                  "/lib64",
+                                                                  "/usr/lib64",
+                                                                  "/usr/lib"};
 
 // The linker's cache: "\tlibcmap.so.4 (libc6,x86-64) => /lib/x86_64-linux-gnu/libcmap.so.4".
 std::optional<std::string> InLinkerCache() {
@@ -187,11 +187,11 @@ std::string PathOfLine(std::string_view line, std::string_view name) {
 
 }  // namespace
 
-std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::string& folders,
+std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::string& directories,
                                            std::span<const std::string_view> names) {
   std::vector<LinkedLibrary> found;
   const auto listed =
-      OutputOf({std::string(kLinker), "--list", file}, {"LD_LIBRARY_PATH=" + folders});
+      OutputOf({std::string(kLinker), "--list", file}, {"LD_LIBRARY_PATH=" + directories});
   if (!listed) return found;
   for (const std::string_view name : names) {
     std::istringstream lines(*listed);
@@ -232,14 +232,14 @@ std::string FileSha256(const std::string& path) {
 
 ErrorOr<std::string> FindLibcmap() {
   const char* const variable = std::getenv("LD_LIBRARY_PATH");
-  for (std::string_view folders = variable == nullptr ? "" : variable; !folders.empty();) {
-    const std::string_view folder = TakeTo(folders, ":;");
-    std::string path = std::string(folder) + "/" + std::string(kName);
-    if (!folder.empty() && IsFile(path)) return path;
+  for (std::string_view directories = variable == nullptr ? "" : variable; !directories.empty();) {
+    const std::string_view directory = TakeTo(directories, ":;");
+    std::string path = std::string(directory) + "/" + std::string(kName);
+    if (!directory.empty() && IsFile(path)) return path;
   }
   if (auto cached = InLinkerCache(); cached && IsFile(*cached)) return *cached;
-  for (const std::string_view folder : kStandardFolders) {
-    std::string path = std::string(folder) + "/" + std::string(kName);
+  for (const std::string_view directory : kStandardDirectories) {
+    std::string path = std::string(directory) + "/" + std::string(kName);
     if (IsFile(path)) return path;
   }
   return Error(
@@ -262,8 +262,8 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
   LibraryFile library = {path, Sha256Hex(*bytes), {}};
   if (!versioned) return library;
   std::vector<std::string> files = {path};
-  const std::string folder = std::filesystem::path(path).parent_path();
-  for (LinkedLibrary& libqb : LinkedLibraries(path, folder, kLibqb)) {
+  const std::string directory = std::filesystem::path(path).parent_path();
+  for (LinkedLibrary& libqb : LinkedLibraries(path, directory, kLibqb)) {
     files.push_back(std::move(libqb.path));
   }
   const std::vector<std::string> versions = PackageVersions(files);

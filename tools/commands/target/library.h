@@ -28,9 +28,9 @@ struct LinkedLibrary {
 };
 
 // Returns the libraries with these names that the dynamic linker would load with `file`, in the
-// order of `names`. `folders` is the LD_LIBRARY_PATH. Loads nothing into this process.
+// order of `names`. `directories` is the LD_LIBRARY_PATH. Loads nothing into this process.
 [[nodiscard]] std::vector<LinkedLibrary> LinkedLibraries(const std::string& file,
-                                                         const std::string& folders,
+                                                         const std::string& directories,
                                                          std::span<const std::string_view> names);
 
 // Where the dynamic linker would find libcmap.so.4. The error says what to install.

@@ -46,8 +46,8 @@ std::string PathOptionWord(const std::string& name, const std::string& path) {
 // BASE/execroot/NAME/bazel-out/CONFIGURATION/bin/tools/cmapsim; BASE/DO_NOT_BUILD_HERE names the
 // sources.
 std::string SourcesOf(const std::string& built) {
-  constexpr std::string_view kFolder = "execroot";
-  const size_t base = built.rfind("/" + std::string(kFolder) + "/");
+  constexpr std::string_view kDirectory = "execroot";
+  const size_t base = built.rfind("/" + std::string(kDirectory) + "/");
   if (base == std::string::npos || built.find("/bin/external/", base) != std::string::npos)
     return {};
   return FirstLineOf(built.substr(0, base) + "/DO_NOT_BUILD_HERE");

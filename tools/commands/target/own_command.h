@@ -16,15 +16,15 @@ inline namespace tools {
 
 // An option of a printed command, after a blank: " --plan=a.yaml". Empty if `value` is empty.
 [[nodiscard]] std::string OptionWord(const std::string& name, const std::string& value);
-// The same with an absolute path, so that the command works in any folder.
+// The same with an absolute path, so that the command works in any directory.
 [[nodiscard]] std::string PathOptionWord(const std::string& name, const std::string& path);
 
 // The commit of cmapsim's sources; empty if it is unknown. It is only shown. tools/check gives it
 // in CMAPSIM_COMMIT, and tools/install in a file beside the command. For a command in Bazel's
-// output folder, git knows at which commit the sources were when the command was linked.
+// output directory, git knows at which commit the sources were when the command was linked.
 [[nodiscard]] std::string CommitOfBuild();
 
-// The folder of the sources from which Bazel made the file `built`. Empty if Bazel did not make it,
+// The directory of the sources from which Bazel made the file `built`. Empty if Bazel did not make it,
 // or if it is a part of another workspace.
 [[nodiscard]] std::string SourcesOf(const std::string& built);
 

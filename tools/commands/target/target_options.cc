@@ -81,10 +81,10 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
 
 namespace {
 
-// Replaces folders in the options by the daemon or library in them. The error lists the places that
+// Replaces directories in the options by the daemon or library in them. The error lists the places that
 // were searched.
 ErrorOr<void> ResolveTrees(TargetOptions& options) {
-  if (IsFolder(options.corosync)) {
+  if (IsDirectory(options.corosync)) {
     const BuildTree tree = LookIntoTree(options.corosync);
     if (tree.daemon.empty()) {
       return Error("--corosync=" + options.corosync +
@@ -93,14 +93,14 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
     }
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
     options.corosync = tree.daemon;
-    if (options.corosync_library_dir.empty()) options.corosync_library_dir = tree.folders;
+    if (options.corosync_library_dir.empty()) options.corosync_library_dir = tree.directories;
     if (options.library.empty() && !tree.library.empty()) {
       options.library = tree.library;
       said += ", library " + tree.library;
     }
     Inform(said);
   }
-  if (IsFolder(options.library)) {
+  if (IsDirectory(options.library)) {
     const BuildTree tree = LookIntoTree(options.library);
     if (tree.library.empty()) {
       return Error("--library=" + options.library +

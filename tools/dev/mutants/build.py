@@ -1,6 +1,6 @@
 """Builds mutants: compiles the changed file, and links it with the objects that Bazel has built.
 
-    overlay = Overlay(root, bin_folder, work_folder, SUBJECTS['service'])
+    overlay = Overlay(root, bin_directory, work_directory, SUBJECTS['service'])
     error = overlay.build(mutant)            # empty if it compiles
     subprocess.run([overlay.cmapsim, 'check', *overlay.arguments['pages']])
 
@@ -24,10 +24,10 @@ def places(text, lines):
     return found
 
 
-def precompile(root, folder, subject):
+def precompile(root, directory, subject):
     """Precompiles the standard library's headers, to save time. Returns the compiler options for them."""
-    header = folder / 'standard.h'
-    folder.mkdir(parents=True, exist_ok=True)
+    header = directory / 'standard.h'
+    directory.mkdir(parents=True, exist_ok=True)
     shutil.copy(root / 'tools/bazel/standard.h', header)
     subprocess.run(['g++', *OPTIONS, *subject.options, '-x', 'c++-header', header,
                     '-o', f'{header}.gch'], check=True)
@@ -73,26 +73,26 @@ SUBJECTS = {
     'service': Subject('sim/cmap', 'sim/host/worker', recorded=[]),
 }
 
-# The folder of Bazel's output in the arguments of a link.
+# The directory of Bazel's output in the arguments of a link.
 OUTPUT = 'bazel-out/k8-fastbuild/bin/'
 
 
 class Overlay:
-    """A folder like Bazel's output, but with a mutant in place of one file."""
+    """A directory like Bazel's output, but with a mutant in place of one file."""
 
-    def __init__(self, root, bin_folder, folder, subject, headers=()):
+    def __init__(self, root, bin_directory, directory, subject, headers=()):
         self.headers = headers  # the result of `precompile`
-        self.root, self.bin, self.folder, self.subject = root, bin_folder, folder, subject
-        self.target = folder / subject.target
-        self.cmapsim = folder / 'tools/cmapsim'
+        self.root, self.bin, self.directory, self.subject = root, bin_directory, directory, subject
+        self.target = directory / subject.target
+        self.cmapsim = directory / 'tools/cmapsim'
         names = {'root': root, 'target': self.target}
         self.arguments = {
             judge: [argument.format(**names) for argument in [*subject.arguments, *more]]
             for judge, more in subject.judged_by.items() if more is not None}
         self.links = self.link_arguments(names)
         for name in ('tools/cmapsim', 'sim/host/worker', subject.target):
-            (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            self.take((bin_folder / name).resolve(), folder / name)
+            (directory / name).parent.mkdir(parents=True, exist_ok=True)
+            self.take((bin_directory / name).resolve(), directory / name)
 
     @staticmethod
     def take(source, place):
@@ -105,8 +105,8 @@ class Overlay:
 
     def link_arguments(self, names):
         if self.subject.link:
-            folder, name = (self.bin / self.subject.target).parent, self.target.name
-            objects = sorted((folder / '_objs' / name).glob('*.o'))
+            directory, name = (self.bin / self.subject.target).parent, self.target.name
+            objects = sorted((directory / '_objs' / name).glob('*.o'))
             return [str(o) for o in objects] + [a.format(**names) for a in self.subject.link]
         recorded = (self.bin / f'{self.subject.target}-2.params').read_text().splitlines()
         at = recorded.index('-o')
@@ -119,7 +119,7 @@ class Overlay:
         if source is None:
             return 'its lines are gone; run tools/dev/mutants/list'
         name = mutant['file'].rsplit('/', 1)[1]
-        changed, compiled = self.folder / name, self.folder / 'mutant.o'
+        changed, compiled = self.directory / name, self.directory / 'mutant.o'
         changed.write_text(source)
         objects, theirs = f'{self.bin}/{self.subject.package}/_objs/', f'/{name[:-3]}.pic.o'
         links = [str(compiled) if a.startswith(objects) and a.endswith(theirs) else a

@@ -26,10 +26,10 @@ def wrong_libraries(root):
     return names['WRONG_LIBRARIES']
 
 
-def judged_clauses(folder: pathlib.Path) -> Iterator[str]:
+def judged_clauses(directory: pathlib.Path) -> Iterator[str]:
     """The ids of the clauses that a run judges. conformance/spec/clause.h describes the files."""
-    shared = load(folder / 'shared.yaml')
-    for path in sorted(folder.glob('*.yaml')):
+    shared = load(directory / 'shared.yaml')
+    for path in sorted(directory.glob('*.yaml')):
         for entry in load(path).get('clauses', []):
             for row in shared[entry['shared']] if 'shared' in entry else entry.get('each', [{}]):
                 clause = {**entry, **row}

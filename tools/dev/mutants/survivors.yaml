@@ -22,7 +22,7 @@ equivalent:
   handles.Add.operator.825a604f: Checks need only differ, and they do.
   socket_transport.Send.operator.bd2c15b4: Both errnos become CS_ERR_LIBRARY.
   socket_transport.Receive.constant.baf4df48: The service writes nothing into the stream, so that only its end makes it ready.
-  ring_transport.~RingTransport.constant.95678c0e: All names are in one folder.
+  ring_transport.~RingTransport.constant.95678c0e: All names are in one directory.
   # The change has an effect only if the service sends an invalid message.
   socket_transport.NextEvent.operator.8c2b827d: Every event is longer than its head, and states its size.
   socket_transport.Receive.operator.21289dbc: Every reply is longer than its head.
@@ -32,7 +32,7 @@ equivalent:
   messages.Answers.operator.d01db36f: Every reply states its size, and has a code.
   messages.Answers.deletion.73232c7a: Every reply states its size, and has a code.
   transport.IsOfConnection.operator.cbaeda72: Every name that the service gives is of a connection.
-  transport.RemoveFolderOf.deletion.115f4e8a: Every name that the service gives is of a connection.
+  transport.RemoveDirectoryOf.deletion.115f4e8a: Every name that the service gives is of a connection.
   setup.constants.constant.1c4ab7c3: The service refuses what is sent now, with the same error.
   setup.MakeAddress.deletion.96433623: The service gives names that fit.
   messages.PutValueLength.constant.ccbac7ab: corosync looks at no byte behind the last field of a request.

@@ -101,8 +101,8 @@ class ResultsTest(unittest.TestCase):
         target = {'cases': 7, 'trouble': None,
                   'ids': [{'id': 'known', 'expected': True, 'fixed_plans': []},
                           {'id': 'new', 'expected': False, 'fixed_plans': ['a.yaml']}]}
-        with tempfile.TemporaryDirectory() as folder:
-            path = pathlib.Path(folder, 'results.jsonl')
+        with tempfile.TemporaryDirectory() as directory:
+            path = pathlib.Path(directory, 'results.jsonl')
             for daemon, status in checks:
                 results.append(path, results.result_of(daemon, None, status, target))
             daemons = [WRONG, HARMLESS]

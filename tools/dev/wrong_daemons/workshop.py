@@ -72,7 +72,7 @@ class Workshop:
         self.objects = self.directory / 'objects'
 
     def prepare(self) -> None:
-        """Does what an earlier call has not done. A folder gets its name when it is complete."""
+        """Does what an earlier call has not done. A directory gets its name when it is complete."""
         demand_packages()
         if not self.source.exists():
             print(f'getting the source package into {self.directory}', file=sys.stderr)
@@ -101,16 +101,16 @@ class Workshop:
 
     def reached_lines(self, cmapsim: pathlib.Path, files: list[str]) -> dict[str, set[int]]:
         """Those of these files of the daemon that a default `check --cluster` executes."""
-        folder = self._empty('coverage')
+        directory = self._empty('coverage')
         for file in files:
-            self._compile(self.source / 'exec' / file, folder, '-O0', '--coverage')
-        self._link(folder, '--coverage')
+            self._compile(self.source / 'exec' / file, directory, '-O0', '--coverage')
+        self._link(directory, '--coverage')
         # Its findings do not matter here.
         subprocess.run([cmapsim, 'check', '--cluster', '--corosync=./corosync', '--shrink-runs=0'],
-                       cwd=folder, check=False, capture_output=True)
+                       cwd=directory, check=False, capture_output=True)
         reached = {}
         for file in files:
-            report = json.loads(run(folder, 'gcov', '--json-format', '--stdout', file))
+            report = json.loads(run(directory, 'gcov', '--json-format', '--stdout', file))
             reached[file] = {line['line_number'] for part in report['files'] if part['file'] == file
                              for line in part['lines'] if line['count'] > 0}
             if not reached[file]:
@@ -150,32 +150,32 @@ class Workshop:
     def _make_daemon(self, daemon: Daemon | Mutant) -> pathlib.Path:
         text = self._changed(daemon, self.source / 'exec')
         name = f'built/{daemon.name}'
-        folder = self.directory / name
-        file, program = folder / daemon.file, folder / 'corosync'
+        directory = self.directory / name
+        file, program = directory / daemon.file, directory / 'corosync'
         if program.exists() and file.exists() and file.read_text() == text:
             return program
         self._empty(name)
         file.write_text(text)
-        self._compile(file, folder)
-        return self._link(folder)
+        self._compile(file, directory)
+        return self._link(directory)
 
-    def _link(self, folder: pathlib.Path, *options: str) -> pathlib.Path:
-        """With the objects of the folder in place of the genuine ones."""
-        objects = [folder / one.name if (folder / one.name).exists() else one
+    def _link(self, directory: pathlib.Path, *options: str) -> pathlib.Path:
+        """With the objects of the directory in place of the genuine ones."""
+        objects = [directory / one.name if (directory / one.name).exists() else one
                    for one in sorted(self.objects.glob('*.o'))]
-        run(folder, 'gcc', '-pthread', *options, '-o', 'linked', *objects, *self._flags('--libs'))
-        return (folder / 'linked').rename(folder / 'corosync')
+        run(directory, 'gcc', '-pthread', *options, '-o', 'linked', *objects, *self._flags('--libs'))
+        return (directory / 'linked').rename(directory / 'corosync')
 
     def _empty(self, name: str) -> pathlib.Path:
-        folder = self.directory / name
-        shutil.rmtree(folder, ignore_errors=True)
-        folder.mkdir(parents=True)
-        return folder
+        directory = self.directory / name
+        shutil.rmtree(directory, ignore_errors=True)
+        directory.mkdir(parents=True)
+        return directory
 
     def _fetch(self, package: str, to: pathlib.Path) -> None:
         apt = self._empty('apt')
-        for folder in ('lists/partial', 'cache', 'parts'):
-            (apt / folder).mkdir(parents=True)
+        for directory in ('lists/partial', 'cache', 'parts'):
+            (apt / directory).mkdir(parents=True)
         (apt / 'sources.list').write_text(source_entries(apt))
         # The machine's hooks of an update would work on the machine's own cache.
         (apt / 'apt.conf').write_text(f'''\
@@ -208,16 +208,16 @@ Dir::Cache "{apt}/cache";
         run(self.source, './configure', '--prefix=/usr', '--sysconfdir=/etc',
             '--localstatedir=/var', '--with-logdir=/var/log/corosync',
             '--disable-dependency-tracking')
-        folder = self._empty('objects.partial')
+        directory = self._empty('objects.partial')
         for file in [*self.source.glob('exec/*.c'), *self.source.glob('common_lib/*.c')]:
             if file.name not in OPTIONAL:
-                self._compile(file, folder)
-        folder.rename(self.objects)
+                self._compile(file, directory)
+        directory.rename(self.objects)
 
-    def _compile(self, file: pathlib.Path, folder: pathlib.Path, *options: str) -> None:
+    def _compile(self, file: pathlib.Path, directory: pathlib.Path, *options: str) -> None:
         # By its bare name: corosync finds the subsystem of a log line by __FILE__.
         run(file.parent, 'gcc', '-O1', *options, *self.compiler_options(), '-c', file.name,
-            '-o', folder / f'{file.stem}.o')
+            '-o', directory / f'{file.stem}.o')
 
     def _flags(self, kind: str) -> list[str]:
         return run(self.directory, 'pkg-config', kind, 'libqb', 'libknet').split()

@@ -50,7 +50,7 @@ says 'did you mean "cmap_dispatch.one"'
 refuses check --clause='no.such.*'
 refuses check --clause='cmap_[get'
 says '--clause=cmap_[get: bad glob at column 6: no "]" closes the set'
-refuses check --output="$work/no/such/folder/file"
+refuses check --output="$work/no/such/directory/file"
 says 'No such file or directory'
 refuses check --output="$work"
 refuses check --expectations="$work/none.yaml"
@@ -246,7 +246,7 @@ call 0 check "${small[@]}" "$clause"
 prints 'libcmap, simulated, shm: conforms'
 [[ -z $err || $err == 'libcmap, simulated, shm ...' ]] || fail "$last" 'expected the target alone on standard error' "$err"
 [[ $out != *$'\x1b'* ]] || fail "$last" 'colours where there is no terminal'
-[[ ! -e cmapsim-findings ]] || fail "$last" 'a folder of findings without a finding'
+[[ ! -e cmapsim-findings ]] || fail "$last" 'a directory of findings without a finding'
 
 # The last line is the result for all targets. If options limited the check, it says what was left
 # out.
@@ -267,7 +267,7 @@ call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so"
 says '.handle_identifies by '
 prints 'cmap_initialize.handle_identifies: fails in '
 ends_with 'does not conform: * clauses: *'
-[[ -d cmapsim-findings ]] || fail "$last" 'no folder of findings'
+[[ -d cmapsim-findings ]] || fail "$last" 'no directory of findings'
 plan=$(find cmapsim-findings -name '*.cmap_initialize.handle_identifies.yaml' | head -n 1)
 index=$(find cmapsim-findings -name index.txt)
 grep -q '^again: cmapsim check --library=' "$index" || fail "$last" "no command in $index"

@@ -5,7 +5,7 @@ set -uo pipefail
 
 root=$PWD
 home="${TEST_TMPDIR:?}/it's a \"home\""
-# In a test of Bazel, cmapsim prints no paths of the test's folder.
+# In a test of Bazel, cmapsim prints no paths of the test's directory.
 unset TEST_TMPDIR TEST_UNDECLARED_OUTPUTS_DIR
 mkdir -p "$home/bin" "$home/elsewhere"
 ln -s "$root/tools/cmapsim" "$home/bin/cmapsim"
@@ -25,7 +25,7 @@ printf 'target: none\nknown: []\n' >"nothing's known.yaml"
 failures=0
 count=0
 
-# runs PLACE COMMAND: the command, which PLACE printed, does what it is for, from any folder.
+# runs PLACE COMMAND: the command, which PLACE printed, does what it is for, from any directory.
 runs() {
   local status=0
   count=$((count + 1))

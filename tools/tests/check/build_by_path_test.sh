@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests checks of a build of corosync that is not installed: libraries in a folder of their own,
-# with their own libqb, and a daemon. cmapsim must use the folder's files, and must interpose their
+# Tests checks of a build of corosync that is not installed: libraries in a directory of their own,
+# with their own libqb, and a daemon. cmapsim must use the directory's files, and must interpose their
 # calls too.
 set -uo pipefail
 
@@ -16,12 +16,12 @@ if [[ -z $installed ]]; then
 fi
 libraries=$(dirname "$installed")
 
-# build FOLDER: copies the libraries that `make` would leave there, and libqb.
+# build DIRECTORY: copies the libraries that `make` would leave there, and libqb.
 build() {
   mkdir -p "$work/$1"
   cp -L "$libraries"/libcmap.so.4 "$libraries"/libcorosync_common.so.4 "$libraries"/libqb.so.100 "$work/$1/"
 }
-# Renames the folder's libqb. So no other library uses it, as if it were linked statically. Both
+# Renames the directory's libqb. So no other library uses it, as if it were linked statically. Both
 # names have the same length, so that the files stay valid.
 with_own_libqb() {
   build "$1"
@@ -45,19 +45,19 @@ for plan in "$plans/scenarios/whole.yaml" "$plans/scenarios/event-after-a-day.ya
 done
 
 small=(check --service=sim --cases=50 --shrink-seconds=0)
-for folder in shared own; do
-  call 0 "${small[@]}" --library="$work/$folder/libcmap.so.4"
+for directory in shared own; do
+  call 0 "${small[@]}" --library="$work/$directory/libcmap.so.4"
   ! grep -q 'not in the table' "$work/err" || fail "$last" "$(<"$work/err")"
 done
-# A file name without a folder means the current folder.
+# A file name without a directory means the current directory.
 (cd "$work/own" && "$cmapsim" "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library=libcmap.so.4 >/dev/null 2>&1) ||
   fail 'a bare name' 'is not found'
 
-# cmapsim uses the folder's libqb: with a broken one, the check fails.
-for folder in shared own; do
-  cp -r "$work/$folder" "$work/$folder-broken"
-  echo 'no library' | tee "$work/$folder-broken/"libq?.so.100 >/dev/null
-  call 2 "${small[@]}" --transport=shm --library="$work/$folder-broken/libcmap.so.4"
+# cmapsim uses the directory's libqb: with a broken one, the check fails.
+for directory in shared own; do
+  cp -r "$work/$directory" "$work/$directory-broken"
+  echo 'no library' | tee "$work/$directory-broken/"libq?.so.100 >/dev/null
+  call 2 "${small[@]}" --transport=shm --library="$work/$directory-broken/libcmap.so.4"
   says libq
 done
 
@@ -74,8 +74,8 @@ if ! "$cmapsim" "${live[@]}" >/dev/null 2>"$work/err" && grep -q '^cmapsim: --se
   echo "SKIPPED: live: $(<"$work/err")"
   finish
 fi
-for folder in shared own; do
-  call 0 "${live[@]}" --library="$work/$folder/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
+for directory in shared own; do
+  call 0 "${live[@]}" --library="$work/$directory/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
     --corosync-library-dir="$work/daemon" --format=json
   grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
 done

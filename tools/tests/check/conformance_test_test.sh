@@ -12,7 +12,7 @@ corosync=$TEST_SRCDIR/system/sbin/corosync
 mapfile -t own < <(env | sed -n 's/^\(TEST[A-Z_]*\|XML_OUTPUT_FILE\|GTEST[A-Z_]*\)=.*/\1/p')
 unset "${own[@]}"
 
-# in_bazel STATUS [NAME=VALUE...] [OPTION...]: in a folder of its own, $dir.
+# in_bazel STATUS [NAME=VALUE...] [OPTION...]: in a directory of its own, $dir.
 in_bazel() {
   local expected=$1
   shift

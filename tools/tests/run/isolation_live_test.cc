@@ -218,9 +218,9 @@ class Client {
   [[nodiscard]] std::string File() const {
     std::string path;
     while (path.empty()) {
-      for (const auto& folder : std::filesystem::directory_iterator("/dev/shm")) {
-        if (folder.path().string().find(part_of_names_) == std::string::npos) continue;
-        for (const auto& file : std::filesystem::directory_iterator(folder.path())) {
+      for (const auto& directory : std::filesystem::directory_iterator("/dev/shm")) {
+        if (directory.path().string().find(part_of_names_) == std::string::npos) continue;
+        for (const auto& file : std::filesystem::directory_iterator(directory.path())) {
           if (file.path().string().ends_with("-header")) path = file.path();
         }
       }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that the same program and plan give the same trace and the same system calls: runs each
-# program of a table many times, from two folders, and half of the times on a busy machine.
+# program of a table many times, from two directories, and half of the times on a busy machine.
 #
 #   bazel run //tools/tests:repeats -- 50               # 50 runs of each program; the test has 4
 #   bazel run //tools/tests:repeats -- 100 corosync     # real programs beside the real corosync, as
@@ -39,7 +39,7 @@ table="
 --seed=1 make -j4 -f $scripts/jobs.mk
 --plan=$scripts/cluster.yaml corosync-notifyd -f -o
 --corosync corosync-quorumtool -s
---seed=1 $programs/folders"
+--seed=1 $programs/directories"
 until=10d least=15
 if [[ ${2-} == corosync ]]; then
   until=5s least=2
@@ -60,8 +60,8 @@ for ((i = 0; i < 2 * $(nproc); ++i)); do
   busy+=($!)
   disown
 done
-mkdir -p "$work/0" "$work/1/a deeper folder"
-folders=("$work/0" "$work/1/a deeper folder")
+mkdir -p "$work/0" "$work/1/a deeper directory"
+directories=("$work/0" "$work/1/a deeper directory")
 
 count=0 differing=0 tried=0
 while read -r option program arguments; do
@@ -74,13 +74,13 @@ while read -r option program arguments; do
   rm -f "$work"/*.log
   for ((run = 0; run < runs; ++run)); do
     if ((2 * run < runs)); then kill -STOP "${busy[@]}"; else kill -CONT "${busy[@]}"; fi
-    # Programs ask for their folder, so each folder has a log of its own.
+    # Programs ask for their directory, so each directory has a log of its own.
     log=$work/$((run % 2)).log
     options=(--until="$until" --trace="$work/trace" "$option")
     [[ $option != --config=* ]] || options+=(--corosync)
     if [[ -e $log ]]; then options+=(--same-as="$log"); else options+=(--world-log="$log"); fi
     # shellcheck disable=SC2086 # the arguments are words
-    (cd "${folders[run % 2]}" && exec "$cmapsim" run "${options[@]}" -- "$program" $arguments) \
+    (cd "${directories[run % 2]}" && exec "$cmapsim" run "${options[@]}" -- "$program" $arguments) \
       >/dev/null 2>"$work/err" </dev/null
     if [[ ! -s $work/trace ]]; then
       echo "no trace of $program $arguments: $(<"$work/err")"

@@ -120,7 +120,7 @@ prints_just $'posix_spawn: exit 0\nposix_spawn: ENOENT\nposix_spawnp: EAGAIN\npo
 # shellcheck disable=SC2016 # the program's own shell expands it
 run 0 -- bash -c 'echo ${#1}' bash "$(printf '%100000d' 7)"
 prints_just 100000
-# Folders and programs that the caller has in /dev/shm stay.
+# Directories and programs that the caller has in /dev/shm stay.
 shm=$(mktemp -d /dev/shm/cmapsim-run-test-XXXXXX)
 cp /usr/bin/true "$shm/program"
 (cd "$shm" && echo 'cmapsim: 1' >plan.yaml && "$cmapsim" run --plan="$shm/plan.yaml" --trace="$shm/trace" -- ./program) \

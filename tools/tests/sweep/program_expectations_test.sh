@@ -44,7 +44,7 @@ sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
 echo 'knwon: []' >>"$work/expected.yaml"
 sweep 2 'unknown field "knwon"' --expectations="$work/expected.yaml" -- $wrong
 
-# --- a folder of findings can be its own baseline, again and again
+# --- a directory of findings can be its own baseline, again and again
 sweep 1 '1 finding' -- $wrong
 faults='host.clock*' sweep 0 'no finding' -- $wrong
 [[ -n $(compgen -G "$work/findings/set_unchecked_wrong/lost-change-*") ]] ||

@@ -74,11 +74,11 @@ sweep 0 'no finding' --faults='service[ .][pk]*' --pairs -- $clients/watcher_rig
 sweep 1 '1 finding' --faults='service.*' -- $clients/set_unchecked_wrong
 prints 'finding: lost change'
 prints ': complete'
-folder=$(echo "$work"/findings/set_unchecked_wrong/lost-change-*)
+directory=$(echo "$work"/findings/set_unchecked_wrong/lost-change-*)
 for file in finding.txt plan.yaml output.diff trace.txt; do
-  [[ -s $folder/$file ]] || fail "$folder" "there is no $file"
+  [[ -s $directory/$file ]] || fail "$directory" "there is no $file"
 done
-run 0 --plan="$folder/plan.yaml" -- $clients/set_unchecked_wrong
+run 0 --plan="$directory/plan.yaml" -- $clients/set_unchecked_wrong
 
 # --- fuzz makes the same runs from the same seed, whatever --jobs is, and continues from its corpus
 for jobs in 1 3; do

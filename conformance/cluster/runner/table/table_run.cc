@@ -241,7 +241,7 @@ class TableRun {
   }
 
   [[nodiscard]] std::string PathOf(const RowRuns& runs) const {
-    return settings_.folder + "/" + runs.file;
+    return settings_.directory + "/" + runs.file;
   }
   [[nodiscard]] std::string ReplayOf(const std::string& path) const {
     return OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");

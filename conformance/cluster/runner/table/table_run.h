@@ -18,7 +18,7 @@ struct TableSettings {
   int64_t runs = 0;  // of each row that is repeated; 0: the default
   int rings = 1;
   bool finds_margins = false;
-  std::string folder = {};  // for the plans and the traces
+  std::string directory = {};  // for the plans and the traces
   PlanSource source = {};
 };
 

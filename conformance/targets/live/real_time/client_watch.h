@@ -21,7 +21,7 @@ struct ProcessState {
   int64_t wakeups = 0;  // voluntary context switches: each ended a sleep
   int64_t threads = 0;
 };
-// `proc_id` is its folder in /proc; see OwnProcId.
+// `proc_id` is its directory in /proc; see OwnProcId.
 [[nodiscard]] ProcessState ReadProcess(pid_t proc_id);
 
 // The call that a process sleeps in.

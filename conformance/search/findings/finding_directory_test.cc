@@ -1,4 +1,4 @@
-#include "conformance/search/findings/finding_folder.h"
+#include "conformance/search/findings/finding_directory.h"
 
 #include <gtest/gtest.h>
 
@@ -14,18 +14,18 @@ namespace fs = std::filesystem;
 class FindingIndex : public testing::Test {
  protected:
   FindingIndex() {
-    fs::remove_all(folder_);
-    fs::create_directories(folder_ / "target");
+    fs::remove_all(directory_);
+    fs::create_directories(directory_ / "target");
   }
 
-  void Touch(const std::string& name) const { std::ofstream(folder_ / name) << "x"; }
-  [[nodiscard]] bool Has(const std::string& name) const { return fs::exists(folder_ / name); }
+  void Touch(const std::string& name) const { std::ofstream(directory_ / name) << "x"; }
+  [[nodiscard]] bool Has(const std::string& name) const { return fs::exists(directory_ / name); }
 
-  const fs::path folder_ = fs::path(testing::TempDir()) / "finding_folder_test";
+  const fs::path directory_ = fs::path(testing::TempDir()) / "finding_directory_test";
 };
 
-TEST_F(FindingIndex, NamesAFolderByLibraryAndSeed) {
-  EXPECT_EQ(FindingFolderOf("f", "641b48ef71de551d", 7), "f/641b48ef71de-seed-7");
+TEST_F(FindingIndex, NamesADirectoryByLibraryAndSeed) {
+  EXPECT_EQ(FindingDirectoryOf("f", "641b48ef71de551d", 7), "f/641b48ef71de-seed-7");
 }
 
 TEST_F(FindingIndex, ClearsWhatAnEarlierCheckFound) {
@@ -33,8 +33,8 @@ TEST_F(FindingIndex, ClearsWhatAnEarlierCheckFound) {
   Touch("target/a.trace");
   Touch("target/a.c");
   Touch("target/mine.txt");
-  ASSERT_TRUE(WriteFindingIndex(folder_, "head", {"cmap_dec: target/a.yaml"}));
-  ASSERT_TRUE(ClearFindings(folder_));
+  ASSERT_TRUE(WriteFindingIndex(directory_, "head", {"cmap_dec: target/a.yaml"}));
+  ASSERT_TRUE(ClearFindings(directory_));
   EXPECT_FALSE(Has("target/a.yaml"));
   EXPECT_FALSE(Has("target/a.trace"));
   EXPECT_FALSE(Has("target/a.c"));
@@ -44,13 +44,13 @@ TEST_F(FindingIndex, ClearsWhatAnEarlierCheckFound) {
 
 TEST_F(FindingIndex, TouchesNothingWithoutAnIndex) {
   Touch("target/a.yaml");
-  ASSERT_TRUE(ClearFindings(folder_));
+  ASSERT_TRUE(ClearFindings(directory_));
   EXPECT_TRUE(Has("target/a.yaml"));
-  EXPECT_TRUE(ClearFindings(folder_ / "not there"));
+  EXPECT_TRUE(ClearFindings(directory_ / "not there"));
 }
 
 TEST_F(FindingIndex, IsNotWrittenWithoutAFinding) {
-  ASSERT_TRUE(WriteFindingIndex(folder_, "head", {}));
+  ASSERT_TRUE(WriteFindingIndex(directory_, "head", {}));
   EXPECT_FALSE(Has("index.txt"));
 }
 

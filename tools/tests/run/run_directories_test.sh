@@ -1,29 +1,29 @@
 #!/usr/bin/env bash
-# Tests folders in the virtual /dev/shm: a program that uses them in every way gets the same results
+# Tests directories in the virtual /dev/shm: a program that uses them in every way gets the same results
 # as from the kernel.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
-folders=fixtures/programs/folders
+directories=fixtures/programs/directories
 
 # Other tests have worlds at the same time.
 in_shm() { find /dev/shm -mindepth 1 -maxdepth 1 ! -name 'cmapsim-??????' | sort; }
 before=$(in_shm)
-"$folders" >"$work/native" || fail "$folders" "exit status $?"
-(($(wc -l <"$work/native") > 150)) || fail "$folders" 'prints too little'
-twice 0 -- $folders
+"$directories" >"$work/native" || fail "$directories" "exit status $?"
+(($(wc -l <"$work/native") > 150)) || fail "$directories" 'prints too little'
+twice 0 -- $directories
 same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
-grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$folders" "$(tail -n 2 "$work/first")"
-[[ $(in_shm) == "$before" ]] || fail "$folders" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
+grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$directories" "$(tail -n 2 "$work/first")"
+[[ $(in_shm) == "$before" ]] || fail "$directories" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
 
 # Each call of the program fails once. The fault must strike, and two runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')
 for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlink open stat; do
-  grep -qx "$call" <<<"$calls" || fail "$folders" "does not call $call"
+  grep -qx "$call" <<<"$calls" || fail "$directories" "does not call $call"
   printf 'cmapsim: 1\nfaults: [{fault: host.%s.errno, errno: EACCES, nth: 2}]\n' "$call" >"$work/call.yaml"
   for trace in call again; do
-    "$cmapsim" run --trace="$work/$trace" --plan="$work/call.yaml" -- $folders >"$work/out" 2>"$work/err" </dev/null
+    "$cmapsim" run --trace="$work/$trace" --plan="$work/call.yaml" -- $directories >"$work/out" 2>"$work/err" </dev/null
   done
   grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault did not strike'
   ! cmp -s "$work/native" "$work/out" || fail "$call" 'the program did not notice'

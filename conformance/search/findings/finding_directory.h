@@ -1,13 +1,13 @@
-// The folder of a check's findings. It has the plan that failed as it was drawn, and the smallest
+// The directory of a check's findings. It has the plan that failed as it was drawn, and the smallest
 // plan that fails in the same way. The head of each plan says what it shows and how to run it
 // again. An index lists the findings, their files and the command.
 //
-//   FindingFolder folder(FindingFolderOf("cmapsim-findings", sha256, seed), info, seed);
+//   FindingDirectory directory(FindingDirectoryOf("cmapsim-findings", sha256, seed), info, seed);
 //   CaseFinding finding(property, failing);
-//   auto written = folder.WriteDrawn(finding, plan);       // sets finding.path
+//   auto written = directory.WriteDrawn(finding, plan);       // sets finding.path
 //   written = WriteBeside(finding, ".trace", trace);
 //
-// The first file creates the folder. File names depend only on target, property, clause and case.
+// The first file creates the directory. File names depend only on target, property, clause and case.
 #pragma once
 
 #include <cstdint>
@@ -36,10 +36,10 @@ struct CaseFinding : Finding {
   Failing failing;
 };
 
-class FindingFolder {
+class FindingDirectory {
  public:
-  FindingFolder(std::string folder, const TargetInfo& target, uint64_t seed)
-      : folder_(std::move(folder)), target_(target), seed_(seed) {}
+  FindingDirectory(std::string directory, const TargetInfo& target, uint64_t seed)
+      : directory_(std::move(directory)), target_(target), seed_(seed) {}
 
   [[nodiscard]] ErrorOr<void> WriteDrawn(CaseFinding& finding, const Plan& plan) const;
   // `reproduced`: whether it failed in the same way when it was run once more.
@@ -50,7 +50,7 @@ class FindingFolder {
   [[nodiscard]] ErrorOr<void> Write(CaseFinding& finding, const std::string& which,
                                     const std::string& text) const;
 
-  std::string folder_;
+  std::string directory_;
   const TargetInfo& target_;
   uint64_t seed_;
 };
@@ -61,15 +61,15 @@ class FindingFolder {
 
 // "cmapsim-findings/641b48ef71de-seed-1". The name has the library's hash and the seed, so that
 // checks of other builds keep their findings.
-[[nodiscard]] std::string FindingFolderOf(const std::string& folder,
-                                          const std::string& library_sha256, uint64_t seed);
+[[nodiscard]] std::string FindingDirectoryOf(const std::string& directory,
+                                             const std::string& library_sha256, uint64_t seed);
 
 // Removes the plans, traces and programs of an earlier check, and its index. Removes nothing from a
-// folder without an index, because no check made that folder.
-[[nodiscard]] ErrorOr<void> ClearFindings(const std::string& folder);
+// directory without an index, because no check made that directory.
+[[nodiscard]] ErrorOr<void> ClearFindings(const std::string& directory);
 
 // `head`: what was checked; `lines`: one for each finding. Without a finding nothing is written.
-[[nodiscard]] ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& head,
+[[nodiscard]] ErrorOr<void> WriteFindingIndex(const std::string& directory, const std::string& head,
                                               const std::vector<std::string>& lines);
 
 }  // namespace search

@@ -1,4 +1,4 @@
-#include "conformance/search/findings/finding_folder.h"
+#include "conformance/search/findings/finding_directory.h"
 
 #include <array>
 #include <filesystem>
@@ -25,9 +25,9 @@ bool IsOurs(const fs::path& path) {
 
 }  // namespace
 
-ErrorOr<void> FindingFolder::Write(CaseFinding& finding, const std::string& which,
-                                   const std::string& text) const {
-  const std::string path = folder_ + "/" + FileNameOf(target_.name) + "/" +
+ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& which,
+                                      const std::string& text) const {
+  const std::string path = directory_ + "/" + FileNameOf(target_.name) + "/" +
                            FileNameOf(finding.property) + "." + which + ".yaml";
   const Observation& seen = finding.failing.seen;
   FindingFacts facts = {{"clause", finding.id}};
@@ -48,12 +48,12 @@ ErrorOr<void> FindingFolder::Write(CaseFinding& finding, const std::string& whic
   return written;
 }
 
-ErrorOr<void> FindingFolder::WriteDrawn(CaseFinding& finding, const Plan& plan) const {
+ErrorOr<void> FindingDirectory::WriteDrawn(CaseFinding& finding, const Plan& plan) const {
   return Write(finding, "case-" + std::to_string(finding.failing.case_index), FormatPlan(plan));
 }
 
-ErrorOr<void> FindingFolder::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
-                                         bool reproduced) const {
+ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
+                                            bool reproduced) const {
   FindingFacts facts = {{"shrunk", std::to_string(shrunk.accepted) + " times, by trying " +
                                        std::to_string(shrunk.tried) + " plans" +
                                        (shrunk.complete ? "" : ", then the time was up")}};
@@ -67,16 +67,16 @@ ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,
   return WriteFindingFile(fs::path(finding.path).replace_extension(extension), text);
 }
 
-std::string FindingFolderOf(const std::string& folder, const std::string& library_sha256,
-                            uint64_t seed) {
-  return folder + "/" + library_sha256.substr(0, kDigits) + "-seed-" + std::to_string(seed);
+std::string FindingDirectoryOf(const std::string& directory, const std::string& library_sha256,
+                               uint64_t seed) {
+  return directory + "/" + library_sha256.substr(0, kDigits) + "-seed-" + std::to_string(seed);
 }
 
-ErrorOr<void> ClearFindings(const std::string& folder) {
+ErrorOr<void> ClearFindings(const std::string& directory) {
   std::error_code error;
-  if (!fs::exists(fs::path(folder) / kIndex, error)) return {};
+  if (!fs::exists(fs::path(directory) / kIndex, error)) return {};
   std::vector<fs::path> old;
-  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, error)) {
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(directory, error)) {
     if (entry.is_regular_file(error) && IsOurs(entry.path())) old.push_back(entry.path());
   }
   for (const fs::path& path : old) {
@@ -88,12 +88,12 @@ ErrorOr<void> ClearFindings(const std::string& folder) {
   return {};
 }
 
-ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& head,
+ErrorOr<void> WriteFindingIndex(const std::string& directory, const std::string& head,
                                 const std::vector<std::string>& lines) {
   if (lines.empty()) return {};
   std::string text = head + "\n";
   for (const std::string& line : lines) text += line + "\n";
-  return WriteFileAtomically(fs::path(folder) / kIndex, text);
+  return WriteFileAtomically(fs::path(directory) / kIndex, text);
 }
 
 }  // namespace search
