@@ -83,8 +83,8 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
     const auto option = std::find_if(
         given.begin(), end, [](const std::string& word) { return word.starts_with(kCorpus); });
     if (option != end) {
-      const std::string trouble = CopyCorpus(option->substr(kCorpus.size()), corpus);
-      if (!trouble.empty()) return Error(trouble);
+      const std::string problem = CopyCorpus(option->substr(kCorpus.size()), corpus);
+      if (!problem.empty()) return Error(problem);
       *option = std::string(kCorpus) + corpus;
     } else {
       given.insert(given.begin(), std::string(kCorpus) + corpus);

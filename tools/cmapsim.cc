@@ -138,7 +138,7 @@ int Main(int argc, char** argv) {
   for (const Command& command : commands) {
     if (command.line->parsed()) return ExitStatusOf(command.run());
   }
-  return kTrouble;
+  return kProblem;
 }
 
 }  // namespace

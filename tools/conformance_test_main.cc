@@ -44,8 +44,8 @@ bool IsFlaky(const Result& result) {
 
 // Why the machine caused the failure, and not the library. Empty if it did not.
 std::string MachineFailure(const CheckOutcome& outcome) {
-  if (!outcome.trouble.empty()) return outcome.trouble;
-  if (outcome.status() != kTrouble) return {};
+  if (!outcome.problem.empty()) return outcome.problem;
+  if (outcome.status() != kProblem) return {};
   for (const TargetReport& report : outcome.reports) {
     const auto flaky = std::find_if(report.results.begin(), report.results.end(), IsFlaky);
     if (flaky != report.results.end()) {
@@ -74,7 +74,7 @@ int Run(CheckOptions& options) {
   if (const std::string failure = MachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
-  if (!outcome->trouble.empty()) return FailWith(outcome->trouble);
+  if (!outcome->problem.empty()) return FailWith(outcome->problem);
   return outcome->status();
 }
 

@@ -10,8 +10,8 @@ inline namespace cluster {
 namespace {
 
 // Each once, without its moment.
-std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
-  std::vector<ClusterStep> troubles;
+std::vector<ClusterStep> FaultStepsOf(const ClusterPlan& plan) {
+  std::vector<ClusterStep> faults;
   for (ClusterStep step : plan.steps) {
     if (step.has(StepRow::kIsCommand)) continue;
     step.after = step.wait = 0;
@@ -19,9 +19,9 @@ std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
     step.at = 0;
     step.nth = 1;
     step.settled = false;
-    if (std::ranges::find(troubles, step) == troubles.end()) troubles.push_back(step);
+    if (std::ranges::find(faults, step) == faults.end()) faults.push_back(step);
   }
-  return troubles;
+  return faults;
 }
 
 }  // namespace
@@ -34,7 +34,7 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
     step.status = -1;
     step.calls = WithoutExpectations(step.calls);
   }
-  const std::vector<ClusterStep> troubles = TroublesOf(plan);
+  const std::vector<ClusterStep> faults = FaultStepsOf(plan);
   std::vector<ClusterPlan> plans;
   int64_t last_step = -1;
   std::map<std::pair<int, Phase>, int> seen;  // since that step
@@ -46,12 +46,12 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
     if (event.kind != EventKind::kPhase || last_step < 0) continue;
     const auto phase = event.As<ev::Phase>().phase;
     const int nth = ++seen[{event.node, phase}];
-    for (ClusterStep trouble : troubles) {
-      trouble.when = phase;
-      trouble.at = Only(event.node);
-      trouble.nth = nth;
+    for (ClusterStep fault : faults) {
+      fault.when = phase;
+      fault.at = Only(event.node);
+      fault.nth = nth;
       std::vector<ClusterStep>& steps = plans.emplace_back(calm).steps;
-      steps.insert(steps.begin() + last_step + 1, std::move(trouble));
+      steps.insert(steps.begin() + last_step + 1, std::move(fault));
     }
   }
   return plans;

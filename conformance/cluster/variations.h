@@ -51,7 +51,7 @@ void DrawCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 // is the plan itself.
 [[nodiscard]] ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run);
 
-// The plan with the trouble of one of its steps once more: for each trouble, and for each phase
+// The plan with the fault of one of its steps once more: for each fault, and for each phase
 // that a node has entered in `baseline`, the plan's own run.
 [[nodiscard]] std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan,
                                                   const ClusterTrace& baseline);

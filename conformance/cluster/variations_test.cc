@@ -183,7 +183,7 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
 }
 
 // A finding is repeated from its text: that must be the plan that ran.
-TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
+TEST(DrawnClusters, AreTheirTextsAndHaveEveryFault) {
   std::set<Verb> verbs;
   std::string settings;
   int ordered = 0;
@@ -251,7 +251,7 @@ TEST(DrawnClusters, KeepTheUsersEndAndHaveOnlyTheChosenFaults) {
   }
 }
 
-TEST(SweptClusters, HaveEachTroubleAtEachPhase) {
+TEST(SweptClusters, HaveEachFaultAtEachPhase) {
   const ClusterPlan plan =
       Parsed("cmapsim: 1\nnodes: [a, b]\nsteps: [{cut: a}, {after: 9s, heal: all}]");
   const auto plans = SweptPlans(plan, {{},

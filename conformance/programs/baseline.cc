@@ -12,7 +12,7 @@
 #include "conformance/programs/statements.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"

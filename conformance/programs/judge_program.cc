@@ -14,8 +14,8 @@
 #include "conformance/programs/responses.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/programs/trials/trouble.h"
 #include "conformance/search/lists.h"
 #include "sim/trace/trace.h"
 
@@ -57,7 +57,7 @@ class Judge {
     return finding;
   }
 
-  bool Reports() { return Told() || ReportsTrouble(); }
+  bool Reports() { return Told() || ReportsFailure(); }
 
  private:
   MaybeFinding FindAny() {
@@ -87,7 +87,7 @@ class Judge {
     if (auto finding = JudgeForgotten(baseline_, trial_, run_)) return finding;
     if (Told()) {
       if (auto finding = JudgeStatus(baseline_, trial_, run_)) return finding;
-    } else if (!ReportsTrouble()) {
+    } else if (!ReportsFailure()) {
       if (auto finding = JudgeOutput()) return finding;
       if (auto finding = JudgeMap()) return finding;
       if (auto finding = JudgeMisread(baseline_, trial_, run_)) return finding;
@@ -225,7 +225,8 @@ class Judge {
     // While the program is late, another client may replace the value that it waits for.
     if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
     // A program may ask again and again for what never comes back.
-    const bool lasts = meaning_.service_gone || TroubleEnd(baseline_, trial_, run_) == INT64_MAX;
+    const bool lasts =
+        meaning_.service_gone || DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX;
     if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
@@ -254,7 +255,7 @@ class Judge {
   }
 
   // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
-  [[nodiscard]] bool ReportsTrouble() const {
+  [[nodiscard]] bool ReportsFailure() const {
     if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only threads took turns
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
@@ -318,7 +319,7 @@ class Judge {
   [[nodiscard]] bool HadTime() const {
     if (meaning_.takes_time || meaning_.service_goes) return false;
     if (baseline_.responses.empty()) return true;
-    return baseline_.responses.front().at_ns - TroubleEnd(baseline_, trial_, run_) >= kSettle;
+    return baseline_.responses.front().at_ns - DisturbanceEnd(baseline_, trial_, run_) >= kSettle;
   }
 
   // Returns the lines that do not depend on changes. JudgeResponses checks the others.
@@ -370,7 +371,7 @@ class Judge {
   [[nodiscard]] bool IsContested(const std::string& line) const {
     if (!meaning_.takes_time) return false;
     const auto key = ParseTraceKey(std::string_view(line).substr(0, line.find(' ')));
-    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
     return std::ranges::any_of(baseline_.plan.steps, [&](const Step& step) {
       return IsChange(step) && step.key == key && TimeOf(step) <= over_ns;
     });
@@ -390,7 +391,7 @@ class Judge {
   MaybeFinding JudgeStale() const {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
     if (run_.keys == baseline_.run.keys) return {};
-    if (run_.end_ns - TroubleEnd(baseline_, trial_, run_) < kSettle) return {};
+    if (run_.end_ns - DisturbanceEnd(baseline_, trial_, run_) < kSettle) return {};
     const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
     const auto sets = [&](const std::string& line) {
       return std::ranges::any_of(done, [&](const auto& one) {
@@ -412,11 +413,11 @@ class Judge {
     return {};
   }
 
-  // Tells whether the program has set the key of this line after the trouble. Then it goes on as it
+  // Tells whether the program has set the key of this line after the disturbance. Then it goes on as it
   // should, though a counter may lack what it could not count.
   [[nodiscard]] bool SetsLater(const std::string& line) const {
     const std::string_view key = std::string_view(line).substr(0, line.find(' '));
-    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
     return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
       return EffectOf(call.op) == OpEffect::kSets && call.name == key && call.begin_ns >= over_ns &&
              call.IsOk();
@@ -472,7 +473,7 @@ class Judge {
   const Baseline& baseline_;
   const Trial& trial_;
   const ProgramOutcome& run_;
-  const TroubleMeaning meaning_;
+  const DisturbanceMeaning meaning_;
   LineCounts output_;
   LineCounts errors_;
 };

@@ -73,7 +73,7 @@ using MaybeFinding = std::optional<ProgramFinding>;
 [[nodiscard]] ProgramFinding WrongAnswer(std::string detail, std::string place = {},
                                          std::string shown = {});
 
-// Tells whether the program has said anything about trouble: on standard error, by words of an
+// Tells whether the program has said anything about a failure: on standard error, by words of an
 // error on standard output, or by a new line that no map causes.
 [[nodiscard]] bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run);
 

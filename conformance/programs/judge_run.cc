@@ -19,7 +19,7 @@
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
@@ -156,13 +156,13 @@ Plan WithoutLost(Plan plan, Nanos over_ns) {
   return plan;
 }
 
-// The orders for a program that goes on until a signal. While there is trouble it may miss what
+// The orders for a program that goes on until a signal. While there is a disturbance it may miss what
 // lasts only for a short time, but not the last change of a key.
 std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
                                   const ProgramOutcome& run) {
-  const Nanos over_ns = TroubleEnd(baseline, trial, run);
+  const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (over_ns == INT64_MAX) return {};
-  Nanos begin_ns = TroubleBegin(trial, run);
+  Nanos begin_ns = DisturbanceBegin(trial, run);
   const bool tracks = TracksBefore(run.trace, begin_ns);
   const Busy busy = BusyAt(run.trace, begin_ns);
   begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
@@ -195,7 +195,7 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
 std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
                                  const ProgramOutcome& run) {
   std::vector<Plan> orders;
-  const Nanos over_ns = TroubleEnd(baseline, trial, run);
+  const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
     orders.push_back(WithoutLost(baseline.plan, over_ns));
   }
@@ -217,7 +217,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
 }
 
 // Tells whether the program waits for a change that the service has lost. It does the same without
-// trouble if nobody makes that change.
+// disturbance if nobody makes that change.
 bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
   return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
 }
@@ -234,8 +234,8 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
   auto finding = FindAny(trial, run, runner);
-  // After other trouble the map may differ, or libqb itself may mix up the replies.
-  const TroubleMeaning meaning = MeaningOf(trial);
+  // After other disturbances the map may differ, or libqb itself may mix up the replies.
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (finding && !meaning.surprises && !meaning.service_goes &&
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
     BlameSharedHandle(baseline_, trial, run, *finding);

@@ -10,7 +10,7 @@
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/subject.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
 #include "sim/trace/line.h"
@@ -111,9 +111,9 @@ class LibraryJudge {
            std::ranges::none_of(run_.history().calls, fails);
   }
 
-  // Tells whether the program has got an error on each connection that the trouble has broken.
+  // Tells whether the program has got an error on each connection that the disturbance has broken.
   [[nodiscard]] bool KnowsOfLoss() const {
-    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
     std::set<std::string_view> trusted;
     bool knows = false;
     for (const Call& call : run_.history().calls) {

@@ -147,7 +147,7 @@ class ProgramRunner {
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };
 
-// Returns the run of a plan without the trouble of a trial, or with a part of it. Null: the program
+// Returns the run of a plan without the disturbance of a trial, or with a part of it. Null: the program
 // could not be run.
 using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
 

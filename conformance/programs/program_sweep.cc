@@ -64,7 +64,7 @@ class ProgramSubject : public SweepSubject {
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.StrikeEach(trials);
-    // A program that went on after trouble is asked for one further reaction, unless it is already
+    // A program that went on after a disturbance is asked for one further reaction, unless it is already
     // known that it gives none.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
                            !state_.findings.contains(FindingKind::kNoRecovery);
@@ -84,7 +84,9 @@ class ProgramSubject : public SweepSubject {
     return Report(sweeper.swept(), plan);
   }
 
-  [[nodiscard]] std::string TextOf(const Trial& trial) const override { return TroubleText(trial); }
+  [[nodiscard]] std::string TextOf(const Trial& trial) const override {
+    return DisturbanceText(trial);
+  }
 
   bool GoesOn(const Swept& swept) override {
     const std::lock_guard lock(mutex_);
@@ -111,7 +113,7 @@ class ProgramSubject : public SweepSubject {
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverStruck(run->trace, faults).empty()) {
-      tried.not_taken = TroubleText(trial) + " nth=" + std::to_string(plan.faults.back().nth);
+      tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(plan.faults.back().nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
       if (options_.pairs && Repetitions(trial) == 0 &&
@@ -169,7 +171,7 @@ class ProgramSubject : public SweepSubject {
   [[nodiscard]] std::vector<Trial> Matching(std::vector<Trial> trials) const {
     if (!options_.faults) return trials;
     std::erase_if(trials,
-                  [this](auto& one) { return !options_.faults->Matches(TroubleText(one)); });
+                  [this](auto& one) { return !options_.faults->Matches(DisturbanceText(one)); });
     return trials;
   }
 
@@ -192,7 +194,7 @@ class ProgramSubject : public SweepSubject {
     std::vector<Trial> trials = Matching(all);
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
-      for (const Trial& trial : all) texts.insert(TroubleText(trial));
+      for (const Trial& trial : all) texts.insert(DisturbanceText(trial));
       return Error("no fault that applies to it matches; expected one of " +
                    JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())));
     }

@@ -7,7 +7,7 @@
 //
 // Runners work at the same time. The report does not depend on how many there are.
 //
-// Findings are grouped by cause: the called function, the caller, the kind of trouble, and its
+// Findings are grouped by cause: the called function, the caller, the kind of disturbance, and its
 // effect. Each cause was repeated in another run, with the smallest plan that shows it.
 #pragma once
 

@@ -7,7 +7,7 @@
 //   statements.IsOfMap("limit 0")           // true: the number is another one with another map
 //   statements.IsOfMap("corosync_up 0")     // false: no map changes this line
 //
-// A wrong line about the map is a wrong answer. Any other new line reports the trouble.
+// A wrong line about the map is a wrong answer. Any other new line reports the disturbance.
 #pragma once
 
 #include <map>

@@ -183,7 +183,7 @@ std::string SuitesOf(const TargetReport& report, const CheckResults& check) {
     departures.AddCase(clause.sum.clause,
                        JunitElement("skipped", {{"type", "known departure"}, {"message", known}}));
   }
-  if (!report.trouble.empty()) suite.AddCompleteness(report.trouble);
+  if (!report.problem.empty()) suite.AddCompleteness(report.problem);
   const std::chrono::duration<double> time = report.search_time + report.shrink_time;
   return suite.Text(time.count()) + departures.Text();
 }

@@ -114,7 +114,7 @@ std::vector<std::string> LackingFunctions(Reports reports) {
 std::string Undone(Reports reports, const Asking& asking) {
   std::string why;
   for (const TargetReport& report : reports) {
-    if (why.empty()) why = report.trouble;
+    if (why.empty()) why = report.problem;
   }
   if (why.empty()) why = asking.undone;
   for (const TargetReport& report : reports) {

@@ -85,7 +85,7 @@ TEST(Outcome, IsInconclusiveOnlyForTargetsThatOweEvidence) {
 
 TEST(Outcome, NamesFailuresAlsoIfACheckIsNotComplete) {
   TargetReport report = Judged(kFail, 9);
-  report.trouble = "no space left\nthe log";
+  report.problem = "no space left\nthe log";
   const Outcome failing = Sum({report});
   EXPECT_EQ(failing.line,
             "does not conform: 1 clause: cmap_set.stores; not complete: no space left");

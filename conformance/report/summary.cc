@@ -98,8 +98,8 @@ class Summary {
     if (!fails_) WriteLacking();
     for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
-      if (!report.trouble.empty()) {
-        out_ += fmt::format("{}: not complete: {}\n", report.target.name, report.trouble);
+      if (!report.problem.empty()) {
+        out_ += fmt::format("{}: not complete: {}\n", report.target.name, report.problem);
       }
     }
     if (fails_ && !check_.identity.command.empty()) WriteNext();
@@ -274,7 +274,7 @@ class Summary {
   [[nodiscard]] bool IsWhole() const {
     return check_.asking.few_cases == 0 &&
            std::ranges::all_of(reports_,
-                               [](const TargetReport& report) { return report.trouble.empty(); });
+                               [](const TargetReport& report) { return report.problem.empty(); });
   }
 
   void WriteMended() {

@@ -153,7 +153,7 @@ TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {
 
 TEST(Summary, NamesNoUnmetSituationsIfTheCheckWasCutShort) {
   TargetReport report = Named("t, simulated, shm");
-  report.trouble = "interrupted";
+  report.problem = "interrupted";
   EXPECT_FALSE(Has(SummaryOf({report}), "no case reached: "));
   const CheckResults few = {.reports = {Named("t, simulated, shm")}, .asking = {.few_cases = 20}};
   EXPECT_FALSE(Has(FormatSummary(few), "no case reached: "));

@@ -280,7 +280,7 @@ class Table {
     const std::string line =
         IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, asking_).line;
     out_ += fmt::format("  {}: {}\n", report_.target.name, line);
-    if (!report_.trouble.empty()) out_ += "  not complete: " + report_.trouble + "\n";
+    if (!report_.problem.empty()) out_ += "  not complete: " + report_.problem + "\n";
   }
 
   const TargetReport& report_;

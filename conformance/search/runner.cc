@@ -63,14 +63,14 @@ class CheckRun {
     Attempt([&] { return Search(properties); });
     Attempt([&] { return DrawMore(); });
     Attempt([&] { return Repeat(); });
-    if (!trouble_.empty()) CallUnrepeatedFlaky(jobs_);
+    if (!problem_.empty()) CallUnrepeatedFlaky(jobs_);
     AnnounceRepeated();
     if (unannounced_ > 0) {
       options_.show("and " + Count(unannounced_, "more finding") +
                     " of these clauses, by other properties; the report has all");
     }
     const Clock::time_point searched = Clock::now();
-    if (trouble_.empty()) {
+    if (problem_.empty()) {
       MakeSmaller(std::min(searched + options_.shrink_limit, options_.shrink_deadline));
     }
     report.search_time = std::chrono::duration_cast<milliseconds>(searched - begin);
@@ -78,7 +78,7 @@ class CheckRun {
     for (const SearchJob& job : jobs_) {
       report.cases += job.cases_run;
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
-      if (trouble_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
+      if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
     report.cases_steered = cases_steered_;
     FixedCases fixed;
@@ -95,7 +95,7 @@ class CheckRun {
       if (!report.unprepared.empty() || one.unprepared.empty()) continue;
       report.unprepared = one.property + ": " + one.unprepared;
     }
-    if (IsFirstShard() && trouble_.empty()) {
+    if (IsFirstShard() && problem_.empty()) {
       report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
     }
     AddResults(fixed.cases, report.results);
@@ -112,7 +112,7 @@ class CheckRun {
     report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob);
     report.tables = std::move(fixed.tables);
     report.traces = std::move(fixed.traces);
-    report.trouble = trouble_.empty() ? unwritten_ : trouble_;
+    report.problem = problem_.empty() ? unwritten_ : problem_;
     return report;
   }
 
@@ -144,10 +144,10 @@ class CheckRun {
   // Runs no further phase after one that could not be completed.
   template <typename Phase>
   void Attempt(Phase phase) {
-    if (trouble_.empty() && options_.interrupted()) trouble_ = kInterrupted;
-    if (!trouble_.empty()) return;
+    if (problem_.empty() && options_.interrupted()) problem_ = kInterrupted;
+    if (!problem_.empty()) return;
     auto done = phase();
-    if (!done) trouble_ = options_.interrupted() ? kInterrupted : done.error();
+    if (!done) problem_ = options_.interrupted() ? kInterrupted : done.error();
   }
 
   // Says if a file could not be written. The check then has no answer.
@@ -494,7 +494,7 @@ class CheckRun {
   }
 
   [[nodiscard]] std::string WhyNotSeen(const SearchJob& job) const {
-    if (!trouble_.empty()) return "the check did not complete";
+    if (!problem_.empty()) return "the check did not complete";
     if (job.cases_run == 0 && !job.unprepared.empty()) return "not prepared: " + job.unprepared;
     if (job.cases_run == 0 && CasesOfShard(job) > 0) return kLeftOut;
     return "the situation did not arise in " + Count(job.cases_run, "case") +
@@ -537,7 +537,7 @@ class CheckRun {
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
   std::set<const FixedCase*> flaky_fixed_;
-  std::string trouble_;            // why the check ended early
+  std::string problem_;            // why the check ended early
   mutable std::string unwritten_;  // the first file that could not be written
   int64_t cases_steered_ = 0;
 };

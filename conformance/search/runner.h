@@ -17,7 +17,7 @@
 //   shrinking   makes each finding's plan small, within a time limit.
 //   reproducing runs the small plan once more.
 // If the machine fails in a phase (a worker is killed, a disk is full), later phases are left out.
-// The report then has the findings until that point, and its trouble.
+// The report then has the findings until that point, and its problem.
 #pragma once
 
 #include <chrono>
@@ -38,7 +38,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// If the check is interrupted, its report has what was found so far, and its trouble is
+// If the check is interrupted, its report has what was found so far, and its problem is
 // kInterrupted.
 struct RunnerOptions : CaseOptions {
   using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;

@@ -434,8 +434,8 @@ TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {
   behaviour_->runs_until_breakdown = 20;
   const auto report = CheckTarget(TestProperties(), options_);
   ASSERT_TRUE(report) << report.error();
-  EXPECT_NE(report->trouble.find("worn out"), std::string::npos) << report->trouble;
-  EXPECT_NE(report->trouble.find("sleeps/a"), std::string::npos) << report->trouble;
+  EXPECT_NE(report->problem.find("worn out"), std::string::npos) << report->problem;
+  EXPECT_NE(report->problem.find("sleeps/a"), std::string::npos) << report->problem;
   EXPECT_EQ(report->cases_left_out, 0) << "they are not left out for being dear";
   EXPECT_EQ(Find(*report, kSleeps, "sleeps/b").detail, "the check did not complete");
 }
@@ -451,7 +451,7 @@ TEST_F(Runs, EndWithAMessageIfAGeneratorThrows) {
   const std::vector<Property> broken = {{"broken", {std::string(kSleeps)}, "", true, &GenBroken}};
   const auto report = CheckTarget(broken, options_);
   ASSERT_TRUE(report) << report.error();
-  EXPECT_NE(report->trouble.find("no plan today"), std::string::npos) << report->trouble;
+  EXPECT_NE(report->problem.find("no plan today"), std::string::npos) << report->problem;
 }
 
 TEST_F(Runs, StopTryingALibraryThatHangsCrashesOrLoops) {
@@ -704,7 +704,7 @@ TEST_F(Runs, ReportFixedCasesThatCannotRun) {
   };
   const auto report = CheckTarget(TestProperties(), options_);
   ASSERT_TRUE(report) << report.error();
-  EXPECT_EQ(report->trouble, "worn out");
+  EXPECT_EQ(report->problem, "worn out");
 }
 
 }  // namespace

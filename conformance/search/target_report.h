@@ -122,7 +122,7 @@ struct TargetReport {
   // For each of the four modes. Empty: the check did not ask for errors of cmap_dispatch.
   std::vector<DispatchModeMet> dispatch_modes;
   // Why the check is not complete: what was missing or in the way. Empty: it is.
-  std::string trouble;
+  std::string problem;
   // A case that was left out because the service refused its first keys, and why. Empty: none.
   std::string unprepared;
   std::chrono::milliseconds search_time{0};

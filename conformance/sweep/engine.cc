@@ -108,7 +108,7 @@ bool Sweeper::Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs) 
   ErrorOr<TrialResult> tried = subject_.Try(trial, turn);
   lock.lock();
   if (!tried) {
-    swept_.trouble = tried.error();
+    swept_.problem = tried.error();
     return false;
   }
   ++counts.runs;

@@ -61,10 +61,10 @@ struct SweepCounts {
 struct Swept {
   SweepCounts singles;
   SweepCounts pairs;
-  std::string trouble;  // why a part is missing, such as a worker that was killed
+  std::string problem;  // why a part is missing, such as a worker that was killed
 
   [[nodiscard]] bool stopped() const { return singles.stopped || pairs.stopped; }
-  [[nodiscard]] bool ended() const { return stopped() || !trouble.empty(); }
+  [[nodiscard]] bool ended() const { return stopped() || !problem.empty(); }
 };
 
 // What came of one run.

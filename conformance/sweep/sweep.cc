@@ -70,7 +70,7 @@ class PlanSubject : public SweepSubject {
 
   void SweepSingles() {
     if (auto taken = TakeBaseline(); !taken) {
-      report_.trouble = taken.error();
+      report_.problem = taken.error();
       return;
     }
     const FaultChoice choice = ChoiceFor(report_.singles);
@@ -78,7 +78,7 @@ class PlanSubject : public SweepSubject {
     const std::vector<Fault> faults =
         handler_ == Handler::kNone ? FaultsAfter({}, counts, choice) : SignalsOf(counts, choice);
     if (faults.empty() && handler_ == Handler::kNone) {
-      report_.trouble = "the plan makes no call that can fail: there is nothing to sweep";
+      report_.problem = "the plan makes no call that can fail: there is nothing to sweep";
       return;
     }
     std::map<std::string, std::vector<Fault>> classes;
@@ -89,14 +89,14 @@ class PlanSubject : public SweepSubject {
     }
     sweeper_.StrikeEach(EachAlone(faults));
     report_.singles.Add(sweeper_.swept().singles);
-    report_.trouble = sweeper_.swept().trouble;
+    report_.problem = sweeper_.swept().problem;
   }
 
   void SweepPairs() {
     static_cast<void>(SecondsIn({}, baseline_.run->counts));  // counts first points that repeat
     sweeper_.StrikePairs();
     report_.pairs.Add(sweeper_.swept().pairs);
-    report_.trouble = sweeper_.swept().trouble;
+    report_.problem = sweeper_.swept().problem;
   }
 
   [[nodiscard]] std::string TextOf(const Trial& trial) const override {
@@ -224,7 +224,7 @@ ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
     PlanSubject(scenario, handler, target, options, report).SweepSingles();
   }
   if (options.pairs && !report.ended()) plain.SweepPairs();
-  if (!report.trouble.empty()) return Error(scenario.name + ": " + report.trouble);
+  if (!report.problem.empty()) return Error(scenario.name + ": " + report.problem);
   return report;
 }
 
@@ -261,10 +261,10 @@ ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
   });
   UnitReport all;
   for (ErrorOr<UnitReport>& report : reports) {
-    if (!report && all.trouble.empty()) all.trouble = report.error();
+    if (!report && all.problem.empty()) all.problem = report.error();
     if (report) all.Add(std::move(*report));
   }
-  if (good == 0 && failed) return Error(all.trouble);
+  if (good == 0 && failed) return Error(all.problem);
   return all;
 }
 

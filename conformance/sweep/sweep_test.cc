@@ -29,7 +29,7 @@ ErrorOr<UnitReport> Swept(const std::vector<Scenario>& scenarios) {
   MarkKnown(*report, CorosyncKnownFindings());
   testing::Test::RecordProperty("runs", std::to_string(report->singles.runs));
   EXPECT_GT(report->singles.runs, 4'000 * static_cast<int64_t>(scenarios.size()));
-  EXPECT_EQ(report->trouble, "");
+  EXPECT_EQ(report->problem, "");
   EXPECT_TRUE(report->singles.Complete() && !report->HasNewFinding()) << FormatSweep(*report);
   return report;
 }

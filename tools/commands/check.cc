@@ -44,7 +44,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
   // The last line is the reason for the exit status.
   const bool newly = comparison.Count(Change::Kind::kNewlyFailing) > 0;
-  if (!newly && comparison.trouble.empty() && outcome.status() == kTrouble) {
+  if (!newly && comparison.problem.empty() && outcome.status() == kProblem) {
     if (!outcome.reports.empty()) text += ResultLine(outcome) + "\n";
   }
   if (!to_results) {
@@ -53,9 +53,9 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
     return Error(written.error());
   }
   if (newly) return kFinding;
-  if (!comparison.trouble.empty()) return kTrouble;
-  // Failures that the baseline has too do not count. Trouble still counts.
-  if (!outcome.asking.undone.empty()) return kTrouble;
+  if (!comparison.problem.empty()) return kProblem;
+  // Failures that the baseline has too do not count. A problem still counts.
+  if (!outcome.asking.undone.empty()) return kProblem;
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
 
@@ -112,8 +112,8 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
     const int status = FailWith(told.error());
     return search.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
   }
-  if (!outcome->trouble.empty()) {
-    static_cast<void>(FailWith("the check is not complete: " + outcome->trouble));
+  if (!outcome->problem.empty()) {
+    static_cast<void>(FailWith("the check is not complete: " + outcome->problem));
     if (search.baseline.empty() || outcome->status() != kFinding) return outcome->status();
   } else if (!options.update_expectations.empty()) {
     if (auto written = WriteExpectations(options, *outcome); !written)

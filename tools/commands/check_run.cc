@@ -98,12 +98,12 @@ class Check {
     WriteIndex(outcome);
     // Otherwise the progress line would be in front of the message.
     progress_.End();
-    if (outcome.reports.empty() && !outcome.trouble.empty()) return Error(outcome.trouble);
+    if (outcome.reports.empty() && !outcome.problem.empty()) return Error(outcome.problem);
     std::move(skipped_.begin(), skipped_.end(), std::back_inserter(outcome.skipped));
     outcome.asking = {.clause_glob = search_.clause,
                       .few_cases = few_cases_,
                       .shard = search_.limits.shard,
-                      .undone = outcome.trouble.empty() ? unchecked_ : outcome.trouble};
+                      .undone = outcome.problem.empty() ? unchecked_ : outcome.problem};
     return outcome;
   }
 
@@ -205,8 +205,8 @@ class Check {
     CheckOutcome outcome;
     const auto shrink_ms = static_cast<int64_t>(options_.shrink_seconds * 1000);
     for (const Planned& target : planned) {
-      // After trouble with one target, the others are skipped, because it would stop them too.
-      if (!outcome.trouble.empty()) {
+      // After a problem with one target, the others are skipped, because it would stop them too.
+      if (!outcome.problem.empty()) {
         outcome.skipped.push_back(
             target.name + (Interrupted() ? ": skipped: the check was interrupted"
                            : search_.limits.IsLate()
@@ -237,12 +237,12 @@ class Check {
       runner.interrupted = [this] { return search_.limits.Stops(); };
       progress_.Begin(target.name);
       auto report = CheckTarget(AllProperties(), runner);
-      const std::string& trouble = report ? report->trouble : report.error();
-      if (!trouble.empty() && search_.limits.Stops()) {
-        outcome.trouble = SearchLimits::WhyStopped();
-        if (report) report->trouble = outcome.trouble;
-      } else if (!trouble.empty()) {
-        outcome.trouble = target.name + ": " + trouble;
+      const std::string& problem = report ? report->problem : report.error();
+      if (!problem.empty() && search_.limits.Stops()) {
+        outcome.problem = SearchLimits::WhyStopped();
+        if (report) report->problem = outcome.problem;
+      } else if (!problem.empty()) {
+        outcome.problem = target.name + ": " + problem;
       }
       if (report) report->evidence_owed = runner.steered_cases > 0;
       if (report) outcome.reports.push_back(std::move(*report));
@@ -261,7 +261,7 @@ class Check {
       }
     }
     const auto written = WriteFindingIndex(findings_, FormatIdentity(outcome.identity), lines);
-    if (!written && outcome.trouble.empty()) outcome.trouble = written.error();
+    if (!written && outcome.problem.empty()) outcome.problem = written.error();
   }
 
   CheckOptions& options_;
@@ -297,7 +297,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
 }
 
 int CheckOutcome::status() const {
-  if (trouble == kInterrupted) return kInterruptedStatus;
+  if (problem == kInterrupted) return kInterruptedStatus;
   return OutcomeOf(reports, asking).status;
 }
 

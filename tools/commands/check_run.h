@@ -42,7 +42,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options);
 
 struct CheckOutcome : CheckResults {
   // Why the check is not complete. Empty if it is. The reports have the results until then.
-  std::string trouble;
+  std::string problem;
 
   // The exit status (exit_status.h): that of OutcomeOf, or kInterruptedStatus if the user
   // interrupted the check.

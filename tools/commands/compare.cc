@@ -101,7 +101,7 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
   if (auto written = WriteText(FormatComparison(comparison)); !written)
     return Error(written.error());
   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
-  return comparison.trouble.empty() ? kConforms : kTrouble;
+  return comparison.problem.empty() ? kConforms : kProblem;
 }
 
 }  // namespace

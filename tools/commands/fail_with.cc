@@ -17,7 +17,7 @@ int FailWith(const std::string& message) {
   Inform(
       g_speaker + (": " + message) +
       (lacks_processes ? "; allow 1024 processes, with ulimit -u and for the control group" : ""));
-  return kTrouble;
+  return kProblem;
 }
 
 }  // namespace tools

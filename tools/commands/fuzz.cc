@@ -1,4 +1,4 @@
-// cmapsim fuzz: searches for combinations of troubles that break a program. A seed determines them.
+// cmapsim fuzz: searches for combinations of faults that break a program. A seed determines them.
 
 #include <strings.h>
 
@@ -88,21 +88,21 @@ class CorpusDirectory {
   }
 
   void Write(const FuzzCase& one) {
-    if (path_.empty() || !trouble_.empty()) return;
+    if (path_.empty() || !problem_.empty()) return;
     const std::string text = TextOf(one);
     const std::string name = Sha256Hex(text).substr(0, kNameSize) + ".yaml";
     // The file may have other line ends by now, or a comment.
     if (std::error_code error; std::filesystem::exists(path_ + "/" + name, error)) return;
     if (auto written = WriteFileAtomically(path_ + "/" + name, text); !written) {
-      trouble_ = written.error();
+      problem_ = written.error();
     }
   }
-  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+  [[nodiscard]] const std::string& problem() const { return problem_; }
   [[nodiscard]] size_t size() const { return size_; }
 
  private:
   std::string path_;
-  std::string trouble_;
+  std::string problem_;
   size_t size_ = 0;  // files at first
 };
 
@@ -173,8 +173,8 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
     Inform("cmapsim: --corpus: only " + std::to_string(of_corpus) + " of its " +
            std::to_string(corpus.size()) + " cases ran; give more with --runs or --for");
   }
-  std::string trouble = report->trouble.empty() ? "" : "it ended early: " + report->trouble;
-  if (trouble.empty() && !corpus.trouble().empty()) trouble = "--corpus: " + corpus.trouble();
+  std::string problem = report->problem.empty() ? "" : "it ended early: " + report->problem;
+  if (problem.empty() && !corpus.problem().empty()) problem = "--corpus: " + corpus.problem();
   const auto seed = static_cast<int64_t>(*common.seed);
   return TellFindings(common, *search,
                       {.head = StateLine(state, screen.Seconds()) + "\n",
@@ -186,7 +186,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
                                   {"features", static_cast<int64_t>(state.features)},
                                   {"seed", seed}},
                        .of_whole = {{"seed", seed}},
-                       .trouble = trouble,
+                       .problem = problem,
                        .seconds = screen.Seconds(),
                        .directory_suffix = common.ShardSuffix()});
 }

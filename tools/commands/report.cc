@@ -60,18 +60,18 @@ int StrictStatus(const ResultFile& all, const std::vector<ShownRun>& traces) {
   bool is_complete = true;
   std::set<int> statuses;
   const auto add = [&](const auto& result) {
-    is_complete = is_complete && result.trouble.empty();
+    is_complete = is_complete && result.problem.empty();
     statuses.insert(result.outcome.status);
   };
   std::ranges::for_each(all.targets, add);
   std::ranges::for_each(all.searches, add);
   for (const ShownRun& run : traces) {
     const Verdict verdict = VerdictOfRun(ResultsOfClauses(run.trace, "*"));
-    if (verdict != Verdict::kPass) statuses.insert(verdict == Verdict::kFail ? kFinding : kTrouble);
+    if (verdict != Verdict::kPass) statuses.insert(verdict == Verdict::kFail ? kFinding : kProblem);
   }
   statuses.erase(kConforms);
   if (is_complete && statuses.contains(kFinding)) return kFinding;
-  return is_complete && statuses.empty() ? kConforms : kTrouble;
+  return is_complete && statuses.empty() ? kConforms : kProblem;
 }
 
 ErrorOr<int> Run(const ReportOptions& options) {

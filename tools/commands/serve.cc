@@ -91,7 +91,7 @@ int ServeHere(const server::LeaderOptions& options) {
   if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
   Say("serving " + options.name + " over " + std::string(TransportName(options.plan.transport)) +
       " until this process is ended");
-  return leader.Run() ? kConforms : kTrouble;
+  return leader.Run() ? kConforms : kProblem;
 }
 
 int StatusOf(const std::string& program, const IsolatedEnd& end) {

@@ -108,13 +108,13 @@ class SweepWatch {
 // Empty: each fault was injected at each point.
 std::string WhyNotComplete(const UnitReport& report) {
   if (report.stopped() || Interrupted()) return SearchLimits::WhyStopped();
-  if (!report.trouble.empty()) return report.trouble;
+  if (!report.problem.empty()) return report.problem;
   if (!report.singles.Complete() || !report.pairs.Complete())
     return "some faults were not injected";
   return {};
 }
 
-// Returns the exit status, or an error. After trouble, prints the findings until then.
+// Returns the exit status, or an error. After a problem, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   const SearchOptions& search = options.search;
   if (options.plans.empty() && options.scenario.empty() && options.target.library.empty() &&
@@ -158,7 +158,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            .program = {info.library},
                            .counts = CountsOfSweep(*report, /*not_in_sample=*/0),
                            .notes = {},
-                           .trouble = kept ? WhyNotComplete(*report) : kept.error(),
+                           .problem = kept ? WhyNotComplete(*report) : kept.error(),
                            .search_ms = (RealNow() - search.limits.begin) / kMillisecond,
                            .is_of_library = true};
   if (search.wants_records()) {

@@ -232,7 +232,7 @@ Written NoteChecks(const Options& options) {
       runner.open = [&] { return bench->OpenSimulated(transport); };
       const auto report = CheckTarget(AllProperties(), runner);
       if (!report) return Error(report.error());
-      if (!report->trouble.empty()) return Error(report->trouble);
+      if (!report->problem.empty()) return Error(report->problem);
       const std::string seed_field = "seed " + std::to_string(seed) + "\t";
       const std::string transport_field = std::string(TransportName(transport)) + "\t";
       seen.Note(seed_field + transport_field, lines);

@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Defects hide where one trouble meets the change of membership that another has caused, and where
+// Defects hide where one fault meets the change of membership that another has caused, and where
 // messages are under way. So most episodes have a second blow, at a phase of that change.
 //
 // Each draw is a statement of its own: C++ leaves the order of arguments open.

@@ -32,7 +32,7 @@ ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
 }
 
 void ClusterJudge::Read(std::string_view lines) {
-  while (!lines.empty() && !trouble()) {
+  while (!lines.empty() && !problem()) {
     auto event = ReadEvent(case_.plan, TakeTo(lines, "\n"));
     if (!event) continue;
     is_over_ = is_over_ || event->kind == EventKind::kOver;
@@ -82,13 +82,13 @@ void ClusterJudge::Finish(const RunEnding& ending) {
     verdicts_.GiveUp(
         {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
   }
-  for (const auto& judge : judges_) judge->Finish(now_, whole && !trouble());
+  for (const auto& judge : judges_) judge->Finish(now_, whole && !problem());
   if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
   const auto leave_rest = [&](const std::string& why) {
     verdicts_.LeaveOut({now_}, Omission::kAsked, "*", "the rest", why);
   };
-  if (trouble()) {
-    leave_rest(trouble()->line);
+  if (problem()) {
+    leave_rest(problem()->line);
   } else if (ending.status != 0) {
     verdicts_.FindIn(AnyNode::kEndsWorld, {now_}, "run.ends", "the world ends with " + ending.text);
     leave_rest("the world has ended");
@@ -105,10 +105,10 @@ void ClusterJudge::Keep(ClusterEvent event) {
   trace_.events.push_back(std::move(event));
 }
 
-std::optional<ClusterTrouble> ClusterJudge::trouble() const {
-  const std::optional<ClusterTrouble>& raw = verdicts_.trouble();
+std::optional<ClusterProblem> ClusterJudge::problem() const {
+  const std::optional<ClusterProblem>& raw = verdicts_.problem();
   if (!raw) return raw;
-  return ClusterTrouble{WithoutSecrets(raw->line, case_.secrets),
+  return ClusterProblem{WithoutSecrets(raw->line, case_.secrets),
                         WithoutSecrets(raw->details, case_.secrets)};
 }
 

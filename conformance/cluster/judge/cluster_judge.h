@@ -25,10 +25,10 @@ class ClusterJudge {
   ClusterJudge(const ClusterJudge&) = delete;
   ClusterJudge& operator=(const ClusterJudge&) = delete;
 
-  // Takes whole lines. It ignores those behind a trouble, so that the result does not depend on how
+  // Takes whole lines. It ignores those behind a problem, so that the result does not depend on how
   // far the world has come by then.
   void Read(std::string_view lines);
-  // The run ends for a reason that is not among its events. The first trouble counts.
+  // The run ends for a reason that is not among its events. The first problem counts.
   void GiveUp(const std::string& why) { verdicts_.GiveUp({why}); }
   // As in Verdicts. It is read before the event that it belongs to.
   void KeepStack(int node, const StackOwner& owner, KeptStack stack) {
@@ -40,7 +40,7 @@ class ClusterJudge {
   // The events so far, with findings and remarks in the order in which they were made. It only
   // grows.
   [[nodiscard]] const ClusterTrace& trace() const { return trace_; }
-  [[nodiscard]] std::optional<ClusterTrouble> trouble() const;
+  [[nodiscard]] std::optional<ClusterProblem> problem() const;
 
  private:
   void Take(const ClusterEvent& event);

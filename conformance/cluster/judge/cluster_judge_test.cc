@@ -17,7 +17,7 @@ using Ids = std::vector<std::string>;
 
 struct Judged {
   Ids ids;
-  std::string trouble;
+  std::string problem;
   Ids remarks;
 };
 
@@ -42,7 +42,7 @@ Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
     judge.Read(FormatEvent({{judge.trace().events.back().at}, ev::Unjudged()}));
   }
   judge.Finish(RunEnding::Parse(ending));
-  Judged judged = {{}, judge.trouble() ? judge.trouble()->line : "", {}};
+  Judged judged = {{}, judge.problem() ? judge.problem()->line : "", {}};
   for (const ClusterEvent& event : judge.trace().events) {
     if (!RemarkIn(event).empty()) judged.remarks.push_back(RemarkIn(event));
   }
@@ -74,14 +74,14 @@ std::string Formed(bool ring = true) {
 Ids Found(const std::string& events, const std::string& more_plan = "",
           const std::string& ending = "exit 0") {
   const Judged judged = JudgeEvents(Formed() + events, more_plan, ending);
-  EXPECT_EQ(judged.trouble, "") << events;
+  EXPECT_EQ(judged.problem, "") << events;
   return judged.ids;
 }
 
-std::string TroubleOf(const std::string& events, const std::string& more_plan = "") {
+std::string ProblemOf(const std::string& events, const std::string& more_plan = "") {
   const Judged judged = JudgeEvents(Formed() + events, more_plan);
   EXPECT_EQ(judged.ids, Ids{}) << events;
-  return judged.trouble;
+  return judged.problem;
 }
 
 // The look at a cluster that has come back, up to the answers of b and c.
@@ -289,9 +289,9 @@ TEST(ClusterJudge, TellsReportsOfSanitizers) {
 
 TEST(ClusterJudge, GivesUpOnAMissingLinkUnlessTheInterfaceIsDown) {
   const std::string line = "2 0 log : error   [TOTEM ] knet_link_set_config failed: No (92)";
-  EXPECT_EQ(TroubleOf(line + ";3 1 end 11"),
+  EXPECT_EQ(ProblemOf(line + ";3 1 end 11"),
             "corosync on a could not create a link: knet_link_set_config failed: No (92)");
-  EXPECT_EQ(TroubleOf("1 -1 step 0;" + line, "steps: [{down: a}]"), "");
+  EXPECT_EQ(ProblemOf("1 -1 step 0;" + line, "steps: [{down: a}]"), "");
 }
 
 TEST(ClusterJudge, BlamesAProgramOnlyForItsOwnErrors) {
@@ -312,11 +312,11 @@ TEST(ClusterJudge, BlamesAProgramOnlyForItsOwnErrors) {
 
 TEST(ClusterJudge, GivesUpOnACommandThatIsMissing) {
   const std::string missing = "1 -1 step 0;1 0 output 0 0 : sh: 1: crm_mon: not found;";
-  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 1", "steps: [{run: crm_mon | grep x, prints: x}]"),
+  EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 1", "steps: [{run: crm_mon | grep x, prints: x}]"),
             "\"crm_mon\" is not found on a; install the package pacemaker-cli-utils");
-  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 127", "steps: [{run: crm_mon, status: 127}]"), "");
-  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 0", "steps: [{run: crm_mon || true}]"), "");
-  EXPECT_EQ(TroubleOf("1 -1 step 0;1 0 status 0 0 126", "steps: [{run: x}]"),
+  EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 127", "steps: [{run: crm_mon, status: 127}]"), "");
+  EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 0", "steps: [{run: crm_mon || true}]"), "");
+  EXPECT_EQ(ProblemOf("1 -1 step 0;1 0 status 0 0 126", "steps: [{run: x}]"),
             "\"x\" cannot start on a");
 }
 
@@ -329,7 +329,7 @@ TEST(ClusterJudge, CountsWhatADaemonRefuses) {
             Ids{"command.expected/reload"});
   const std::string key = "keys: [{key: a.b, value: 'uint8:1'}]";
   EXPECT_EQ(Found("1 0 refused 3 0 : CS_ERR_NO_MEMORY", key), Ids{"command.expected/key"});
-  EXPECT_TRUE(TroubleOf("1 0 refused 3 0 : CS_ERR_ACCESS", key).starts_with("a.yaml:3: "));
+  EXPECT_TRUE(ProblemOf("1 0 refused 3 0 : CS_ERR_ACCESS", key).starts_with("a.yaml:3: "));
 }
 
 TEST(ClusterJudge, TellsCrashesAndBounds) {

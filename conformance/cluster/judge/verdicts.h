@@ -26,7 +26,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Why the rest of a run cannot be judged: a mistake in the plan, or a missing piece.
-struct ClusterTrouble {
+struct ClusterProblem {
   std::string line;
   std::string details = {};  // whole lines, such as those of a daemon's log
 };
@@ -87,15 +87,15 @@ class Verdicts {
     return suspended_.contains(clause);
   }
   // The run ends here.
-  void GiveUp(ClusterTrouble trouble) {
-    if (!trouble_) trouble_ = std::move(trouble);
+  void GiveUp(ClusterProblem problem) {
+    if (!problem_) problem_ = std::move(problem);
   }
 
   [[nodiscard]] bool HasClause(const std::string& clause) const {
     const auto found = ids_.lower_bound(clause);
     return found != ids_.end() && found->starts_with(clause);
   }
-  [[nodiscard]] const std::optional<ClusterTrouble>& trouble() const { return trouble_; }
+  [[nodiscard]] const std::optional<ClusterProblem>& problem() const { return problem_; }
   // Those since the last call.
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
@@ -107,7 +107,7 @@ class Verdicts {
   std::set<std::string_view> suspended_;
   std::map<std::string_view, std::string> doubts_;  // by clause
   std::vector<ClusterEvent> events_;
-  std::optional<ClusterTrouble> trouble_;
+  std::optional<ClusterProblem> problem_;
 };
 
 // What a run is judged by.

@@ -154,8 +154,8 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
   builds.real_time = false;
   const auto run = RunCluster(plan, builds, {.source = source});
   if (!run) return Error(run.error());
-  if (run->trouble)
-    return Error("not judged: the simulated run has stopped: " + run->trouble->line);
+  if (run->problem)
+    return Error("not judged: the simulated run has stopped: " + run->problem->line);
   // A real command may be quicker than the steps, so an effect counts from the first command on.
   const size_t first = has_programs ? 0 : static_cast<size_t>(run_step - plan.steps.begin()) + 1;
   size_t steps = 0;
@@ -279,7 +279,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     // A run begins again if it has failed after a checkpoint.
     if (lines.size() > read) judge.Read(lines.substr(std::exchange(read, lines.size())));
     if (options.follows) options.follows(judge.trace());
-    return !judge.trouble() && !WasInterrupted();
+    return !judge.problem() && !WasInterrupted();
   };
   StackReader stacks(judge, follow, NameOfDaemon(builds), options.debugger);
   WorldSpec spec = {
@@ -322,7 +322,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (auto saved = coverage ? coverage->Save() : ErrorOr<void>(); !saved)
     judge.GiveUp(saved.error());
   if (WasInterrupted()) judge.GiveUp("interrupted");
-  if (!world && !judge.trouble()) return Error(world.error());
+  if (!world && !judge.problem()) return Error(world.error());
   if (world) follow(world->trace);
   const RunEnding ending = world ? world->ending : RunEnding();
   if (ending.limit == RunLimit::kRealTime) {
@@ -331,7 +331,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());
-  ClusterRun run = {judge.trace(), judge.trouble(), world ? world->log : "", start};
+  ClusterRun run = {judge.trace(), judge.problem(), world ? world->log : "", start};
   std::ranges::stable_sort(run.trace.events, {}, &ClusterEvent::at);
   return run;
 }

@@ -59,7 +59,7 @@ struct ClusterRunOptions {
 
 struct ClusterRun {
   ClusterTrace trace;
-  std::optional<ClusterTrouble> trouble;
+  std::optional<ClusterProblem> problem;
   std::string log = {};
   StartTaken start = {};
 };

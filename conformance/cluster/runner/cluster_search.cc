@@ -26,15 +26,15 @@ class Searcher {
     results_.glob = settings_.clause;
     results_.seed = search_.seed;
     RunAll();
-    if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
+    if (auto done = ShrinkAll(); !done) results_.problem = done.error();
     for (auto& [id, found] : found_) {
       if (auto written = Write(found); !written) {
-        results_.trouble = written.error();
+        results_.problem = written.error();
         found.path.clear();
       }
       results_.causes.push_back(found);
     }
-    if (WasInterrupted()) results_.trouble = kInterrupted;
+    if (WasInterrupted()) results_.problem = kInterrupted;
     return {results_, last_ + 1};
   }
 
@@ -52,7 +52,7 @@ class Searcher {
       const auto known = found_.find(finding.id);
       return known == found_.end() || RankOf(plan) < RankOf(known->second.smallest);
     };
-    return run.trouble || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
+    return run.problem || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
 
   // A trace, or why there is none.
@@ -62,8 +62,8 @@ class Searcher {
     // People repeat a run from nothing, so that is how it counts.
     if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
-    if (run->trouble && run->trace.findings(settings_.clause).empty()) {
-      return run->trouble->line + "\n" + run->trouble->details;
+    if (run->problem && run->trace.findings(settings_.clause).empty()) {
+      return run->problem->line + "\n" + run->problem->details;
     }
     return HasNews(plan, *run) || !start.store ? FormatTraceAndLogs(run->trace)
                                                : FormatClusterTrace(run->trace);
@@ -84,7 +84,7 @@ class Searcher {
     const std::string left =
         RunShard(limits, search_.runs, search_.is_open_ended, progress_, run,
                  [&](int64_t number, const std::string& result) { return Take(number, result); });
-    if (!left.empty()) results_.trouble = left;
+    if (!left.empty()) results_.problem = left;
   }
 
   // Returns whether the search goes on.
@@ -94,11 +94,11 @@ class Searcher {
     if (!trace) {
       progress_.Say("run " + std::to_string(number + 1) + ": " +
                     result.substr(0, result.size() - 1));
-      results_.trouble = std::to_string(++unjudged_) +
+      results_.problem = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
       // A build or a plan that never works.
       constexpr int64_t kEnough = 3;
-      return !settings_.stops_at_trouble && (results_.runs > 0 || unjudged_ < kEnough);
+      return !settings_.stops_at_problem && (results_.runs > 0 || unjudged_ < kEnough);
     }
     if (number < std::ssize(search_.fixed_plans))
       results_.fixed_plans.push_back(search_.fixed_plans[static_cast<size_t>(number)]);
@@ -166,7 +166,7 @@ class Searcher {
     }
     if (cause.detail.empty()) {
       cause.detail = "it did not show again; do the plan's commands depend on the machine?";
-      results_.trouble = cause.id + " is flaky";
+      results_.problem = cause.id + " is flaky";
     }
     cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
     cause.real_time = RealTimeCommandOf(cause.smallest, builds_, cause.path);

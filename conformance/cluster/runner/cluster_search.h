@@ -31,7 +31,7 @@ struct ClusterSearch {
 struct ClusterSearchSettings {
   std::string clause = "*";
   bool stops_at_finding = false;
-  bool stops_at_trouble = false;
+  bool stops_at_problem = false;
   SearchLimits limits = {};
   int shrink_runs = 0;
   std::string directory = {};  // for the findings
@@ -42,7 +42,7 @@ struct ClusterSearchSettings {
 };
 
 struct ClusterSearchEnd {
-  ClusterResults results;  // its counts, causes and trouble
+  ClusterResults results;  // its counts, causes and a problem
   int64_t begun = 0;       // a search of so many runs has all of these
 };
 

@@ -133,7 +133,7 @@ void AddTable(const FailureTable& more, FailureTable& sum) {
 RecordedTarget RecordOfClusters(const ClusterResults& results, const Identity& identity) {
   RecordedTarget target;
   target.identity = identity;
-  target.identity.shard.unfinished = results.trouble;
+  target.identity.shard.unfinished = results.problem;
   target.target.name = target.target.service = "cluster";
   if (!identity.files.empty()) {
     target.target.library = identity.files.front().path;
@@ -142,7 +142,7 @@ RecordedTarget RecordOfClusters(const ClusterResults& results, const Identity& i
   }
   target.seed = results.seed;
   target.cases = results.runs;
-  target.trouble = results.WhyNotComplete();
+  target.problem = results.WhyNotComplete();
   target.outcome = {results.status(), results.LastLine()};
   target.asking.clause_glob = results.glob;
   target.fixed_plans = results.fixed_plans;
@@ -163,7 +163,7 @@ RecordedTarget MergeClusters(const std::vector<RecordedTarget>& shards,
                              const std::string& incomplete) {
   const RecordedTarget& first = shards.front();
   ClusterResults sum = {
-      .seed = first.seed, .glob = first.asking.clause_glob, .trouble = incomplete};
+      .seed = first.seed, .glob = first.asking.clause_glob, .problem = incomplete};
   if (!CheckClauseGlob(sum.glob)) sum.glob = "*";
   std::map<std::string, ClusterCause> causes;
   for (const RecordedTarget& shard : shards) {

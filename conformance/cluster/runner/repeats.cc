@@ -49,7 +49,7 @@ class Repeater {
       const bool shows =
           run && std::ranges::count(run->trace.findings(), id, &ev::Finding::id) != 0;
       const Verdict verdict = shows                  ? Verdict::kFail
-                              : run && !run->trouble ? Verdict::kPass
+                              : run && !run->problem ? Verdict::kPass
                                                      : Verdict::kSkipped;
       return std::string(1, static_cast<char>(verdict));
     };

@@ -47,7 +47,7 @@ std::vector<ClauseResult> ClusterResults::AddRun(const ClusterTrace& trace) {
 }
 
 ClauseRuns ClusterResults::RunsOf(std::string_view clause) const {
-  return clauses.contains(clause) ? clauses.at(clause) : ClauseRuns{.why = trouble};
+  return clauses.contains(clause) ? clauses.at(clause) : ClauseRuns{.why = problem};
 }
 
 int64_t ClusterResults::findings() const {
@@ -56,9 +56,9 @@ int64_t ClusterResults::findings() const {
 
 std::string ClusterResults::WhyNotComplete() const {
   // Such a run may have had a finding, and no other run repeats it.
-  if (is_real && skipped > 0 && trouble.empty())
+  if (is_real && skipped > 0 && problem.empty())
     return "in " + Count(skipped, "run") + ", " + omitted;
-  if (!trouble.empty() || runs == 0 || skipped < runs || !table.rows.empty()) return trouble;
+  if (!problem.empty() || runs == 0 || skipped < runs || !table.rows.empty()) return problem;
   return "in each run, " + omitted;
 }
 

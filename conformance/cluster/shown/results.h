@@ -48,7 +48,7 @@ struct ClusterResults {
   int64_t partial = 0;                              // runs whose end was not judged
   int64_t skipped = 0;                              // runs whose verdict is kSkipped
   std::string omitted = {};                         // by the last run
-  std::string trouble = {};                         // why some runs were not made, or not judged
+  std::string problem = {};                         // why some runs were not made, or not judged
   FailureTable table = {};                          // without rows: it is another search
   std::vector<std::string> fixed_plans = {};        // that have run
   std::map<std::string, RepeatedRuns> absent = {};  // ids that only the baseline has

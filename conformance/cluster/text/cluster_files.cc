@@ -65,7 +65,7 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   return files;
 }
 
-std::string TroubleOf(archive* reader) {
+std::string ProblemOf(archive* reader) {
   const char* const why = archive_error_string(reader);
   return std::string("cannot be unpacked: ") + (why != nullptr ? why : "it is damaged");
 }
@@ -74,7 +74,7 @@ ErrorOr<std::string> ReadMember(archive* reader) {
   std::string text;
   std::array<char, 65536> bytes;
   for (la_ssize_t size = 0; (size = archive_read_data(reader, bytes.data(), bytes.size())) != 0;) {
-    if (size < 0) return Error(TroubleOf(reader));
+    if (size < 0) return Error(ProblemOf(reader));
     if (text.append(bytes.data(), static_cast<size_t>(size)).size() > kLargestFile)
       return Error(kTooLarge);
   }
@@ -90,14 +90,14 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
                              archive_read_support_format_raw})
     support(reader);
   if (archive_read_open_filename(reader, path.c_str(), 1 << 16) != ARCHIVE_OK)
-    return Error(TroubleOf(reader));
+    return Error(ProblemOf(reader));
   ClusterFiles files;
   archive_entry* entry = nullptr;
   int64_t left = kLargestArchive;
   for (int64_t count = 1;; ++count) {
     const int status = archive_read_next_header(reader, &entry);
     if (status == ARCHIVE_EOF) return files;
-    if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(TroubleOf(reader));
+    if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(ProblemOf(reader));
     if (count > kMostMembers || archive_entry_size(entry) > left ||
         archive_filter_bytes(reader, 0) > kLargestArchive)
       return Error(std::string("expands to more than 1 GiB or 200000 files") + kUnpackIt);

@@ -109,15 +109,15 @@ class AnyCalls {
 void Sequence(Script& s) { AnyCalls(s).Write(50); }
 
 // Adds faults of the service that the judge's model follows.
-void Troubled(Script& s) {
+void WithServiceFault(Script& s) {
   s.Repeat(1, 2, [&] {
-    const uint32_t trouble = s.Below(4);
+    const uint32_t kind = s.Below(4);
     const int64_t nth = s.Between(1, 20);
     const Nanos delay = kMillisecond << s.Below(12);
-    if (trouble == 0) s.AddFault(FaultKind::kServiceReplyDelay, nth, delay);
-    if (trouble == 1) s.AddFault(FaultKind::kServiceEventDelay, nth, delay);
-    if (trouble == 2) s.AddFault(FaultKind::kServiceProcessKill, nth);
-    if (trouble == 3) s.AddFault(FaultKind::kServiceReplyDelay, nth, kDay);
+    if (kind == 0) s.AddFault(FaultKind::kServiceReplyDelay, nth, delay);
+    if (kind == 1) s.AddFault(FaultKind::kServiceEventDelay, nth, delay);
+    if (kind == 2) s.AddFault(FaultKind::kServiceProcessKill, nth);
+    if (kind == 3) s.AddFault(FaultKind::kServiceReplyDelay, nth, kDay);
   });
   AnyCalls(s).Write(30);
 }
@@ -131,7 +131,7 @@ void AddAnythingProperties(std::vector<Property>& out) {
        "cmap_dispatch.all", "cmap_track_add.notify_fn", "cmap_track_delete.removes"},
       &Sequence);
   add("faults", "any operations while the service is late or dies",
-      {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &Troubled, false);
+      {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &WithServiceFault, false);
 }
 
 }  // namespace suite

@@ -11,7 +11,7 @@
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -171,7 +171,7 @@ class DaemonJudge {
     const auto is_back = [this](const auto& asked) { return asked.second > life_.back_ns; };
     if (!life_.deaths.empty() && life_.lost_ns < life_.back_ns &&
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
-        TroubleEnd(baseline_, trial_, run_) <= life_.back_ns &&
+        DisturbanceEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
       return ProgramFinding{
           FindingKind::kNoRecovery,
@@ -195,7 +195,7 @@ class DaemonJudge {
     return asked == life.asked.end() ? -1 : asked->second;
   }
 
-  // What it does for good without trouble, and not any more since `over_ns`. The second part tells
+  // What it does for good without a disturbance, and not any more since `over_ns`. The second part tells
   // one such finding from another.
   [[nodiscard]] std::pair<std::string, std::string> Lack(Nanos over_ns) const {
     const Nanos calm_ns = baseline_.signal_ns / 2;
@@ -245,7 +245,7 @@ class DaemonJudge {
     const bool lost = life_.lost_ns >= 0;
     // After an error it may go on with less, if it says so. Its log may be elsewhere.
     if (!lost && (SaysMore() || (run_.output.empty() && run_.errors.empty()))) return {};
-    const Nanos over_ns = std::max(TroubleEnd(baseline_, trial_, run_), life_.back_ns);
+    const Nanos over_ns = std::max(DisturbanceEnd(baseline_, trial_, run_), life_.back_ns);
     if (life_.is_away || over_ns >= signal_ns_) return {};
     auto [lack, place] = Lack(over_ns);
     if (lack.empty()) return {};
@@ -329,7 +329,7 @@ class DaemonJudge {
   const Plan plan_;
   const ProgramOutcome& run_;
   ProgramRunner& runner_;
-  const TroubleMeaning meaning_;
+  const DisturbanceMeaning meaning_;
   const Nanos signal_ns_;
   const Life life_;
   const Census census_;  // at the signal

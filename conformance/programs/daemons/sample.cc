@@ -90,7 +90,7 @@ class Sites {
   std::map<int64_t, int64_t> connections_;
 };
 
-// Indices of trials, by their kind of fault. Each sort of trouble gets its share of the runs.
+// Indices of trials, by their kind of fault. Each sort of disturbance gets its share of the runs.
 class Shares {
  public:
   void Add(const Fault& fault, const std::string& kind, size_t index) {
@@ -116,7 +116,8 @@ class Shares {
 // Delays and signals have a text for each call, and would crowd out the errors.
 std::string KindOfFault(const Trial& trial) {
   const Fault& fault = trial.faults.front();
-  if (!RowOf(fault.kind).OfHost() || fault.kind == FaultKind::kHostErrno) return TroubleText(trial);
+  if (!RowOf(fault.kind).OfHost() || fault.kind == FaultKind::kHostErrno)
+    return DisturbanceText(trial);
   return std::string(RowOf(fault.kind).name) + std::to_string(fault.number) + fault.process.data();
 }
 

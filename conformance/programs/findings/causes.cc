@@ -6,15 +6,15 @@
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// All errors of a call are one kind of trouble, because the caller has to handle them alike.
-std::string TroubleKind(const Trial& trial) {
+// All errors of a call are one kind of disturbance, because the caller has to handle them alike.
+std::string DisturbanceKind(const Trial& trial) {
   if (trial.faults.empty()) {
     const bool outage = !trial.steps.empty() && trial.steps.front().op == Op::kService;
     return outage ? "service" : "peer";
@@ -32,7 +32,7 @@ std::string TroubleKind(const Trial& trial) {
 
 // Tells whether the program goes on wrongly after an error of a call.
 bool MishandlesError(const ProgramCause& cause) {
-  return !cause.site.function.empty() && cause.trouble_kind == "error" &&
+  return !cause.site.function.empty() && cause.disturbance_kind == "error" &&
          cause.finding.kind <= FindingKind::kNoRecovery && cause.finding.place.empty();
 }
 
@@ -46,7 +46,7 @@ bool IsRace(const ProgramCause& cause) {
     return steps.size() == 2 && steps[0].op == Op::kSet && steps[0].key == steps[1].key;
   }
   if (!place.empty()) return place == kReadsBeforeTracks || place == kLostWakeUp;
-  return cause.finding.kind == FindingKind::kStopped && TroubleKind(trial) == "late" &&
+  return cause.finding.kind == FindingKind::kStopped && DisturbanceKind(trial) == "late" &&
          RowOf(trial.faults.front().kind).OfHost();
 }
 
@@ -63,7 +63,7 @@ bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
     if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
     // An outage breaks a connection as these faults do, but in no call.
     const auto is_outage = [](const ProgramCause& cause) {
-      return cause.finding.place.empty() && cause.trouble_kind == "service";
+      return cause.finding.place.empty() && cause.disturbance_kind == "service";
     };
     const auto has_loss = [](const ProgramCause& cause) {
       return std::ranges::any_of(cause.faults, [](const auto& fault) {
@@ -139,7 +139,7 @@ SortedCauses SortOut(std::vector<ProgramCause> confirmed) {
 }
 
 bool ProgramCause::AddRun(size_t index, const Trial& with) {
-  const std::string fault = TroubleText(with);
+  const std::string fault = DisturbanceText(with);
   if (++faults[fault] == 1 || index < first_trials[fault].first)
     first_trials[fault] = {index, with};
   return AddRuns(1, index);
@@ -151,7 +151,7 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
   site = StrikeSite(in);
   run = std::move(in);
   trial = std::move(with);
-  trouble_kind = TroubleKind(trial);
+  disturbance_kind = DisturbanceKind(trial);
   is_race = IsRace(*this);
 }
 
@@ -166,16 +166,16 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
   }
   // A signal handler that waits for ever does so wherever the signal strikes.
   const CallSite ended = SiteOf(run.where);
-  if (TroubleKind(trial) == "signal" && ended.from_library && finding.library.empty()) {
+  if (DisturbanceKind(trial) == "signal" && ended.from_library && finding.library.empty()) {
     return key + "|signal|" + ended.program;
   }
   // A defect of the libraries is one cause, wherever the program called them.
   if (!finding.library.empty()) return key + "|" + finding.library;
   // A script only sees that its command has failed, and not where.
   if (!trial.faults.empty() && trial.faults.front().process[0] != '\0') {
-    return key + "|" + TroubleKind(trial) + "||";
+    return key + "|" + DisturbanceKind(trial) + "||";
   }
-  return key + "|" + TroubleKind(trial) + "|" + struck.function + "|" + struck.program;
+  return key + "|" + DisturbanceKind(trial) + "|" + struck.function + "|" + struck.program;
 }
 
 bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,

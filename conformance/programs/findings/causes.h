@@ -35,7 +35,7 @@ struct ProgramCause : Finding {
   // These decide which causes are one defect. With them, that needs no run.
   std::string key;                  // CauseKey of its runs
   std::string shrunk_key;           // only of a pair: that of its smallest trial
-  std::string trouble_kind;         // "error", "late", "signal", "service" or "peer"
+  std::string disturbance_kind;     // "error", "late", "signal", "service" or "peer"
   bool is_race = false;             // only the moment of a change matters
   std::vector<std::string> joined;  // the keys of the causes that it stands for, too
   std::string function_in_id;       // what a crash adds to its id: "-in-print_key"
@@ -66,7 +66,7 @@ struct SortedCauses {
   std::vector<ProgramCause> not_repeated;
   int64_t of_one = 0;  // runs of pairs that show what an earlier pair shows
 };
-// Joins the causes that are one defect of the program, seen after different trouble: they have the
+// Joins the causes that are one defect of the program, seen after different disturbances: they have the
 // same effect, or come from an error of the same call. Of the libraries' defects it removes those
 // that show such a defect, too. The ranks of `confirmed` decide, and not their order.
 [[nodiscard]] SortedCauses SortOut(std::vector<ProgramCause> confirmed);

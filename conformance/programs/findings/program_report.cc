@@ -75,14 +75,14 @@ std::string Headline(const ProgramCause& cause) {
 }
 
 // Returns what the faults do, in the words of `explain`.
-std::string TroubleSentences(const Trial& trial) {
+std::string DisturbanceSentences(const Trial& trial) {
   std::string text;
   for (const Fault& fault : trial.faults) {
     text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) +
             "\n    This kind of fault: " + std::string(RowOf(fault.kind).sentence) + "\n";
   }
   for (const Step& step : trial.steps) {
-    text += "  " + TroubleText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
+    text += "  " + DisturbanceText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
   }
   for (const Switch& to : trial.switches) {
     text += "  Thread " + std::to_string(to.task) + " goes on before call " +
@@ -97,10 +97,10 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" +
                      "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
-                     TroubleSentences(cause.trial);
+                     DisturbanceSentences(cause.trial);
   text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause, SIZE_MAX) +
           ".\n";
-  if (TroubleText(cause.trial) != cause.fault_in_id())
+  if (DisturbanceText(cause.trial) != cause.fault_in_id())
     text += "The id names one of these, and the plan has another.\n";
   if (const std::string call = SentenceOnCall(cause); !call.empty())
     text += "At the finding, " + call + ".\n";

@@ -41,7 +41,7 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
 void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
   int tries = 0;
   const auto is_spent = [&tries] { return tries >= kTries; };
-  // Only the kind of finding must stay the same, because with less trouble the same defect may show
+  // Only the kind of finding must stay the same, because with fewer disturbances the same defect may show
   // in another place.
   std::string key;
   const auto shows = [&](const Baseline& usual, const Trial& trial) {
@@ -51,10 +51,10 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
   const auto with_trial = [&](const Trial& less) {
     return less.size() > 0 && shows(baseline, less);
   };
-  Shrinker<Trial> trouble(cause.trial, with_trial, is_spent);
-  trouble.Remove([](Trial& trial) { return &trial.faults; }, 1);
-  trouble.Remove([](Trial& trial) { return &trial.steps; }, 1);
-  trouble.Remove([](Trial& trial) { return &trial.switches; }, 1);
+  Shrinker<Trial> disturbance(cause.trial, with_trial, is_spent);
+  disturbance.Remove([](Trial& trial) { return &trial.faults; }, 1);
+  disturbance.Remove([](Trial& trial) { return &trial.steps; }, 1);
+  disturbance.Remove([](Trial& trial) { return &trial.switches; }, 1);
 
   key = CauseKey(cause.finding, cause.run, cause.trial);
   QuickRunner quick(how.runner);
@@ -90,7 +90,7 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
 
 void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
   const auto named = cause.first_trials.find(cause.fault_in_id());
-  if (named == cause.first_trials.end() || named->first == TroubleText(cause.trial)) return;
+  if (named == cause.first_trials.end() || named->first == DisturbanceText(cause.trial)) return;
   ProgramCause other = cause;
   other.trial = named->second.second;
   Confirm(other, baseline, how);
@@ -100,7 +100,7 @@ void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reprod
 }
 
 std::string NotRepeated(const ProgramCause& cause) {
-  return "left out, because a second run with " + TroubleText(cause.trial) +
+  return "left out, because a second run with " + DisturbanceText(cause.trial) +
          " did not show it: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
          cause.detail;
 }

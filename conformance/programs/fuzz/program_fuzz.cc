@@ -76,7 +76,7 @@ struct Result {
   ProgramOutcome run;
   MaybeFinding finding;
   std::vector<uint64_t> features;
-  std::string trouble;
+  std::string problem;
 };
 
 class Fuzzer {
@@ -95,7 +95,7 @@ class Fuzzer {
     do {
       RunRound(round);
       round = DrawRound();
-    } while (!round.empty() && report_.trouble.empty() && !watch_.Enough(report_.state));
+    } while (!round.empty() && report_.problem.empty() && !watch_.Enough(report_.state));
     static_cast<SortedCauses&>(report_) = SortOut(report_.share.causes);
     return std::move(report_);
   }
@@ -150,7 +150,7 @@ class Fuzzer {
     std::vector<Result> results(round.size());
     InThreads(round.size(), runners_.size(),
               [&](size_t job, size_t i) { results[i] = RunCase(round[i], *runners_[job]); });
-    for (size_t i = 0; i < round.size() && report_.trouble.empty(); ++i) Take(round[i], results[i]);
+    for (size_t i = 0; i < round.size() && report_.problem.empty(); ++i) Take(round[i], results[i]);
   }
 
   Result RunCase(const FuzzCase& one, ProgramRunner& runner) {
@@ -158,7 +158,7 @@ class Fuzzer {
     Result result;
     auto run = runner.Run(PlanOf(ground.baseline, one.trial));
     if (!run) {
-      result.trouble = run.error();
+      result.problem = run.error();
       return result;
     }
     result.finding = ground.judge.Find(one.trial, *run, runner);
@@ -168,8 +168,8 @@ class Fuzzer {
   }
 
   void Take(const FuzzCase& one, Result& result) {
-    report_.trouble = result.trouble;
-    if (!report_.trouble.empty()) return;
+    report_.problem = result.problem;
+    if (!report_.problem.empty()) return;
     FuzzState& state = report_.state;
     ++state.runs;
     features_.insert(result.features.begin(), result.features.end());

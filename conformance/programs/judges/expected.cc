@@ -7,7 +7,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"

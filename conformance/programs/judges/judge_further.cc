@@ -11,8 +11,8 @@
 #include "conformance/programs/responses.h"
 #include "conformance/programs/statements.h"
 #include "conformance/programs/steps.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/programs/trials/trouble.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -21,7 +21,7 @@ namespace {
 
 constexpr size_t kKeysMost = 2;
 constexpr size_t kTrialsMost = 64;
-constexpr size_t kResults = 8;  // after the trouble: they tell how the program went on
+constexpr size_t kResults = 8;  // after the disturbance: they tell how the program went on
 
 // Others first set all keys again that a restart has lost. Then they change one key, and change it
 // back.
@@ -66,16 +66,17 @@ std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key)
   return steps;
 }
 
-// Returns the trouble alone.
-Trial TroubleOf(const Baseline& baseline, Trial trial) {
+// Returns the disturbance alone.
+Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
   std::erase_if(trial.steps,
                 [&](const Step& step) { return TimeOf(step) >= RestoredAt(baseline); });
   return trial;
 }
 
-// Describes how the program went on: where it had the trouble, and what its next calls returned.
+// Describes how the program went on: where it had the disturbance, and what its next calls returned.
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
-  if (trial.faults.empty()) return TroubleText(trial) + std::to_string(TimeOf(trial.steps.front()));
+  if (trial.faults.empty())
+    return DisturbanceText(trial) + std::to_string(TimeOf(trial.steps.front()));
   const CallSite site = StrikeSite(run);
   std::string way = site.function + " " + site.program;
   const Nanos struck_ns = run.first_strike();
@@ -101,9 +102,9 @@ FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
 
 void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& run) {
   if (keys_.empty() || Repetitions(trial) > 0 || run.ending != baseline_.run.ending) return;
-  const TroubleMeaning meaning = MeaningOf(trial);
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.service_gone || meaning.service_waits || meaning.takes_time || meaning.signals ||
-      meaning.surprises || TroubleEnd(baseline_, trial, run) == INT64_MAX) {
+      meaning.surprises || DisturbanceEnd(baseline_, trial, run) == INT64_MAX) {
     return;
   }
   const LineCounts done = baseline_.Done(baseline_.run);
@@ -128,7 +129,8 @@ std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
       trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
       const auto order = static_cast<int64_t>(survived.first * kKeysMost + i);
       all.emplace_back(
-          FurtherRun{way + " " + keys_[i], order, TroubleText(trial), trial.faults.empty()}, trial);
+          FurtherRun{way + " " + keys_[i], order, DisturbanceText(trial), trial.faults.empty()},
+          trial);
     }
   }
   std::ranges::sort(all, {}, [](const auto& one) { return one.first.order; });
@@ -161,7 +163,7 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
   const auto without_change = [&](const Plan& plan) {
     return twins(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
   };
-  // The usual runs have no trouble.
+  // The usual runs have no disturbance.
   const Plan usual_plan = PlanOf(baseline.plan, change);
   const ProgramOutcome* const unchanged = without_change(PlanOf(baseline.plan, trial));
   const ProgramOutcome* const usual = twins(usual_plan);
@@ -169,8 +171,8 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
   for (const ProgramOutcome* const one : {&run, unchanged, usual, usual_unchanged}) {
     if (one == nullptr || one->ending != baseline.run.ending) return {};
   }
-  const Trial trouble = TroubleOf(baseline, trial);
-  if (auto forgotten = JudgeForgotten(baseline, trouble, run)) return forgotten;
+  const Trial disturbance = DisturbanceOf(baseline, trial);
+  if (auto forgotten = JudgeForgotten(baseline, disturbance, run)) return forgotten;
   const std::vector<std::string> owed =
       Lacking(baseline.Done(*usual), baseline.Done(*usual_unchanged));
   if (owed.empty() || baseline.Done(run) != baseline.Done(*unchanged)) return {};
@@ -181,7 +183,7 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
           NotDone(baseline, owed) + " when " + trial.steps.back().key.value_or(std::string()) +
           " changes",
       "deaf"};
-  finding.library = LibraryFault(baseline, trouble, run, finding.kind);
+  finding.library = LibraryFault(baseline, disturbance, run, finding.kind);
   return finding;
 }
 

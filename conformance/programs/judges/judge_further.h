@@ -1,12 +1,12 @@
-// Asks a program that went on after trouble for one further reaction. A thread may have ended at
+// Asks a program that went on after a disturbance for one further reaction. A thread may have ended at
 // its first error without anybody noticing, so that the program reports an old value for ever.
 //
 //   FurtherTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
-//   for (const auto& [run, trial] : further.Take()) ...  // the trouble, and a change long after
+//   for (const auto& [run, trial] : further.Take()) ...  // the disturbance, and a change long after
 //
-// Such a trial is judged by four runs: with and without the change, after the trouble and without
-// trouble.
+// Such a trial is judged by four runs: with and without the change, after the disturbance and without
+// disturbance.
 #pragma once
 
 #include <cstddef>
@@ -29,7 +29,7 @@ inline namespace programs {
 struct FurtherRun {
   std::string way;            // how the program went on, and the key that changes
   int64_t order = 0;          // in the whole sweep
-  std::string fault;          // TroubleText
+  std::string fault;          // DisturbanceText
   bool is_own_point = false;  // it has no fault, whose point an earlier run would have
   std::string cause = {};     // the key of its finding; empty: it has none
 };

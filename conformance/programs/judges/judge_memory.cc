@@ -8,8 +8,8 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/responses.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -38,7 +38,7 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
   const std::vector<std::string> lacking = Lacking(owed, output);
   if (lacking.empty() || CompareCourse(run.trace, baseline.run.trace) == Course::kOther) return {};
   const std::vector<std::string> added = Lacking(output, baseline.lines);
-  // Any other new line can tell of the trouble.
+  // Any other new line can tell of the disturbance.
   if (!std::ranges::all_of(added, [&](const std::string& line) {
         return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
       })) {

@@ -9,7 +9,7 @@
 #include "conformance/programs/history.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/trace/trace.h"
@@ -114,14 +114,14 @@ std::map<std::string, SetKey> SetForWhile(const Baseline& baseline) {
 
 MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
                             const ProgramOutcome& run) {
-  const TroubleMeaning meaning = MeaningOf(trial);
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (!meaning.loses_state || meaning.service_gone || baseline.signal_ns < 0 ||
       run.ending != baseline.run.ending) {
     return {};
   }
   const std::set<std::string> keys = SetAtStart(baseline);
   if (keys.empty()) return {};
-  const Nanos over_ns = TroubleEnd(baseline, trial, run);
+  const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   const std::vector<Call>& calls = run.history().calls;
   const auto again = std::ranges::find_if(
       calls, [over_ns](const Call& call) { return call.Connected() && call.begin_ns >= over_ns; });

@@ -4,7 +4,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -37,7 +37,7 @@ std::string SanitizerReport(std::string_view errors) {
 
 MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
                            const ProgramOutcome& run) {
-  const TroubleMeaning meaning = MeaningOf(trial);
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.exhausts || meaning.signals) return {};
   const std::vector<std::string> usual = SplitLines(baseline.run.errors);
   const std::vector<std::string> errors = SplitLines(run.errors);

@@ -6,7 +6,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/responses.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -31,7 +31,7 @@ class ResponseJudge {
         run_(run),
         told_(told),
         meaning_(MeaningOf(trial)),
-        over_ns_(TroubleEnd(baseline, trial, run)),
+        over_ns_(DisturbanceEnd(baseline, trial, run)),
         done_(baseline.Done(run)) {}
 
   MaybeFinding Find() {
@@ -103,8 +103,8 @@ class ResponseJudge {
     const auto read = std::find_if(last, calls.end(), [&](const Call& call) {
       return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key);
     });
-    const Nanos trouble_ns = TroubleBegin(trial_, run_);
-    if (last != calls.end() && last->begin_ns >= trouble_ns &&
+    const Nanos disturbed_ns = DisturbanceBegin(trial_, run_);
+    if (last != calls.end() && last->begin_ns >= disturbed_ns &&
         std::any_of(calls.begin(), last, Connects)) {
       if (std::ranges::none_of(quiet, tracks)) return {};
       if (tracked == calls.end()) {
@@ -118,7 +118,7 @@ class ResponseJudge {
               true};
     }
     const auto tries = [&](const Call& call) {
-      return Connects(call) && call.begin_ns > trouble_ns;
+      return Connects(call) && call.begin_ns > disturbed_ns;
     };
     if (meaning_.service_goes && std::ranges::none_of(calls, tries)) {
       return {"never connects",
@@ -133,7 +133,7 @@ class ResponseJudge {
     return {};
   }
 
-  // Tells whether a key was set and deleted again during the trouble. A program that looks at the
+  // Tells whether a key was set and deleted again during the disturbance. A program that looks at the
   // map afterwards finds nothing new.
   [[nodiscard]] bool CameAndWent(const Response& response) const {
     if (!response.late.empty() || over_ns_ < response.at_ns) return false;
@@ -203,7 +203,7 @@ class ResponseJudge {
   const Trial& trial_;
   const ProgramOutcome& run_;
   const bool told_;
-  const TroubleMeaning meaning_;
+  const DisturbanceMeaning meaning_;
   const Nanos over_ns_;
   LineCounts done_;
 };

@@ -6,7 +6,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -38,7 +38,7 @@ bool ChangesMap(const ProgramOutcome& run) {
                              [](const Call& call) { return call.Changes() && call.IsOk(); });
 }
 
-// Says what the program should have done. Empty: nothing is missing. `hears`: the trouble does not
+// Says what the program should have done. Empty: nothing is missing. `hears`: the disturbance does not
 // keep changes from it.
 std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, bool hears) {
   const LineCounts shown = baseline.Shown(run);
@@ -67,13 +67,13 @@ bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
 
 MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (run.ending.status != 0 || baseline.run.ending.status != 0 || !EndsAlone(baseline)) return {};
-  const TroubleMeaning meaning = MeaningOf(trial);
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.surprises || meaning.signals) return {};
   const int rounds = RoundsOf(baseline.run);
   const bool gives_up = run.end_ns + kSecond < baseline.run.end_ns;
   if (rounds > 2 && !gives_up) return {};
 
-  // Any other new line is an answer that tells of the trouble, such as "corosync_up 0".
+  // Any other new line is an answer that tells of the disturbance, such as "corosync_up 0".
   const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
   const auto is_message = [&](const std::string& line) { return IsMessage(baseline.words, line); };
   if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, is_message))) return {};

@@ -7,7 +7,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/steps.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -104,7 +104,7 @@ Greatest GreatestIn(const LineCounts& lines) {
 
 MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, const TwinRunner& twins) {
-  const TroubleMeaning meaning = MeaningOf(trial);
+  const DisturbanceMeaning meaning = MeaningOf(trial);
   if (baseline.change_ns < 0 || run.ending != baseline.run.ending || meaning.surprises ||
       meaning.signals || meaning.takes_time || (meaning.loses_state && !meaning.service_gone)) {
     return {};

@@ -22,7 +22,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // --- judge_responses.cc
 
 // The program must respond as in its baseline run to each change whose event it got. Once the
-// trouble is over, it must also respond to the last change of each key, which it learns by an event
+// disturbance is over, it must also respond to the last change of each key, which it learns by an event
 // or by reading the map again.
 [[nodiscard]] MaybeFinding JudgeResponses(const Baseline& baseline, const Trial& trial,
                                           const ProgramOutcome& run, bool told);
@@ -86,7 +86,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // done. Nothing: the user expects that message.
 [[nodiscard]] MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
                                       const std::string& missing);
-// Tells whether the program has exited long before it does without the trouble.
+// Tells whether the program has exited long before it does without the disturbance.
 [[nodiscard]] bool ExitsEarly(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run);
 

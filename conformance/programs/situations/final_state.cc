@@ -99,7 +99,7 @@ bool MakeFirst(const Step& step, Plan& plan) {
 }
 
 // Returns the plan in which all changes come before the program starts. Nothing: the trial has
-// other trouble than changes by others.
+// other disturbances than changes by others.
 std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   if (!trial.faults.empty() || !trial.switches.empty() || Repetitions(trial) > 0) {
     return std::nullopt;

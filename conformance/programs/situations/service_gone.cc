@@ -11,7 +11,7 @@
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 

@@ -42,7 +42,7 @@ struct Between {
   [[nodiscard]] const Step& change() const { return steps.back(); }
 };
 
-// What others do to the program in its run without trouble.
+// What others do to the program in its run without a disturbance.
 struct Others {
   const Plan* plan;
   Nanos change_ns;  // when the last change comes; -1: none does
@@ -59,7 +59,7 @@ struct Others {
 [[nodiscard]] ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
                                                      ProgramRunner& runner);
 
-// Tells whether a trial with this trouble is a change between two calls.
+// Tells whether a trial with this disturbance is a change between two calls.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
 
 }  // namespace programs

@@ -9,7 +9,7 @@ inline namespace programs {
 namespace {
 
 constexpr uint64_t kPiecesMost = 3;  // in a fresh trial
-constexpr size_t kTroubleMost = 6;
+constexpr size_t kMostOfEachKind = 6;
 
 template <typename T>
 T& Any(std::vector<T>& list, Random& random) {
@@ -101,9 +101,9 @@ Trial TrialDrawer::Mutated(Trial trial, Random& random) const {
         break;
     }
   }
-  if (trial.faults.size() > kTroubleMost) trial.faults.resize(kTroubleMost);
-  if (trial.steps.size() > kTroubleMost) trial.steps.resize(kTroubleMost);
-  if (trial.switches.size() > kTroubleMost) trial.switches.resize(kTroubleMost);
+  if (trial.faults.size() > kMostOfEachKind) trial.faults.resize(kMostOfEachKind);
+  if (trial.steps.size() > kMostOfEachKind) trial.steps.resize(kMostOfEachKind);
+  if (trial.switches.size() > kMostOfEachKind) trial.switches.resize(kMostOfEachKind);
   if (trial.size() == 0) AddPiece(trial, random);
   return trial;
 }

@@ -1,4 +1,4 @@
-// Draws the trouble for a run of a fuzzed program: faults, steps and switches.
+// Draws the disturbance for a run of a fuzzed program: faults, steps and switches.
 //
 //   TrialDrawer drawer(TrialsOf(baseline, counts, false), {.end_ns = ..., .calls = ...});
 //   Trial fresh = drawer.Fresh(random);
@@ -18,7 +18,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// The program's run without trouble.
+// The program's run without a disturbance.
 struct QuietRun {
   Nanos end_ns = 0;
   int64_t calls = 0;    // interposed calls

@@ -11,9 +11,9 @@
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/processes.h"
-#include "conformance/programs/trials/trouble.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 
@@ -273,7 +273,7 @@ int LostSignal(const Trial& trial) {
 
 Trial TrialIn(const Plan& plan) { return {plan.faults, plan.steps, plan.schedule.switches}; }
 
-std::string TroubleText(const Trial& trial) {
+std::string DisturbanceText(const Trial& trial) {
   if (const int64_t times = Repetitions(trial); times > 0) {
     const bool service = trial.steps.front().op == Op::kService;
     return (service ? "service kill, start "
@@ -281,7 +281,7 @@ std::string TroubleText(const Trial& trial) {
            std::to_string(times) + " times";
   }
   if (IsBetween(trial.faults, trial.steps)) {
-    return TroubleText({{}, trial.steps}) + " between two calls";
+    return DisturbanceText({{}, trial.steps}) + " between two calls";
   }
   if (const int signal = LostSignal(trial); signal != 0) {
     return "host.signal " + SignalName(signal) + " before it waits";

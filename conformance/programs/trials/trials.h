@@ -55,7 +55,7 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",
 // "peer delete".
-[[nodiscard]] std::string TroubleText(const Trial& trial);
+[[nodiscard]] std::string DisturbanceText(const Trial& trial);
 
 // Makes trials that repeat one event many times in one run, to show memory that a program keeps
 // each time.

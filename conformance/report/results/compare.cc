@@ -50,7 +50,7 @@ class Pair {
       : before_(before),
         after_(after),
         out_(out),
-        whole_(before.trouble.empty() && after.trouble.empty()),
+        whole_(before.problem.empty() && after.problem.empty()),
         same_draw_(whole_ && before.seed == after.seed && before.cases == after.cases),
         old_fails_(IsBad(before)),
         new_fails_(IsBad(after)),
@@ -242,13 +242,13 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
   if (before.cases != after.cases) {
     note(fmt::format("{}: {}, now {}", after.target.name, Cases(before.cases), after.cases));
   }
-  const auto incomplete = [&](std::string_view which, const std::string& trouble) {
-    if (trouble.empty()) return;
+  const auto incomplete = [&](std::string_view which, const std::string& problem) {
+    if (problem.empty()) return;
     note(fmt::format("{}: the {} check is not complete: {}; only verdicts are compared",
-                     after.target.name, which, trouble));
+                     after.target.name, which, problem));
   };
-  incomplete("old", before.trouble);
-  incomplete("new", after.trouble);
+  incomplete("old", before.problem);
+  incomplete("new", after.problem);
 }
 
 constexpr size_t kRows = 6;
@@ -334,7 +334,7 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
                    one.cause.detail,
                    one.directory});
   }
-  const Kind gone = after.search == "sweep" && after.trouble.empty() ? Kind::kFixed : Kind::kByDraw;
+  const Kind gone = after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByDraw;
   for (const RecordedFinding& one : before.findings) {
     if (is_only_in(one, after))
       out.push_back({gone, name, one.id, {}, "in " + Count(one.cause.runs, "run"), "not found"});
@@ -350,7 +350,7 @@ int64_t Comparison::Count(Kind kind) const {
 Comparison Compare(const std::vector<RecordedTarget>& before,
                    const std::vector<RecordedTarget>& after) {
   Comparison comparison;
-  comparison.trouble = "no target is in both files: nothing was compared";
+  comparison.problem = "no target is in both files: nothing was compared";
   bool whole = true;
   for (const RecordedTarget& target : after) {
     const RecordedTarget* old = FindTarget(before, target.target.name);
@@ -358,8 +358,8 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
       comparison.notes.push_back(target.target.name + ": only in the new file; not compared");
       continue;
     }
-    whole = whole && target.trouble.empty();
-    comparison.trouble = whole ? "" : "the new check is not complete";
+    whole = whole && target.problem.empty();
+    comparison.problem = whole ? "" : "the new check is not complete";
     NoteDifferences(*old, target, comparison);
     if (!old->table.rows.empty() && !target.table.rows.empty()) {
       CompareRows(*old, target, comparison);
@@ -391,12 +391,12 @@ Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
       comparison.notes.push_back(name + ": only in the new file; not compared");
       continue;
     }
-    if (std::exchange(is_first, false)) comparison.trouble.clear();
-    if (!now.trouble.empty()) comparison.trouble = "the new search is not complete";
+    if (std::exchange(is_first, false)) comparison.problem.clear();
+    if (!now.problem.empty()) comparison.problem = "the new search is not complete";
     for (const auto& [which, one] : {std::pair("old", &*old), std::pair("new", &now)}) {
-      if (one->trouble.empty()) continue;
+      if (one->problem.empty()) continue;
       comparison.notes.push_back(
-          fmt::format("{}: the {} search is not complete: {}", name, which, one->trouble));
+          fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
     }
     CompareFindings(name, *old, now, comparison.changes);
   }
@@ -433,7 +433,7 @@ std::string FormatComparison(const Comparison& comparison) {
   if (!comparison.traces.empty()) {
     counts += fmt::format(", {} changed traces", comparison.traces.size());
   }
-  if (!comparison.trouble.empty()) counts = comparison.trouble + "; " + counts;
+  if (!comparison.problem.empty()) counts = comparison.problem + "; " + counts;
   return text + (text.empty() ? "" : "\n") + counts + "\n";
 }
 

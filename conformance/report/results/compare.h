@@ -3,7 +3,7 @@
 //   const Comparison comparison = Compare(old_targets, new_targets);
 //   std::cout << FormatComparison(comparison);
 //   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return 1;
-//   return comparison.trouble.empty() ? 0 : 2;
+//   return comparison.problem.empty() ? 0 : 2;
 //
 // Targets are matched by name, their results by clause and situation. If one of the two has no
 // situations, because an earlier version wrote it, they are matched by clause alone, and a note
@@ -62,7 +62,7 @@ struct Comparison {
   std::vector<std::string> notes;        // how the checks differ, and what could not be compared
   // Why the absence of new failures proves nothing: no target is in both, or the new check was not
   // complete.
-  std::string trouble = {};
+  std::string problem = {};
 
   [[nodiscard]] int64_t Count(Change::Kind kind) const;
 };

@@ -60,7 +60,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
         old == nullptr || old->severity() == Severity::kNotJudged ? Severity::kOk : old->severity();
     if (now.severity() == Severity::kNotJudged) {
       add(kNotReached, "");
-      out.trouble = "the new table has a row that is not judged";
+      out.problem = "the new table has a row that is not judged";
     } else if (now.severity() > was || (old != nullptr && HasNewClause(now, *old))) {
       add(now.is_allowed ? kOutcomeChanged : kNewlyFailing, "the row became worse");
     } else if (now.severity() < was) {

@@ -158,9 +158,9 @@ TEST(Compare, SaysWhichTargetsWereNotCompared) {
 
 TEST(Compare, SaysThatNoTargetIsInBoth) {
   const Comparison comparison = Compare({Target({})}, {});
-  EXPECT_EQ(comparison.trouble, "no target is in both files: nothing was compared");
+  EXPECT_EQ(comparison.problem, "no target is in both files: nothing was compared");
   EXPECT_NE(FormatComparison(comparison).find("\nno target is in both files"), std::string::npos);
-  EXPECT_EQ(Compare({Target({})}, {Target({})}).trouble, "");
+  EXPECT_EQ(Compare({Target({})}, {Target({})}).problem, "");
 }
 
 // An interrupted check drew only the first properties. The clauses that it did not reach prove
@@ -169,12 +169,12 @@ TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
   const RecordedTarget whole = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
   RecordedTarget half = Target({Met("a", kFail, 100, 1), Met("b", kNotReached, 0)});
   half.situations.pop_back();
-  half.trouble = "interrupted";
+  half.problem = "interrupted";
   const Comparison comparison = Compare({whole}, {half});
   EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
-  EXPECT_EQ(comparison.trouble, "the new check is not complete");
+  EXPECT_EQ(comparison.problem, "the new check is not complete");
   EXPECT_EQ(Changes(half, whole), List{Kind::kFixed});
-  EXPECT_EQ(Compare({half}, {whole}).trouble, "");
+  EXPECT_EQ(Compare({half}, {whole}).problem, "");
 }
 
 TEST(Compare, NamesEachFileThatDiffers) {

@@ -113,7 +113,7 @@ void RecordShare(const ProgramShare& share, const KnownFindings& known, Recorded
   for (const ProgramCause& cause : share.causes) {
     search.share.parts.push_back({cause.key, static_cast<int64_t>(cause.rank), RecordOf(cause),
                                   cause.shrunk_key, cause.finding.place, cause.finding.library,
-                                  cause.trouble_kind, cause.is_race});
+                                  cause.disturbance_kind, cause.is_race});
   }
   search.share.further = share.further;
   search.share.needs_further = share.needs_further;
@@ -155,7 +155,7 @@ int64_t CountIn(const NamedCounts& counts, std::string_view name) {
   return at == counts.end() ? 0 : at->second;
 }
 
-Outcome OutcomeOf(const RecordedSearch& search, bool with_trouble) {
+Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
   size_t fresh = 0;
   std::set<std::string_view> kinds;
   for (const RecordedFinding& finding : search.findings) {
@@ -172,9 +172,9 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_trouble) {
     line += fmt::format(" in a sample: {} of {} faults; --every-point takes all", faults,
                         faults + others);
   }
-  if (!search.trouble.empty()) {
+  if (!search.problem.empty()) {
     return {search.is_of_library && fresh > 0 ? 1 : 2,
-            line + "; not complete" + (with_trouble ? ": " + search.trouble : "")};
+            line + "; not complete" + (with_problem ? ": " + search.problem : "")};
   }
   if (fresh > 0 || !search.lacks_faults) return {fresh > 0 ? 1 : 0, line};
   return {2, line + "; not complete: some faults were not injected"};
@@ -197,7 +197,7 @@ std::string FormatJunit(const RecordedSearch& search) {
       cases[search.is_of_library ? "findings" : finding.cause.kind] += Failure(finding);
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
-  suite.AddCompleteness(search.trouble);
+  suite.AddCompleteness(search.problem);
   return JunitDocument(suite.Text(static_cast<double>(search.search_ms) / 1000));
 }
 

@@ -31,8 +31,8 @@ void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSea
 // 0 if there is no such count.
 [[nodiscard]] int64_t CountIn(const NamedCounts& counts, std::string_view name);
 
-// `with_trouble`: the line also says why the search is not complete.
-[[nodiscard]] Outcome OutcomeOf(const RecordedSearch& search, bool with_trouble = true);
+// `with_problem`: the line also says why the search is not complete.
+[[nodiscard]] Outcome OutcomeOf(const RecordedSearch& search, bool with_problem = true);
 [[nodiscard]] std::string FormatJunit(const RecordedSearch& search);
 
 }  // namespace report

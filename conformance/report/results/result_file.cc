@@ -232,7 +232,7 @@ void Fields(auto& field, RecordedTarget& report) {
   field("cases", report.cases, Key::kSpare);
   field("cases_steered", report.cases_steered, Key::kLater);
   field("cases_left_out", report.cases_left_out, Key::kLater);
-  field("trouble", OrNull{report.trouble}, Key::kSpare);
+  field("trouble", OrNull{report.problem}, Key::kSpare);
   field("results", report.results);
   field("situations", report.situations, Key::kSpare);
   if (whole) field("causes", report.causes);
@@ -303,7 +303,7 @@ void Fields(auto& field, RecordedPart& part) {
   field("shrunk_key", part.shrunk_key, Key::kIfSet);
   field("place", part.place, Key::kIfSet);
   field("library", part.library, Key::kIfSet);
-  field("trouble_kind", part.trouble_kind, Key::kIfSet);
+  field("trouble_kind", part.disturbance_kind, Key::kIfSet);
   field("race", part.is_race, Key::kIfSet);
 }
 
@@ -348,7 +348,7 @@ void Fields(auto& field, RecordedSearch& search) {
   field("program", search.program);
   field("counts", search.counts);
   field("notes", search.notes);
-  field("trouble", OrNull{search.trouble}, Key::kSpare);
+  field("trouble", OrNull{search.problem}, Key::kSpare);
   field("findings", search.findings);
   field("of_libraries", search.of_libraries);
   field("of_library", search.is_of_library, Key::kIfSet);
@@ -446,7 +446,7 @@ std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextF
     RecordedTarget& target = targets.emplace_back(RecordedTarget{report});
     target.identity = check.identity;
     target.identity.shard.unfinished =
-        report.trouble.empty() ? check.asking.undone : report.trouble;
+        report.problem.empty() ? check.asking.undone : report.problem;
     target.asking = check.asking;
     target.outcome = OutcomeOf({&report, 1}, check.asking);
     target.plans = ShownPlans(report, read);

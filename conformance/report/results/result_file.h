@@ -102,7 +102,7 @@ struct RecordedPart {
   std::string shrunk_key = {};
   std::string place = {};
   std::string library = {};
-  std::string trouble_kind = {};
+  std::string disturbance_kind = {};
   bool is_race = false;
 };
 
@@ -133,7 +133,7 @@ struct RecordedSearch {
   std::vector<std::string> program;
   NamedCounts counts;
   std::vector<std::string> notes;
-  std::string trouble;
+  std::string problem;
   std::vector<RecordedFinding> findings = {};
   std::vector<RecordedDefect> of_libraries = {};
   int64_t search_ms = 0;

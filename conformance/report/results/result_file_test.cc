@@ -91,7 +91,7 @@ TEST(Json, OfNothingIsAnEmptyArray) { EXPECT_EQ(FormatJson(RecordsOf({})), "[]\n
 TEST(ReadResults, ReadsWhatWasWritten) {
   TargetReport report = SavedReport();
   report.search_time = {};
-  report.trouble = "interrupted";
+  report.problem = "interrupted";
   report.situations = {
       {"a", "of.another_version", kFail, kPass, 9, 2, {{"CS_OK", 7}}, {}, "so", true}};
   report.causes = {{"a", "usual", 2, 9, "wrong", "a.yaml", "p", {"b"}}};

@@ -1,7 +1,7 @@
 // Adds up the shards of one check or one search of a program (shard_sets.h). Those of clusters:
 // conformance/cluster/runner/records.h.
 //
-// `incomplete` becomes the trouble of the result. Its identity is still that of the first shard.
+// `incomplete` becomes the problem of the result. Its identity is still that of the first shard.
 #pragma once
 
 #include <string>

@@ -100,7 +100,7 @@ RecordedTarget MergeChecks(std::vector<RecordedTarget> shards, const std::string
   for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
   sum.plans = std::move(plans);
   DropWhatOthersSaw(sum);
-  sum.trouble = incomplete;
+  sum.problem = incomplete;
   sum.outcome = OutcomeOf({static_cast<const TargetReport*>(&sum), 1}, sum.asking);
   return sum;
 }

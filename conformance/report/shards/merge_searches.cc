@@ -75,7 +75,7 @@ ProgramCause CauseOf(const SummedPart& sum) {
   cause.repeated = part.cause.repeated;
   cause.key = part.key;
   cause.shrunk_key = part.shrunk_key;
-  cause.trouble_kind = part.trouble_kind;
+  cause.disturbance_kind = part.disturbance_kind;
   cause.is_race = part.is_race;
   if (sum.finding != nullptr && sum.finding->keys.front() == part.key)
     cause.function_in_id = sum.finding->function_in_id;

@@ -455,13 +455,13 @@ class ClusterSteps {
     if (awaits_rest && LookAtResources() == Rest::kResetLoop) {
       return Note(kNoNode, ev::Unjudged{"a node is reset again and again"});
     }
-    const char* trouble = TroubleOfLinks(Running());
+    const char* problem = ProblemOfLinks(Running());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
-      trouble = "a command has started a corosync";
+      problem = "a command has started a corosync";
     }
-    if (trouble != nullptr) {
+    if (problem != nullptr) {
       if (!awaits_rest) Pass(WorldTime() + 2 * timing_.detect);
-      return Note(kNoNode, ev::Unjudged{trouble});
+      return Note(kNoNode, ev::Unjudged{problem});
     }
     const bool comes_back =
         ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());

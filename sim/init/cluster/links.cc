@@ -76,7 +76,7 @@ NodeSet ReachOf(int node) {
   return reach;
 }
 
-const char* TroubleOfLinks(NodeSet nodes) {
+const char* ProblemOfLinks(NodeSet nodes) {
   for (int from = 0; from < TheNodes().count; ++from) {
     for (int to = 0; to < TheNodes().count; ++to) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;

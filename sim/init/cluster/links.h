@@ -12,7 +12,7 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
 // Why corosync need not form lasting memberships of these nodes. nullptr: it must.
-[[nodiscard]] const char* TroubleOfLinks(NodeSet nodes);
+[[nodiscard]] const char* ProblemOfLinks(NodeSet nodes);
 // Whether a link between them reorders datagrams. Most clusters come back then, but none has to.
 [[nodiscard]] bool Reorders(NodeSet nodes);
 

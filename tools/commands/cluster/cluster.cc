@@ -1,4 +1,4 @@
-// cmapsim cluster: takes a cluster of real corosync daemons through trouble, on one virtual clock.
+// cmapsim cluster: takes a cluster of real corosync daemons through faults, on one virtual clock.
 
 #include <fmt/format.h>
 
@@ -107,7 +107,7 @@ ClusterResults ResultsOfRun(const ClusterOptions& options, const ClusterPlan& pl
                             const ClusterRun& run, const Replay& replay) {
   ClusterResults results = {.seed = plan.seed, .glob = options.search.clause};
   results.AddRun(run.trace);
-  if (run.trouble) results.trouble = run.trouble->line;
+  if (run.problem) results.problem = run.problem->line;
   results.causes =
       CausesOfRun(run.trace, results.glob, FormatClusterPlan(plan),
                   OwnCommand() + " cluster" + replay.words + " " + ShellWord(replay.plan));
@@ -125,7 +125,7 @@ void SayResults(const ClusterOptions& options, const ClusterRun& run,
                 std::vector<ClauseResult> results) {
   std::erase_if(results, [&](const ClauseResult& result) {
     return options.search.clause == "*" &&
-           (run.trouble || result.is_judged() || result.verdict == Verdict::kNotReached);
+           (run.problem || result.is_judged() || result.verdict == Verdict::kNotReached);
   });
   for (const std::string& line : FormatClauseResults(results, options.search.clause))
     Inform("cmapsim: " + line);
@@ -141,8 +141,8 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
       return Error(written.error());
     }
   }
-  if (run.trouble && !run.trouble->details.empty()) {
-    std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
+  if (run.problem && !run.problem->details.empty()) {
+    std::fputs(("cmapsim: " + run.problem->details).c_str(), stderr);
   }
   const std::vector<ClauseResult> results = ResultsOfClauses(trace, options.search.clause);
   const Verdict verdict = VerdictOfRun(results);
@@ -159,11 +159,11 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   SayKnown(trace.findings(options.search.clause), builds);
   SayResults(options, run, results);
   SayRemedies(options, plan, trace, builds);
-  if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
+  if (run.problem && !found && !Interrupted()) return Error("not judged: " + run.problem->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   std::string left_out = FormatOmissions(trace, results);
   if (!left_out.empty()) left_out.insert(0, "; ");
-  if (run.trouble) {
+  if (run.problem) {
     Inform("cmapsim: stopped, " + outcome + left_out + (Interrupted() ? "; not complete" : ""));
   } else {
     const Nanos end = trace.events.empty() ? 0 : trace.events.back().at;
@@ -171,7 +171,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
            (trace.is_real() ? " of real time" : " of virtual time") + left_out);
   }
   if (Interrupted()) return kInterruptedStatus;
-  return found ? kFinding : verdict == Verdict::kSkipped ? kTrouble : kConforms;
+  return found ? kFinding : verdict == Verdict::kSkipped ? kProblem : kConforms;
 }
 
 // As `cluster --trace` writes it.
@@ -308,7 +308,7 @@ ErrorOr<int> CountRealRuns(const SearchOptions& search, const ClusterPlanFile& f
   return TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), text);
 }
 
-// A simulation stops at the first run with a finding or a trouble, and shows only that one.
+// A simulation stops at the first run with a finding or a problem, and shows only that one.
 ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                         const Builds& builds) {
   const SearchOptions& search = options.search;
@@ -324,7 +324,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                                 search.ShardSuffix();
   ClusterSearchEnd end = RunClusterSearch({.clause = search.clause,
                                            .stops_at_finding = !builds.real_time,
-                                           .stops_at_trouble = !builds.real_time,
+                                           .stops_at_problem = !builds.real_time,
                                            .limits = search.limits,
                                            .directory = directory},
                                           builds,
@@ -336,12 +336,12 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
   ClusterResults& results = end.results;
   if (search.wants_records()) {
     if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
-      results.trouble = kept.error();
+      results.problem = kept.error();
   }
   if (builds.real_time) return CountRealRuns(search, file, builds, end);
   auto status = TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), "");
   const bool is_found = !results.causes.empty();
-  const bool has_stopped = !Interrupted() && (is_found || !results.trouble.empty());
+  const bool has_stopped = !Interrupted() && (is_found || !results.problem.empty());
   if (end.begun > 0 && (has_stopped || !options.log.empty())) {
     // Once more, for what only one run tells: the logs of its daemons and its system calls.
     const ClusterPlan plan = plan_of(end.begun - 1);

@@ -83,7 +83,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Reco
   std::fputs(Fitted("\ncompared with the baseline\n" + FormatComparison(comparison)).c_str(),
              stderr);
   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
-  return comparison.trouble.empty() ? kConforms : kTrouble;
+  return comparison.problem.empty() ? kConforms : kProblem;
 }
 
 }  // namespace
@@ -148,9 +148,9 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   for (ClusterCause& cause : results.causes) expected.Mark(cause);
   if (search.expects_known && !Interrupted()) {
     if (auto done = RepeatFindings(results, builds, old, options.limits.jobs); !done)
-      results.trouble = done.error();
+      results.problem = done.error();
     for (ClusterCause& cause : results.causes) expected.MarkChance(cause);
-    if (Interrupted()) results.trouble = kInterrupted;
+    if (Interrupted()) results.problem = kInterrupted;
   }
   Identity identity = IdentityOfClusters(options, builds, plan);
   // The same runs again, however long they take.
@@ -171,7 +171,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   // The finding at which the search has stopped does not count, and the rest has not run.
   const bool has_stopped = settings.stops_at_finding && has_runs_left &&
                            std::ranges::any_of(results.causes, settings.is_new);
-  return has_stopped && status == kConforms ? kTrouble : status;
+  return has_stopped && status == kConforms ? kProblem : status;
 }
 
 std::string VersionOf(const Builds& builds) {

@@ -96,12 +96,12 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   FailureTable& table = results.table;
   const auto print = [&](const std::string& text) {
     const auto written = options.prints_text() ? WriteOutput({}, text) : ErrorOr<void>();
-    if (!written) results.trouble = written.error();
+    if (!written) results.problem = written.error();
   };
-  if (end->trouble) {
-    std::fputs(end->trouble->details.c_str(), stderr);
+  if (end->problem) {
+    std::fputs(end->problem->details.c_str(), stderr);
     print(RemediesOf(table));
-    return Error("not judged: " + end->trouble->line);
+    return Error("not judged: " + end->problem->line);
   }
   table.is_strict = table_options.strict;
   table.notes = file.notes;

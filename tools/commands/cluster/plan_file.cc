@@ -110,7 +110,7 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
 bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
   builds.real_time = false;  // only the simulator sees it
   const auto run = RunCluster(plan, builds);
-  return !run || run->trouble ||
+  return !run || run->problem ||
          std::ranges::any_of(run->trace.events, [](const ClusterEvent& event) {
            const auto* const done = event.If<ev::Effect>();
            return done != nullptr && (done->effect == CommandEffect::kRegistersDevice ||

@@ -84,15 +84,15 @@ ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
   return file;
 }
 
-// The run of the plan as it is. It fails if it has nothing to tell but a trouble.
+// The run of the plan as it is. It fails if it has nothing to tell but a problem.
 ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFile& file,
                                const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});
   if (!run) return Error(run.error());
-  if (!run->trouble || !run->trace.findings(options.clause).empty()) return run->trace;
-  if (!run->trouble->details.empty())
-    std::fputs(("cmapsim: " + run->trouble->details).c_str(), stderr);
-  return Error("not judged: " + run->trouble->line);
+  if (!run->problem || !run->trace.findings(options.clause).empty()) return run->trace;
+  if (!run->problem->details.empty())
+    std::fputs(("cmapsim: " + run->problem->details).c_str(), stderr);
+  return Error("not judged: " + run->problem->line);
 }
 
 }  // namespace

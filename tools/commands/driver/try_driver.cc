@@ -77,7 +77,7 @@ int Run(const DriverTestOptions& options) {
   const bool tried_none = outcomes[Tried::kAsExpected] + outcomes[Tried::kOtherwise] == 0;
   if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
   if (auto written = WriteText(text); !written) return FailWith(written.error());
-  if (tried_none) return kTrouble;
+  if (tried_none) return kProblem;
   return outcomes[Tried::kOtherwise] > 0 ? kFinding : kConforms;
 }
 

@@ -182,7 +182,7 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
       WriteProgramFindings(search.command,
                            common.findings + "/" + search.command.Name(found.baseline.run.trace) +
                                found.directory_suffix,
-                           found.sorted.causes, found.whole && found.trouble.empty());
+                           found.sorted.causes, found.whole && found.problem.empty());
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},
@@ -190,7 +190,7 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
       .program = search.options.program,
       .counts = found.counts,
       .notes = found.baseline.told,
-      .trouble = found.trouble.empty() && !written ? written.error() : found.trouble,
+      .problem = found.problem.empty() && !written ? written.error() : found.problem,
       .search_ms = std::llround(found.seconds * 1000),
       .lacks_faults = !found.complete};
   // Its shards do not add up with those of all faults, which --for takes.

@@ -71,7 +71,7 @@ struct ProgramFindings {
   const ProgramShare& share;
   NamedCounts counts;
   NamedCounts of_whole;  // those that are no sum of the counts of the shards
-  std::string trouble;   // why a part is missing
+  std::string problem;   // why a part is missing
   bool complete = true;  // the whole search was done
   bool whole = false;    // no option left anything out
   bool is_sample = false;

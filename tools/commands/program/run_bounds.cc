@@ -157,7 +157,7 @@ int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   const bool by_program = run.ending.limit == RunLimit::kOutput ||
                           run.ending.limit == RunLimit::kProcesses ||
                           run.ending.limit == RunLimit::kCpuTime;
-  if (Is(run, EndingKind::kLimit) && !by_program) return kTrouble;
+  if (Is(run, EndingKind::kLimit) && !by_program) return kProblem;
   return kFinding;
 }
 

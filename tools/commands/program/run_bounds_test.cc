@@ -52,8 +52,8 @@ TEST(RunBounds, StatusTellsTheCause) {
   EXPECT_EQ(StatusOf("until"), kFinding);
   EXPECT_EQ(StatusOf("limit output"), kFinding);
   EXPECT_EQ(StatusOf("limit cpu-time"), kFinding);
-  EXPECT_EQ(StatusOf("limit trace"), kTrouble);
-  EXPECT_EQ(StatusOf("limit real-time"), kTrouble);
+  EXPECT_EQ(StatusOf("limit trace"), kProblem);
+  EXPECT_EQ(StatusOf("limit real-time"), kProblem);
 }
 
 TEST(RunBounds, DurationsAreRoundedToWhatIsOfInterest) {

@@ -128,7 +128,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
        .share = report->share,
        .counts = CountsOfSweep(*report, report->not_in_sample),
        .of_whole = {{"points", report->points_of_whole}, {"not_in_sample", report->not_in_sample}},
-       .trouble = report->stopped() ? stopped : report->trouble,
+       .problem = report->stopped() ? stopped : report->problem,
        .complete = counts.Complete() && report->pairs.Complete(),
        .whole = !is_sample && !sweep.faults && sweep.shard.total == 1 && options.again.empty(),
        .is_sample = is_sample,

@@ -18,7 +18,7 @@ inline namespace tools {
 // The targets of --baseline, merged. None for an empty path.
 [[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path);
 
-// A merged search stands in the place of its first shard. Its trouble names each shard that is
+// A merged search stands in the place of its first shard. Its problem names each shard that is
 // missing, unfinished or foreign, and its last line also those that are repeated.
 [[nodiscard]] std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files,
                                                   Relocation* relocation = nullptr);

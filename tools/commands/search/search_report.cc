@@ -90,20 +90,20 @@ ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
 }
 
 int TellSearch(const SearchOptions& options, RecordedSearch record, const std::string& text) {
-  if (Interrupted() && record.trouble.empty()) record.trouble = kInterrupted;
-  record.identity.shard.unfinished = record.trouble;
+  if (Interrupted() && record.problem.empty()) record.problem = kInterrupted;
+  record.identity.shard.unfinished = record.problem;
   record.outcome = OutcomeOf(record);
   if (Interrupted()) record.outcome.status = kInterruptedStatus;
-  const std::string line = OutcomeOf(record, /*with_trouble=*/false).line;
+  const std::string line = OutcomeOf(record, /*with_problem=*/false).line;
   SearchReport report = {text + line + "\n", line};
   if (options.wants_records()) {
     report.junit = FormatJunit(record);
     report.records.searches = {record};
   }
   const auto told = Tell(options, report);
-  if (!record.trouble.empty()) {
+  if (!record.problem.empty()) {
     const std::string name = record.search == "sweep" ? "sweep" : "search";
-    static_cast<void>(FailWith("the " + name + " is not complete: " + record.trouble));
+    static_cast<void>(FailWith("the " + name + " is not complete: " + record.problem));
   }
   return told ? record.outcome.status : std::max(FailWith(told.error()), record.outcome.status);
 }
@@ -120,7 +120,7 @@ int StatusOfSearch(const SearchOptions& options, const ErrorOr<int>& status) {
   }
   if (is_cut) return kInterruptedStatus;
   if (options.bisect.empty() || plain == kInterruptedStatus) return plain;
-  if (plain == kTrouble) return kSkipCommit;
+  if (plain == kProblem) return kSkipCommit;
   return (plain == kFinding) == (options.bisect == "mended") ? kConforms : kFinding;
 }
 

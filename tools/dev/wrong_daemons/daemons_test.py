@@ -7,7 +7,7 @@ import unittest
 
 import results
 from samples import mutant_at, read_samples, without_logging
-from table import Daemon, Trouble, changed, read_table
+from table import Daemon, Problem, changed, read_table
 
 SOURCE = '''\
 static int count (int limit);
@@ -53,7 +53,7 @@ class ChangeTest(unittest.TestCase):
         for function, find, said in [('count', 'limit++', '2 times'),
                                      ('count', 'return 2', '0 times'),
                                      ('print', 'limit', 'defined 0 times')]:
-            with self.subTest(find), self.assertRaisesRegex(Trouble, said):
+            with self.subTest(find), self.assertRaisesRegex(Problem, said):
                 changed(SOURCE, function, find, '')
 
 
@@ -75,7 +75,7 @@ class SampleTest(unittest.TestCase):
         self.assertEqual(self.NEGATED.apply(SOURCE), SOURCE.replace('count (1)', '!(count (1))'))
 
     def test_refuses_another_source(self) -> None:
-        with self.assertRaisesRegex(Trouble, 'line 5'):
+        with self.assertRaisesRegex(Problem, 'line 5'):
             self.NEGATED.apply('\n' + SOURCE)
 
     def test_blanks_only_what_logs(self) -> None:

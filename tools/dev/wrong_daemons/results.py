@@ -22,7 +22,7 @@ class Result:
     id: str | None  # of the first finding that counts
     run: int  # how many runs the check took; it stops at that finding
     plan: str | None  # the fixed plan that shows the finding
-    trouble: str | None  # why the check was not judged
+    problem: str | None  # why the check was not judged
 
     def is_right(self, daemon: Daemon | Mutant) -> bool:
         return self.status in ([MISSED] if daemon.harmless else [DETECTED, NO_CLUSTER])
@@ -31,7 +31,7 @@ class Result:
         if self.status == NO_CLUSTER:
             return 'forms no cluster'
         if self.status == NOT_JUDGED:
-            return f'not judged: {self.trouble}'
+            return f'not judged: {self.problem}'
         if self.status == MISSED:
             return f'{"passes" if daemon.harmless else "missed in"} {self.run} runs'
         return (f'{"blamed" if daemon.harmless else "detected"} by `{self.id}` in run {self.run}'
@@ -49,7 +49,7 @@ def result_of(daemon: Daemon | Mutant, cases: int | None, status: int, target: d
     first = counting[0] if counting and status == DETECTED else {}
     return Result(name=daemon.name, change=daemon.change, cases=cases, status=status,
                   id=first.get('id'), run=target['cases'],
-                  plan=next(iter(first.get('fixed_plans', [])), None), trouble=target['trouble'])
+                  plan=next(iter(first.get('fixed_plans', [])), None), problem=target['trouble'])
 
 
 def append(path: pathlib.Path, result: Result) -> None:

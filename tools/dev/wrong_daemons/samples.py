@@ -13,7 +13,7 @@ import pathlib
 import re
 
 import yaml
-from table import Trouble, without_comments
+from table import Problem, without_comments
 
 SAMPLES = pathlib.Path(__file__).absolute().with_name('samples.jsonl')
 SURVIVORS = SAMPLES.with_name('survivors.yaml')
@@ -52,7 +52,7 @@ class Mutant:
     def apply(self, source: str) -> str:
         lines = source.split('\n')
         if len(lines) < self.line or digest(lines[self.line - 1]) != self.line_digest:
-            raise Trouble(f'line {self.line} is not as in the source that the sample is from')
+            raise Problem(f'line {self.line} is not as in the source that the sample is from')
         begin = sum(len(line) + 1 for line in lines[:self.line - 1]) + self.column
         end = begin + self.length
         new = f'!({source[begin:end]})' if self.kind == 'condition' else self.to

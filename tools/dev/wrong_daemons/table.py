@@ -16,7 +16,7 @@ COMMENT_OR_LITERAL = re.compile(r'''/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"|'(?:\
                                 re.DOTALL)
 
 
-class Trouble(Exception):
+class Problem(Exception):
     """The daemons cannot be made or checked. The text says why."""
 
 
@@ -49,9 +49,9 @@ def read_table(path: pathlib.Path = TABLE) -> list[Daemon]:
         try:
             daemon = Daemon(**row)
         except TypeError as error:
-            raise Trouble(f'{path}: {row.get("name", row)}: {error}') from error
+            raise Problem(f'{path}: {row.get("name", row)}: {error}') from error
         if daemons.setdefault(daemon.name, daemon) is not daemon:
-            raise Trouble(f'{path}: two rows have the name {daemon.name}')
+            raise Problem(f'{path}: two rows have the name {daemon.name}')
     return list(daemons.values())
 
 
@@ -70,10 +70,10 @@ def changed(source: str, function: str, find: str, replace: str) -> str:
     definition = rf'^(?:\w[\w \t*]*)?\b{re.escape(function)}\s*\([^;{{}}]*\)\s*(\{{.*?^\}})'
     bodies = list(re.finditer(definition, code, re.DOTALL | re.MULTILINE))
     if len(bodies) != 1:
-        raise Trouble(f'{function} is defined {len(bodies)} times; expected once')
+        raise Problem(f'{function} is defined {len(bodies)} times; expected once')
     begin, end = bodies[0].span(1)
     count = code.count(find, begin, end)
     if count != 1:
-        raise Trouble(f'{function} has `{find}` {count} times; expected once')
+        raise Problem(f'{function} has `{find}` {count} times; expected once')
     place = code.index(find, begin, end)
     return source[:place] + replace + source[place + len(find):]

@@ -16,7 +16,7 @@ import subprocess
 import sys
 
 from samples import Mutant
-from table import Daemon, Trouble
+from table import Daemon, Problem
 
 PACKAGES = ['dpkg-dev', 'gcc', 'libknet-dev', 'libqb-dev', 'make', 'pkg-config', 'zlib1g-dev']
 # The daemon has these only with options of configure.
@@ -36,19 +36,19 @@ def run(directory: pathlib.Path, *command: str | pathlib.Path) -> str:
                           capture_output=True, text=True, errors='replace')
     if done.returncode != 0:
         said = '\n'.join((done.stdout + done.stderr).splitlines()[-20:])
-        raise Trouble(f'{command[0]} has failed in {directory}:\n{said}')
+        raise Problem(f'{command[0]} has failed in {directory}:\n{said}')
     return done.stdout
 
 
 def demand_packages() -> None:
     if not shutil.which('dpkg-query'):
-        raise Trouble('this is not a Debian system')
+        raise Problem('this is not a Debian system')
     states = subprocess.run(
         ['dpkg-query', '--show', '--showformat=${db:Status-Status} ${Package}\n', *PACKAGES],
         check=False, capture_output=True, text=True).stdout.splitlines()
     missing = [package for package in PACKAGES if f'installed {package}' not in states]
     if missing:
-        raise Trouble(f'packages are missing ({" ".join(missing)}); run: tools/setup machines')
+        raise Problem(f'packages are missing ({" ".join(missing)}); run: tools/setup machines')
 
 
 def source_entries(directory: pathlib.Path) -> str:
@@ -59,7 +59,7 @@ def source_entries(directory: pathlib.Path) -> str:
     entries = [f'deb-src {target} main\n' for target in dict.fromkeys(targets.splitlines())
                if target.split()[-1].partition('-')[0] == release]
     if not entries:
-        raise Trouble(f'apt has no source of the release {release}')
+        raise Problem(f'apt has no source of the release {release}')
     return ''.join(entries)
 
 
@@ -114,15 +114,15 @@ class Workshop:
             reached[file] = {line['line_number'] for part in report['files'] if part['file'] == file
                              for line in part['lines'] if line['count'] > 0}
             if not reached[file]:
-                raise Trouble(f'the check has reached no line of {file}')
+                raise Problem(f'the check has reached no line of {file}')
         return reached
 
     @staticmethod
     def _changed(daemon: Daemon | Mutant, directory: pathlib.Path) -> str:
         try:
             return daemon.apply((directory / daemon.file).read_text())
-        except (OSError, Trouble) as error:
-            raise Trouble(f'{daemon.name}: {daemon.file}: {error}') from error
+        except (OSError, Problem) as error:
+            raise Problem(f'{daemon.name}: {daemon.file}: {error}') from error
 
     def _make_library(self, daemon: Daemon | Mutant) -> pathlib.Path:
         directory, target, options = LIBRARIES[daemon.package]

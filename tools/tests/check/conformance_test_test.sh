@@ -85,7 +85,7 @@ xml_has "plan: $dir/outputs/cmapsim-findings/"
 xml_has '<property name="cause" value="cmap_initialize.handle_identifies'
 [[ ! -e $dir/machine ]] || fail 'the machine is blamed for what the library does'
 
-# If the machine causes trouble, the library does not fail, and Bazel gets a message.
+# If the machine causes a problem, the library does not fail, and Bazel gets a message.
 blames_the_machine() { # TEXT
   [[ $(<"$dir/machine") == machine*"$1"* ]] || fail "Bazel is not told of the machine: $1"
 }

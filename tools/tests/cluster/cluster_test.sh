@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Tests `cmapsim cluster` and its searches: real daemons on several nodes, in trouble.
+# Tests `cmapsim cluster` and its searches: real daemons on several nodes, with faults.
 # conformance/cluster tests the reader of plans and the judge without daemons.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- trouble of nodes, over knet: each time the same
+# --- faults of nodes, over knet: each time the same
 
 plan='nodes: [alpha, beta, gamma]
 corosync: "totem {\ntoken: 1000\ntoken_coefficient: 0\n}"
@@ -38,14 +38,14 @@ kill "$busy"
 cmp -s "$work/idle" "$work/busy" ||
   fail "$last" 'its calls differ' "$(diff "$work/idle" "$work/busy" | head -n 6)"
 
-# --- trouble of links: each one parts the nodes
+# --- faults of links: each one parts the nodes
 
-for trouble in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate: 1kbit' 'down: b' \
+for fault in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate: 1kbit' 'down: b' \
   'pause: b, for: 4s'; do
   cluster 0 "nodes: [a, b]
 $quick
 talk: none
-steps: [{$trouble}, {after: 4s, heal: all}]"
+steps: [{$fault}, {after: 4s, heal: all}]"
   in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
 done
 

@@ -112,7 +112,7 @@ sweep 1 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_w
 prints 'it connects again, but then does not read app.role again'
 sweep 0 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_right"
 
-# --- programs that go on after trouble, and have lost something by it
+# --- programs that go on after a failure, and have lost something by it
 cat >"$work/soon.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.limit, value: uint32:3}, {key: siren.east, value: uint8:1}]

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that a sweep's status 0 means that the program was judged: values, times and reactions that
-# are easy to overlook, programs that cannot be judged, and trouble that is not the program's.
+# are easy to overlook, programs that cannot be judged, and a problem that is not the program's.
 # shellcheck disable=SC2016 # what the inner shells expand
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh

@@ -40,20 +40,20 @@ class PowerJudge : public EventJudge {
       case EventKind::kEnd:
       case EventKind::kHeld:
         running_ &= ~self;
-        troubled_ |= self;
+        suspects_ |= self;
         break;
       case EventKind::kShutdown:
       case EventKind::kCrash:
       case EventKind::kOperationFails:
-        troubled_ |= self;
+        suspects_ |= self;
         return;
       case EventKind::kSignal:
-        if (event.As<ev::Signal>().source != Source::kStep) troubled_ |= self;
+        if (event.As<ev::Signal>().source != Source::kStep) suspects_ |= self;
         return;
       case EventKind::kFenceWanted:
         if (const auto& wanted = event.As<ev::FenceWanted>();
             wanted.reason == FenceReason::kOfResource)
-          troubled_ |= Only(wanted.target);
+          suspects_ |= Only(wanted.target);
         return;
       case EventKind::kEffect:
         return OnEffect(self, event.As<ev::Effect>());
@@ -69,7 +69,7 @@ class PowerJudge : public EventJudge {
 
  private:
   void OnEffect(NodeSet self, const ev::Effect& done) {
-    if (done.effect == CommandEffect::kSignalsDaemon) troubled_ |= self;
+    if (done.effect == CommandEffect::kSignalsDaemon) suspects_ |= self;
     const bool may_hit_sbd = done.effect == CommandEffect::kWritesDisk && !plan_.sbd.empty();
     if (AffectsVotes(done) || may_hit_sbd) doubt_ = SentenceOfEffect(done);
   }
@@ -93,11 +93,11 @@ class PowerJudge : public EventJudge {
     if (!has_new_command_) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
     const PlannedResource* const part = plan_.FindResource(step.part);
-    if (step.one_way) troubled_ = plan_.all();
+    if (step.one_way) suspects_ = plan_.all();
     if (!step.has(StepRow::kJustifiesFencing) || (part != nullptr && part->is_fence_device()))
       return;
     // A bad link has two ends.
-    troubled_ |= step.changes_links() && step.others == 0 ? plan_.all() : nodes;
+    suspects_ |= step.changes_links() && step.others == 0 ? plan_.all() : nodes;
   }
 
   // A node stays healthy in a majority whose nodes all reach each other. Half of the nodes are
@@ -109,15 +109,15 @@ class PowerJudge : public EventJudge {
       const NodeSet part = reach & running_;
       const NodeSet others = plan_.Where([&](size_t i) { return (reach_[i] & running_) != part; });
       const bool is_whole = Has(running_, node) && (part & others) == 0;
-      const bool has_device = plan_.qnetd < 0 || Has(reach & ~troubled_, plan_.qnetd);
+      const bool has_device = plan_.qnetd < 0 || Has(reach & ~suspects_, plan_.qnetd);
       const bool is_enough = 2 * std::popcount(part) > all ||
                              (2 * std::popcount(part) == all && part == running_ && has_device);
-      if (Has(plan_.members(), node) && !(is_whole && is_enough)) troubled_ |= Only(node);
+      if (Has(plan_.members(), node) && !(is_whole && is_enough)) suspects_ |= Only(node);
     }
   }
 
   void JudgeHealth(const ClusterEvent& event, int node, const std::string& how) {
-    if (Has(troubled_ | ~running_, node)) return;
+    if (Has(suspects_ | ~running_, node)) return;
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
     verdicts_.Find({event.at, node}, "fencing.healthy",
@@ -159,7 +159,7 @@ class PowerJudge : public EventJudge {
   std::vector<NodeSet> reach_ = std::vector<NodeSet>(plan_.nodes.size());
   NodeSet running_ = 0;  // their corosync runs, and has never stood still
   NodeSet off_ = plan_.members();
-  NodeSet troubled_ = 0;  // at some time there was a reason to fence them
+  NodeSet suspects_ = 0;  // at some time there was a reason to fence them
   std::map<int, int> resets_;
   std::map<int, int> fenced_by_;
   std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect

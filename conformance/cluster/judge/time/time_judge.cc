@@ -81,7 +81,7 @@ class TimeJudge : public EventJudge {
 
   // Whatever has happened before has had its effect.
   bool IsCalm() {
-    // After trouble, a token that was lost shows only when its timeout is over.
+    // After a fault, a token that was lost shows only when its timeout is over.
     const Nanos quiet = reason_at_ ? timing_.token * 6 / 5 : conditions_.token() / 10;
     if (!is_good() || stopping_ != 0 || now_ < last_phase_ + quiet ||
         (reason_at_ && undisturbed() < timing_.detect)) {

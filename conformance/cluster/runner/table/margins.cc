@@ -55,7 +55,7 @@ class Bisection {
                (event.kind == EventKind::kFence || event.kind == EventKind::kFenceResult ||
                 event.kind == EventKind::kPower);
       });
-      return fences ? kFenced : run->trouble ? run->trouble->line : kSafe;
+      return fences ? kFenced : run->problem ? run->problem->line : kSafe;
     };
     std::string last;
     const auto done = InProcesses(kMoments, limits_.jobs, work,

@@ -64,12 +64,12 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
   std::vector<std::string> verdicts;
   std::vector<std::string> others;
   std::vector<std::string> costs;
-  std::string trouble;
+  std::string problem;
   int64_t taken = 0;
   const auto take = [&](int64_t i, const std::string& result) {
     const TrialRun& run = runs[static_cast<size_t>(i)];
     const auto trace = ParseClusterTrace(result);
-    if (!trace) trouble = result;
+    if (!trace) problem = result;
     if (!trace) return false;
     ++taken;
     const FailureRow row = RowOfFailure(remedy.id, *trace, "*", run.must_serve);
@@ -91,9 +91,9 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
     return !limits.Stops();
   };
   const auto done = InProcesses(limits.Stops() ? 0 : std::ssize(runs), limits.jobs, work, take);
-  if (!done) trouble = done.error();
+  if (!done) problem = done.error();
   if (taken < std::ssize(runs))
-    return untried(trouble.empty() ? "the search has stopped" : trouble);
+    return untried(problem.empty() ? "the search has stopped" : problem);
   const std::string symptom(std::ranges::find(RemedyRows(), remedy.id, &RemedyRow::id)->symptom);
   remedy.outcome = fmt::format("{} in {} of {}", verdicts.empty() ? symptom : Few(verdicts, 3),
                                remedy.failing_runs, Count(remedy.runs, "run"));

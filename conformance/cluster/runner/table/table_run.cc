@@ -92,8 +92,8 @@ class TableRun {
         RunCluster(plain, builds_, {.source = settings_.source, .start = {&store_, 0}});
     if (!first) return Error(first.error());
     const bool is_sound = first->trace.findings(settings_.clause).empty();
-    if (first->trouble && is_sound) {
-      end_.trouble = first->trouble;
+    if (first->problem && is_sound) {
+      end_.problem = first->problem;
       for (const Changes& changes : Diagnose(files_, plain, first->trace))
         results_.table.remedies.push_back(TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
@@ -106,21 +106,21 @@ class TableRun {
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();
-      if (results_.trouble.empty()) Repeat(RepeatsOfRows(planned, settings_.runs));
+      if (results_.problem.empty()) Repeat(RepeatsOfRows(planned, settings_.runs));
     }
     for (const RowRuns& row : rows_) {
       if (!row.kept.empty()) Conclude(row);
     }
     for (auto& [id, cause] : causes_) results_.causes.push_back(std::move(cause));
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
-    if (is_sound && is_first_shard && settings_.finds_margins && results_.trouble.empty()) {
+    if (is_sound && is_first_shard && settings_.finds_margins && results_.problem.empty()) {
       progress_.Say("margins ...");
       auto margins =
           FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
       if (!margins) Stop(margins.error());
       if (margins) results_.table.margins = std::move(*margins);
     }
-    if (WasInterrupted()) results_.trouble = kInterrupted;
+    if (WasInterrupted()) results_.problem = kInterrupted;
     return end_;
   }
 
@@ -218,7 +218,7 @@ class TableRun {
   }
 
   void Stop(const std::string& why) {
-    if (!why.empty()) results_.trouble = why;
+    if (!why.empty()) results_.problem = why;
   }
 
   // `result`: a trace, or why there is none. Returns whether the table goes on.

@@ -34,7 +34,7 @@ struct TableEnd {
   ClusterResults results;
   std::vector<SavedRun> saved = {};
   // Why the cluster is not judged even without a failure. The table then has no rows.
-  std::optional<ClusterTrouble> trouble = {};
+  std::optional<ClusterProblem> problem = {};
 };
 
 // The plan's own steps are left out. Tells its progress on standard error.

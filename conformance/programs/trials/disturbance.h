@@ -1,8 +1,8 @@
-// Describes what the trouble of a trial can excuse in a program.
+// Describes what the disturbance of a trial can excuse in a program.
 //
-//   const TroubleMeaning meaning = MeaningOf(trial);
+//   const DisturbanceMeaning meaning = MeaningOf(trial);
 //   if (meaning.service_gone) ...                // the program cannot react to a change any more
-//   TroubleEnd(baseline, trial, run);            // after this time there is no more trouble
+//   DisturbanceEnd(baseline, trial, run);            // after this time there is no more disturbance
 #pragma once
 
 #include "conformance/programs/baseline.h"
@@ -11,10 +11,10 @@
 namespace cmapsim {
 inline namespace programs {
 
-// After this time without trouble, a program must have connected again and know all changes.
+// After this time without a disturbance, a program must have connected again and know all changes.
 inline constexpr Nanos kSettle = 300 * kSecond;
 
-struct TroubleMeaning {
+struct DisturbanceMeaning {
   bool service_goes = false;   // the service loses connections or its state
   bool loses_state = false;    // the service forgets what others have changed
   bool service_waits = false;  // the service is stopped, and never continues
@@ -23,20 +23,20 @@ struct TroubleMeaning {
   bool signals = false;        // a signal comes that the baseline does not have
   bool ends = false;           // the signal may end the program
   bool surprises = false;      // others change a key
-  bool exhausts = false;       // the only trouble: memory, descriptors or space run out
+  bool exhausts = false;       // the only disturbance: memory, descriptors or space run out
 };
 
-[[nodiscard]] TroubleMeaning MeaningOf(const Trial& trial);
+[[nodiscard]] DisturbanceMeaning MeaningOf(const Trial& trial);
 
 // Returns the fault of the trial that struck. Null: it is one of the baseline's plan.
 [[nodiscard]] const Fault* FaultOf(const Strike& strike, const Baseline& baseline,
                                    const Trial& trial);
 
-// Returns when the first trouble came. INT64_MAX: none did.
-[[nodiscard]] Nanos TroubleBegin(const Trial& trial, const ProgramOutcome& run);
-// Returns when the last trouble was over. INT64_MAX: it lasts until the end.
-[[nodiscard]] Nanos TroubleEnd(const Baseline& baseline, const Trial& trial,
-                               const ProgramOutcome& run);
+// Returns when the first disturbance came. INT64_MAX: none did.
+[[nodiscard]] Nanos DisturbanceBegin(const Trial& trial, const ProgramOutcome& run);
+// Returns when the last disturbance was over. INT64_MAX: it lasts until the end.
+[[nodiscard]] Nanos DisturbanceEnd(const Baseline& baseline, const Trial& trial,
+                                   const ProgramOutcome& run);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/programs/trials/trouble.h"
+#include "conformance/programs/trials/disturbance.h"
 
 #include <algorithm>
 #include <array>
@@ -25,7 +25,7 @@ bool Exhausts(const Fault& fault) {
   return fault.kind == FaultKind::kHostErrno && IsListed(fault.number, kExhausted);
 }
 
-void AddFault(const Fault& fault, TroubleMeaning& meaning) {
+void AddFault(const Fault& fault, DisturbanceMeaning& meaning) {
   switch (MeaningOf(fault.kind)) {
     case FaultMeaning::kCuts:
       meaning.service_goes = true;
@@ -52,8 +52,8 @@ void AddFault(const Fault& fault, TroubleMeaning& meaning) {
 
 }  // namespace
 
-TroubleMeaning MeaningOf(const Trial& trial) {
-  TroubleMeaning meaning;
+DisturbanceMeaning MeaningOf(const Trial& trial) {
+  DisturbanceMeaning meaning;
   meaning.exhausts =
       !trial.faults.empty() && trial.steps.empty() && std::ranges::all_of(trial.faults, Exhausts);
   for (const Fault& fault : trial.faults) AddFault(fault, meaning);
@@ -77,7 +77,7 @@ TroubleMeaning MeaningOf(const Trial& trial) {
   return meaning;
 }
 
-Nanos TroubleBegin(const Trial& trial, const ProgramOutcome& run) {
+Nanos DisturbanceBegin(const Trial& trial, const ProgramOutcome& run) {
   Nanos begin_ns = run.first_strike();
   for (const Step& step : trial.steps) begin_ns = std::min(begin_ns, TimeOf(step));
   return begin_ns;
@@ -89,7 +89,7 @@ const Fault* FaultOf(const Strike& strike, const Baseline& baseline, const Trial
   return is_ours ? &trial.faults[strike.fault - before] : nullptr;
 }
 
-Nanos TroubleEnd(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+Nanos DisturbanceEnd(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   Nanos end_ns = LastStep(trial.steps);
   for (const Strike& strike : run.strikes()) {
     const Fault* const fault = FaultOf(strike, baseline, trial);
