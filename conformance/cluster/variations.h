@@ -1,4 +1,4 @@
-// Plans for searches: fixed ones, drawn ones, those that strike at each moment, and smaller ones.
+// Plans for searches: fixed ones, drawn ones, those that inject a fault at each moment, and smaller ones.
 #pragma once
 
 #include <cstdint>

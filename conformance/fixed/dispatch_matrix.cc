@@ -128,7 +128,7 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
   const auto result_of = [&](const Operation& of) {
     return of.result.empty() ? EndingWords(history) : std::string(of.result);
   };
-  const bool struck = std::ranges::any_of(history.moments, [&](const Moment& moment) {
+  const bool injected = std::ranges::any_of(history.moments, [&](const Moment& moment) {
     return moment.fault != nullptr && moment.operation && moment.operation == judged.index;
   });
   const char* const event = !cell.pending           ? "none"
@@ -136,7 +136,7 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
                             : judged.result.empty() ? "stuck"
                             : later.callbacks > 0   ? "kept"
                                                     : "lost";
-  return CellOutcome{struck ? result_of(judged) : "not struck", std::to_string(judged.callbacks),
+  return CellOutcome{injected ? result_of(judged) : "not struck", std::to_string(judged.callbacks),
                      event, judged.result.empty() ? "-" : result_of(later)};
 }
 

@@ -31,23 +31,23 @@ std::string ShowsNothing(const ErrorPair& pair, const Plan& plan, const History&
   if (call.step->raw_handle && call.result == "CS_ERR_BAD_HANDLE" && call.result != pair.code) {
     return "the library gave out no handle such as the plan names";
   }
-  bool struck = false;
+  bool injected = false;
   for (int32_t line = 0; line < std::ssize(history.moments); ++line) {
     const Fault* const fault = history.moments[static_cast<size_t>(line)].fault;
     if (fault == nullptr) continue;
-    struck = true;
-    // A signal, or a fault of the service, need not strike in the judged call.
+    injected = true;
+    // A signal, or a fault of the service, need not be injected in the judged call.
     if (!RowOf(fault->kind).OfHost() || fault->kind == FaultKind::kHostSignal) continue;
     if (line < call.called || line > call.returned) {
       return "the fault was injected before the call that it was meant for";
     }
   }
-  if (struck || plan.faults.empty()) return {};
+  if (injected || plan.faults.empty()) return {};
   return "the fault matched no call in " + pair.function;
 }
 
-// Returns why the plan's faults cannot strike on this target. Empty: they can.
-std::string CannotStrike(const Plan& plan, const TargetInfo& info) {
+// Returns why the plan's faults cannot be injected on this target. Empty: they can.
+std::string CannotInject(const Plan& plan, const TargetInfo& info) {
   if (!info.live()) return {};
   if (HasServiceFaults(plan) && !info.no_service_faults.empty()) return info.no_service_faults;
   if (info.is_driver && !plan.faults.empty()) {
@@ -134,7 +134,7 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {
       if (!witness.IsOf(target.info().transport)) continue;
-      const std::string why = CannotStrike(witness.plan, target.info());
+      const std::string why = CannotInject(witness.plan, target.info());
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));
     }

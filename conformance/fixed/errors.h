@@ -4,8 +4,8 @@
 //   auto cases = RunErrorCodes(target, {.clause_glob = "cmap_set.errors.*"});
 //
 // The plan's last call of the function is judged. If it does not return the code in the plan's
-// name, the function departs from its page. The plan shows nothing if its fault did not strike in
-// that call, or struck in an earlier one.
+// name, the function departs from its page. The plan shows nothing if its fault was not injected in
+// that call, or was injected in an earlier one.
 #pragma once
 
 #include <string>

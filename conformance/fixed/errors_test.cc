@@ -166,7 +166,7 @@ TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
   EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
 }
 
-TEST(ErrorWitness, ShowsNothingIfTheFaultDidNotStrikeInTheCall) {
+TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
   EXPECT_EQ(Shown(std::string(kConnected) +
                   "0 > 1 set connection=0\n0 < 1 CS_ERR_INTERRUPT\n0 = finished\n")
                 .detail,

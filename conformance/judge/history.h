@@ -46,8 +46,8 @@ struct Operation {
   // The initialize that made its connection, and the track_add of the tracker that it deletes.
   Index<Operation> connection;
   Index<Operation> tracker;
-  bool struck = false;  // a fault struck, or a signal came, while it was open
-  bool shaken = false;  // its connection had been struck before it returned
+  bool injected = false;  // a fault was injected, or a signal came, while it was open
+  bool shaken = false;    // its connection had been hit before it returned
   // Its result does not show whether it took effect.
   bool unknown = false;
   // Why its reply may have been swapped with another request's. kUsual: that is impossible.

@@ -39,22 +39,22 @@ bool OrderCanBeSearched(const RunState& state) {
   });
 }
 
-// Judges the lines after a fault that made several outcomes right. The call that it struck in gets
+// Judges the lines after a fault that made several outcomes right. The call that it was injected in gets
 // one observation; without such a call, the next one does. No fault excuses a crash, an exit or a
 // hang.
 void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
-  const Step* struck = state.calls.empty() ? nullptr : state.calls.back().step;
-  const Step* last = struck;
+  const Step* injected = state.calls.empty() ? nullptr : state.calls.back().step;
+  const Step* last = injected;
   bool told = false;
   for (const Moment& moment : std::span(history.moments).subspan(from)) {
     const TraceEvent& event = *moment.event;
     if (event.mark == '>') last = moment.step;
-    if (struck == nullptr) struck = last;
-    const bool over = event.mark == '=' || (event.mark == '<' && moment.step == struck);
-    if (struck == nullptr || !over || std::exchange(told, true) || !IsOfLibrary(struck->op))
+    if (injected == nullptr) injected = last;
+    const bool over = event.mark == '=' || (event.mark == '<' && moment.step == injected);
+    if (injected == nullptr || !over || std::exchange(told, true) || !IsOfLibrary(injected->op))
       continue;
-    state.observations.Add({ClauseOf(*struck), SituationId::kFaultInCall, std::string(event.word),
-                            Conformity::kUnknown, struck->id,
+    state.observations.Add({ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
+                            Conformity::kUnknown, injected->id,
                             "a fault made several outcomes right"});
   }
   const EndingKind kind = history.ending.value_or(EndingKind::kFinished);

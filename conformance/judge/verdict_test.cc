@@ -117,9 +117,9 @@ TEST(VerdictTest, ATargetMayKeepAPromiseThatCorosyncBreaks) {
 }
 
 TEST(VerdictTest, OneOfSeveralRightOutcomesPasses) {
-  const auto struck =
+  const auto injected =
       Seen("cmap_set.returns", SituationId::kFaultInCall, "CS_ERR_INTERRUPT", Conformity::kUnknown);
-  EXPECT_EQ(OfCorosync(struck, ""), "pass / pass");
+  EXPECT_EQ(OfCorosync(injected, ""), "pass / pass");
   const auto open =
       Seen("cmap_set.returns", SituationId::kTooManyOrders, "not judged", Conformity::kUnknown);
   EXPECT_EQ(OfCorosync(open, ""), "inconclusive / inconclusive");

@@ -99,18 +99,18 @@ History HistoryIn(std::string_view trace) {
   return history;
 }
 
-std::vector<Strike> StrikesIn(std::string_view trace) {
-  std::vector<Strike> strikes;
+std::vector<Injection> InjectionsIn(std::string_view trace) {
+  std::vector<Injection> injections;
   TraceLine call;  // the last line of one
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     if (line.mark == '>' || line.mark == '<') call = line;
     if (line.mark != '*') continue;
-    strikes.push_back({ParseNumber<Nanos>(line.time).value_or(0),
-                       ParseNumber<size_t>(line.Word(0)).value_or(SIZE_MAX),
-                       call.mark == '>' ? call.Word(1) : std::string_view()});
+    injections.push_back({ParseNumber<Nanos>(line.time).value_or(0),
+                          ParseNumber<size_t>(line.Word(0)).value_or(SIZE_MAX),
+                          call.mark == '>' ? call.Word(1) : std::string_view()});
   }
-  return strikes;
+  return injections;
 }
 
 int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const {

@@ -1,5 +1,5 @@
 // What a trace says of a program: its calls of libcmap with what each asked and got, its callbacks,
-// and the faults that struck. All judges share one reading of each run.
+// and the faults that were injected. All judges share one reading of each run.
 //
 //   for (const Call& call : run.history().calls) ...
 //   call.op == Op::kGet && call.key == "app.limit" && call.result == "CS_OK"
@@ -68,7 +68,7 @@ struct Callback {
   std::string_view tracker;
 };
 
-struct Strike {
+struct Injection {
   Nanos at_ns = 0;
   size_t fault = 0;         // its index in the plan
   std::string_view during;  // the operation of libcmap that was running; empty: none
@@ -84,8 +84,8 @@ struct History {
 };
 
 [[nodiscard]] History HistoryIn(std::string_view trace);
-// Much quicker. A run that makes calls without end is judged by its strikes alone.
-[[nodiscard]] std::vector<Strike> StrikesIn(std::string_view trace);
+// Much quicker. A run that makes calls without end is judged by its injections alone.
+[[nodiscard]] std::vector<Injection> InjectionsIn(std::string_view trace);
 
 // Reads a trace when the first judge asks for it. A copy reads again, because what it has read
 // points into the trace of its own run.

@@ -115,7 +115,7 @@ class Judge {
   MaybeFinding JudgeEnding() {
     // No script can handle it if its interpreter has no memory.
     const bool crashed = run_.ending.kind == EndingKind::kCrash || run_.crashed != 0;
-    if (crashed && meaning_.exhausts && IsInRuntime(StrikeSite(run_))) return {};
+    if (crashed && meaning_.exhausts && IsInRuntime(InjectionSite(run_))) return {};
     const bool child_crashed = run_.crashed != baseline_.run.crashed && run_.crashed != 0;
     if (child_crashed && run_.ending.kind != EndingKind::kCrash) {
       if (meaning_.exhausts && GivesUp(run_.crashed)) return {};
@@ -235,8 +235,8 @@ class Judge {
 
   MaybeFinding JudgeReactions() {
     // If the C library had no memory to open a file or to print, the program need not try again.
-    const CallSite struck = StrikeSite(run_);
-    if (meaning_.exhausts && struck.calls_system && !struck.in_library) return {};
+    const CallSite injected = InjectionSite(run_);
+    if (meaning_.exhausts && injected.calls_system && !injected.in_library) return {};
     return JudgeResponses(baseline_, trial_, run_, Told());
   }
 

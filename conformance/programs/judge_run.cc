@@ -199,18 +199,18 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
     orders.push_back(WithoutLost(baseline.plan, over_ns));
   }
-  const Nanos struck_ns = run.first_strike();
-  if (struck_ns == INT64_MAX) return orders;
+  const Nanos injected_ns = run.first_injection();
+  if (injected_ns == INT64_MAX) return orders;
   std::vector<Nanos> delays = {run.end_ns - baseline.run.end_ns};
   for (const Fault& fault : trial.faults) {
     const bool events = MeaningOf(fault.kind) == FaultMeaning::kDelaysEvents;
     if (fault.delay_ns > 0) delays.push_back(events ? -fault.delay_ns : fault.delay_ns);
   }
-  const Busy busy = BusyAt(baseline.run.trace, struck_ns);
+  const Busy busy = BusyAt(baseline.run.trace, injected_ns);
   const Nanos end_ns = std::max(run.end_ns, baseline.run.end_ns);
   for (const Nanos late_ns : delays) {
     for (const bool before : {true, false}) {
-      orders.push_back(Late(baseline.plan, struck_ns, end_ns, late_ns, busy, before));
+      orders.push_back(Late(baseline.plan, injected_ns, end_ns, late_ns, busy, before));
     }
   }
   return orders;

@@ -78,7 +78,7 @@ class LibraryJudge {
         trial_(trial),
         run_(run),
         kind_(kind),
-        struck_(StrikeSite(run)),
+        injected_(InjectionSite(run)),
         ended_(SiteOf(run.where)) {}
 
   [[nodiscard]] std::string Find() const {
@@ -89,7 +89,7 @@ class LibraryJudge {
     if (kind_ == FindingKind::kMisuses || KeepsConnections()) return {};
     // A program that got no handle has nothing to finalize.
     if (kind_ == FindingKind::kLeftOpen && FailedConnectionLeaks(run_.trace) &&
-        std::ranges::any_of(run_.struck, [](const std::string& place) {
+        std::ranges::any_of(run_.injected, [](const std::string& place) {
           return SiteOf(place).function.starts_with("cmap_initialize");
         })) {
       return "a connection that could not be made stays open";
@@ -127,14 +127,14 @@ class LibraryJudge {
   }
 
   // Tells whether the program has made another call on the connection after the one that the fault
-  // struck, so that libcmap could give it a false reply.
-  [[nodiscard]] bool AsksAgainAfter(const Strike& strike) const {
-    std::set<std::string_view> struck;
+  // was injected, so that libcmap could give it a false reply.
+  [[nodiscard]] bool AsksAgainAfter(const Injection& injection) const {
+    std::set<std::string_view> injected;
     for (const Call& call : run_.history().calls) {
-      if (call.op != Op::kFinalize && struck.contains(call.handle)) return true;
-      if (call.Failed() && call.end_ns >= strike.at_ns) struck.insert(call.handle);
+      if (call.op != Op::kFinalize && injected.contains(call.handle)) return true;
+      if (call.Failed() && call.end_ns >= injection.at_ns) injected.insert(call.handle);
     }
-    return struck.empty();
+    return injected.empty();
   }
 
   // This is a known departure of libqb (cmap_fd_get.poll in docs/corosync/departures.md).
@@ -151,19 +151,20 @@ class LibraryJudge {
     // null after an error.
     const bool of_host = std::ranges::any_of(
         trial_.faults, [](const Fault& fault) { return RowOf(fault.kind).OfHost(); });
-    if (ended_.innermost.empty()) return struck_.in_library && of_host;
+    if (ended_.innermost.empty()) return injected_.in_library && of_host;
     if (!ended_.in_library) return false;
     // Libcmap uses the program's pointers, which may be null after an error of an earlier call.
     const bool by_argument = ended_.innermost.starts_with("libcmap.so");
-    return !by_argument || (struck_.in_library && struck_.function == ended_.function &&
-                            struck_.program == ended_.program);
+    return !by_argument || (injected_.in_library && injected_.function == ended_.function &&
+                            injected_.program == ended_.program);
   }
 
   [[nodiscard]] bool WaitsItself() const {
     if (!ended_.in_library || Interrupted()) return false;
     // A loop of libqb has not returned since the error, so the program does not know of the error.
     if (ended_.function.empty()) {
-      return struck_.in_library && struck_.function.empty() && struck_.program == ended_.program &&
+      return injected_.in_library && injected_.function.empty() &&
+             injected_.program == ended_.program &&
              trial_.faults.front().kind == FaultKind::kHostErrno;
     }
     // A run may end at any moment of a program that asks again and again.
@@ -198,9 +199,9 @@ class LibraryJudge {
   }
 
   [[nodiscard]] std::string Known() const {
-    const std::vector<Strike>& strikes = run_.strikes();
-    for (size_t i = 0; i < std::min(strikes.size(), run_.struck.size()); ++i) {
-      const Fault* const fault = FaultOf(strikes[i], baseline_, trial_);
+    const std::vector<Injection>& injections = run_.injections();
+    for (size_t i = 0; i < std::min(injections.size(), run_.injected.size()); ++i) {
+      const Fault* const fault = FaultOf(injections[i], baseline_, trial_);
       std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
       if (!reason.empty()) return reason;
     }
@@ -209,24 +210,24 @@ class LibraryJudge {
 
   // Returns what libcmap is known to do after this fault.
   [[nodiscard]] std::string KnownAfter(const Fault& fault, size_t nth) const {
-    const std::string& struck = run_.struck[nth];
+    const std::string& injected = run_.injected[nth];
     // Libqb 2.0.6 allocates its table of handles only once. It does not try again after an error.
     if (fault.kind == FaultKind::kHostErrno &&
-        struck.find(":qb_hdb_handle_create") != std::string::npos) {
+        injected.find(":qb_hdb_handle_create") != std::string::npos) {
       return Suffers(Suffering::kCutOff)
                  ? "after one failed allocation libqb's table of handles is never made"
                  : "";
     }
     // The request is already in the ring, so the service still answers it.
-    const CallSite site = SiteOf(struck);
+    const CallSite site = SiteOf(injected);
     // A static function of libcmap has no name in a call stack.
-    const std::string during(run_.strikes()[nth].during);
+    const std::string during(run_.injections()[nth].during);
     const std::string called = !site.in_library ? site.function
                                : during.empty() ? ""
                                                 : "cmap_" + during;
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
-      return AsksAgainAfter(run_.strikes()[nth])
+      return AsksAgainAfter(run_.injections()[nth])
                  ? "after a send that failed libqb takes each reply for that of the next request"
                  : "";
     }
@@ -248,7 +249,7 @@ class LibraryJudge {
   const Trial& trial_;
   const ProgramOutcome& run_;
   const FindingKind kind_;
-  const CallSite struck_;
+  const CallSite injected_;
   const CallSite ended_;
 };
 

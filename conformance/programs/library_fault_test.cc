@@ -44,7 +44,7 @@ struct Row {
   const char* what;
   FindingKind kind;
   Fault fault;
-  const char* struck;
+  const char* injected;
   const char* where;
   const char* errors;
   bool of_library;
@@ -95,8 +95,8 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
     Trial trial;
     trial.faults = {row.fault};
     ProgramOutcome run;
-    run.struck = {row.struck};
-    run.trace = "0 * 0 strikes\n";
+    run.injected = {row.injected};
+    run.trace = "0 * 0 injected\n";
     run.where = row.where;
     run.errors = row.errors;
     EXPECT_EQ(!LibraryFault(Baseline(), trial, run, row.kind).empty(), row.of_library);
@@ -106,8 +106,8 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
 TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
   const auto blames_library = [](const std::string& calls, const std::string& left) {
     ProgramOutcome run;
-    run.struck = {kInitialize};
-    run.trace = "0 > 0 initialize\n0 | socket 1 result=3\n0 * 0 strikes\n" + calls +
+    run.injected = {kInitialize};
+    run.trace = "0 > 0 initialize\n0 | socket 1 result=3\n0 * 0 injected\n" + calls +
                 "0 < 0 CS_ERR_NO_MEMORY\n0 | left " + left + "\n0 = exit 0\n";
     return !LibraryFault(Baseline(), {{NoMemory()}, {}}, run, FindingKind::kLeftOpen).empty();
   };

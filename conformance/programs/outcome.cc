@@ -126,7 +126,7 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       const std::string name = ParseTraceKey(TakeWord(line)).value_or("");
       if (end_ns >= 0 && at_ns >= end_ns) removed[name] = ParseTraceKey(line).value_or("");
     } else if (word == "struck") {
-      outcome.struck.emplace_back(line);
+      outcome.injected.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {
       // A child that has crashed says more than where the first process waits in the end.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;

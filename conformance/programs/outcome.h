@@ -48,16 +48,16 @@ struct ProgramOutcome {
 
   // Notes of the run that a trace does not have. They are empty after a hang. call_stack.h has the
   // form of call stacks.
-  std::vector<std::string> struck;  // where the first faults struck
-  std::string where;                // where the program crashed, or where its world ended it
-  std::vector<int> handled;         // signals for which the program had a handler
-  std::vector<TrackedKey> tracked;  // at the end
-  int64_t blocks = 0;               // blocks of memory that the program has at the end
-  std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
-  std::vector<std::string> wrote;   // files that the program created or rewrote
-  std::string files;                // their content at the end: "NAME: LINE" for each line
-  std::string checked;              // what --check finds wrong
-  std::string removed;              // the same of files below /run that it removed when told to end
+  std::vector<std::string> injected;  // where the first faults were injected
+  std::string where;                  // where the program crashed, or where its world ended it
+  std::vector<int> handled;           // signals for which the program had a handler
+  std::vector<TrackedKey> tracked;    // at the end
+  int64_t blocks = 0;                 // blocks of memory that the program has at the end
+  std::string keys;                   // the service's map at the end: a line "KEY VALUE" for each
+  std::vector<std::string> wrote;     // files that the program created or rewrote
+  std::string files;                  // their content at the end: "NAME: LINE" for each line
+  std::string checked;                // what --check finds wrong
+  std::string removed;            // the same of files below /run that it removed when told to end
   std::string log;                // "syslog: MESSAGE" for each; warnings and errors are in `errors`
   bool listens = false;           // it has opened a socket for requests
   std::vector<CallPlace> places;  // only of ProgramRunner::FindPlaces
@@ -69,12 +69,14 @@ struct ProgramOutcome {
   std::vector<std::string> edges;
 
   ReadOnce<&HistoryIn> read_history;
-  ReadOnce<&StrikesIn> read_strikes;
+  ReadOnce<&InjectionsIn> read_injections;
   [[nodiscard]] const History& history() const { return read_history.Of(trace); }
-  [[nodiscard]] const std::vector<Strike>& strikes() const { return read_strikes.Of(trace); }
-  // INT64_MAX: no fault struck.
-  [[nodiscard]] Nanos first_strike() const {
-    return strikes().empty() ? INT64_MAX : strikes()[0].at_ns;
+  [[nodiscard]] const std::vector<Injection>& injections() const {
+    return read_injections.Of(trace);
+  }
+  // INT64_MAX: no fault was injected.
+  [[nodiscard]] Nanos first_injection() const {
+    return injections().empty() ? INT64_MAX : injections()[0].at_ns;
   }
 };
 

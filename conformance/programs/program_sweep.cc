@@ -32,11 +32,11 @@ namespace {
 constexpr size_t kRankOfFurther = size_t{1} << 31;
 constexpr size_t kRankOfPairs = size_t{1} << 52;
 
-// Returns the parts of a run that distinguish causes, as if only the `nth` fault had struck.
-ProgramOutcome StruckAt(const ProgramOutcome& run, size_t nth) {
+// Returns the parts of a run that distinguish causes, as if only the `nth` fault had been injected.
+ProgramOutcome InjectedAt(const ProgramOutcome& run, size_t nth) {
   ProgramOutcome one;
   one.where = run.where;
-  if (nth < run.struck.size()) one.struck.push_back(run.struck[nth]);
+  if (nth < run.injected.size()) one.injected.push_back(run.injected[nth]);
   return one;
 }
 
@@ -63,7 +63,7 @@ class ProgramSubject : public SweepSubject {
       }
     }
     points_of_whole_ = PointsOf(*chosen);
-    sweeper.StrikeEach(trials);
+    sweeper.InjectEach(trials);
     // A program that went on after a disturbance is asked for one further reaction, unless it is already
     // known that it gives none.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
@@ -75,11 +75,11 @@ class ProgramSubject : public SweepSubject {
         ranks_.push_back(kRankOfFurther + static_cast<size_t>(run.order));
         share_.further.push_back(std::move(run));
       }
-      sweeper.StrikeEach(trials);
+      sweeper.InjectEach(trials);
     }
     if (options_.pairs) {
       sweeper.CountPairs();
-      sweeper.StrikePairs();
+      sweeper.InjectPairs();
     }
     return Report(sweeper.swept(), plan);
   }
@@ -92,7 +92,7 @@ class ProgramSubject : public SweepSubject {
     const std::lock_guard lock(mutex_);
     state_.done = swept.singles.runs + swept.singles.left_out + swept.pairs.runs;
     state_.total = swept.singles.faults + swept.pairs.faults;
-    state_.struck = swept.singles.taken + swept.pairs.taken;
+    state_.injected = swept.singles.taken + swept.pairs.taken;
     return progress_(state_);
   }
 
@@ -112,7 +112,7 @@ class ProgramSubject : public SweepSubject {
     TrialResult tried;
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
-    if (!NeverStruck(run->trace, faults).empty()) {
+    if (!NeverInjected(run->trace, faults).empty()) {
       tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(plan.faults.back().nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
@@ -228,7 +228,7 @@ class ProgramSubject : public SweepSubject {
     if (tried.ended_early) return;
     Occurrences after;
     if (!first.faults.empty()) {
-      after = record->at_strike;
+      after = record->at_injection;
       PassOver(first.faults.back(), after);
     }
     tried.seconds = [this, after, until = record->counts,
@@ -240,12 +240,12 @@ class ProgramSubject : public SweepSubject {
   [[nodiscard]] bool IsOfOne(const ProgramFinding& finding, const ProgramOutcome& run,
                              const Trial& trial) const {
     const auto is_alone = [&](const Trial& one, size_t nth) {
-      return alone_.contains(CauseKey(finding, StruckAt(run, nth), one));
+      return alone_.contains(CauseKey(finding, InjectedAt(run, nth), one));
     };
     for (size_t i = 0; i < trial.faults.size(); ++i) {
       if (is_alone({{trial.faults[i]}, {}}, i)) return true;
     }
-    return !trial.steps.empty() && is_alone({{}, trial.steps}, run.struck.size());
+    return !trial.steps.empty() && is_alone({{}, trial.steps}, run.injected.size());
   }
 
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.

@@ -1,8 +1,8 @@
-// Finds the faults that break a program: strikes every fault at every point of its run, one or
+// Finds the faults that break a program: injects every fault at every point of its run, one or
 // two at a time. A pair is a finding only if neither of the two shows the same alone.
 //
 //   const auto report = SweepProgram(plan, runners, options, [](const auto&) { return true; });
-//   report->singles.Complete();         // all faults struck at all points
+//   report->singles.Complete();         // all faults were injected at all points
 //   report->causes.front().finding      // the worst; defects of the client libraries are separate
 //
 // Runners work at the same time. The report does not depend on how many there are.
@@ -31,18 +31,18 @@ inline namespace programs {
 
 struct ProgramSweepOptions {
   BaselineOptions baseline;
-  bool pairs = false;   // after each fault, also strike each one that is possible then
+  bool pairs = false;   // after each fault, also inject each one that is possible then
   bool unfair = false;  // also faults that no correct kernel or service causes
   // Hangs, and runs that reach a bound, cost CPU time. After this many with one fault, its other
   // points are left out, and the report says so.
   int64_t most_hangs = 3;
   // Of a daemon beside the real corosync it makes only as many runs as take a few minutes.
   bool bounded = true;
-  // Also strikes the points that are like others (trials/points_worth.h).
+  // Also tries the points that are like others (trials/points_worth.h).
   bool every_point = false;
   // If not empty, the sweep runs these trials and no others.
   std::vector<Trial> trials = {};
-  // Strikes only the faults whose text matches, such as "host.malloc.errno ENOMEM".
+  // Injects only the faults whose text matches, such as "host.malloc.errno ENOMEM".
   std::optional<Glob> faults;
   // Each shard takes its share of the faults. With pairs, each one needs all single faults, and
   // shares only the pairs; the first one reports the single ones.
@@ -52,7 +52,7 @@ struct ProgramSweepOptions {
 struct SweepState {
   int64_t done = 0;
   int64_t total = 0;
-  int64_t struck = 0;                       // runs in which the fault struck
+  int64_t injected = 0;                     // runs in which the fault was injected
   std::map<FindingKind, int64_t> findings;  // causes that count
   int64_t last_new = 0;                     // the last run that showed a new cause
 };

@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-// A report lists at most this many faults that did not strike. The others are only counted.
+// A report lists at most this many faults that was not injected. The others are only counted.
 constexpr size_t kNotTakenKept = 20;
 constexpr size_t kSecondBits = 32;  // of the order of a pair
 
@@ -40,7 +40,7 @@ void SweepCounts::Add(const SweepCounts& other) {
   if (not_taken.size() > kNotTakenKept) not_taken.resize(kNotTakenKept);
 }
 
-void Sweeper::StrikeEach(const std::vector<Trial>& trials) {
+void Sweeper::InjectEach(const std::vector<Trial>& trials) {
   const size_t before = singles_.size();
   singles_.insert(singles_.end(), trials.begin(), trials.end());
   swept_.singles.faults = std::ssize(singles_);
@@ -49,7 +49,7 @@ void Sweeper::StrikeEach(const std::vector<Trial>& trials) {
   InThreads(groups.size(), jobs_, [&](size_t job, size_t group) {
     int64_t hangs = 0;
     for (const size_t i : groups[group]) {
-      if (!Strike(trials[i], {job, before + i, false}, hangs)) continue;
+      if (!Inject(trials[i], {job, before + i, false}, hangs)) continue;
       const std::lock_guard lock(mutex_);
       taken_.push_back(trials[i]);
     }
@@ -62,7 +62,7 @@ void Sweeper::CountPairs() {
   for (auto& [order, first] : firsts_) SecondsOf(first);
 }
 
-void Sweeper::StrikePairs() {
+void Sweeper::InjectPairs() {
   const auto groups = GroupsOf(singles_);
   InThreads(groups.size(), jobs_, [&](size_t job, size_t group) {
     std::map<std::string, int64_t> hangs;  // by the second fault
@@ -74,7 +74,7 @@ void Sweeper::StrikePairs() {
       for (Trial& second : SecondsOf(first->second)) {
         Trial both = singles_[order];
         both.faults.insert(both.faults.end(), second.faults.begin(), second.faults.end());
-        if (Strike(both, turn, hangs[subject_.TextOf(second)])) taken.push_back(std::move(second));
+        if (Inject(both, turn, hangs[subject_.TextOf(second)])) taken.push_back(std::move(second));
         ++turn.order;
       }
       const std::lock_guard lock(mutex_);
@@ -95,7 +95,7 @@ std::vector<std::vector<size_t>> Sweeper::GroupsOf(std::span<const Trial> trials
   return groups;
 }
 
-bool Sweeper::Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs) {
+bool Sweeper::Inject(const Trial& trial, const SweepTurn& turn, int64_t& hangs) {
   SweepCounts& counts = turn.is_pair ? swept_.pairs : swept_.singles;
   std::unique_lock lock(mutex_);
   if (!swept_.ended()) counts.stopped = !subject_.GoesOn(swept_);

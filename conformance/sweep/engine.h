@@ -1,10 +1,10 @@
-// The engine of all sweeps: it strikes each trial, and then each fault that is possible after one.
+// The engine of all sweeps: injects each trial, and then each fault that is possible after one.
 // It knows neither plans nor programs. A SweepSubject runs and judges a trial, and keeps findings.
 //
 //   Sweeper sweeper(subject, jobs, most_hangs);
-//   sweeper.StrikeEach(trials);
-//   sweeper.StrikePairs();
-//   sweeper.swept().singles.Complete();      // all faults struck at all points
+//   sweeper.InjectEach(trials);
+//   sweeper.InjectPairs();
+//   sweeper.swept().singles.Complete();      // all faults were injected at all points
 //
 // The counts do not depend on the number of jobs. One job takes all trials with the same first
 // fault, in order, so that the number of earlier hangs does not depend on other jobs.
@@ -44,13 +44,13 @@ struct SweepCounts {
   int64_t points_taken = 0;
   int64_t faults = 0;  // single faults, or second faults after each first one
   int64_t runs = 0;
-  int64_t taken = 0;        // runs in which all their faults struck
+  int64_t taken = 0;        // runs in which all their faults were injected
   int64_t left_out = 0;     // faults that were left out because of hangs
   int64_t repeated = 0;     // points of long plans that were left out, because they repeat others
   int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
   int64_t of_one = 0;       // findings of pairs that one of the two shows alone
   bool stopped = false;     // by the subject
-  std::vector<std::string> not_taken;  // the first faults that did not strike
+  std::vector<std::string> not_taken;  // the first faults that was not injected
 
   void Add(const SweepCounts& other);
   [[nodiscard]] bool Complete() const {
@@ -69,12 +69,12 @@ struct Swept {
 
 // What came of one run.
 struct TrialResult {
-  std::string not_taken = {};  // names the trial, if not all its faults struck
+  std::string not_taken = {};  // names the trial, if not all its faults were injected
   bool takes_point = true;     // its point counts as taken
   bool costly = false;         // it hung, or reached a bound
   bool ended_early = false;    // a second fault should follow, but the run did not finish
   int64_t of_one = 0;          // findings of a pair that one of the two shows alone
-  // Lists the faults that can strike after this trial. Empty: no pair begins with it.
+  // Lists the faults that can be injected after this trial. Empty: no pair begins with it.
   std::function<std::vector<Trial>()> seconds = {};
 };
 
@@ -102,10 +102,10 @@ class Sweeper {
       : subject_(subject), jobs_(jobs), most_hangs_(most_hangs) {}
 
   // A second call adds to the first.
-  void StrikeEach(const std::vector<Trial>& trials);
-  // Counts all pairs at once. Without it, the counts grow while the pairs are struck.
+  void InjectEach(const std::vector<Trial>& trials);
+  // Counts all pairs at once. Without it, the counts grow while the pairs are tried.
   void CountPairs();
-  void StrikePairs();
+  void InjectPairs();
 
   // Returns the indices of the trials with each text, in the order of their first ones.
   [[nodiscard]] std::vector<std::vector<size_t>> GroupsOf(std::span<const Trial> trials) const;
@@ -118,7 +118,7 @@ class Sweeper {
   };
 
   // Returns whether the trial has taken its point.
-  bool Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs);
+  bool Inject(const Trial& trial, const SweepTurn& turn, int64_t& hangs);
   std::vector<Trial> SecondsOf(First& first);
   void TellNotTaken(SweepCounts& counts);
 

@@ -11,9 +11,9 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-constexpr size_t kFirstStruck = 2;
+constexpr size_t kFirstTried = 2;
 constexpr int kPlacesInStep = 8;  // later calls of one name in one step are alike
-constexpr int64_t kEndsStruck = 24;
+constexpr int64_t kEndsTried = 24;
 
 // "dispatch ALL" for "4 dispatch connection=0 mode=ALL".
 std::string KindOfStep(const TraceLine& line) {
@@ -22,8 +22,8 @@ std::string KindOfStep(const TraceLine& line) {
 }
 
 bool IsBetweenSamples(int64_t nth, int64_t count) {
-  const int64_t step = std::max<int64_t>(count / kEndsStruck, 1);
-  return nth > kEndsStruck && nth <= count - kEndsStruck && nth % step != 0;
+  const int64_t step = std::max<int64_t>(count / kEndsTried, 1);
+  return nth > kEndsTried && nth <= count - kEndsTried && nth % step != 0;
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ RepeatedPoints::RepeatedPoints(std::string_view trace, const Occurrences& counts
     std::vector<bool>& points = call ? calls_[static_cast<size_t>(*call)] : requests_;
     const int place = std::min(++in_step[&points], kPlacesInStep);
     Alike& alike = groups[{&points, before + step + std::to_string(place)}];
-    if (alike.count++ > kFirstStruck) points[alike.last] = true;
+    if (alike.count++ > kFirstTried) points[alike.last] = true;
     alike.last = points.size();
     points.push_back(false);
   }

@@ -2,11 +2,11 @@
 // a sweep of all points would grow with the square of its length.
 //
 //   const RepeatedPoints repeated(baseline_trace, baseline.counts);
-//   if (repeated.Has(fault)) ...      // the same fault strikes at three points like this one
+//   if (repeated.Has(fault)) ...      // the same fault is injected at three points like this one
 //
 // Points are alike if they are the same call at the same place in steps of one kind, after a step
-// of one kind. The first two of them and the last one are struck. The trace does not show some
-// points, such as allocations: of these the first, the last and some between them are struck.
+// of one kind. The first two of them and the last one are tried. The trace does not show some
+// points, such as allocations: of these the first, the last and some between them are tried.
 #pragma once
 
 #include <array>

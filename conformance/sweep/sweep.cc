@@ -15,18 +15,18 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-// Tells whether each of the faults struck. A signal struck if its handler ran.
-bool AllStruck(std::span<const Fault> faults, const RunRecord& run) {
-  std::vector<bool> struck(faults.size(), false);
+// Tells whether each of the faults were injected. A signal hit if its handler ran.
+bool AllInjected(std::span<const Fault> faults, const RunRecord& run) {
+  std::vector<bool> injected(faults.size(), false);
   bool handled = false;
   for (const TraceEvent& event : run.events) {
     if (event.mark == '!' && !event.Field("signal").empty()) handled = true;
-    if (event.mark == '*' && event.step >= 0 && static_cast<size_t>(event.step) < struck.size()) {
-      struck[static_cast<size_t>(event.step)] = true;
+    if (event.mark == '*' && event.step >= 0 && static_cast<size_t>(event.step) < injected.size()) {
+      injected[static_cast<size_t>(event.step)] = true;
     }
   }
   if (faults.front().kind == FaultKind::kHostSignal && !handled) return false;
-  return std::find(struck.begin(), struck.end(), false) == struck.end();
+  return std::find(injected.begin(), injected.end(), false) == injected.end();
 }
 
 bool BeginsPair(const Fault& fault) {
@@ -87,14 +87,14 @@ class PlanSubject : public SweepSubject {
       report_.classes[name].points += CountPoints(of_class);
       report_.classes[name].faults += std::ssize(of_class);
     }
-    sweeper_.StrikeEach(EachAlone(faults));
+    sweeper_.InjectEach(EachAlone(faults));
     report_.singles.Add(sweeper_.swept().singles);
     report_.problem = sweeper_.swept().problem;
   }
 
   void SweepPairs() {
     static_cast<void>(SecondsIn({}, baseline_.run->counts));  // counts first points that repeat
-    sweeper_.StrikePairs();
+    sweeper_.InjectPairs();
     report_.pairs.Add(sweeper_.swept().pairs);
     report_.problem = sweeper_.swept().problem;
   }
@@ -112,9 +112,9 @@ class PlanSubject : public SweepSubject {
     const auto run = baseline_.RunWith(trial.faults, target_);
     if (!run) return Error(run.error());
     const Fault& last = trial.faults.back();
-    const bool struck = AllStruck(trial.faults, *run);
-    TrialResult tried = {.takes_point = struck, .costly = run->ending == EndingKind::kHang};
-    if (!struck) {
+    const bool injected = AllInjected(trial.faults, *run);
+    TrialResult tried = {.takes_point = injected, .costly = run->ending == EndingKind::kHang};
+    if (!injected) {
       tried.not_taken = scenario_.name + ": " + TextOf(trial) + " nth=" + std::to_string(last.nth);
     }
     for (RunFinding& finding : baseline_.judge->Judge(trial.faults, *run)) {
@@ -134,10 +134,10 @@ class PlanSubject : public SweepSubject {
       found.scenario = scenario_.name;
       found.plan = baseline_.plan;
     }
-    if (!options_.pairs || turn.is_pair || !struck || !BeginsPair(last)) return tried;
+    if (!options_.pairs || turn.is_pair || !injected || !BeginsPair(last)) return tried;
     tried.ended_early = !run->has_summary || run->ending != EndingKind::kFinished;
     if (tried.ended_early) return tried;
-    Occurrences after = run->at_strike;
+    Occurrences after = run->at_injection;
     PassOver(last, after);
     tried.seconds = [this, after, until = run->counts] { return SecondsIn(after, until); };
     return tried;

@@ -1,8 +1,8 @@
-// Sweeps a plan: strikes every fault at every point, one or two at a time. It proves that each
-// fault struck, and finds what no fault excuses.
+// Sweeps a plan: injects every fault at every point, one or two at a time. It proves that each
+// fault was injected, and finds what no fault excuses.
 //
 // For signals, the plan first sets a handler. Its runs are compared with a run of this plan without
-// a signal. A signal struck if its handler ran.
+// a signal. A signal hit if its handler ran.
 //
 // With two faults, only an effect that neither has alone is a finding. An effect that one of them
 // had alone, at any occurrence, belongs to that one. Pairs have no signals, delays or clock jumps.
@@ -32,7 +32,7 @@ namespace cmapsim {
 inline namespace sweep {
 
 struct SweepOptions {
-  bool pairs = false;  // after each fault, also strike each one that is possible then
+  bool pairs = false;  // after each fault, also inject each one that is possible then
   FaultChoice choice;
   // Hangs and crashes cost time. After this many with one call and error in one scenario, the
   // others are left out, and the report says so.

@@ -1,5 +1,5 @@
 // Sweeps the scenarios over both transports, with every fault at every point. Each fault must
-// strike, and all findings in the installed library must be known.
+// are injected, and all findings in the installed library must be known.
 #include "conformance/sweep/sweep.h"
 
 #include <gtest/gtest.h>

@@ -38,7 +38,7 @@ struct TargetInfo {
   std::vector<std::string> not_offered = {};
   // A driver makes the calls (docs/guides/porting.md), and nobody loads a library.
   bool is_driver = false;
-  // Why a plan's faults of the service cannot strike, and what to do; empty: they can.
+  // Why a plan's faults of the service cannot be injected, and what to do; empty: they can.
   std::string no_service_faults = {};
   // A live target runs on the machine's clock, and not in a world.
   bool real_time = false;

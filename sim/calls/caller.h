@@ -1,5 +1,5 @@
 // Whose code runs on this thread. Each interposed call asks that first: the calls of client code
-// are counted and struck by faults, and those of the harness go to the C library.
+// are counted and subject to faults, and those of the harness go to the C library.
 //
 //   SetClient(Caller::kClient);
 //   api.cmap_finalize(handle);

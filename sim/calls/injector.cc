@@ -13,7 +13,7 @@ bool ReadsClock(LibcCall call) {
          call == LibcCall::time;
 }
 
-// Whether a fault can strike a call at all.
+// Whether a fault can hit a call at all.
 bool Concerns(const Fault& fault, LibcCall call) {
   switch (fault.kind) {
     case FaultKind::kHostSignal:
@@ -27,7 +27,7 @@ bool Concerns(const Fault& fault, LibcCall call) {
 
 }  // namespace
 
-int Struck::Pretend(std::span<pollfd> fds) const {
+int InjectedFaults::Pretend(std::span<pollfd> fds) const {
   for (pollfd& each : fds) each.revents = each.fd < 0 ? short{0} : revents;
   return static_cast<int>(std::ranges::count_if(fds, std::identity(), &pollfd::revents));
 }
@@ -38,9 +38,9 @@ void Injector::Begin(const Plan& plan, const ProgramName& process) {
   calls_ = 0;
   counts_.fill(0);
   if (plan.faults.empty() && names_.empty()) return;  // the run before had no faults either
-  counts_at_strike_.fill(0);
+  counts_at_injection_.fill(0);
   reached_.fill(0);
-  reached_at_strike_.fill(0);
+  reached_at_injection_.fill(0);
   ReplaceFaults();
 }
 
@@ -48,12 +48,12 @@ void Injector::ReplaceFaults() {
   armed_.fill(false);
   names_.clear();
   chances_.clear();
-  strikes_.clear();
+  injections_.clear();
   BeginAddedFaults();
 }
 
 void Injector::BeginAddedFaults() {
-  strikes_.resize(plan_->faults.size(), 0);
+  injections_.resize(plan_->faults.size(), 0);
   for (size_t i = names_.size(); i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     names_.push_back(FaultName(fault));
@@ -80,70 +80,70 @@ int64_t Injector::Occurred(const Fault& fault) const {
   return fault.call == LibcCall::kCount ? calls_ : count(fault.call);
 }
 
-bool Injector::Strikes(size_t index, int64_t occurrence) {
+bool Injector::IsDue(size_t index, int64_t occurrence) {
   const Fault& fault = plan_->faults[index];
   if (fault.one_in > 0) {
     return chances_[index].Below(static_cast<uint64_t>(fault.one_in)) == 0;
   }
-  return StrikesAt(fault, occurrence);
+  return InjectsAt(fault, occurrence);
 }
 
 void Injector::Note(size_t index, int64_t occurrence, Nanos now_ns) {
-  ++strikes_[index];
-  counts_at_strike_ = counts_;
-  reached_at_strike_ = reached_;
+  ++injections_[index];
+  counts_at_injection_ = counts_;
+  reached_at_injection_ = reached_;
   trace_.Begin(now_ns, '*')
       .Int(static_cast<int64_t>(index))
       .Word(names_[index])
       .Field("nth", occurrence)
       .End();
-  if (on_strike_ != nullptr) on_strike_();
+  if (on_injection_ != nullptr) on_injection_();
 }
 
-Struck Injector::Take(LibcCall call, Nanos now_ns) {
-  Struck struck;
+InjectedFaults Injector::Take(LibcCall call, Nanos now_ns) {
+  InjectedFaults injected;
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !Concerns(fault, call)) {
       continue;
     }
     const int64_t occurrence = Occurred(fault);
-    if (!Strikes(i, occurrence)) continue;
+    if (!IsDue(i, occurrence)) continue;
     Note(i, occurrence, now_ns);
     switch (fault.kind) {
       case FaultKind::kHostErrno:
-        if (struck.error == 0) struck.error = fault.number;
+        if (injected.error == 0) injected.error = fault.number;
         break;
       case FaultKind::kHostDelay:
-        struck.delay_ns += fault.delay_ns;
+        injected.delay_ns += fault.delay_ns;
         break;
       case FaultKind::kHostShort:
-        struck.most = fault.size;
+        injected.most = fault.size;
         break;
       case FaultKind::kHostEnd:
-        struck.end = true;
+        injected.end = true;
         break;
       case FaultKind::kHostReady:
-        struck.ready = true;
-        struck.revents = static_cast<short>(fault.number);
+        injected.ready = true;
+        injected.revents = static_cast<short>(fault.number);
         break;
       case FaultKind::kHostSignal:
-        struck.signal = fault.number;
+        injected.signal = fault.number;
         break;
       case FaultKind::kHostClockJump:
-        struck.jump_ns += fault.delay_ns;
+        injected.jump_ns += fault.delay_ns;
         break;
       default:
         break;
     }
   }
-  return struck;
+  return injected;
 }
 
-const Fault* Injector::Strike(FaultKind kind, int64_t occurrence, Nanos now_ns) {
+const Fault* Injector::Inject(FaultKind kind, int64_t occurrence, Nanos now_ns) {
   reached_[static_cast<size_t>(kind)] = occurrence;
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
-    if (plan_->faults[i].kind != kind || !Strikes(i, occurrence)) continue;
+    if (plan_->faults[i].kind != kind || !IsDue(i, occurrence)) continue;
     Note(i, occurrence, now_ns);
     return &plan_->faults[i];
   }

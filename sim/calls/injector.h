@@ -1,13 +1,13 @@
-// The faults of one plan while it runs: counts occurrences and says which of them are struck.
+// The faults of one plan while it runs: counts occurrences and says which of them are tried.
 //
 //   injector.Begin(plan);
-//   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may strike polls
-//     const Struck struck = injector.Take(LibcCall::poll, now_ns);
-//     if (struck.error != 0) ...                          // this one fails
+//   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may hit polls
+//     const Struck injected = injector.Take(LibcCall::poll, now_ns);
+//     if (injected.error != 0) ...                          // this one fails
 //   }
-//   if (const Fault* f = injector.Strike(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
+//   if (const Fault* f = injector.Inject(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
 //
-// Every strike writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so that
+// Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so that
 // a trace shows what was broken, and when. The same object serves the virtual host and a client
 // beside a real service. Counting is one increment and one load: it happens in every interposed
 // call. Nothing here allocates between Begin and the end of the run.
@@ -30,7 +30,7 @@ namespace cmapsim {
 inline namespace calls {
 
 // What faults do to one interposed call.
-struct Struck {
+struct InjectedFaults {
   int error = 0;       // the call does nothing and fails with this errno
   int64_t most = -1;   // it moves at most this many bytes; -1: no bound
   bool end = false;    // it finds the end of the file
@@ -52,29 +52,29 @@ class Injector {
  public:
   explicit Injector(TraceWriter& trace) : trace_(trace) {}
 
-  // Of the host's faults only those strike that name this process.
+  // Of the host's faults only those hit that name this process.
   void Begin(const Plan& plan, const ProgramName& process = {});
-  // Call this when the plan got more faults, after those that it had. They strike from now on.
+  // Call this when the plan got more faults, after those that it had. They are injected from now on.
   void BeginAddedFaults();
-  // Call this when the plan has other faults than before, and none of them has struck. The counts
+  // Call this when the plan has other faults than before, and none of them has been injected. The counts
   // stay.
   void ReplaceFaults();
   // For calls that others count: whether Take must be asked, and the counts to tell it before.
   [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
   void SetCounts(std::span<const int64_t> counts);
-  // Called at each strike, on the stack of the call that it strikes. It must not allocate.
-  void OnStrike(void (*hook)()) { on_strike_ = hook; }
+  // Called at each injection, on the stack of the call that it is injected. It must not allocate.
+  void OnInjection(void (*hook)()) { on_injection_ = hook; }
 
-  // Counts one call. Returns true if Take must be asked what strikes it.
+  // Counts one call. Returns true if Take must be asked what hits it.
   [[nodiscard]] bool Count(LibcCall call) {
     ++calls_;
     ++counts_[static_cast<size_t>(call)];
     return armed_[static_cast<size_t>(call)];
   }
   // For the occurrence that was counted last.
-  [[nodiscard]] Struck Take(LibcCall call, Nanos now_ns);
-  // Which fault of the service, if any, strikes at this occurrence, from 1, of its operation.
-  [[nodiscard]] const Fault* Strike(FaultKind kind, int64_t occurrence, Nanos now_ns);
+  [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns);
+  // Which fault of the service, if any, is injected at this occurrence, from 1, of its operation.
+  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence, Nanos now_ns);
 
   // The number of occurrences so far of what this fault's `nth` counts. For a fault of the service,
   // see reached().
@@ -82,38 +82,38 @@ class Injector {
   // Interposed calls so far, and those of one kind.
   [[nodiscard]] int64_t calls() const { return calls_; }
   [[nodiscard]] int64_t count(LibcCall call) const { return counts_[static_cast<size_t>(call)]; }
-  // How often the run reached a point that this fault of the service can strike. Known only if the
+  // How often the run reached a point that this fault of the service can be injected. Known only if the
   // plan has faults.
   [[nodiscard]] int64_t reached(FaultKind kind) const {
     return reached_[static_cast<size_t>(kind)];
   }
-  // The values of count() and reached() when a fault of the plan struck last.
-  [[nodiscard]] int64_t count_at_strike(LibcCall call) const {
-    return counts_at_strike_[static_cast<size_t>(call)];
+  // The values of count() and reached() when a fault of the plan was injected last.
+  [[nodiscard]] int64_t count_at_injection(LibcCall call) const {
+    return counts_at_injection_[static_cast<size_t>(call)];
   }
-  [[nodiscard]] int64_t reached_at_strike(FaultKind kind) const {
-    return reached_at_strike_[static_cast<size_t>(kind)];
+  [[nodiscard]] int64_t reached_at_injection(FaultKind kind) const {
+    return reached_at_injection_[static_cast<size_t>(kind)];
   }
-  // How often each of the plan's faults struck.
-  [[nodiscard]] std::span<const int64_t> strikes() const { return strikes_; }
+  // How often each of the plan's faults were injected.
+  [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }
 
  private:
-  [[nodiscard]] bool Strikes(size_t index, int64_t occurrence);
+  [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
   void Note(size_t index, int64_t occurrence, Nanos now_ns);
 
   TraceWriter& trace_;
-  void (*on_strike_)() = nullptr;
+  void (*on_injection_)() = nullptr;
   const Plan* plan_ = nullptr;
   ProgramName process_ = {};
   int64_t calls_ = 0;
   std::array<int64_t, kLibcCallCount> counts_{};
-  std::array<int64_t, kLibcCallCount> counts_at_strike_{};
+  std::array<int64_t, kLibcCallCount> counts_at_injection_{};
   std::array<int64_t, kFaultKindCount> reached_{};
-  std::array<int64_t, kFaultKindCount> reached_at_strike_{};
+  std::array<int64_t, kFaultKindCount> reached_at_injection_{};
   std::array<bool, kLibcCallCount> armed_{};
-  std::vector<std::string> names_;  // by fault
-  std::vector<Random> chances_;     // by fault
-  std::vector<int64_t> strikes_;    // by fault
+  std::vector<std::string> names_;   // by fault
+  std::vector<Random> chances_;      // by fault
+  std::vector<int64_t> injections_;  // by fault
 };
 
 }  // namespace calls

@@ -25,7 +25,9 @@ class InjectorTest : public testing::Test {
     EXPECT_TRUE(ParseFaultName(name, fault)) << name;
     return fault;
   }
-  Struck Call(LibcCall call) { return injector_.Count(call) ? injector_.Take(call, 7) : Struck(); }
+  InjectedFaults Call(LibcCall call) {
+    return injector_.Count(call) ? injector_.Take(call, 7) : InjectedFaults();
+  }
   // Which of `count` calls fail, as "..x.".
   std::string Failures(LibcCall call, int count) {
     std::string out;
@@ -40,7 +42,7 @@ class InjectorTest : public testing::Test {
   Injector injector_;
 };
 
-TEST_F(InjectorTest, StrikesTheNthTheRestOrEveryOne) {
+TEST_F(InjectorTest, InjectsAtTheNthTheRestOrEveryOne) {
   Fault& fault = Add("host.poll.errno");
   fault.number = EINTR;
   fault.nth = 3;
@@ -63,10 +65,10 @@ TEST_F(InjectorTest, CountsEachCallSeparately) {
   EXPECT_EQ(Failures(LibcCall::recv, 3), ".x.");
   EXPECT_EQ(injector_.count(LibcCall::poll), 3);
   EXPECT_EQ(injector_.calls(), 6);
-  EXPECT_EQ(injector_.strikes()[0], 1);
+  EXPECT_EQ(injector_.injections()[0], 1);
 }
 
-TEST_F(InjectorTest, SaysInTheTraceWhichFaultStruckAndWhen) {
+TEST_F(InjectorTest, SaysInTheTraceWhichFaultWasInjectedAndWhen) {
   Add("service.reply.drop");
   Add("host.poll.errno").number = EINTR;
   plan_.faults[1].nth = 2;
@@ -124,24 +126,24 @@ TEST_F(InjectorTest, ClocksAreCountedTogether) {
   EXPECT_EQ(Call(LibcCall::gettimeofday).jump_ns, -kHour);
 }
 
-TEST_F(InjectorTest, SeveralFaultsOfOneCallStrikeTogether) {
+TEST_F(InjectorTest, SeveralFaultsOfOneCallAreInjectedTogether) {
   Add("host.recv.delay").delay_ns = kSecond;
   Add("host.recv.short").size = 3;
   Add("host.recv.errno").number = EINTR;
   Add("host.recv.errno").number = EAGAIN;
   injector_.Begin(plan_);
-  const Struck struck = Call(LibcCall::recv);
-  EXPECT_EQ(struck.delay_ns, kSecond);
-  EXPECT_EQ(struck.most, 3);
-  EXPECT_EQ(struck.error, EINTR);  // the first in the plan
+  const InjectedFaults injected = Call(LibcCall::recv);
+  EXPECT_EQ(injected.delay_ns, kSecond);
+  EXPECT_EQ(injected.most, 3);
+  EXPECT_EQ(injected.error, EINTR);  // the first in the plan
 }
 
-TEST_F(InjectorTest, TheServicesFaultsStrikeTheirOwnOccurrences) {
+TEST_F(InjectorTest, TheServicesFaultsHitTheirOwnOccurrences) {
   Add("service.reply.drop").nth = 2;
   injector_.Begin(plan_);
-  EXPECT_EQ(injector_.Strike(FaultKind::kServiceReplyDrop, 1, 0), nullptr);
-  EXPECT_EQ(injector_.Strike(FaultKind::kServiceReplyDuplicate, 2, 0), nullptr);
-  EXPECT_EQ(injector_.Strike(FaultKind::kServiceReplyDrop, 2, 0), &plan_.faults[0]);
+  EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDrop, 1, 0), nullptr);
+  EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDuplicate, 2, 0), nullptr);
+  EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDrop, 2, 0), &plan_.faults[0]);
 }
 
 TEST_F(InjectorTest, AddingFaultsLaterKeepsTheCounts) {

@@ -6,7 +6,7 @@
 //
 // The plan's client task has a stack of its own beside the driver's. Its calls of libcmap become
 // lines to the driver (remote_api.h). Between the driver's "enter" and "leave" the process is
-// client code. Everything else that the driver does is not counted, and no fault strikes it.
+// client code. Everything else that the driver does is not counted, and no fault hits it.
 // Both stacks are of one thread, so thread-local data is the same for both.
 #pragma once
 

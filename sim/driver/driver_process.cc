@@ -94,7 +94,7 @@ class DriverProcess {
   explicit DriverProcess(bool talks) : talks_(talks) {}
 
   // Takes what the driver writes to its standard output. The driver also writes within calls, where
-  // faults strike client code. They must not strike this function.
+  // faults hit client code. They must not hit this function.
   void Write(std::string_view bytes) {
     SetClient(Caller::kHarness);
     for (const char c : bytes) {

@@ -54,7 +54,7 @@ Json BytesOrNull(const char* text) { return text == nullptr ? Json() : Json(Text
 Json PointerValue(const void* pointer) { return reinterpret_cast<uintptr_t>(pointer); }
 
 // One line to the driver, with its answer. While a RemoteCall exists, its thread counts as the
-// harness, so that no fault strikes its allocations.
+// harness, so that no fault hits its allocations.
 class RemoteCall {
  public:
   explicit RemoteCall(const char* function) : function_(function) {

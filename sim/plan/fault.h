@@ -1,7 +1,7 @@
 // Faults: the table of what a plan can break, and one fault as a plan states it.
 //
 // A fault is named layer.operation.effect. The operation can be a call of the C library, such as
-// `poll`. One of three fields says which occurrences of the operation the fault strikes: `nth`
+// `poll`. One of three fields says which occurrences of the operation the fault is injected: `nth`
 // (from 1 over the whole run; 0 = every one), `from` (that one and all after it), or `one_in` (each
 // one with a chance of 1 in that number, drawn from the plan's seed). Occurrences are counted in
 // the order in which the run reaches them.
@@ -45,7 +45,7 @@ inline constexpr size_t kFaultKindCount = 0
 #undef CMAPSIM_FAULT
     ;
 
-// The fields of a fault that do not say when it strikes. One row per field: enumerator, name.
+// The fields of a fault that do not say when it is injected. One row per field: enumerator, name.
 // clang-format off
 #define CMAPSIM_FAULT_FIELDS(X)  \
   X(kErrno,    "errno")          \
@@ -97,7 +97,7 @@ struct FaultRow {
   std::string_view sentence;
 
   [[nodiscard]] bool Takes(FaultField field) const { return (fields & Bit(field)) != 0; }
-  // Whether the fault strikes on the client's side. Such a fault can also be injected beside a real
+  // Whether the fault is injected on the client's side. Such a fault can also be injected beside a real
   // service.
   [[nodiscard]] bool OfHost() const {
     return counts == FaultCounts::kCalls || counts == FaultCounts::kReadings;
@@ -126,7 +126,7 @@ struct Fault {
   // The call, for rows that are OfCall, and for host.signal with `call`.
   LibcCall call = LibcCall::kCount;
 
-  // When it strikes: `nth` holds unless `from` or `one_in` is not 0.
+  // When it is injected: `nth` holds unless `from` or `one_in` is not 0.
   int64_t nth = 1;
   int64_t from = 0;
   int64_t one_in = 0;
@@ -142,8 +142,8 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
-// Whether the fault strikes at this occurrence, counted from 1. Ignores `one_in`.
-[[nodiscard]] inline bool StrikesAt(const Fault& fault, int64_t occurrence) {
+// Whether the fault is injected at this occurrence, counted from 1. Ignores `one_in`.
+[[nodiscard]] inline bool InjectsAt(const Fault& fault, int64_t occurrence) {
   if (fault.from > 0) return occurrence >= fault.from;
   return fault.nth == 0 || fault.nth == occurrence;
 }

@@ -32,13 +32,13 @@ void NoteStack(std::string_view word) {
   if (TheProgram().takes_notes) NoteCallStack(word, &Note);
 }
 
-void NoteStrikesOfService() {
-  for (int& left = TheProgram().unnoted_strikes; left > 0; --left) NoteStack("struck ");
+void NoteInjectionsOfService() {
+  for (int& left = TheProgram().unnoted_injections; left > 0; --left) NoteStack("struck ");
 }
 
-void OnStrike() {
-  NoteStrikesOfService();
-  if (TheProgram().NoteStrike()) NoteStack("struck ");
+void OnInjection() {
+  NoteInjectionsOfService();
+  if (TheProgram().NoteInjection()) NoteStack("struck ");
   OfferStop(StopReason::kFault);
 }
 
@@ -53,7 +53,7 @@ void NoteEnd() {
 void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kHarness);
   if (signal == kCloseSignal) {
-    if (g_world_client->program.is_client) NoteStrikesOfService();
+    if (g_world_client->program.is_client) NoteInjectionsOfService();
     if (TheScheduler().running == TheEnd().detail) NoteStack("ended ");
     NoteEnd();
     std::fflush(nullptr);
@@ -131,7 +131,7 @@ void CountCalls() {
       .plan = FaultsOf(TheMemory()),
       .faults_size = TheScenario().faults_size};
   g_world_client = &client;
-  client.note_strikes = &NoteStrikesOfService;
+  client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
   // Each process draws other numbers for faults with a chance.
   if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
@@ -139,7 +139,7 @@ void CountCalls() {
   client.of_first.Begin(client.plan);
   client.of_program.Begin(client.plan, client.program.name);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
-    injector->OnStrike(&OnStrike);
+    injector->OnInjection(&OnInjection);
   }
   if (IsFirstProcess()) {
     client.program.has_first = true;

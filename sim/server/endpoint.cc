@@ -51,7 +51,7 @@ int64_t Endpoint::Counts::Of(FaultCounts counted) const {
 
 std::optional<Nanos> Endpoint::Accept(ClientId client) {
   const int64_t connection = ++counts_.connections;
-  const Fault* const delay = strike_(FaultKind::kServiceAcceptDelay, connection);
+  const Fault* const delay = inject_(FaultKind::kServiceAcceptDelay, connection);
   if (delay == nullptr) return std::nullopt;
   begun_[client] = connection;
   return delay->delay_ns;
@@ -60,7 +60,7 @@ std::optional<Nanos> Endpoint::Accept(ClientId client) {
 int Endpoint::Refusal(ClientId client) {
   const auto begun = begun_.extract(client);
   const int64_t connection = begun.empty() ? counts_.connections : begun.mapped();
-  const Fault* const fault = strike_(FaultKind::kServiceAcceptRefuse, connection);
+  const Fault* const fault = inject_(FaultKind::kServiceAcceptRefuse, connection);
   return fault != nullptr ? fault->number : 0;
 }
 
@@ -72,14 +72,14 @@ bool Endpoint::Admit(ClientId client) {
   const auto begun = begun_.extract(client);
   request_ = begun ? begun.mapped() : ++counts_.requests;
   if (!begun && !GoesOn(client)) return false;
-  if (strike_(FaultKind::kServiceConnectionClose, request_) == nullptr) return true;
+  if (inject_(FaultKind::kServiceConnectionClose, request_) == nullptr) return true;
   below_.Close(client);
   return false;
 }
 
 bool Endpoint::GoesOn(ClientId client) {
   for (const End& end : kEnds) {
-    const Fault* const fault = strike_(end.kind, request_);
+    const Fault* const fault = inject_(end.kind, request_);
     if (fault == nullptr) continue;
     begun_[client] = request_;
     const bool goes_on =
@@ -91,7 +91,7 @@ bool Endpoint::GoesOn(ClientId client) {
 }
 
 bool Endpoint::AnswerWithError(ClientId client, int32_t operation) {
-  const Fault* const fault = strike_(FaultKind::kServiceReplyError, request_);
+  const Fault* const fault = inject_(FaultKind::kServiceReplyError, request_);
   if (fault == nullptr) return false;
   std::string reply;
   wire::EncodeErrorReply(operation, static_cast<cmap::CsError>(fault->number), reply);
@@ -107,8 +107,8 @@ void Endpoint::SendHeld() {
 void Endpoint::Reply(ClientId client, std::string& bytes) {
   const auto seed = below_.SeedOfFaults();
   if (!seed) return below_.SendReply(client, bytes);
-  const int copies = wire::BreakReply(strike_, *seed, request_, bytes);
-  const Fault* const delay = strike_(FaultKind::kServiceReplyDelay, request_);
+  const int copies = wire::BreakReply(inject_, *seed, request_, bytes);
+  const Fault* const delay = inject_(FaultKind::kServiceReplyDelay, request_);
   const auto found = waiting_.find(client);
   const bool waits =
       delay != nullptr || (found != waiting_.end() && !found->second.replies.empty());
@@ -136,9 +136,9 @@ void Endpoint::Event(ClientId client, Parts parts) {
 
 void Endpoint::BreakAndSend(ClientId client, std::string& bytes) {
   const int64_t event = ++counts_.events;
-  const int copies = wire::BreakEvent(strike_, *below_.SeedOfFaults(), event, bytes);
-  const Fault* const delay = strike_(FaultKind::kServiceEventDelay, event);
-  if (strike_(FaultKind::kServiceEventReorder, event) != nullptr) {
+  const int copies = wire::BreakEvent(inject_, *below_.SeedOfFaults(), event, bytes);
+  const Fault* const delay = inject_(FaultKind::kServiceEventDelay, event);
+  if (inject_(FaultKind::kServiceEventReorder, event) != nullptr) {
     for (int i = 0; i < copies; ++i) overtaken_[client].push_back(bytes);
     return;
   }
@@ -211,7 +211,7 @@ void Endpoint::ForgetAll() {
 bool Endpoint::SpoilsChunk() {
   ++counts_.chunks;
   return below_.SeedOfFaults() &&
-         strike_(FaultKind::kServiceRingGarbage, counts_.chunks) != nullptr;
+         inject_(FaultKind::kServiceRingGarbage, counts_.chunks) != nullptr;
 }
 
 std::optional<Nanos> Endpoint::NextDue() const {

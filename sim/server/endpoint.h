@@ -1,7 +1,7 @@
 // The CMAP service as its clients feel it: faults, delays, queues, and the end of its process, in
 // one order for every server. It knows neither sockets nor a clock: the server is Below.
 //
-//   Endpoint endpoint(below, strike, counts);
+//   Endpoint endpoint(below, are injected, counts);
 //   const auto delay = endpoint.Accept(client);        // answer its set-up that much later
 //   if (const int error = endpoint.Refusal(client)) ...
 //   if (endpoint.Admit(client)) {                      // a request has come
@@ -68,8 +68,8 @@ class Endpoint {
   };
 
   // All must outlive this object.
-  Endpoint(Below& below, const wire::StrikeFn& strike, Counts& counts)
-      : below_(below), strike_(strike), counts_(counts) {}
+  Endpoint(Below& below, const wire::InjectFn& inject, Counts& counts)
+      : below_(below), inject_(inject), counts_(counts) {}
 
   // A client asks for a connection. Nothing: it is answered now.
   [[nodiscard]] std::optional<Nanos> Accept(ClientId client);
@@ -83,7 +83,7 @@ class Endpoint {
   void CarryOut(ClientId client, int32_t operation, Answer answer) {
     if (!below_.SeedOfFaults()) return answer();
     if (AnswerWithError(client, operation)) return;
-    holding_ = strike_(FaultKind::kServiceReplyReorder, request_) != nullptr;
+    holding_ = inject_(FaultKind::kServiceReplyReorder, request_) != nullptr;
     answer();
     SendHeld();
   }
@@ -130,7 +130,7 @@ class Endpoint {
              bool again);
 
   Below& below_;
-  const wire::StrikeFn& strike_;
+  const wire::InjectFn& inject_;
   Counts& counts_;
   int64_t request_ = 0;
   // The number of a connection whose answer is delayed, or of a request at which the process has

@@ -44,9 +44,9 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
     }
   }
 
-  const Fault* Strike(FaultKind kind, int64_t occurrence) {
+  const Fault* Inject(FaultKind kind, int64_t occurrence) {
     for (const Fault& fault : faults_) {
-      if (fault.kind == kind && StrikesAt(fault, occurrence)) return &fault;
+      if (fault.kind == kind && InjectsAt(fault, occurrence)) return &fault;
     }
     return nullptr;
   }
@@ -81,9 +81,9 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
   bool goes_on_ = true;
   std::vector<std::pair<Endpoint::ClientId, Nanos>> wakes_;
   std::string done_;
-  const wire::StrikeFn strike_ = [this](FaultKind kind, int64_t nth) { return Strike(kind, nth); };
+  const wire::InjectFn inject_ = [this](FaultKind kind, int64_t nth) { return Inject(kind, nth); };
   Endpoint::Counts counts_;
-  Endpoint endpoint_{*this, strike_, counts_};
+  Endpoint endpoint_{*this, inject_, counts_};
 };
 
 TEST_F(EndpointTest, EventsWithoutRoomWaitInOrder) {

@@ -423,7 +423,7 @@ void Leader::SayWhatIsLeft() {
   }
   const LastingState& state = service_.state();
   for (size_t i = 0; i < planned_faults_; ++i) {
-    if (state.strikes[i] > 0) continue;
+    if (state.injections[i] > 0) continue;
     Say("fault " + std::to_string(i) + ", " + FaultName(options_.plan.faults[i]) +
         ", never injected");
   }

@@ -58,7 +58,7 @@ struct LeaderOptions {
   // The guest is the client of a plan: statistics show it as they do on the virtual host.
   bool has_plan_client = false;
   bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
-  // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
+  // Gets the results of the plan's steps and the injections of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
   std::string spare_directory = {};  // for SpareRings
 };

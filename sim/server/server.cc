@@ -60,11 +60,11 @@ Server::Server(ServerOptions options)
       spare_(options_.transport == Transport::kShm ? options_.spare_directory : "", options_.name),
       state_(options_.state != nullptr ? *options_.state : own_state_),
       faults_(options_.faults, options_.seed, state_),
-      strike_([this](FaultKind kind, int64_t nth) {
+      inject_([this](FaultKind kind, int64_t nth) {
         if (options_.surroundings != nullptr) options_.surroundings->OnPoint(kind, nth);
-        return faults_.Strike(kind, nth);
+        return faults_.Inject(kind, nth);
       }),
-      endpoint_(*this, strike_, state_.counts),
+      endpoint_(*this, inject_, state_.counts),
       service_(*options_.first_keys) {
   service_.SetNotify([this](cmap::ConnectionId to, const cmap::Notification& notification) {
     const auto client = clients_.find(to);
@@ -115,7 +115,7 @@ tl::expected<void, std::string> Server::Bind() {
   Watch(signals_, kSignals, 0);
   if (options_.control >= 0) Watch(options_.control, kControl, 0);
   if (Surroundings* const around = options_.surroundings) {
-    faults_.OnStrike([around](size_t fault, int64_t nth) { around->OnStrike(fault, nth); });
+    faults_.OnInjection([around](size_t fault, int64_t nth) { around->OnInjection(fault, nth); });
   }
   // The descriptors above and those that the process was started with.
   other_descriptors_ = static_cast<size_t>(signals_) + 1;
@@ -223,7 +223,7 @@ void Server::ReadSignals() {
 // their number is not used.
 void Server::ReadStream(Client& client) {
   // As corosync does, it answers first and takes the byte while the client wakes up. But a service
-  // that dies with an unread byte gives its client another error, so not where a fault may strike.
+  // that dies with an unread byte gives its client another error, so not where a fault may be injected.
   if (client.channel->wakes_by_stream() && faults_.empty() && options_.surroundings == nullptr) {
     const cmap::ConnectionId id = client.id;
     ReadRequests(client);

@@ -155,7 +155,7 @@ class Server : private Endpoint::Below {
   LastingState own_state_;
   LastingState& state_;
   ServerFaults faults_;
-  wire::StrikeFn strike_;
+  wire::InjectFn inject_;
   Endpoint endpoint_;
   cmap::Service service_;
   int epoll_ = -1;

@@ -22,17 +22,17 @@ void ServerFaults::Added() {
   for (int64_t i = 0; i < state_.draws[index]; ++i) static_cast<void>(chance.Below(one_in));
 }
 
-bool ServerFaults::Strikes(size_t index, int64_t occurrence) {
+bool ServerFaults::IsDue(size_t index, int64_t occurrence) {
   const ArmedFault& armed = faults_[index];
-  if (armed.fault.one_in == 0) return StrikesAt(armed.fault, occurrence - armed.counted_before);
+  if (armed.fault.one_in == 0) return InjectsAt(armed.fault, occurrence - armed.counted_before);
   ++state_.draws[index];
   return chances_[index].Below(static_cast<uint64_t>(armed.fault.one_in)) == 0;
 }
 
-const Fault* ServerFaults::Strike(FaultKind kind, int64_t occurrence) {
+const Fault* ServerFaults::Inject(FaultKind kind, int64_t occurrence) {
   for (size_t i = 0; i < faults_.size(); ++i) {
-    if (faults_[i].fault.kind != kind || !Strikes(i, occurrence)) continue;
-    ++state_.strikes[i];
+    if (faults_[i].fault.kind != kind || !IsDue(i, occurrence)) continue;
+    ++state_.injections[i];
     if (told_) told_(i, occurrence);
     return &faults_[i].fault;
   }

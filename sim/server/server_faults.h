@@ -1,7 +1,7 @@
-// Decides which faults of a plan strike now, for a service on a real machine.
+// Decides which faults of a plan are injected now, for a service on a real machine.
 //
 //   ServerFaults faults(plan.faults, plan.seed, memory);
-//   if (const Fault* f = faults.Strike(FaultKind::kServiceReplyDelay, request)) ...
+//   if (const Fault* f = faults.Inject(FaultKind::kServiceReplyDelay, request)) ...
 //
 // Occurrences are counted as on the virtual host. Counting goes on when the service's process is
 // replaced, because LastingState is shared memory and outlives the process. But which request is
@@ -32,8 +32,8 @@ struct LastingState {
   Nanos continue_after_ns = 0;
   int64_t clients = 0;  // of the process that runs
   int64_t damaged = 0;  // beside a guest: connections whose client removed or cut a file of theirs
-  std::array<int64_t, kMostFaults> strikes{};  // by fault
-  std::array<int64_t, kMostFaults> draws{};    // by fault, of those with `one_in`
+  std::array<int64_t, kMostFaults> injections{};  // by fault
+  std::array<int64_t, kMostFaults> draws{};       // by fault, of those with `one_in`
 };
 
 struct ArmedFault {
@@ -47,10 +47,10 @@ class ServerFaults {
   ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed, LastingState& state);
 
   [[nodiscard]] bool empty() const { return faults_.empty(); }
-  // The fault that strikes this occurrence, or null. Counts the strike.
-  [[nodiscard]] const Fault* Strike(FaultKind kind, int64_t occurrence);
-  // `told` gets each strike: the fault's index in the list, and the occurrence.
-  void OnStrike(std::function<void(size_t fault, int64_t occurrence)> told) {
+  // The fault that hits this occurrence, or null. Counts the injection.
+  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence);
+  // `told` gets each injection: the fault's index in the list, and the occurrence.
+  void OnInjection(std::function<void(size_t fault, int64_t occurrence)> told) {
     told_ = std::move(told);
   }
   // Call this after a fault was added to the end of the list.
@@ -59,7 +59,7 @@ class ServerFaults {
   void Replaced();
 
  private:
-  [[nodiscard]] bool Strikes(size_t index, int64_t occurrence);
+  [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
 
   const std::vector<ArmedFault>& faults_;
   uint64_t seed_;

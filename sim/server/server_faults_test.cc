@@ -16,38 +16,38 @@ Fault OfReplies(int64_t nth, int64_t one_in) {
   return fault;
 }
 
-// The replies that are struck, of those with these numbers.
-std::string Struck(ServerFaults& faults, int64_t first, int64_t last) {
-  std::string struck;
+// The replies that are tried, of those with these numbers.
+std::string InjectedFaults(ServerFaults& faults, int64_t first, int64_t last) {
+  std::string injected;
   for (int64_t nth = first; nth <= last; ++nth) {
-    if (faults.Strike(FaultKind::kServiceReplyDrop, nth) != nullptr)
-      struck += std::to_string(nth) + " ";
+    if (faults.Inject(FaultKind::kServiceReplyDrop, nth) != nullptr)
+      injected += std::to_string(nth) + " ";
   }
-  return struck;
+  return injected;
 }
 
 TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
   LastingState state;
   std::vector<ArmedFault> armed = {{OfReplies(2, 0), 0}};
   ServerFaults faults(armed, 1, state);
-  EXPECT_EQ(Struck(faults, 1, 10), "2 ");
+  EXPECT_EQ(InjectedFaults(faults, 1, 10), "2 ");
   armed.push_back({OfReplies(2, 0), 10});
   faults.Added();
-  EXPECT_EQ(Struck(faults, 11, 20), "12 ");
-  EXPECT_EQ(state.strikes[0], 1);
-  EXPECT_EQ(state.strikes[1], 1);
+  EXPECT_EQ(InjectedFaults(faults, 11, 20), "12 ");
+  EXPECT_EQ(state.injections[0], 1);
+  EXPECT_EQ(state.injections[1], 1);
 }
 
 TEST(ServerFaults, ChancesGoOnInTheNextProcess) {
   const std::vector<ArmedFault> armed = {{OfReplies(0, 3), 0}};
   LastingState whole_state;
   ServerFaults whole(armed, 7, whole_state);
-  const std::string expected = Struck(whole, 1, 60);
+  const std::string expected = InjectedFaults(whole, 1, 60);
   LastingState state;
   ServerFaults first(armed, 7, state);
-  const std::string before = Struck(first, 1, 25);
+  const std::string before = InjectedFaults(first, 1, 25);
   ServerFaults second(armed, 7, state);
-  EXPECT_EQ(before + Struck(second, 26, 60), expected);
+  EXPECT_EQ(before + InjectedFaults(second, 26, 60), expected);
   EXPECT_NE(before, "");
 }
 

@@ -20,12 +20,12 @@ namespace cmapsim::server {
 class Surroundings {
  public:
   virtual ~Surroundings() = default;
-  // The fault with this index in the plan struck, at the nth of what it counts.
-  virtual void OnStrike(size_t fault, int64_t nth) = 0;
-  // The service has come to the nth point that a fault of this kind can strike.
+  // The fault with this index in the plan was injected, at the nth of what it counts.
+  virtual void OnInjection(size_t fault, int64_t nth) = 0;
+  // The service has come to the nth point that a fault of this kind can be injected.
   virtual void OnPoint(FaultKind kind, int64_t nth) = 0;
   virtual void OnEvent() = 0;
-  // Other faults in place of the plan's, once. None of them would have struck before.
+  // Other faults in place of the plan's, once. None of them would have been injected before.
   [[nodiscard]] virtual const std::vector<Fault>* NewFaults() { return nullptr; }
   // A client has asked for another service of corosync.
   virtual void OnRefused(std::string_view service) = 0;

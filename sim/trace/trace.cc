@@ -115,17 +115,17 @@ std::optional<std::vector<TraceEvent>> ParseTrace(std::string_view trace) {
   return events;
 }
 
-std::vector<size_t> NeverStruck(std::string_view trace, size_t faults) {
-  std::vector<bool> struck(faults);
+std::vector<size_t> NeverInjected(std::string_view trace, size_t faults) {
+  std::vector<bool> injected(faults);
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     const size_t fault =
         line.mark == '*' ? ParseNumber<size_t>(line.Word(0)).value_or(faults) : faults;
-    if (fault < faults) struck[fault] = true;
+    if (fault < faults) injected[fault] = true;
   }
   std::vector<size_t> rest;
   for (size_t i = 0; i < faults; ++i) {
-    if (!struck[i]) rest.push_back(i);
+    if (!injected[i]) rest.push_back(i);
   }
   return rest;
 }

@@ -9,7 +9,7 @@
 //                                                (a signal handler: ! <step> signal=<name>, then ~;
 //                                                <step> is that of the sigaction)
 //   @  <step> <operation> <result>               a step of the peer or the service was carried out
-//   *  <fault> <name> nth=<occurrence>...        a fault of the plan (counted from 0) struck
+//   *  <fault> <name> nth=<occurrence>...        a fault of the plan (counted from 0) was injected
 //   =  <ending> <detail>                         how the run ended; the last line
 //   |  <call> ...                                host level: interposed calls, faults, scheduling
 //
@@ -70,9 +70,9 @@ struct TraceEvent {
 // The events of a trace, without the host level. Returns nothing if a line is not a trace line.
 [[nodiscard]] std::optional<std::vector<TraceEvent>> ParseTrace(std::string_view trace);
 
-// The indices of the faults that never struck, of a plan with `faults` faults. If the text is not a
+// The indices of the faults that were never injected, of a plan with `faults` faults. If the text is not a
 // trace, these are all of them.
-[[nodiscard]] std::vector<size_t> NeverStruck(std::string_view trace, size_t faults);
+[[nodiscard]] std::vector<size_t> NeverInjected(std::string_view trace, size_t faults);
 
 // Removes the lines of the host level and writes every time as "-". Simulated and live runs are
 // compared in this form.

@@ -56,12 +56,12 @@ TEST(Trace, TheDetailOfItsEndingIsOneField) {
   EXPECT_TRUE(ParseTrace("0 = finished")->front().fields.empty());
 }
 
-TEST(Trace, TellsWhichFaultsNeverStruck) {
-  constexpr std::string_view kStruck =
+TEST(Trace, TellsWhichFaultsWereNeverInjected) {
+  constexpr std::string_view kInjected =
       "0 > 0 initialize connection=0\n0 * 1 host.send.errno nth=1\n";
-  EXPECT_EQ(NeverStruck(kStruck, 3), (std::vector<size_t>{0, 2}));
-  EXPECT_TRUE(NeverStruck(kStruck, 0).empty());
-  EXPECT_EQ(NeverStruck("no trace\n", 1), std::vector<size_t>{0});
+  EXPECT_EQ(NeverInjected(kInjected, 3), (std::vector<size_t>{0, 2}));
+  EXPECT_TRUE(NeverInjected(kInjected, 0).empty());
+  EXPECT_EQ(NeverInjected("no trace\n", 1), std::vector<size_t>{0});
 }
 
 TEST(Trace, WithoutLinesHasNoEvents) {

@@ -34,40 +34,40 @@ void FillWithGarbage(uint64_t seed, FaultKind kind, int64_t occurrence, std::str
   for (char& byte : bytes) byte = static_cast<char>(random.Next());
 }
 
-int Break(const StrikeFn& strike, uint64_t seed, const MessageKinds& kinds, int64_t occurrence,
+int Break(const InjectFn& inject, uint64_t seed, const MessageKinds& kinds, int64_t occurrence,
           std::optional<size_t> length_offset, std::string& bytes) {
-  if (const Fault* f = strike(kinds.id, occurrence)) {
+  if (const Fault* f = inject(kinds.id, occurrence)) {
     Store<int32_t>(bytes.data(), kIdOffset, static_cast<int32_t>(f->size));
   }
-  if (const Fault* f = strike(kinds.size, occurrence)) {
+  if (const Fault* f = inject(kinds.size, occurrence)) {
     Store<int32_t>(bytes.data(), kSizeOffset, static_cast<int32_t>(f->size));
   }
   if (length_offset && *length_offset + sizeof(uint64_t) <= bytes.size()) {
-    if (const Fault* f = strike(kinds.length, occurrence)) {
+    if (const Fault* f = inject(kinds.length, occurrence)) {
       Store<uint64_t>(bytes.data(), *length_offset, static_cast<uint64_t>(f->size));
     }
   }
-  if (const Fault* f = strike(kinds.truncate, occurrence)) {
+  if (const Fault* f = inject(kinds.truncate, occurrence)) {
     bytes.resize(std::min(bytes.size(), static_cast<size_t>(f->size)));
   }
-  if (const Fault* f = strike(kinds.oversize, occurrence)) {
+  if (const Fault* f = inject(kinds.oversize, occurrence)) {
     bytes.resize(std::max(bytes.size(), static_cast<size_t>(f->size)), '\0');
   }
-  if (strike(kinds.garbage, occurrence) != nullptr) {
+  if (inject(kinds.garbage, occurrence) != nullptr) {
     FillWithGarbage(seed, kinds.garbage, occurrence, bytes);
   }
-  if (strike(kinds.drop, occurrence) != nullptr) return 0;
-  return strike(kinds.duplicate, occurrence) != nullptr ? 2 : 1;
+  if (inject(kinds.drop, occurrence) != nullptr) return 0;
+  return inject(kinds.duplicate, occurrence) != nullptr ? 2 : 1;
 }
 
 }  // namespace
 
-int BreakReply(const StrikeFn& strike, uint64_t seed, int64_t request, std::string& bytes) {
-  return Break(strike, seed, kReplyKinds, request, ReplyLengthOffset(bytes), bytes);
+int BreakReply(const InjectFn& inject, uint64_t seed, int64_t request, std::string& bytes) {
+  return Break(inject, seed, kReplyKinds, request, ReplyLengthOffset(bytes), bytes);
 }
 
-int BreakEvent(const StrikeFn& strike, uint64_t seed, int64_t event, std::string& bytes) {
-  return Break(strike, seed, kEventKinds, event, kNotificationLengthOffset, bytes);
+int BreakEvent(const InjectFn& inject, uint64_t seed, int64_t event, std::string& bytes) {
+  return Break(inject, seed, kEventKinds, event, kNotificationLengthOffset, bytes);
 }
 
 }  // namespace cmapsim::wire

@@ -1,7 +1,7 @@
 // Applies a plan's faults to one message of the service: those of service.reply.* and
 // service.event.* that change its bytes or how often it is sent.
 //
-//   const int copies = BreakReply(strike, seed, request, bytes);     // 0 = dropped, 2 = duplicated
+//   const int copies = BreakReply(are injected, seed, request, bytes);     // 0 = dropped, 2 = duplicated
 //   for (int i = 0; i < copies; ++i) Send(bytes);
 //
 // Each kind of fault is looked up once for each message. The faults are applied in the order of the
@@ -18,14 +18,14 @@
 
 namespace cmapsim::wire {
 
-// Returns the fault of this kind that strikes the nth occurrence, or null. The call counts as the
-// strike.
-using StrikeFn = std::function<const Fault*(FaultKind kind, int64_t occurrence)>;
+// Returns the fault of this kind that hits the nth occurrence, or null. The call counts as the
+// injection.
+using InjectFn = std::function<const Fault*(FaultKind kind, int64_t occurrence)>;
 
 // Return how often to send the message. A length is changed only if the reply holds a value.
-[[nodiscard]] int BreakReply(const StrikeFn& strike, uint64_t seed, int64_t request,
+[[nodiscard]] int BreakReply(const InjectFn& inject, uint64_t seed, int64_t request,
                              std::string& bytes);
-[[nodiscard]] int BreakEvent(const StrikeFn& strike, uint64_t seed, int64_t event,
+[[nodiscard]] int BreakEvent(const InjectFn& inject, uint64_t seed, int64_t event,
                              std::string& bytes);
 
 }  // namespace cmapsim::wire

@@ -94,7 +94,7 @@ std::string CountLines(const WorldMemory& world, Nanos end_ns) {
   add("counts" + Fields(state.counts));
   if (!FaultsOf(world).faults.empty()) {
     add("reached" + Fields(state.points));
-    add("struck-at" + Fields(state.counts_at_strike) + Fields(state.points_at_strike));
+    add("struck-at" + Fields(state.counts_at_injection) + Fields(state.points_at_injection));
   }
   return text;
 }

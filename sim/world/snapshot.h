@@ -24,7 +24,7 @@ class WorldSnapshot {
  public:
   WorldSnapshot(WorldMemory& world, std::string directory, const std::vector<int>& outputs);
 
-  // Whether no fault of this plan would have struck before, and its horizon is still ahead.
+  // Whether no fault of this plan would have been injected before, and its horizon is still ahead.
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
   // Whether a world would not have stopped before, nor have begun otherwise.
   [[nodiscard]] bool IsEarlyFor(const StopRequest& request) const;

@@ -139,7 +139,7 @@ ErrorOr<void> World::Load(const Plan& plan) {
     memory.scheduler.until = std::min(spec_.bounds.until_ns, kNever - planned_ns) + planned_ns;
     memory.scheduler.random = plan.seed;
     memory.program.call_cost = adopt->call_ns;
-  } else if (spec_.corosync && std::ranges::any_of(plan.faults, &StrikesCorosync)) {
+  } else if (spec_.corosync && std::ranges::any_of(plan.faults, &HitsCorosync)) {
     memory.config.counted_service = spec_.corosync->build.daemon;
   }
   // Else the steps are the same, and the program may have made calls.

@@ -66,7 +66,7 @@ struct Recording {
   bool notes = false;        // for a search
 };
 
-// Where the world pauses for a snapshot. Its plan must have no fault that strikes before.
+// Where the world pauses for a snapshot. Its plan must have no fault that is injected before.
 struct SnapshotSpec {
   SnapshotPlace place = SnapshotPlace::kNone;
   std::string function = {};

@@ -23,7 +23,7 @@ LIVE = SIMULATED + [
     "@system//:corosync_daemon",
 ]
 
-# A sanitizer has its own malloc, stack and threads: no plan strikes them, and no worker puts them
+# A sanitizer has its own malloc, stack and threads: no plan hits them, and no worker puts them
 # back.
 NO_SANITIZER = [
     "no-asan",

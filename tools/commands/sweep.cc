@@ -1,4 +1,4 @@
-// cmapsim sweep: strikes every fault at every point of plans or of a program, one or two in each
+// cmapsim sweep: injects every fault at every point of plans or of a program, one or two in each
 // run.
 
 #include "conformance/sweep/sweep.h"

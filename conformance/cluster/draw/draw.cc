@@ -284,9 +284,9 @@ class Drawer {
          .duration = duration});
   }
 
-  // The last step changes the membership: something else may strike in the midst of it. Returns
+  // The last step changes the membership: another fault may come in the midst of it. Returns
   // whether it does.
-  bool MaybeStrike(NodeSet near, uint64_t percent) {
+  bool MaybeInject(NodeSet near, uint64_t percent) {
     using enum Phase;
     if (!Chance(percent)) return false;
     when_ = Pick({kGather, kCommit, kRecovery, kRecovery, kMembership, kMembership, kSync, kCmap,
@@ -305,19 +305,19 @@ class Drawer {
     Wait(Lasting());
     if (blow != 0 || Chance(30)) return true;
     Add({.verb = Verb::kHeal});
-    if (!MaybeStrike(victim, 25)) Wait(Lasting());
+    if (!MaybeInject(victim, 25)) Wait(Lasting());
     return true;
   }
 
   void Heal(NodeSet near) {
     Add({.verb = Verb::kHeal});
-    if (!MaybeStrike(near, 65)) Wait(Lasting());
+    if (!MaybeInject(near, 65)) Wait(Lasting());
   }
 
   void Partition() {
     const NodeSet part = Part();
     Add({.verb = Verb::kCut, .nodes = part});
-    if (!MaybeStrike(all_, 25)) Wait(Lasting());
+    if (!MaybeInject(all_, 25)) Wait(Lasting());
     if (Chance(20)) Add({.verb = Verb::kRejoin, .nodes = One()});
     Heal(part);
   }
@@ -404,7 +404,7 @@ class Drawer {
       Wait(duration);
     }
     Mark(nodes);
-    if (!MaybeStrike(all_, 60)) Wait(Lasting());
+    if (!MaybeInject(all_, 60)) Wait(Lasting());
   }
 
   // A step waits for its phase first, and then for its time. So a wait before a phase needs a step
@@ -414,14 +414,14 @@ class Drawer {
   void Restart() {
     const NodeSet nodes = Part();
     End(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
-    if (!MaybeStrike(all_, 20)) Wait(Chance(40) ? Between(0, kSecond) : Lasting());
+    if (!MaybeInject(all_, 20)) Wait(Chance(40) ? Between(0, kSecond) : Lasting());
     // Cut off, it has a process in the group before it meets the others.
     const bool alone = Chance(35);
     if (alone) Add({.verb = Verb::kCut, .nodes = nodes});
     Start(nodes);
     Wait(alone ? Lasting() : 0);
     if (alone) return Heal(nodes);
-    if (!MaybeStrike(nodes, 50)) Wait(Lasting());
+    if (!MaybeInject(nodes, 50)) Wait(Lasting());
   }
 
   // What a unit with `Restart=` does at once, an administrator does later, or never.
@@ -429,7 +429,7 @@ class Drawer {
     Wait(Chance(40) ? Between(0, kSecond) : Lasting());
     if (Chance(50)) return;
     Start(node);
-    if (!MaybeStrike(node, 20)) Wait(Lasting());
+    if (!MaybeInject(node, 20)) Wait(Lasting());
   }
 
   void KillCorosync() {
@@ -585,7 +585,7 @@ class Drawer {
     if (Chance(70)) Partition();
     if (Chance(30)) return;
     Add({.verb = Verb::kAdd, .nodes = node});
-    if (!MaybeStrike(node, 30)) Wait(2 * timing_.detect);
+    if (!MaybeInject(node, 30)) Wait(2 * timing_.detect);
     if (Chance(50)) Partition();
   }
 

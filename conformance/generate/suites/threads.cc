@@ -1,6 +1,6 @@
 // Tests what the judge explains by an order of the calls (conformance/judge/concurrent): several
 // tasks at once, on one handle and on several; signal handlers that call cmap functions; and faults
-// of the client's host and of the service. Nobody knows whether a struck call had an effect, so the
+// of the client's host and of the service. Nobody knows whether a hit call had an effect, so the
 // judge decides by later results.
 
 #include <cerrno>

@@ -98,17 +98,17 @@ class Comparison {
   }
 
   // Returns the last event at which the connection's queue was surely empty. A dispatch that a
-  // fault struck does not prove that. Neither does one before a delayed event has arrived.
+  // fault hit does not prove that. Neither does one before a delayed event has arrived.
   size_t EmptiedAt(const RunRecord& run, int32_t connection) const {
     size_t emptied = 0;
-    bool struck_within = false;
+    bool injected_within = false;
     Nanos arrived_ns = 0;
     for (size_t i = 0; i < run.events.size(); ++i) {
       const TraceEvent& event = run.events[i];
-      if (event.mark == '>') struck_within = false;
+      if (event.mark == '>') injected_within = false;
       if (event.mark == '*') {
         emptied = 0;
-        struck_within = true;
+        injected_within = true;
         const Fault* fault = FaultOf(faults_, event);
         const bool delays = fault != nullptr && event.word == "service.event.delay";
         if (delays) arrived_ns = event.at_ns + fault->delay_ns;
@@ -117,7 +117,7 @@ class Comparison {
       if (step == nullptr || step->connection != connection) continue;
       if (TellsOfLoss(run, i)) return emptied;
       if (step->op != Op::kDispatch || event.word != "CS_ERR_TRY_AGAIN") continue;
-      if (!struck_within && event.at_ns >= arrived_ns) emptied = i;
+      if (!injected_within && event.at_ns >= arrived_ns) emptied = i;
     }
     return waiting_ == connection ? run.events.size() : emptied;
   }

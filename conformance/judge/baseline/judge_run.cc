@@ -67,7 +67,7 @@ class RunJudging {
     if (!OnlyOfCorrectService(faults_)) return std::move(findings_);
     for (const WrongDelivery& wrong :
          CompareDeliveries(judge_.steps_, faults_, baseline_, run_, WaitingConnection())) {
-      Add(wrong.kind, WaitingConnection() ? open_ : struck_in_, wrong.detail);
+      Add(wrong.kind, WaitingConnection() ? open_ : injected_in_, wrong.detail);
     }
     JudgeValues();
     JudgeCalls();
@@ -95,7 +95,7 @@ class RunJudging {
     return moment.operation ? history_.operations[moment.operation].step : nullptr;
   }
 
-  // Notes the call in which the last fault struck, and what became of the service and of the
+  // Notes the call in which the last fault was injected, and what became of the service and of the
   // connections.
   void Follow() {
     std::set<int32_t> connections;  // that are open, or being opened
@@ -106,7 +106,7 @@ class RunJudging {
         died_with_service_ += std::ssize(std::exchange(connections, {}));
       if (service_.SurelyDead()) open_one_is_gone_ = true;
       const Step* const call = CallAt(moment);
-      if (moment.event->mark == '*') struck_in_ = FunctionOf(call);
+      if (moment.event->mark == '*') injected_in_ = FunctionOf(call);
       if (call == nullptr) continue;
       const bool returns = moment.kind == Moment::Kind::kReturn;
       if (moment.kind == Moment::Kind::kCall && MakesConnection(call->op)) {
@@ -227,35 +227,36 @@ class RunJudging {
       if (ok) slot = {.open = true, .finalized = false, .error = {}};
     } else if (step.op == Op::kFinalize) {
       if (slot.open && !ok) slot.error = event.word;
-      if (ok && slot.finalized) Add("handle kept", struck_in_, "finalized twice");
+      if (ok && slot.finalized) Add("handle kept", injected_in_, "finalized twice");
       if (ok) slot = {.open = false, .finalized = true, .error = {}};
     } else if (ok && slot.finalized && BaselineResult(event.step) != "CS_OK") {
-      Add("handle kept", struck_in_, FunctionOf(&step) + " works after cmap_finalize");
+      Add("handle kept", injected_in_, FunctionOf(&step) + " works after cmap_finalize");
     }
   }
 
   void JudgeCalls() {
     ServiceModel service;
-    size_t faults_struck = 0;
-    bool undisturbed = true;  // since the last call began, no fault struck, and the service was up
+    size_t faults_injected = 0;
+    bool undisturbed =
+        true;  // since the last call began, no fault was injected, and the service was up
     for (const Moment& moment : history_.moments) {
       const TraceEvent& event = *moment.event;
       service.Follow(moment);
-      if (event.mark == '*') ++faults_struck;
+      if (event.mark == '*') ++faults_injected;
       if (event.mark == '>') undisturbed = true;
       if (event.mark == '*' || service.SurelyDead() || service.PerhapsStopped())
         undisturbed = false;
       if (moment.kind != Moment::Kind::kReturn) continue;
-      // A later connection must work once all faults have struck and the service is up.
+      // A later connection must work once all faults have been injected and the service is up.
       if (moment.step->op == Op::kInitialize && event.word != "CS_OK" && undisturbed &&
-          faults_struck >= faults_.size() && BaselineResult(event.step) == "CS_OK") {
-        Add("stays broken", struck_in_, "cmap_initialize later: " + std::string(event.word));
+          faults_injected >= faults_.size() && BaselineResult(event.step) == "CS_OK") {
+        Add("stays broken", injected_in_, "cmap_initialize later: " + std::string(event.word));
       }
       JudgeReturn(*moment.step, event);
     }
     for (const auto& [number, slot] : slots_) {
       if (!slot.open || slot.error.empty() || run_.ending != EndingKind::kFinished) continue;
-      Add("handle lost", struck_in_,
+      Add("handle lost", injected_in_,
           "cmap_finalize of connection " + std::to_string(number) + ": " + slot.error);
       lost_handle_ = true;
     }
@@ -266,7 +267,7 @@ class RunJudging {
   void CheckLeft(std::string_view what, std::string_view field, int64_t excused) {
     const int64_t more = run_.Left(field) - baseline_.Left(field);
     if (more <= excused) return;
-    Add("left open: " + std::string(what), struck_in_,
+    Add("left open: " + std::string(what), injected_in_,
         std::to_string(more) + " more than in the baseline run");
   }
 
@@ -278,7 +279,7 @@ class RunJudging {
              fault.number == ESRCH;
     });
     if (run_.Left("damaged") == 0 || told_dead) return;
-    Add("damages files", struck_in_, std::to_string(run_.Left("damaged")) + " times");
+    Add("damages files", injected_in_, std::to_string(run_.Left("damaged")) + " times");
   }
 
   // Returns how many files may be left because calls of the clean-up failed. If the directory cannot
@@ -321,7 +322,7 @@ class RunJudging {
   const History history_;
   const Step* const open_step_;  // the call in which the run ended, or null
   const std::string open_;       // its function
-  std::string struck_in_ = FunctionOf(nullptr);
+  std::string injected_in_ = FunctionOf(nullptr);
   ServiceModel service_;           // at the end of the run
   int64_t died_with_service_ = 0;  // connections
   // The service died, or closed the open call's connection, and the client did not connect again.

@@ -138,11 +138,11 @@ TEST(Judge, FindsWhatIsLeftOpen) {
 TEST(Judge, FindsLostAndKeptHandles) {
   const std::string before = kStart + kTold + kOneBack + kNext + kEmpty + kGet + kGot + kFinalize;
   const std::string after = kAgain + kCounts + kLeft + kEnd;
-  const std::string struck = "0 * 0 host.poll.errno nth=3\n";
-  EXPECT_EQ(Kinds(before + struck + "0 < 6 CS_ERR_INTERRUPT\n" + after),
+  const std::string injected = "0 * 0 host.poll.errno nth=3\n";
+  EXPECT_EQ(Kinds(before + injected + "0 < 6 CS_ERR_INTERRUPT\n" + after),
             "handle lost in cmap_finalize");
-  EXPECT_EQ(Kinds(before + struck + kFinalized + after), "");
-  EXPECT_EQ(Kinds(before + struck + kFinalized + "0 > 6 finalize\n0 < 6 CS_OK\n" + after),
+  EXPECT_EQ(Kinds(before + injected + kFinalized + after), "");
+  EXPECT_EQ(Kinds(before + injected + kFinalized + "0 > 6 finalize\n0 < 6 CS_OK\n" + after),
             "handle kept in cmap_finalize");
 }
 
@@ -155,18 +155,18 @@ TEST(Judge, FindsLaterConnectionsThatFail) {
 }
 
 TEST(Judge, FindsEndingsThatNoFaultExcuses) {
-  const std::string struck = kStart + "0 * 0 host.poll.errno nth=1\n";
-  EXPECT_EQ(Kinds(struck + "0 = crash SIGSEGV\n"), "crash in cmap_dispatch ONE");
-  EXPECT_EQ(Kinds(struck + "0 = exit 3\n"), "exit in cmap_dispatch ONE");
-  EXPECT_EQ(Kinds(struck + "0 = hang\n"), "hang in cmap_dispatch ONE");
-  EXPECT_EQ(Kinds(struck + "0 = livelock calls\n"), "spins in cmap_dispatch ONE");
+  const std::string injected = kStart + "0 * 0 host.poll.errno nth=1\n";
+  EXPECT_EQ(Kinds(injected + "0 = crash SIGSEGV\n"), "crash in cmap_dispatch ONE");
+  EXPECT_EQ(Kinds(injected + "0 = exit 3\n"), "exit in cmap_dispatch ONE");
+  EXPECT_EQ(Kinds(injected + "0 = hang\n"), "hang in cmap_dispatch ONE");
+  EXPECT_EQ(Kinds(injected + "0 = livelock calls\n"), "spins in cmap_dispatch ONE");
 }
 
 TEST(Judge, ExcusesALaterConnectionOnlyWhileTheServiceIsAway) {
   Fault restart = OfKind(FaultKind::kServiceProcessRestart);
   restart.delay_ns = 5;
-  const std::string struck = "0 * 0 service.process.restart nth=1\n0 < 3 CS_ERR_LIBRARY\n";
-  const std::string before = kStart + struck + kNext + "0 < 4 CS_ERR_LIBRARY\n" + kGet +
+  const std::string injected = "0 * 0 service.process.restart nth=1\n0 < 3 CS_ERR_LIBRARY\n";
+  const std::string before = kStart + injected + kNext + "0 < 4 CS_ERR_LIBRARY\n" + kGet +
                              "0 < 5 CS_ERR_LIBRARY\n" + kFinalize + kFinalized;
   const std::string after = kCounts + kLeft + kEnd;
   const auto again = [](const std::string& at) {
@@ -270,9 +270,9 @@ TEST(Judge, FindsADoubledChangeInADifferentRun) {
 }
 
 TEST(Judge, ExcusesWaitingOnlyIfNoEventIsLeft) {
-  const std::string struck = kStart + "0 * 0 host.poll.errno nth=1\n";
-  EXPECT_EQ(Kinds(struck + "0 = deadlock poll\n"), "event lost in cmap_dispatch ONE");
-  EXPECT_EQ(Kinds(struck + kTold + "0 = deadlock poll\n"), "");
+  const std::string injected = kStart + "0 * 0 host.poll.errno nth=1\n";
+  EXPECT_EQ(Kinds(injected + "0 = deadlock poll\n"), "event lost in cmap_dispatch ONE");
+  EXPECT_EQ(Kinds(injected + kTold + "0 = deadlock poll\n"), "");
   EXPECT_EQ(Kinds(kStart + "0 * 0 service.process.kill nth=1\n0 = deadlock poll\n",
                   OfKind(FaultKind::kServiceProcessKill)),
             "waits in cmap_dispatch ONE, event lost in cmap_dispatch ONE");

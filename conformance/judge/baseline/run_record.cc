@@ -28,7 +28,7 @@ std::optional<RunRecord> ReadRun(std::string_view trace) {
   run.ending = *ending;
   ReadOccurrences(SummaryIn(trace, "counts"), run.counts);
   ReadOccurrences(SummaryIn(trace, "reached"), run.counts);
-  ReadOccurrences(SummaryIn(trace, "struck-at"), run.at_strike);
+  ReadOccurrences(SummaryIn(trace, "struck-at"), run.at_injection);
   run.left = SummaryIn(trace, "left");
   run.has_summary = !run.left.empty();
   return run;

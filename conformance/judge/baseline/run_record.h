@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-// Counts calls of the C library, and the events that faults of the service can strike.
+// Counts calls of the C library, and the events that faults of the service can be injected.
 struct Occurrences {
   std::array<int64_t, kLibcCallCount> calls{};
   std::array<int64_t, kFaultKindCount> kinds{};
@@ -31,7 +31,7 @@ struct RunRecord {
   EndingKind ending = EndingKind::kFinished;
   bool has_summary = false;  // not after a crash or a hang
   Occurrences counts;
-  Occurrences at_strike;  // the counts at the last strike
+  Occurrences at_injection;  // the counts at the last injection
   // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_directories (in
   // /dev/shm), and damaged (how often the client damaged files of a living service).
   std::string_view left;

@@ -1,4 +1,4 @@
-# Runs in which a fault of the host struck, or the service answered with an error.
+# Runs in which a fault of the host was injected, or the service answered with an error.
 parts:
   STEPS: |
     {op: initialize}
@@ -7,19 +7,19 @@ parts:
   CONNECTED: |
     > 0 initialize connection=0
     < 0 CS_OK handle=h1
-  SET_IS_STRUCK: |
+  SET_IS_HIT: |
     > 1 set connection=0 key=test.a value=uint8:1
     * 0 host.send.errno nth=2
   SECOND_SEND_FAILS: |
     faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
 
 cases:
-  - name: a call in which a fault of the host struck may have any outcome
+  - name: a call in which a fault of the host hit may have any outcome
     plan: SECOND_SEND_FAILS
     steps: STEPS
     trace: |
       CONNECTED
-      SET_IS_STRUCK
+      SET_IS_HIT
       < 1 CS_ERR_INTERRUPT
       > 2 get connection=0 key=test.a buffer=1
       < 2 CS_ERR_NOT_EXIST
@@ -45,7 +45,7 @@ cases:
     steps: STEPS
     trace: |
       CONNECTED
-      SET_IS_STRUCK
+      SET_IS_HIT
       < 1 CS_ERR_INTERRUPT
       > 2 get connection=0 key=test.a buffer=1
       = crash SIGSEGV
@@ -57,10 +57,10 @@ cases:
     steps: STEPS
     trace: |
       CONNECTED
-      SET_IS_STRUCK
+      SET_IS_HIT
       = livelock
     unknown: cmap_set.returns [fault.in_call] livelock
-  - name: a fault that did not strike changes nothing
+  - name: a fault that was not injected changes nothing
     plan: |
       faults: [{fault: host.send.errno, errno: EINTR, nth: 9}]
     steps: STEPS

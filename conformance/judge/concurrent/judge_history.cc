@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-constexpr SituationId kStruck = SituationId::kFaultInCall;
+constexpr SituationId kInjected = SituationId::kFaultInCall;
 constexpr std::string_view kNoOrder = "no order explains it";
 
 // Tells whether the call depends on a world or changes it. The history alone judges the other
@@ -135,11 +135,11 @@ class HistoryJudge {
         [](Index<Operation> /*any*/) { return true; });
   }
 
-  // Events may be lost if they are pending on a connection that a fault struck.
+  // Events may be lost if they are pending on a connection that a fault was injected.
   void Shake() {
     for (const Operation& operation : history_.operations) {
       if (operation.called > line_) break;
-      if (!operation.struck || operation.returned < line_) continue;
+      if (!operation.injected || operation.returned < line_) continue;
       worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
     }
   }
@@ -173,9 +173,9 @@ class HistoryJudge {
 
   void OnReturn(const Operation& operation) {
     const Step& step = *operation.step;
-    if (operation.struck && (lost_ ? !told_ : !operation.Ok())) {
+    if (operation.injected && (lost_ ? !told_ : !operation.Ok())) {
       Unknown(operation, std::string(operation.result), "a fault made several outcomes right",
-              kStruck);
+              kInjected);
       told_ = lost_;
     }
     if (lost_) return;
@@ -336,7 +336,7 @@ class HistoryJudge {
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, dispatch.returned)) {
       return AfterFinalize(dispatch, *finalize, std::string(dispatch.result));
     }
-    if (dispatch.struck || (dispatch.shaken && !dispatch.Ok())) return;
+    if (dispatch.injected || (dispatch.shaken && !dispatch.Ok())) return;
     if (KilledBefore(history_, dispatch, dispatch.returned)) {
       if (!dispatch.Ok()) Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
       return;
@@ -399,7 +399,7 @@ class HistoryJudge {
     const Operation& operation = Suspect(history_, last_);
     const std::string outcome = BreakdownOutcome(kind, history_.ending_detail);
     if (kind == EndingKind::kLivelock && faults_ > 0) {
-      return Unknown(operation, outcome, "a fault made several outcomes right", kStruck);
+      return Unknown(operation, outcome, "a fault made several outcomes right", kInjected);
     }
     if (kind == EndingKind::kCrash && EndedBySignal(history_)) return;
     lost_ = false;
@@ -428,8 +428,8 @@ class HistoryJudge {
     const Step& step = *operation.step;
     if (lost_ || step.op == Op::kSleep || step.op == Op::kJoin || step.op == Op::kPoll) return;
     if (ClauseOf(*operation.step).empty()) return;
-    if (operation.struck || (step.op != Op::kDispatch && MayWaitForBlockedService(operation))) {
-      return Unknown(operation, "blocked", "a fault made several outcomes right", kStruck);
+    if (operation.injected || (step.op != Op::kDispatch && MayWaitForBlockedService(operation))) {
+      return Unknown(operation, "blocked", "a fault made several outcomes right", kInjected);
     }
     if (step.op == Op::kDispatch) return OnBlockedDispatch(operation);
     if (!history_.timely) return;
@@ -474,11 +474,11 @@ class HistoryJudge {
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
   Index<Operation> last_;         // the call that was made last
-  int32_t faults_ = 0;            // that struck so far and do more than delay
+  int32_t faults_ = 0;            // that was injected so far and do more than delay
   bool flooded_ = false;          // a real daemon may hold events back, from some line on
   bool lost_ = false;             // no world is left, or nothing more can be judged
   bool has_broken_down_ = false;  // the run has ended in a crash or the like
-  bool told_ = false;             // since then, one struck call was reported as unknown
+  bool told_ = false;             // since then, one hit call was reported as unknown
 };
 
 }  // namespace

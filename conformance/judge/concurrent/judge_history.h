@@ -1,4 +1,4 @@
-// Judges a run in which several tasks called, a signal's handler ran, or a fault struck that the
+// Judges a run in which several tasks called, a signal's handler ran, or a fault hit that the
 // walk (sequential/walk.h) does not follow.
 //
 //   JudgeHistory(observations, plan, history, 0, /*live=*/false);  // observations from line 0 on
@@ -7,17 +7,17 @@
 // leads to a *world* (linearization.h). An operation that rules out the last world departs. It does
 // so in one of these situations (conformance/spec/situations.inc):
 //
-//   several tasks                            no fault had struck
-//   a signal's handler                       no fault had struck, and there is one task
+//   several tasks                            no fault had been injected
+//   a signal's handler                       no fault had been injected, and there is one task
 //   two requests over one handle at once     by two tasks, or by a handler within another request
 //   an event cut by another dispatch         over sockets, a callback had other values
 //   a handler's request within another call  the handler had interrupted a call
 //   connections made at once                 another connection was made at the same time
-//   after a fault                            a fault had struck
-//   after a request that was cut off         a struck request on the connection had failed
+//   after a fault                            a fault had been injected
+//   after a request that was cut off         a hit request on the connection had failed
 //
 // After that only a crash is judged, because it is never correct. A call is `inconclusive` if a
-// fault struck in it and it failed. So is everything past the search's limit.
+// fault was injected in it and it failed. So is everything past the search's limit.
 #pragma once
 
 #include <cstdint>

@@ -55,16 +55,16 @@ class Relating {
     if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
     if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
     if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
-    if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kSignal) Strike();
+    if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kSignal) Inject();
     if (moment.kind == Moment::Kind::kHandler) {
       history_.signalled = true;
-      if (moment.operation) Strike(At(moment.operation).task);
+      if (moment.operation) Inject(At(moment.operation).task);
     }
     if (moment.kind != Moment::Kind::kFault) return;
     const FaultMeaning meaning = MeaningOf(moment.fault->kind);
     if (meaning == FaultMeaning::kLies || meaning == FaultMeaning::kRestarts) EndAt(line_);
-    // The trace does not say which task the fault struck.
-    if (!OnlyDelays(*moment.fault)) Strike();
+    // The trace does not say which task the fault was injected.
+    if (!OnlyDelays(*moment.fault)) Inject();
   }
 
   void OnCall(Operation& operation) {
@@ -129,11 +129,11 @@ class Relating {
     return found;
   }
 
-  // Strikes the open calls of one task, or of all.
-  void Strike(std::optional<int32_t> task = std::nullopt) {
+  // Hits the open calls of one task, or of all.
+  void Inject(std::optional<int32_t> task = std::nullopt) {
     for (Operation* operation : open_) {
       if (task && operation->task != task) continue;
-      operation->struck = true;
+      operation->injected = true;
       shaken_.emplace(ConnectionOf(*operation), line_);
     }
   }
@@ -161,13 +161,13 @@ class Relating {
       operation.confused = SituationId::kAfterCutOffRequest;
     }
     const bool error = operation.returned == kNotReturned || !operation.Ok();
-    if (operation.struck && error) cut_off_.insert(operation.connection);
+    if (operation.injected && error) cut_off_.insert(operation.connection);
   }
 
   bool IsUnknown(const Operation& operation) {
     if (operation.returned == kNotReturned) return true;
     if (operation.Ok()) return false;
-    if (operation.struck) return true;
+    if (operation.injected) return true;
     if (IsAnswer(operation.result)) return false;
     return operation.shaken || OverlapsEnd(operation);
   }
@@ -188,9 +188,9 @@ class Relating {
   std::vector<Operation*> open_;
   std::map<int32_t, Slot> connections_;  // by slot
   std::map<int32_t, Slot> trackers_;
-  std::map<Index<Operation>, int32_t> shaken_;  // by connection: the line of the first strike
+  std::map<Index<Operation>, int32_t> shaken_;  // by connection: the line of the first injection
   std::map<Index<Operation>, int32_t> shared_;  // where the first of two requests at once began
-  std::set<Index<Operation>> cut_off_;          // connections with a struck request that failed
+  std::set<Index<Operation>> cut_off_;          // connections with a hit request that failed
   std::set<Index<Operation>> at_once_;
 };
 

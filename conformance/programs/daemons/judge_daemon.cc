@@ -82,8 +82,9 @@ class DaemonJudge {
       return ProgramFinding{FindingKind::kMultiplies, detail, place};
     };
     std::vector<Outage> outages = life_.deaths;
-    if (const Nanos struck_ns = run_.first_strike(); outages.empty() && struck_ns < signal_ns_) {
-      outages.push_back({struck_ns, signal_ns_});
+    if (const Nanos injected_ns = run_.first_injection();
+        outages.empty() && injected_ns < signal_ns_) {
+      outages.push_back({injected_ns, signal_ns_});
     }
     const int64_t usual_forks = MostInASecond(usual_.forks, {0, INT64_MAX});
     for (const Outage& outage : outages) {

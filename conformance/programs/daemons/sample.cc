@@ -51,7 +51,7 @@ size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t m
   return marked;
 }
 
-// Finds the place in the program at which a fault strikes.
+// Finds the place in the program at which a fault is injected.
 class Sites {
  public:
   explicit Sites(const std::vector<CallPlace>& places) {

@@ -66,8 +66,8 @@ bool IsInRuntime(const CallSite& site) {
   return std::ranges::count(kRuntimes, file) > 0;
 }
 
-CallSite StrikeSite(const ProgramOutcome& run) {
-  return run.struck.empty() ? CallSite() : SiteOf(run.struck.front());
+CallSite InjectionSite(const ProgramOutcome& run) {
+  return run.injected.empty() ? CallSite() : SiteOf(run.injected.front());
 }
 
 }  // namespace programs

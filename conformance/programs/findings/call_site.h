@@ -29,8 +29,8 @@ struct CallSite {
 [[nodiscard]] CallSite SiteOf(std::string_view stack);
 // Tells whether the place is in an interpreter or in the runtime library of a language.
 [[nodiscard]] bool IsInRuntime(const CallSite& site);
-// Returns where the first fault struck.
-[[nodiscard]] CallSite StrikeSite(const ProgramOutcome& run);
+// Returns where the first fault was injected.
+[[nodiscard]] CallSite InjectionSite(const ProgramOutcome& run);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -148,7 +148,7 @@ bool ProgramCause::AddRun(size_t index, const Trial& with) {
 void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial with) {
   detail = found.detail;
   finding = std::move(found);
-  site = StrikeSite(in);
+  site = InjectionSite(in);
   run = std::move(in);
   trial = std::move(with);
   disturbance_kind = DisturbanceKind(trial);
@@ -156,7 +156,7 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
 }
 
 std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, const Trial& trial) {
-  const CallSite struck = StrikeSite(run);
+  const CallSite injected = InjectionSite(run);
   std::string key(FindingKindName(finding.kind));
   if (!finding.place.empty() && finding.library.empty()) return key + "|" + finding.place;
   if (finding.kind == FindingKind::kCrash) {
@@ -164,7 +164,7 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
     key += "|" + crashed.innermost + "|" + (crashed.in_library ? "" : crashed.program);
     return finding.library.empty() ? key : key + "|" + finding.library;
   }
-  // A signal handler that waits for ever does so wherever the signal strikes.
+  // A signal handler that waits for ever does so wherever the signal is injected.
   const CallSite ended = SiteOf(run.where);
   if (DisturbanceKind(trial) == "signal" && ended.from_library && finding.library.empty()) {
     return key + "|signal|" + ended.program;
@@ -175,7 +175,7 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
   if (!trial.faults.empty() && trial.faults.front().process[0] != '\0') {
     return key + "|" + DisturbanceKind(trial) + "||";
   }
-  return key + "|" + DisturbanceKind(trial) + "|" + struck.function + "|" + struck.program;
+  return key + "|" + DisturbanceKind(trial) + "|" + injected.function + "|" + injected.program;
 }
 
 bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,

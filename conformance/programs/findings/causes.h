@@ -22,7 +22,7 @@ inline namespace programs {
 // Findings that come from one defect. It gets its id when it is told (program_report.h).
 struct ProgramCause : Finding {
   ProgramFinding finding;
-  CallSite site;                          // where the fault struck
+  CallSite site;                          // where the fault was injected
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
   std::string named_after;                // the fault in its id; empty: the first of `faults`
   Trial trial;                            // of the first run that shows the defect

@@ -108,8 +108,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
     text += places;
   } else {
     // Linux has not shown the processes, so there are only files and offsets.
-    if (!cause.run.struck.empty()) text += "\nWhere the fault is injected:\n";
-    for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
+    if (!cause.run.injected.empty()) text += "\nWhere the fault is injected:\n";
+    for (const std::string& place : cause.run.injected) text += "  " + place + "\n";
     if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
   }
   if (const std::string story = FormatDivergence(cause.baseline, cause.run); !story.empty())

@@ -82,7 +82,8 @@ int64_t LineOfWrongCall(const ProgramCause& cause) {
   // It has slept through its signal.
   std::string_view trace = cause.run.trace;
   for (int64_t number = 1; !trace.empty(); ++number) {
-    if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond > cause.run.first_strike())
+    if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond >
+        cause.run.first_injection())
       return number;
   }
   return 0;

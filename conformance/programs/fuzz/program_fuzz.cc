@@ -36,7 +36,7 @@ std::string_view OutcomeIn(std::string_view rest) {
 
 // Describes a run by numbers, so that the fuzzer can tell whether the run did something new. Each
 // of these is a feature: two calls in a row with their outcomes, and how often they occurred (1, 2,
-// 4, 8, ...); where a fault struck; how the run ended; and each edge of the program's code that the
+// 4, 8, ...); where a fault was injected; how the run ended; and each edge of the program's code that the
 // run took, if the program was built with coverage.
 std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   std::map<uint64_t, uint32_t> pairs;
@@ -49,11 +49,11 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
     before = call;
   }
   std::vector<uint64_t> features;
-  features.reserve(pairs.size() + run.struck.size() + run.edges.size() + 1);
+  features.reserve(pairs.size() + run.injected.size() + run.edges.size() + 1);
   for (const auto& [pair, count] : pairs) {
     features.push_back(Mix(pair, static_cast<uint64_t>(std::bit_width(count))));
   }
-  for (const std::string& place : run.struck) features.push_back(Hash(place));
+  for (const std::string& place : run.injected) features.push_back(Hash(place));
   for (const std::string& edge : run.edges) features.push_back(Hash(edge));
   features.push_back(Hash(run.ending.text));
   return features;

@@ -1,4 +1,4 @@
-// What the user expects of every run of a program, whichever faults strike.
+// What the user expects of every run of a program, whichever faults are injected.
 //
 //   ProgramExpectations expected;
 //   expected.output.push_back({"limit [0-9]+", *Pattern::Parse("limit [0-9]+")});

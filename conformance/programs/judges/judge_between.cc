@@ -263,8 +263,8 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   if (trial.size() != 1 || trial.faults.empty()) return {};
   const Fault& fault = trial.faults.front();
   if (fault.kind != FaultKind::kHostSignal || !IsListed(fault.number, baseline.survived)) return {};
-  const CallSite struck = StrikeSite(run);
-  if (struck.in_library && struck.function != "cmap_dispatch") return {};
+  const CallSite injected = InjectionSite(run);
+  if (injected.in_library && injected.function != "cmap_dispatch") return {};
   if (run.ending.kind != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {
     return {};
   }
@@ -278,7 +278,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   return ProgramFinding{
       FindingKind::kStopped,
       "it ends as " + run.ending.text + " when " + signal + " interrupts " +
-          (struck.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
+          (injected.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
           ", though it has a handler for " + signal +
           " and goes on after it elsewhere; after EINTR wait again",
       "interrupted"};

@@ -77,12 +77,12 @@ Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty())
     return DisturbanceText(trial) + std::to_string(TimeOf(trial.steps.front()));
-  const CallSite site = StrikeSite(run);
+  const CallSite site = InjectionSite(run);
   std::string way = site.function + " " + site.program;
-  const Nanos struck_ns = run.first_strike();
+  const Nanos injected_ns = run.first_injection();
   size_t results = 0;
   for (const Call& call : run.history().calls) {
-    if (call.end_ns < struck_ns) continue;
+    if (call.end_ns < injected_ns) continue;
     way += " " + std::string(OpName(call.op)) + " " + std::string(call.result);
     if (++results == kResults) break;
   }

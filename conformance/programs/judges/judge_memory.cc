@@ -26,11 +26,11 @@ bool IsAsWithoutChange(const Baseline& baseline, const std::string& line) {
 }  // namespace
 
 MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (!MeaningOf(trial).exhausts || run.ending != baseline.run.ending || run.struck.empty()) {
+  if (!MeaningOf(trial).exhausts || run.ending != baseline.run.ending || run.injected.empty()) {
     return {};
   }
   // The C library may have had no memory to print.
-  const CallSite site = StrikeSite(run);
+  const CallSite site = InjectionSite(run);
   if (site.in_library || site.calls_system) return {};
   const LineCounts output = baseline.Shown(run);
   LineCounts owed = baseline.lines;

@@ -44,7 +44,7 @@ std::set<std::string> SetAtStart(const Baseline& baseline) {
 
 // Returns when the service lost its map.
 Nanos LostAt(const Trial& trial, const ProgramOutcome& run) {
-  Nanos lost_ns = run.first_strike();
+  Nanos lost_ns = run.first_injection();
   for (const Step& step : trial.steps) {
     if (step.op == Op::kService) lost_ns = std::min(lost_ns, TimeOf(step));
   }

@@ -311,7 +311,7 @@ WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPlace place, SharedLock& lock
 
 bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
   // The calls of corosync are counted from its spec.
-  return jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
+  return jobs_->afresh || std::ranges::any_of(plan.faults, &HitsCorosync);
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {

@@ -46,7 +46,7 @@ struct SnapshotRow {
   std::string program;
   std::vector<std::string> arguments;
   std::string snapshot;
-  int64_t before = 0;  // at least this many faults strike before the snapshot
+  int64_t before = 0;  // at least this many faults are injected before the snapshot
 };
 
 std::vector<SnapshotRow> SnapshotRows() {
@@ -56,7 +56,7 @@ std::vector<SnapshotRow> SnapshotRows() {
           {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
 }
 
-// Steps and faults of plans. Each fault strikes at its first points, and some of these come before
+// Steps and faults of plans. Each fault is injected at its first points, and some of these come before
 // the snapshot.
 std::vector<std::string> EarlyFaults() {
   std::vector<std::string> plans;

@@ -70,7 +70,7 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
     if (step.action == ServiceAction::kKill) meaning.service_gone = meaning.loses_state = true;
     if (step.action == ServiceAction::kStart) meaning.service_gone = false;
   }
-  // A fault that kills the service may strike after a step has started it again.
+  // A fault that kills the service may be injected after a step has started it again.
   meaning.service_gone |= std::ranges::any_of(trial.faults, [](const Fault& fault) {
     return MeaningOf(fault.kind) == FaultMeaning::kKills;
   });
@@ -78,24 +78,24 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
 }
 
 Nanos DisturbanceBegin(const Trial& trial, const ProgramOutcome& run) {
-  Nanos begin_ns = run.first_strike();
+  Nanos begin_ns = run.first_injection();
   for (const Step& step : trial.steps) begin_ns = std::min(begin_ns, TimeOf(step));
   return begin_ns;
 }
 
-const Fault* FaultOf(const Strike& strike, const Baseline& baseline, const Trial& trial) {
+const Fault* FaultOf(const Injection& injection, const Baseline& baseline, const Trial& trial) {
   const size_t before = baseline.plan.faults.size();
-  const bool is_ours = strike.fault >= before && strike.fault - before < trial.faults.size();
-  return is_ours ? &trial.faults[strike.fault - before] : nullptr;
+  const bool is_ours = injection.fault >= before && injection.fault - before < trial.faults.size();
+  return is_ours ? &trial.faults[injection.fault - before] : nullptr;
 }
 
 Nanos DisturbanceEnd(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   Nanos end_ns = LastStep(trial.steps);
-  for (const Strike& strike : run.strikes()) {
-    const Fault* const fault = FaultOf(strike, baseline, trial);
+  for (const Injection& injection : run.injections()) {
+    const Fault* const fault = FaultOf(injection, baseline, trial);
     if (fault == nullptr) continue;
-    if (fault->from > 0) return INT64_MAX;  // it strikes until the end
-    end_ns = std::max(end_ns, strike.at_ns + std::max<Nanos>(fault->delay_ns, 0));
+    if (fault->from > 0) return INT64_MAX;  // it is injected until the end
+    end_ns = std::max(end_ns, injection.at_ns + std::max<Nanos>(fault->delay_ns, 0));
   }
   return end_ns;
 }

@@ -28,8 +28,8 @@ struct DisturbanceMeaning {
 
 [[nodiscard]] DisturbanceMeaning MeaningOf(const Trial& trial);
 
-// Returns the fault of the trial that struck. Null: it is one of the baseline's plan.
-[[nodiscard]] const Fault* FaultOf(const Strike& strike, const Baseline& baseline,
+// Returns the fault of the trial that was injected. Null: it is one of the baseline's plan.
+[[nodiscard]] const Fault* FaultOf(const Injection& injection, const Baseline& baseline,
                                    const Trial& trial);
 
 // Returns when the first disturbance came. INT64_MAX: none did.

@@ -11,9 +11,9 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr size_t kFew = 100;   // up to this number, every occurrence is struck
+constexpr size_t kFew = 100;   // up to this number, every occurrence is was injected
 constexpr size_t kBefore = 8;  // points are alike if these calls before them were
-constexpr int kOfEach = 2;     // points that are struck in each group of alike ones
+constexpr int kOfEach = 2;     // points that are tried in each group of alike ones
 constexpr uint64_t kPrime = 0x100000001b3;
 constexpr int64_t kMuch = 1000;
 constexpr std::array kOfClocks = {LibcCall::clock_gettime, LibcCall::gettimeofday, LibcCall::time};

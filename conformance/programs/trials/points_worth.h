@@ -23,12 +23,12 @@ enum class Likeness : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
 // second repeats the same calls thousands of times.
 //
 //   const AlikePoints alike(baseline.run.trace, counts, Likeness::kLoopsOverKeys);
-//   if (alike.Has(fault)) ...      // the same fault strikes at two points like this one
+//   if (alike.Has(fault)) ...      // the same fault is injected at two points like this one
 //
 // Two points are alike if the calls before them were the same, with outcomes of the same kind. The
 // last points before a step of the peer or of the service always count as different. A trace does
 // not show some calls, such as allocations; of these the first, the last and some between them are
-// struck.
+// tried.
 //
 // In a loop over keys (listings.h), the first of alike calls and the last key get all faults. The
 // other keys get one error of the service.
@@ -66,7 +66,7 @@ struct EarlyCalls {
   std::array<int64_t, kLibcCallCount> of_each{};
   std::array<bool, kLibcCallCount> traced{};
 
-  // Tells whether the fault strikes one of these calls. A trace does not show some calls, such as
+  // Tells whether the fault hits one of these calls. A trace does not show some calls, such as
   // allocations. All of those count as early.
   [[nodiscard]] bool Has(const Fault& fault) const;
 };

@@ -41,7 +41,7 @@ std::vector<Client> ClientsIn(std::string_view trace) {
   return clients;
 }
 
-bool StrikesStart(const Fault& fault) {
+bool HitsStart(const Fault& fault) {
   using enum LibcCall;
   return fault.kind != FaultKind::kHostSignal && (fault.call == pipe || fault.call == pipe2 ||
                                                   fault.call == fork || fault.call == posix_spawn);

@@ -27,8 +27,8 @@ struct Client {
 // Empty if no other process than the first one is a client.
 [[nodiscard]] std::vector<Client> ClientsIn(std::string_view trace);
 
-// Whether the fault strikes a call that starts a process, or makes a pipe for one.
-[[nodiscard]] bool StrikesStart(const Fault& fault);
+// Whether the fault hits a call that starts a process, or makes a pipe for one.
+[[nodiscard]] bool HitsStart(const Fault& fault);
 
 }  // namespace programs
 }  // namespace cmapsim

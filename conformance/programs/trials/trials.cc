@@ -164,14 +164,14 @@ std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trac
   std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, alike, unfair);
   if (const auto early = EarlyCallsIn(trace)) {
     std::erase_if(trials, [&early](const Trial& trial) {
-      return early->Has(trial.faults.front()) && !StrikesStart(trial.faults.front());
+      return early->Has(trial.faults.front()) && !HitsStart(trial.faults.front());
     });
   }
   return trials;
 }
 
-// Faults of the host strike each process that is a client. In a first process that only starts
-// such processes, as a shell does, they strike only these starts.
+// Faults of the host hit each process that is a client. In a first process that only starts
+// such processes, as a shell does, they hit only these starts.
 void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair,
                 std::vector<Trial>& trials) {
   const std::vector<Client> clients = ClientsIn(baseline.run.trace);
@@ -180,7 +180,7 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
   if (by_name || counts.calls[static_cast<size_t>(LibcCall::connect)] == 0) {
     std::erase_if(trials, [by_name](const Trial& trial) {
       const Fault& fault = trial.faults.front();
-      return RowOf(fault.kind).OfHost() && (by_name || !StrikesStart(fault));
+      return RowOf(fault.kind).OfHost() && (by_name || !HitsStart(fault));
     });
   }
   for (const Client& client : clients) {

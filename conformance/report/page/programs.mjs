@@ -54,11 +54,11 @@ function findingRow(finding, operations) {
 export function programPanel(search, operations) {
   const part = (title, findings) => findings.length > 0 &&
     [h('h2', {}, title), h('ul', {class: 'findings'}, findings.map((finding) => findingRow(finding, operations)))];
-  const struck = search.counts.struck === undefined ? '' : `, ${countOf(search.counts.struck, 'fault')} injected`;
+  const injected = search.counts.struck === undefined ? '' : `, ${countOf(search.counts.struck, 'fault')} injected`;
   return h('section', {class: 'panel program'},
     testedList([['command', h('code', {}, search.program.join(' '))],
       ...search.identity.files.filter((file) => file.role !== 'libcorosync_common').map(fileRow),
-      [search.search, `${countOf(search.counts.runs ?? 0, 'run')}${struck}`]]),
+      [search.search, `${countOf(search.counts.runs ?? 0, 'run')}${injected}`]]),
     search.trouble && h('p', {}, sentence(search.trouble)),
     part('What is wrong', freshOf(search)),
     part('Known findings', search.findings.filter((finding) => finding.known)),

@@ -29,20 +29,20 @@ RecordedCause RecordOf(const ProgramCause& cause) {
           .repeated = cause.repeated};
 }
 
-// The calls and callbacks around the last fault, or before the end if none struck.
+// The calls and callbacks around the last fault, or before the end if none hit.
 std::vector<std::string> LinesToShow(std::string_view trace) {
   constexpr size_t kBefore = 40;
   constexpr size_t kMost = 100;
   std::vector<std::string_view> lines;
-  size_t struck = SIZE_MAX;
+  size_t injected = SIZE_MAX;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    if (line.mark == '*') struck = lines.size();
+    if (line.mark == '*') injected = lines.size();
     if (line.mark != 0 && line.mark != '|') lines.push_back(line.text);
   }
-  struck = std::min(struck, lines.size());
+  injected = std::min(injected, lines.size());
   const std::span<const std::string_view> rest =
-      std::span(lines).subspan(struck - std::min(struck, kBefore));
+      std::span(lines).subspan(injected - std::min(injected, kBefore));
   const auto shown = rest.first(std::min(rest.size(), kMost));
   return {shown.begin(), shown.end()};
 }

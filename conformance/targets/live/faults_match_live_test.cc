@@ -1,5 +1,5 @@
 // Compares faults on the virtual host with faults on a real kernel beside a real corosync. They
-// must strike the same call of the library or the same message of the service, and have the same
+// must hit the same call of the library or the same message of the service, and have the same
 // effect.
 #include <algorithm>
 #include <array>
@@ -118,7 +118,7 @@ bool IsOf(const std::string& path, Transport transport) {
 }
 
 // The effect of these faults depends on the client's memory, which differs between a simulated and
-// a live run. So their traces are compared only up to the strike.
+// a live run. So their traces are compared only up to the injection.
 constexpr std::array kDependOnMemory = {
     // libcmap 3.1.7 also reads the missing part of the reply: old bytes of its stack.
     std::string_view("service.reply.truncate.yaml"),
@@ -131,31 +131,31 @@ constexpr std::array kDependOnMemory = {
     std::string_view("service.event.garbage.yaml"),
 };
 
-std::string UntilStrike(const std::string& trace) {
-  const size_t strike = trace.find("- * ");
-  return trace.substr(0, trace.find('\n', strike));
+std::string UntilInjection(const std::string& trace) {
+  const size_t injection = trace.find("- * ");
+  return trace.substr(0, trace.find('\n', injection));
 }
 
-// The daemon writes down its strikes while the client runs on. So in a live trace, strikes on
+// The daemon writes down its injections while the client runs on. So in a live trace, injections on
 // neighbouring lines can have any order.
-std::string WithSortedStrikes(const std::string& trace) {
+std::string WithSortedInjections(const std::string& trace) {
   std::istringstream lines(trace);
-  std::vector<std::string> strikes;
+  std::vector<std::string> injections;
   std::string sorted;
-  const auto add_strikes = [&] {
-    std::sort(strikes.begin(), strikes.end());
-    for (const std::string& strike : strikes) sorted += strike + "\n";
-    strikes.clear();
+  const auto add_injections = [&] {
+    std::sort(injections.begin(), injections.end());
+    for (const std::string& injection : injections) sorted += injection + "\n";
+    injections.clear();
   };
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with("- * ")) {
-      strikes.push_back(line);
+      injections.push_back(line);
       continue;
     }
-    add_strikes();
+    add_injections();
     sorted += line + "\n";
   }
-  add_strikes();
+  add_injections();
   return sorted;
 }
 
@@ -165,12 +165,12 @@ TEST_P(FaultsMatchLiveTest, PlansComeToTheSame) {
     const bool wanted = path.find("/errors/") != path.npos || path.find("/faults/") != path.npos;
     if (!wanted || !IsOf(path, GetParam())) continue;
     const Plan plan = ReadPlan(path);
-    std::string simulated = WithSortedStrikes(Comparable(Simulated(plan)));
-    std::string live = WithSortedStrikes(Comparable(Live(plan)));
+    std::string simulated = WithSortedInjections(Comparable(Simulated(plan)));
+    std::string live = WithSortedInjections(Comparable(Live(plan)));
     if (std::any_of(kDependOnMemory.begin(), kDependOnMemory.end(),
                     [&path](std::string_view name) { return path.ends_with(name); })) {
-      simulated = UntilStrike(simulated);
-      live = UntilStrike(live);
+      simulated = UntilInjection(simulated);
+      live = UntilInjection(live);
     }
     EXPECT_EQ(live, simulated) << path;
     ++compared;

@@ -351,7 +351,7 @@ void LiveCase::NoteDaemonEnd() {
   daemon_ended_by_ = daemon_.ended_by();
 }
 
-// Brings the daemon back after a fault killed or stopped it. The daemon's shim strikes the fault.
+// Brings the daemon back after a fault killed or stopped it. The daemon's shim hits the fault.
 ErrorOr<void> LiveCase::FollowFaults() {
   if (case_.orders == nullptr) return {};
   if (const int signal = case_.orders->signal.exchange(0); signal != 0) {
@@ -502,19 +502,19 @@ std::string LiveCase::EndingOfProcess() const {
 void LiveCase::Finish(const std::string& ending) {
   for (uint32_t i = state_.written; i < state_.carried_out; ++i) {
     const LiveOtherStep& other = state_.others[i];
-    AppendStrikes(other.strikes);
+    AppendInjections(other.injections);
     AppendLine("@ " + OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result));
   }
-  AppendStrikes(ServiceOrders::kLinesMax);
+  AppendInjections(ServiceOrders::kLinesMax);
   NoteDaemonEnd();
   const std::string note =
       daemon_ended_by_.empty() ? "" : std::string(kServiceEnded) + daemon_ended_by_;
   AppendLine("= " + ending + note);
 }
 
-void LiveCase::AppendStrikes(uint64_t until) {
+void LiveCase::AppendInjections(uint64_t until) {
   if (case_.orders == nullptr) return;
-  case_.orders->TakeLines(state_.written_strikes, until,
+  case_.orders->TakeLines(state_.written_injections, until,
                           [this](std::string_view line) { AppendLine(std::string(line)); });
 }
 

@@ -82,7 +82,7 @@ class LiveCase {
   // The ending.
   [[nodiscard]] std::string EndingOfProcess() const;
   void Finish(const std::string& ending);
-  void AppendStrikes(uint64_t until);
+  void AppendInjections(uint64_t until);
   void AppendLine(const std::string& rest);
 
   LiveCaseOptions options_;

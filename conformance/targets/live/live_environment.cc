@@ -142,10 +142,10 @@ void LiveEnvironment::AwaitDue() {
   AwaitInFlight();
 }
 
-// Writes the strikes of the service's faults before the lines of their effects.
-void LiveEnvironment::WriteStrikes(uint64_t until) {
+// Writes the injections of the service's faults before the lines of their effects.
+void LiveEnvironment::WriteInjections(uint64_t until) {
   if (orders_ == nullptr) return;
-  orders_->TakeLines(state_.written_strikes, until, [this](std::string_view line) {
+  orders_->TakeLines(state_.written_injections, until, [this](std::string_view line) {
     trace_.Begin(Now(), '*').Word(line.substr(2)).End();
   });
 }
@@ -154,12 +154,12 @@ void LiveEnvironment::WriteOtherSteps() {
   uint32_t written = state_.written;
   while (written < state_.carried_out.load(std::memory_order_acquire)) {
     const LiveOtherStep& other = state_.others[written];
-    WriteStrikes(other.strikes);
+    WriteInjections(other.injections);
     const std::string text = OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result);
     trace_.Begin(Now(), '@').Word(text).End();
     state_.written = ++written;
   }
-  WriteStrikes(ServiceOrders::kLinesMax);
+  WriteInjections(ServiceOrders::kLinesMax);
 }
 
 }  // namespace targets

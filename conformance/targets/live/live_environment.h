@@ -70,7 +70,7 @@ class LiveEnvironment : public ClientEnvironment {
   virtual void AwaitStepsDue(Nanos now_ns) = 0;
   void AwaitDue();
   void WriteOtherSteps();
-  void WriteStrikes(uint64_t until);
+  void WriteInjections(uint64_t until);
 
   SharedState& shared_;
   TraceWriter& trace_;

@@ -1,6 +1,6 @@
 // Tells which faults of a plan can be injected beside a real service.
 // In real time, delays must be short.
-// Faults of the client's host strike in the client, and those of the service by the daemon's shim
+// Faults of the client's host are injected in the client, and those of the service by the daemon's shim
 // (conformance/targets/shim/service_shim.h).
 //
 //   if (auto possible = CheckLiveFaults(plan, real_time); !possible) std::cerr << possible.error();
@@ -19,7 +19,7 @@ inline namespace targets {
 inline constexpr Nanos kLongestLiveDelay = 20 * kMillisecond;
 inline constexpr Nanos kLongestServiceDelay = kSecond;
 
-// Why faults of the service cannot strike a daemon, and what to do.
+// Why faults of the service cannot hit a daemon, and what to do.
 inline constexpr char kNoShim[] =
     "the daemon does not call libqb by a shim: link it with libqb.so, or run the plan simulated "
     "(--service=sim)";

@@ -26,8 +26,8 @@ enum class LiveActivity : int32_t {
 // A step of the peer or of the service that has been carried out.
 struct LiveOtherStep {
   int32_t step = 0;
-  int32_t result = 0;    // cs_error_t, of a step of the peer
-  uint64_t strikes = 0;  // the size of ServiceOrders::lines before this step
+  int32_t result = 0;       // cs_error_t, of a step of the peer
+  uint64_t injections = 0;  // the size of ServiceOrders::lines before this step
 };
 
 struct LiveState {
@@ -43,7 +43,8 @@ struct LiveState {
   std::atomic<uint32_t> carried_out = 0;  // entries of `others` that are valid
   std::atomic<uint32_t> written = 0;      // of these, how many are in the trace
   std::array<LiveOtherStep, kOtherStepsMax> others;
-  std::atomic<uint64_t> written_strikes = 0;  // bytes of ServiceOrders::lines that are in the trace
+  std::atomic<uint64_t> written_injections =
+      0;  // bytes of ServiceOrders::lines that are in the trace
   // When the worker will continue or restart a service that a fault stopped or killed, on
   // MonotonicNow. 0: nothing to do.
   std::atomic<int64_t> service_returns_ns = 0;

@@ -85,14 +85,14 @@ void ServiceShim::Begin(uint32_t round) {
   for (const Fault& fault : plan_.faults) {
     const int64_t reached = fault.one_in > 0 ? orders_->counts.Of(RowOf(fault.kind).counts) : 0;
     for (int64_t i = 1; i <= reached; ++i) {
-      static_cast<void>(injector_.Strike(fault.kind, i, 0));
+      static_cast<void>(injector_.Inject(fault.kind, i, 0));
       writer_.Reset();
     }
   }
 }
 
-const Fault* ServiceShim::Strike(FaultKind kind, int64_t occurrence) {
-  const Fault* fault = injector_.Strike(kind, occurrence, 0);
+const Fault* ServiceShim::Inject(FaultKind kind, int64_t occurrence) {
+  const Fault* fault = injector_.Inject(kind, occurrence, 0);
   PublishLines();
   return fault;
 }

@@ -45,7 +45,7 @@ class ServiceShim : protected server::Endpoint::Below {
         writer_(&state_, lines_.data(), kLinesSize),
         counts_(counts != nullptr ? *counts : no_counts_) {}
 
-  // Whether faults strike at this service of the daemon.
+  // Whether faults are injected at this service of the daemon.
   virtual bool Serves(const char* service, int32_t /*id*/) {
     return std::string_view(service) == "cmap";
   }
@@ -67,7 +67,7 @@ class ServiceShim : protected server::Endpoint::Below {
   static constexpr size_t kLinesSize = size_t{64} << 10;
 
   void Begin(uint32_t round);
-  virtual const Fault* Strike(FaultKind kind, int64_t occurrence);
+  virtual const Fault* Inject(FaultKind kind, int64_t occurrence);
   void PublishLines();
   void NoteNextDue();
   void CloseLater(server::Endpoint::ClientId client);
@@ -95,12 +95,12 @@ class ServiceShim : protected server::Endpoint::Below {
   std::vector<char> lines_;
   TraceWriter writer_;
   Injector injector_{writer_};
-  const wire::StrikeFn strike_ = [this](FaultKind kind, int64_t occurrence) {
-    return Strike(kind, occurrence);
+  const wire::InjectFn inject_ = [this](FaultKind kind, int64_t occurrence) {
+    return Inject(kind, occurrence);
   };
   server::Endpoint::Counts no_counts_;  // without orders
   server::Endpoint::Counts& counts_;
-  server::Endpoint endpoint_{*this, strike_, orders_ != nullptr ? orders_->counts : counts_};
+  server::Endpoint endpoint_{*this, inject_, orders_ != nullptr ? orders_->counts : counts_};
   std::set<qb_ipcs_connection_t*> closing_;
   std::multimap<Nanos, server::Endpoint::ClientId> wakes_;  // by the time they are due
   uintptr_t timers_ = 0;                                    // that were set so far

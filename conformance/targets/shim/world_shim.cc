@@ -99,7 +99,7 @@ class WorldShim : public ServiceShim {
     const std::string_view bytes(static_cast<const char*>(data), size);
     auto id = wire::Load<int32_t>(bytes.data(), 0);
     std::string_view name = RequestName(client.service, id);
-    // It has no reply, and is neither counted nor struck.
+    // It has no reply, and is neither counted nor subject to faults.
     if (name == "mcast") return own_.msg_process(c, data, size);
     const auto endpoints = reinterpret_cast<server::Endpoint::ClientId>(c);
     if (closing_.contains(c) || !endpoint_.Admit(endpoints)) return -ESHUTDOWN;
@@ -165,7 +165,7 @@ class WorldShim : public ServiceShim {
     plan_ = FaultsOf(TheMemory());
     for (const Fault& fault : plan_.faults) armed_.push_back({fault, 0});
     faults_.emplace(armed_, plan_.seed, Shared().lasting);
-    faults_->OnStrike([this](size_t fault, int64_t nth) { trace_.OnStrike(fault, nth); });
+    faults_->OnInjection([this](size_t fault, int64_t nth) { trace_.OnInjection(fault, nth); });
   }
 
   void TakeAddedFaults() {
@@ -177,10 +177,10 @@ class WorldShim : public ServiceShim {
     }
   }
 
-  const Fault* Strike(FaultKind kind, int64_t occurrence) override {
+  const Fault* Inject(FaultKind kind, int64_t occurrence) override {
     trace_.OnPoint(kind, occurrence);
     if (TheAdopted().expected) TakeAddedFaults();
-    return faults_->Strike(kind, occurrence);
+    return faults_->Inject(kind, occurrence);
   }
 
   // Errors that are no answer to the question get a line.

@@ -1,7 +1,7 @@
 // Tests every fault of the table on the system's libcmap. Compares the traces of the plans in
 // fixtures/plans/faults with those recorded beside them, in traces/NAME.TRANSPORT.
 //
-// The faults of the service also strike the service of a world (`cmapsim run`), and its
+// The faults of the service also hit the service of a world (`cmapsim run`), and its
 // client must come to the same.
 //
 // A plan that names no transport runs on both. To record the traces again after an intended change:
@@ -87,15 +87,15 @@ void Compare(const std::string& name, Transport transport, const std::string& tr
       << file << ": if this was meant, record it anew (see the head of fault_plans_test.cc)";
 }
 
-// Checks that every fault struck, and that the run has a known ending.
-void ExpectStruckAndEnded(const Plan& plan, const std::string& trace) {
+// Checks that every fault was injected, and that the run has a known ending.
+void ExpectInjectedAndEnded(const Plan& plan, const std::string& trace) {
   const auto events = ParseTrace(trace);
   ASSERT_TRUE(events.has_value()) << trace;
-  std::set<int32_t> struck;
+  std::set<int32_t> injected;
   for (const TraceEvent& event : *events) {
-    if (event.mark == '*') struck.insert(event.step);
+    if (event.mark == '*') injected.insert(event.step);
   }
-  EXPECT_EQ(struck.size(), plan.faults.size()) << "a fault did not strike:\n" << trace;
+  EXPECT_EQ(injected.size(), plan.faults.size()) << "a fault was not injected:\n" << trace;
   ASSERT_FALSE(events->empty());
   EXPECT_EQ(events->back().mark, '=') << trace;
   EXPECT_TRUE(ParseEnding(events->back().word).has_value()) << trace;
@@ -103,7 +103,7 @@ void ExpectStruckAndEnded(const Plan& plan, const std::string& trace) {
 
 class FaultPlansTest : public testing::TestWithParam<Transport> {};
 
-TEST_P(FaultPlansTest, EveryPlanStrikesAndGivesWhatIsRecorded) {
+TEST_P(FaultPlansTest, EveryPlanInjectsAndGivesWhatIsRecorded) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto target = OpenForTest(GetParam());
   ASSERT_NE(target, nullptr);
@@ -113,7 +113,7 @@ TEST_P(FaultPlansTest, EveryPlanStrikesAndGivesWhatIsRecorded) {
     if (!RunsOver(name, GetParam())) continue;
     const auto trace = target->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
-    ExpectStruckAndEnded(plan, std::string(*trace));
+    ExpectInjectedAndEnded(plan, std::string(*trace));
     Compare(name, GetParam(), std::string(*trace));
     const auto after = target->Run(HarmlessPlan(), TraceLevel::kApi);
     ASSERT_TRUE(after.has_value()) << after.error();
@@ -151,7 +151,7 @@ std::string RunInWorld(const std::string& name, Transport transport) {
   return trace + ReadText(said);
 }
 
-// What a client sees: the lines of a trace without strikes and steps of others, with whole seconds.
+// What a client sees: the lines of a trace without injections and steps of others, with whole seconds.
 // Of the ending, which the command says in a world, only the kind.
 // With --until, a stall and a deadlock end alike.
 std::string SeenByClient(std::string_view trace) {
@@ -175,7 +175,7 @@ std::string SeenByClient(std::string_view trace) {
 }
 
 // libcmap 3.1.7 then reads old bytes of its stack, which differ in a world. So these traces are
-// compared only up to the strike.
+// compared only up to the injection.
 constexpr std::array<std::string_view, 2> kDependOnMemory = {"service.reply.duplicate",
                                                              "service.reply.truncate"};
 

@@ -48,7 +48,7 @@ TEST(InWorlds, EachPlanDecidesForItself) {
   EXPECT_EQ(TraceOf(*target, kBegin, TraceLevel::kHost), before);
 }
 
-TEST(InWorlds, FaultsStrikeAndTasksRun) {
+TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);

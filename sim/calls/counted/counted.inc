@@ -1,4 +1,4 @@
-// The calls of client code that are counted and struck by faults, and then are real: those of a
+// The calls of client code that are counted and subject to faults, and then are real: those of a
 // client beside a real service (live_client.h), and of a program in a world (world_client.h).
 //
 //   COUNTED(HOW, FUNCTION, (parameters), ...)
@@ -12,7 +12,7 @@
 //   Moves                        likewise, and a fault can lower the parameter `size`
 //   OnPath        directory, path   if that is a virtual path
 //   OnThreads                    always; it returns its error, and leaves errno alone
-//   InWorld       failed         only in a world; `failed` is the result if a fault strikes
+//   InWorld       failed         only in a world; `failed` is the result if a fault is injected
 //   ErrorInWorld                 only in a world; it returns its error
 //   Works                        never, but in a world it takes time: a program may call it again
 //                                and again until another thread has done something

@@ -27,13 +27,13 @@ inline constexpr size_t kNoLimit = SIZE_MAX;
 template <typename RealCall, typename Argument = int64_t>
 auto Counted(LibcCall id, RealCall real, const Argument* argument = nullptr) {
   if (!InClient()) return real(kNoLimit);
-  const Struck struck = CountRealCall(id);
+  const InjectedFaults injected = CountRealCall(id);
   decltype(real(kNoLimit)) result = 0;
-  if (struck.error != 0) {
-    errno = struck.error;
+  if (injected.error != 0) {
+    errno = injected.error;
     result = static_cast<decltype(result)>(-1);
-  } else if (!struck.end) {
-    result = real(struck.Most(kNoLimit));
+  } else if (!injected.end) {
+    result = real(injected.Most(kNoLimit));
   }
   if (InWorld()) {
     const auto told = static_cast<int64_t>(result);
@@ -65,8 +65,8 @@ int OnPath(LibcCall id, int directory, const char* path, RealCall real) {
 template <typename RealCall>
 int OnThreads(LibcCall id, RealCall real) {
   if (!InClient()) return real();
-  const int struck = CountRealCall(id).error;
-  const int error = struck != 0 ? struck : real();
+  const int injected = CountRealCall(id).error;
+  const int error = injected != 0 ? injected : real();
   if (InWorld()) NoteRealCall(id, kNoArgument, error);
   return error;
 }

@@ -41,7 +41,7 @@ void EnterRealClient() {
   SetClient(Caller::kClient);
 }
 
-Struck CountRealCall(LibcCall call, bool waits) {
+InjectedFaults CountRealCall(LibcCall call, bool waits) {
   if (g_world_client != nullptr) return CountInWorld(call);
   Injector* const injector = g_real_client.injector;
   if (injector == nullptr) return {};
@@ -59,13 +59,13 @@ Struck CountRealCall(LibcCall call, bool waits) {
   if (!armed) return {};
   const int before = errno;
   SetClient(Caller::kHarness);
-  const Struck struck = injector->Take(call, g_real_client.now());
-  g_real_client.jump_ns += struck.jump_ns;
-  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
+  const InjectedFaults injected = injector->Take(call, g_real_client.now());
+  g_real_client.jump_ns += injected.jump_ns;
+  if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
   SetClient(Caller::kClient);
-  if (struck.signal != 0 && !waits) RaiseReally(struck.signal);
+  if (injected.signal != 0 && !waits) RaiseReally(injected.signal);
   errno = before;
-  return struck;
+  return injected;
 }
 
 void RaiseReally(int signal) {

@@ -1,4 +1,4 @@
-// A client beside a real service. Its calls are counted and struck by faults, and then they are
+// A client beside a real service. Its calls are counted and subject to faults, and then they are
 // real (counted.inc).
 //
 //   SetRealClient({.injector = &injector, .now = &Now});      // once in a process
@@ -39,10 +39,10 @@ inline constexpr int64_t kRealCallsMax = 100'000;
 void SetRealClient(const RealClient& client);
 // Client code begins, or goes on after a callback.
 void EnterRealClient();
-// Counts a call of such a client, or of one in a world, and returns what strikes it. Delays, jumps
+// Counts a call of such a client, or of one in a world, and returns what hits it. Delays, jumps
 // of the clock and signals have already happened when this returns. With `waits`, the caller raises
 // the signal itself during its wait.
-[[nodiscard]] Struck CountRealCall(LibcCall call, bool waits = false);
+[[nodiscard]] InjectedFaults CountRealCall(LibcCall call, bool waits = false);
 // These two make the first receive after a request wait a while for the reply, as on the virtual
 // host. Otherwise the speed of the processors would decide how often the client polls, and so which
 // call is the nth. They act only if the plan has faults.

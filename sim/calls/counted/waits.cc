@@ -46,13 +46,13 @@ int WaitForSignal(int signal, Wait wait) {
 
 // Beside a real service poll uses ppoll too, so that a fault's signal can come during the wait.
 int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, const sigset_t* mask) {
-  const Struck struck = CountRealCall(id, true);
+  const InjectedFaults injected = CountRealCall(id, true);
   const auto wait = [&](const sigset_t* meanwhile) {
-    if (struck.error != 0) {
-      errno = struck.error;
+    if (injected.error != 0) {
+      errno = injected.error;
       return -1;
     }
-    if (struck.ready) return struck.Pretend(fds);
+    if (injected.ready) return injected.Pretend(fds);
     if (InWorld() && id == LibcCall::poll && meanwhile == nullptr) {
       const int timeout_ms =
           timeout == nullptr ? -1 : static_cast<int>(ToNanos(*timeout) / kMillisecond);
@@ -61,7 +61,7 @@ int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, con
     const auto poll = [&] { return Real().ppoll(fds.data(), fds.size(), timeout, meanwhile); };
     return timeout == nullptr ? poll() : WaitEndably(0, poll);
   };
-  const int ready = struck.signal == 0 ? wait(mask) : WaitForSignal(struck.signal, wait);
+  const int ready = injected.signal == 0 ? wait(mask) : WaitForSignal(injected.signal, wait);
   if (InWorld()) TracePoll(WorldLine(id), fds, TimeoutOf(timeout), ready < 0 ? -errno : ready);
   return ready;
 }
@@ -70,11 +70,11 @@ template <typename RealCall>
 int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeout_ns,
                  RealCall real) {
   if (!InWorld()) return Counted(id, real);
-  const Struck struck = CountRealCall(id);
-  if (struck.error != 0) errno = struck.error;
-  const int result = struck.error != 0 ? -1
-                     : struck.ready    ? PretendWatched(fd, events, most, struck.revents)
-                                       : real(0);
+  const InjectedFaults injected = CountRealCall(id);
+  if (injected.error != 0) errno = injected.error;
+  const int result = injected.error != 0 ? -1
+                     : injected.ready    ? PretendWatched(fd, events, most, injected.revents)
+                                         : real(0);
   const int told = result < 0 ? -errno : result;
   TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
   return result;

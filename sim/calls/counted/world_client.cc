@@ -69,11 +69,11 @@ void EndCall() {
   Thread& me = RunningThread();
   me.libc_call = 0;
   const WorldClient& client = *g_world_client;
-  if (TheProgram().unnoted_strikes > 0 && client.note_strikes != nullptr &&
+  if (TheProgram().unnoted_injections > 0 && client.note_injections != nullptr &&
       client.program.is_client && me.of_program) {
     const AsHarness harness;
     const int error = errno;
-    client.note_strikes();
+    client.note_injections();
     errno = error;
   }
   const int signal = std::exchange(me.raises, 0);
@@ -111,20 +111,20 @@ void CountWork(LibcCall call) {
   me.libc_call = static_cast<int>(call) + 1;
 }
 
-// What strikes the call that `counts` has counted last.
-void Strike(Injector& injector, const CallCounts& counts, LibcCall call, Struck& all) {
+// What hits the call that `counts` has counted last.
+void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
   g_world_client->trace.Follow();
-  const Struck struck = injector.Take(call, TheClock().now - TheInit().program_start);
-  if (all.error == 0) all.error = struck.error;
-  if (struck.most >= 0) all.most = struck.most;
-  all.end = all.end || struck.end;
-  if (struck.ready) all.revents = struck.revents;
-  all.ready = all.ready || struck.ready;
-  all.delay_ns += struck.delay_ns;
-  TheClock().jumped += struck.jump_ns;
-  if (struck.signal != 0) all.signal = struck.signal;
+  const InjectedFaults injected = injector.Take(call, TheClock().now - TheInit().program_start);
+  if (all.error == 0) all.error = injected.error;
+  if (injected.most >= 0) all.most = injected.most;
+  all.end = all.end || injected.end;
+  if (injected.ready) all.revents = injected.revents;
+  all.ready = all.ready || injected.ready;
+  all.delay_ns += injected.delay_ns;
+  TheClock().jumped += injected.jump_ns;
+  if (injected.signal != 0) all.signal = injected.signal;
 }
 
 void FollowFaults(WorldClient& client) {
@@ -211,7 +211,7 @@ void WorkInWorld() {
   if (InWorld()) PayCall();
 }
 
-Struck CountInWorld(LibcCall call) {
+InjectedFaults CountInWorld(LibcCall call) {
   WorldClient& client = *g_world_client;
   ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);
@@ -230,15 +230,15 @@ Struck CountInWorld(LibcCall call) {
     line->Word("nth").Field(LibcCallName(call), counts[index]).End();
   }
   if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
-  Struck struck;
-  if (first) Strike(client.of_first, state.counts, call, struck);
-  Strike(client.of_program, client.program.counts, call, struck);
-  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
-  const int signal = std::exchange(struck.signal, 0);
+  InjectedFaults injected;
+  if (first) Inject(client.of_first, state.counts, call, injected);
+  Inject(client.of_program, client.program.counts, call, injected);
+  if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
+  const int signal = std::exchange(injected.signal, 0);
   if (!Allocates(call)) RunningThread().raises = signal;
   SetClient(Caller::kClient);
   errno = before;
-  return struck;
+  return injected;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {

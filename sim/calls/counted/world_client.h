@@ -1,5 +1,5 @@
 // A program in a world. Like those of a client beside a real service, its calls
-// are counted and struck by faults, and then they are real. But the same calls count as on
+// are counted and subject to faults, and then they are real. But the same calls count as on
 // the virtual host, and the trace shows them.
 //
 //   g_world_client = new WorldClient{...};      // once in a process
@@ -50,7 +50,7 @@ struct WorldClient {
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
   uint64_t outputs = 0;                    // cmapsim_outputs at the last call
-  void (*note_strikes)() = nullptr;        // ProgramState::unnoted_strikes
+  void (*note_injections)() = nullptr;     // ProgramState::unnoted_injections
   void (*note_place)(LibcCall) = nullptr;  // is called for each call that is counted
   void (*before_connecting)() = nullptr;   // is called once
 };
@@ -109,9 +109,9 @@ void NoteUnlock(pthread_spinlock_t* lock);
 
 // A call that no fault counts. It takes time too, and may end the turn (sim/kernel/work.h).
 void WorkInWorld();
-// Before a call: counts it, and returns what strikes it. Delays, jumps of the clock and signals are
+// Before a call: counts it, and returns what hits it. Delays, jumps of the clock and signals are
 // taken care of.
-[[nodiscard]] Struck CountInWorld(LibcCall call);
+[[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
 
 inline constexpr const int64_t* kNoArgument = nullptr;
 

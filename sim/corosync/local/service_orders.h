@@ -1,5 +1,5 @@
 // Memory that a live worker shares with the shim in its daemon (service_shim.h). The worker writes
-// the plan's faults of the service into it; the shim writes down which faults struck.
+// the plan's faults of the service into it; the shim writes down which faults were injected.
 //
 //   ServiceOrders& orders = *daemon.orders();
 //   orders.Give(plan);                       // before the client starts

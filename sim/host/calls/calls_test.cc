@@ -69,7 +69,7 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
   EXPECT_GT(others, 40);
 }
 
-// Otherwise a fault of that call would not strike, and the plan would not move into a world.
+// Otherwise a fault of that call would not be injected, and the plan would not move into a world.
 TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
 #define COUNTED(how, name, ...) EXPECT_NE(ClassifyImport(#name), ImportClass::kUnknown) << #name;
 #include "sim/calls/counted/counted.inc"

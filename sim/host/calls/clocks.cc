@@ -63,7 +63,7 @@ unsigned sleep(unsigned duration_s) {
   HostCall call(LibcCall::sleep);
   timespec left = {duration_s, 0};
   const int64_t result =
-      call.UnlessStruck([&] { return Sleep(call, duration_s * kSecond, &left); });
+      call.UnlessInjected([&] { return Sleep(call, duration_s * kSecond, &left); });
   return call.Return(duration_s * kSecond, result) == 0 ? 0 : static_cast<unsigned>(left.tv_sec);
 }
 

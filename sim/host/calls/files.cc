@@ -146,7 +146,8 @@ dirent* readdir(DIR* stream) {
   if (directory == nullptr) g_host->NeedWorld();
   HostCall call(LibcCall::readdir);
   dirent* entry = nullptr;
-  const int64_t result = call.UnlessStruck([&] { return (entry = directory->Next()) != nullptr; });
+  const int64_t result =
+      call.UnlessInjected([&] { return (entry = directory->Next()) != nullptr; });
   if (TraceWriter* const line = call.host.lines().Line("readdir")) {
     line->Word(entry == nullptr ? "" : entry->d_name).Field("result", result).End();
   }
@@ -170,7 +171,7 @@ int close(int fd) {
     return Real().close(fd);
   }
   HostCall call(LibcCall::close);
-  const int failed = call.struck.error;
+  const int failed = call.injected.error;
   const int result = failed == EBADF ? 0 : call.host.descriptors().Close(fd);
   return static_cast<int>(call.Return(fd, failed != 0 ? -failed : result));
 }

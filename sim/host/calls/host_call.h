@@ -2,7 +2,7 @@
 // are a row of interposed.inc, and need none of this by hand.
 //
 //   HostCall call(LibcCall::close);                 // counts it; from here on the harness runs
-//   return call.Return(fd, call.UnlessStruck([&] { return call.host.descriptors().Close(fd); }));
+//   return call.Return(fd, call.UnlessInjected([&] { return call.host.descriptors().Close(fd); }));
 //
 // Results are as the kernel's: below 0 they are -errno. HostCall has no destructor on purpose: a
 // run may end inside the call, and longjmp skips destructors.
@@ -26,17 +26,17 @@ struct HostCall {
   VirtualHost& host = *g_host;
   const LibcCall id;
   const int client_errno = errno;
-  Struck struck;
+  InjectedFaults injected;
 
   explicit HostCall(LibcCall call) : id(call) {
     SetClient(Caller::kHarness);
-    host.OnCall(id, struck);
+    host.OnCall(id, injected);
   }
 
   // The result of a fault that replaces the call, or else that of `body`.
   template <typename Body>
-  [[nodiscard]] int64_t UnlessStruck(Body body) const {
-    return struck.error != 0 || struck.end ? -struck.error : static_cast<int64_t>(body());
+  [[nodiscard]] int64_t UnlessInjected(Body body) const {
+    return injected.error != 0 || injected.end ? -injected.error : static_cast<int64_t>(body());
   }
   // Returns to client code, with result and errno as the C library has them.
   int64_t Leave(int64_t result) const {  // NOLINT(modernize-use-nodiscard)
@@ -58,7 +58,7 @@ struct HostCall {
 template <typename Body>
 int64_t OnFile(LibcCall id, int fd, Body body) {
   HostCall call(id);
-  return call.Return(fd, call.UnlessStruck([&]() -> int64_t {
+  return call.Return(fd, call.UnlessInjected([&]() -> int64_t {
     VirtualFile* const file = call.host.descriptors().Find(fd);
     return file == nullptr ? -EBADF : body(call, *file);
   }));
@@ -87,7 +87,7 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 template <typename Body>
 int OnPath(LibcCall id, const VirtualPath& at, Body body) {
   HostCall call(id);
-  const int64_t result = call.UnlessStruck([&] {
+  const int64_t result = call.UnlessInjected([&] {
     const ShmEntry entry(call.host.service(), at);
     return entry.error() != 0 ? entry.error() : body(call, entry);
   });

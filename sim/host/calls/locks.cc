@@ -27,7 +27,7 @@ Nanos Deadline::On(VirtualHost& host) const {
 
 int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   const auto ready = [semaphore] { return ValueOf(semaphore) > 0; };
-  int result = -call.struck.error;
+  int result = -call.injected.error;
   if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
   if (result == 0 && !ready()) {
     const Woken woken = call.host.waits().Until(until.On(call.host), ready,

@@ -131,7 +131,7 @@ extern "C" {
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {
   if (!InClient()) return Real().mmap(address, size, protection, flags, fd, offset);
   HostCall call(LibcCall::mmap);
-  const int64_t result = call.UnlessStruck(
+  const int64_t result = call.UnlessInjected(
       [&] { return MapMemory(call.host, address, size, protection, flags, fd, offset); });
   TraceMapping(call.host.lines().Line("mmap"), fd, size, result < 0);
   return reinterpret_cast<void*>(call.Leave(result));  // MAP_FAILED is -1

@@ -28,7 +28,7 @@ ssize_t Persist(VirtualHost& host, ServiceSocket& socket, int flags, Nanos timeo
 // A call that a fault cuts short uses only its first part.
 ssize_t ReceiveParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts,
                      int flags) {
-  if (parts.size() == 1 || (call.struck.most >= 0 && !parts.empty())) {
+  if (parts.size() == 1 || (call.injected.most >= 0 && !parts.empty())) {
     return Receive(call, socket, parts[0].iov_base, parts[0].iov_len, flags);
   }
   std::string& bytes = call.host.tasks().current().gathered;
@@ -56,7 +56,7 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 }  // namespace
 
 ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t size, int flags) {
-  const std::string_view message(static_cast<const char*>(bytes), call.struck.Most(size));
+  const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
   return Persist(
       call.host, socket, flags, socket.options.send_timeout_ns, "write",
       [&] { return socket.Write(message); }, [&] { return socket.CanWrite(); });
@@ -74,7 +74,7 @@ ssize_t Receive(HostCall& call, ServiceSocket& socket, void* out, size_t size, i
   const bool peek = (flags & MSG_PEEK) != 0;
   const ssize_t result = Persist(
       call.host, socket, flags, socket.options.receive_timeout_ns, "recv",
-      [&] { return socket.Read(static_cast<char*>(out), call.struck.Most(size), peek); },
+      [&] { return socket.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
       [&] { return (socket.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
@@ -110,7 +110,7 @@ extern "C" {
 ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnSocket(LibcCall::read, fd, [&](HostCall& call, ServiceSocket& socket) {
-    return call.struck.Most(size) == 0 ? 0 : Receive(call, socket, out, size, 0);
+    return call.injected.Most(size) == 0 ? 0 : Receive(call, socket, out, size, 0);
   });
 }
 

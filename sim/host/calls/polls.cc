@@ -12,7 +12,7 @@ inline namespace host {
 namespace {
 
 int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
-  if (call.struck.ready) return call.struck.Pretend(fds);
+  if (call.injected.ready) return call.injected.Pretend(fds);
   return call.host.waits().WithMask(mask,
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
 }
@@ -24,8 +24,8 @@ int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos t
   if (file == nullptr) return -EBADF;
   auto* const epoll = file->As<Epoll>();
   if (epoll == nullptr || most <= 0) return -EINVAL;
-  if (call.struck.ready)
-    return epoll->Pretend(events, most, static_cast<uint16_t>(call.struck.revents));
+  if (call.injected.ready)
+    return epoll->Pretend(events, most, static_cast<uint16_t>(call.injected.revents));
   epoll->Hold();
   const auto ready = [&] { return epoll->Readiness() != 0; };
   const Woken woken = host.waits().WithMask(mask, [&] {
@@ -40,7 +40,7 @@ int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos t
 }  // namespace
 
 int Poll(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
-  const int failed = call.struck.ready ? 0 : call.struck.error;
+  const int failed = call.injected.ready ? 0 : call.injected.error;
   const int ready = failed != 0 ? -failed : AwaitAny(call, fds, timeout_ns, mask);
   TracePoll(call.host.lines().Line(LibcCallName(call.id)), fds, timeout_ns, ready);
   return ready;
@@ -99,7 +99,7 @@ int ControlEpoll(VirtualHost& host, VirtualFile& file, int operation, int fd, ep
 
 int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
                 const sigset_t* mask) {
-  const int failed = call.struck.error;
+  const int failed = call.injected.error;
   const int count = failed != 0 ? -failed : TakeFromEpoll(call, fd, events, most, timeout_ns, mask);
   TraceEpoll(call.host.lines().Line(LibcCallName(call.id)), fd, events, timeout_ns, count);
   return count;

@@ -39,7 +39,7 @@ extern "C" {
 pid_t fork() noexcept {
   if (!InClient()) return Real().fork();
   HostCall call(LibcCall::fork);
-  if (call.struck.error != 0) return static_cast<pid_t>(call.Return(0, -call.struck.error));
+  if (call.injected.error != 0) return static_cast<pid_t>(call.Return(0, -call.injected.error));
   if (TraceWriter* const line = call.host.lines().Line("fork")) line->End();
   NoteNearStack();
   const pid_t child = Real().fork();

@@ -21,10 +21,10 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     __VA_ARGS__;                     \
   }()
 // `traced` is taken first, because other tasks may run when the call begins.
-#define CMAPSIM_TRACED(name, traced, ...)                                           \
-  [&](int64_t argument) {                                                           \
-    HostCall call(counted_as::name);                                                \
-    return call.Return(argument, call.UnlessStruck([&] { return (__VA_ARGS__); })); \
+#define CMAPSIM_TRACED(name, traced, ...)                                             \
+  [&](int64_t argument) {                                                             \
+    HostCall call(counted_as::name);                                                  \
+    return call.Return(argument, call.UnlessInjected([&] { return (__VA_ARGS__); })); \
   }(static_cast<int64_t>(traced))
 
 #define CMAPSIM_AsClient(name, parameters, ...) \
@@ -44,10 +44,10 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 #define CMAPSIM_ChangesPath(name, parameters, directory, path, ...)    \
   CMAPSIM_IF(IsVirtualToChange(directory, path, at), name, parameters, \
              OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
-#define CMAPSIM_OnThreads(name, parameters, ...)                                        \
-  CMAPSIM_AsClient(name, parameters,                                                    \
-                   CMAPSIM_CALL(name, const int struck = call.struck.error;             \
-                                const int error = struck != 0 ? struck : (__VA_ARGS__); \
+#define CMAPSIM_OnThreads(name, parameters, ...)                                            \
+  CMAPSIM_AsClient(name, parameters,                                                        \
+                   CMAPSIM_CALL(name, const int injected = call.injected.error;             \
+                                const int error = injected != 0 ? injected : (__VA_ARGS__); \
                                 host.lines().Result(call.id, error); call.Leave(0); return error))
 #define CMAPSIM_OwnLine(name, parameters, ...) \
   CMAPSIM_AsClient(name, parameters, CMAPSIM_CALL(name, return call.Leave(__VA_ARGS__)))

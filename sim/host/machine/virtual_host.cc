@@ -180,13 +180,13 @@ bool VirtualHost::JoinTask(int32_t number) {
   return true;
 }
 
-void VirtualHost::Take(LibcCall call, Struck& struck) {
-  struck = injector_.Take(call, Now());
-  time_.JumpRealtime(struck.jump_ns);
-  if (struck.signal != 0) delivery_.RaiseHere(struck.signal);
-  if (struck.delay_ns <= 0) return;
-  time_.Expect(Now() + struck.delay_ns);
-  waits_.Sleep(Now() + struck.delay_ns, "delay");
+void VirtualHost::Take(LibcCall call, InjectedFaults& injected) {
+  injected = injector_.Take(call, Now());
+  time_.JumpRealtime(injected.jump_ns);
+  if (injected.signal != 0) delivery_.RaiseHere(injected.signal);
+  if (injected.delay_ns <= 0) return;
+  time_.Expect(Now() + injected.delay_ns);
+  waits_.Sleep(Now() + injected.delay_ns, "delay");
 }
 
 }  // namespace host

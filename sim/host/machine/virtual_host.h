@@ -75,11 +75,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
   // For the interposed calls -------------------------------------------------------------------
 
-  // Counts a call, lets what is due happen and says which faults strike. Every interposed call
+  // Counts a call, lets what is due happen and says which faults are injected. Every interposed call
   // begins with it, and ends with OnReturn.
-  void OnCall(LibcCall call, Struck& struck) {
+  void OnCall(LibcCall call, InjectedFaults& injected) {
     if (tasks_.several()) waits_.TakeTurns(injector_.calls() + 1);
-    if (injector_.Count(call)) Take(call, struck);
+    if (injector_.Count(call)) Take(call, injected);
     shared_->calls.store(++calls_, std::memory_order_relaxed);
     auto& [idle, still] = time_.calls();
     if (++idle > kIdleCallsMax || ++still > kStillCallsMax || trace_.full()) EndEndlessCalls();
@@ -120,7 +120,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
   void EndEndlessCalls();
-  void Take(LibcCall call, Struck& struck);
+  void Take(LibcCall call, InjectedFaults& injected);
   bool Happen(const Scheduler::Entry& event) override;
   void CarryOut(const Step& step);
 

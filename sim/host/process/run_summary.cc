@@ -35,14 +35,14 @@ void WriteCounts(VirtualHost& host) {
     AddKind(reached, i, injector.reached(static_cast<FaultKind>(i)));
   }
   reached.End();
-  TraceWriter& struck = *host.lines().Line("struck-at");
+  TraceWriter& injected = *host.lines().Line("struck-at");
   for (size_t i = 0; i < kLibcCallCount; ++i) {
-    AddCall(struck, i, injector.count_at_strike(static_cast<LibcCall>(i)));
+    AddCall(injected, i, injector.count_at_injection(static_cast<LibcCall>(i)));
   }
   for (size_t i = 0; i < kFaultKindCount; ++i) {
-    AddKind(struck, i, injector.reached_at_strike(static_cast<FaultKind>(i)));
+    AddKind(injected, i, injector.reached_at_injection(static_cast<FaultKind>(i)));
   }
-  struck.End();
+  injected.End();
 }
 
 void WriteLeft(VirtualHost& host) {

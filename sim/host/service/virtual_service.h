@@ -227,9 +227,9 @@ class VirtualService : private server::Endpoint::Below {
       connections_;  // the first connection_count_ are in use
   int connection_count_ = 0;
   bool any_closed_ = false;  // by its client, in this run
-  wire::StrikeFn strike_;
+  wire::InjectFn inject_;
   server::Endpoint::Counts counts_;
-  server::Endpoint endpoint_{*this, strike_, counts_};
+  server::Endpoint endpoint_{*this, inject_, counts_};
   bool full_ = false;  // an event or its byte has found no room
   std::vector<Scheduler::Entry> kept_;
   std::string reply_;

@@ -357,8 +357,8 @@ TEST_F(HostTasks, APlansScheduleSwitchesBeforeThatCall) {
   host_.Run(plan, [&] {
     host_->StartTask(1, [&] { g_told += "one "; });
     for (int call = 1; call <= 4; ++call) {
-      Struck struck;
-      host_->OnCall(LibcCall::poll, struck);
+      InjectedFaults injected;
+      host_->OnCall(LibcCall::poll, injected);
       g_told += std::to_string(call) + " ";
     }
   });

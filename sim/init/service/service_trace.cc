@@ -40,11 +40,11 @@ TraceWriter& ServiceTrace::Line(char mark) {
   return trace_.Begin(TheInit().program == 0 ? 0 : TheClock().now - TheInit().program_start, mark);
 }
 
-void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
+void ServiceTrace::OnInjection(size_t fault, int64_t nth) {
   if (fault >= faults_.size()) faults_ = FaultsOf(TheMemory()).faults;  // a guest may add some
   const std::string name = FaultName(faults_.at(fault));
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
-  if (ProgramState& state = TheProgram(); state.NoteStrike()) ++state.unnoted_strikes;
+  if (ProgramState& state = TheProgram(); state.NoteInjection()) ++state.unnoted_injections;
   OfferStop(StopReason::kFault, TheStops().last_of_program);
 }
 

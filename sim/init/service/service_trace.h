@@ -22,7 +22,7 @@ class ServiceTrace : public server::Surroundings {
  public:
   ServiceTrace(const Plan& plan, int input);
 
-  void OnStrike(size_t fault, int64_t nth) override;
+  void OnInjection(size_t fault, int64_t nth) override;
   void OnPoint(FaultKind kind, int64_t nth) override;
   void OnEvent() override;
   [[nodiscard]] const std::vector<Fault>* NewFaults() override;

@@ -89,14 +89,14 @@ struct ProgramState {
   Nanos worked;  // all time that work has taken: what clocks of processor time show
 
   // What faults count: the calls of the first process, whichever program it runs, and the points of
-  // the service. And both at the last strike.
+  // the service. And both at the last injection.
   CallCounts counts;
   PointCounts points;
-  CallCounts counts_at_strike;
-  PointCounts points_at_strike;
-  int strikes;
-  int unnoted_strikes;  // of the service: the client that goes on next notes where it is
-  int spinners;         // threads that wait for a spin lock
+  CallCounts counts_at_injection;
+  PointCounts points_at_injection;
+  int injections;
+  int unnoted_injections;  // of the service: the client that goes on next notes where it is
+  int spinners;            // threads that wait for a spin lock
   size_t programs;
   std::array<NamedProgram, kMostPrograms> named;
 
@@ -123,7 +123,7 @@ struct ProgramState {
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
 
   // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
-  //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault struck here
+  //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault was injected here
   //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
   //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
   //   handler SIGTERM                            it had a handler for this signal
@@ -133,12 +133,12 @@ struct ProgramState {
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
 
-  // Returns whether the notes want its call stack. A fault may strike at every call.
-  [[nodiscard]] bool NoteStrike() {
-    constexpr int kStrikesNoted = 4;
-    counts_at_strike = counts;
-    points_at_strike = points;
-    return strikes++ < kStrikesNoted;
+  // Returns whether the notes want its call stack. A fault may be injected at every call.
+  [[nodiscard]] bool NoteInjection() {
+    constexpr int kInjectionsNoted = 4;
+    counts_at_injection = counts;
+    points_at_injection = points;
+    return injections++ < kInjectionsNoted;
   }
   // Room for a note that the caller writes. Null: there is none.
   [[nodiscard]] char* TakeRoom(size_t size) {

@@ -53,7 +53,7 @@ std::string Advice(const Step& step, std::string_view result) {
 
 std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
   std::vector<std::string> notes;
-  for (const size_t i : NeverStruck(trace, plan.faults.size())) {
+  for (const size_t i : NeverInjected(trace, plan.faults.size())) {
     notes.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
                     ", never injected: the run did not reach it");
   }

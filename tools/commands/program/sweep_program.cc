@@ -100,7 +100,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   const auto go_on = [&](const SweepState& state) {
     screen.Update({.runs = state.done,
                    .total = state.total,
-                   .reached = std::to_string(state.struck) + " faults injected",
+                   .reached = std::to_string(state.injected) + " faults injected",
                    .findings = state.findings,
                    .last_new = state.last_new});
     return !common.limits.Stops();

@@ -45,17 +45,17 @@ plan 'steps: [{op: service, action: kill}, {op: service, action: start}]'
 run 0 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
 
-# The plan's faults strike the requests of children too.
+# The plan's faults hit the requests of children too.
 plan 'added_keys: [{key: test.a, value: "uint8:1"}]
 faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 2}]'
-struck=" \\* 0 service.reply.error nth=2\$"
+injected=" \\* 0 service.reply.error nth=2\$"
 for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -g test.a || echo none' \
   'exec corosync-cmapctl -g test.a'; do
   status=0
   [[ $script == exec* ]] && status=1
   run $status --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script"
   [[ $err != *'never injected'* ]] || fail "$last" "$err"
-  grep -q "$struck" "$work/trace" || fail "$last" 'the trace lacks the strike' "$(tail -5 "$work/trace")"
+  grep -q "$injected" "$work/trace" || fail "$last" 'the trace lacks the injection' "$(tail -5 "$work/trace")"
 done
 
 # --- everything else that processes share

@@ -73,7 +73,7 @@ printf 'cmapsim: 1\nsteps: [{op: reload, keys: [{key: totem.a, value: "binary:00
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (reload): corosync.conf cannot hold the value of totem.a'
 
-# --- faults of the service strike as in the simulated one
+# --- faults of the service are injected as in the simulated one
 
 printf 'cmapsim: 1\n%s\n' 'keys: [{key: test.a, value: "uint8:0"}]
 faults:
@@ -95,7 +95,7 @@ for service in --world --corosync; do
     sed 's/connection=[0-9]* //' >>"$work/seen$service"
   count=$((count + 1))
 done
-[[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults struck' "$(<"$work/seen--corosync")"
+[[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults hit' "$(<"$work/seen--corosync")"
 diff "$work/seen--world" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
 
 # And at the other services. What needs the ring is refused during a synchronisation.
@@ -109,7 +109,7 @@ run 0 --corosync --plan="$work/plan.yaml" --dump-keys -- sh -c \
 says 'CS_ERR_TRY_AGAIN'
 grep -q 'key: totem.cluster_name, value: string:"cmapsim"' "$work/out" || fail 'no keys' "$(<"$work/out")"
 
-# Faults of the host strike the program, and with `process` the daemon.
+# Faults of the host hit the program, and with `process` the daemon.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/plan.yaml"
 run 1 --corosync --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.version
 says 'Failed to initialize the cmap API'

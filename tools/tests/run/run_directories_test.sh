@@ -17,7 +17,7 @@ same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
 grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$directories" "$(tail -n 2 "$work/first")"
 [[ $(in_shm) == "$before" ]] || fail "$directories" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
 
-# Each call of the program fails once. The fault must strike, and two runs must be the same.
+# Each call of the program fails once. The fault must be injected, and two runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')
 for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlink open stat; do
   grep -qx "$call" <<<"$calls" || fail "$directories" "does not call $call"
@@ -25,7 +25,7 @@ for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlin
   for trace in call again; do
     "$cmapsim" run --trace="$work/$trace" --plan="$work/call.yaml" -- $directories >"$work/out" 2>"$work/err" </dev/null
   done
-  grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault did not strike'
+  grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault did not hit'
   ! cmp -s "$work/native" "$work/out" || fail "$call" 'the program did not notice'
   same_files "two runs with host.$call.errno differ" "$work/call" "$work/again"
 done

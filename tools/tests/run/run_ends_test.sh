@@ -44,7 +44,7 @@ says 'cmapsim: exit 7 after '
 says 'in an exit handler or destructor'
 run 1 -- $ends return
 [[ $err != *'in an exit handler'* ]] || fail "$last" "$err"
-# Faults strike there too.
+# Faults are injected there too.
 printf 'cmapsim: 1\nfaults: [{fault: host.pthread_create.errno, errno: EAGAIN, nth: 1}]\n' >"$work/fault.yaml"
 run 0 --plan="$work/fault.yaml" -- $ends threads
 prints 'no thread'

@@ -54,7 +54,7 @@ says 'cmapsim: deadlock poll'
 says '{op: input}'
 run 0 --plan=$plans/poll-interrupted.yaml --trace="$work/trace" -- corosync-cmapctl -t test.a
 says 'poll: Interrupted system call'
-grep -q ' \* 0 host.poll.errno nth=5$' "$work/trace" || fail "$last" "the fault did not strike"
+grep -q ' \* 0 host.poll.errno nth=5$' "$work/trace" || fail "$last" "the fault did not hit"
 
 # --- threads, in many orders; each order gives the same trace twice
 threads=fixtures/programs/threads
@@ -77,15 +77,15 @@ waiting=fixtures/programs/waiting
 "$waiting" >"$work/native" || fail "$waiting" "exit status $?"
 twice 0 -- $waiting
 same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
-# Faults strike calls with which programs wait.
+# Faults hit calls with which programs wait.
 printf 'cmapsim: 1\nfaults:\n  - {fault: host.epoll_wait.errno, errno: EINTR, nth: 3}\n  - {fault: host.eventfd.errno, errno: EMFILE, nth: 2}\n  - {fault: host.timerfd_settime.errno, errno: ECANCELED, nth: 1}\n' \
   >"$work/waiting.yaml"
 run 0 --plan="$work/waiting.yaml" --trace="$work/trace" -- $waiting
 prints 'timerfd_settime(timer, 0, &ticking, nullptr): ECANCELED'
-for struck in host.epoll_wait.errno host.eventfd.errno host.timerfd_settime.errno; do
-  grep -q " \* . $struck " "$work/trace" || fail "$last" "$struck did not strike"
+for injected in host.epoll_wait.errno host.eventfd.errno host.timerfd_settime.errno; do
+  grep -q " \* . $injected " "$work/trace" || fail "$last" "$injected did not hit"
 done
-# Each call of the program fails once. The fault must strike, the run must have an ending, and two
+# Each call of the program fails once. The fault must be injected, the run must have an ending, and two
 # runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')
 (($(wc -w <<<"$calls") >= 39)) || fail "$waiting" "makes too few calls:" "$calls"
@@ -98,7 +98,7 @@ for call in $calls; do
     status=$?
     ((status <= 1)) || fail "$waiting with host.$call.errno" "exit status $status" "$(<"$work/err")"
   done
-  grep -q " \* 0 host.$call.errno nth=$nth" "$work/first" || fail "$waiting" "host.$call.errno did not strike"
+  grep -q " \* 0 host.$call.errno nth=$nth" "$work/first" || fail "$waiting" "host.$call.errno did not hit"
   same_files "two runs with host.$call.errno differ" "$work/first" "$work/second"
 done
 printf 'cmapsim: 1\nfaults: [{fault: host.epoll_wait.ready, revents: [IN, HUP], nth: 1}]\n' >"$work/ready.yaml"

@@ -81,7 +81,7 @@ grep -Eq ' ! [0-9]+ handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unse
 run 2 --nth -- true
 says '--trace=PATH'
 run 0 --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
-# A fault can strike the call with such a number.
+# A fault can hit the call with such a number.
 nth=$(sed -n 's/.* | nth poll=//p' "$work/trace" | tail -n 1)
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR, nth: %s}]\n' "$nth" >"$work/poll.yaml"
 run 0 --strict --plan="$work/poll.yaml" -- corosync-cmapctl -g totem.version

@@ -53,7 +53,7 @@ for _ in 1 2; do
   sweep 0 'known: 1 finding' --baseline="$work/findings/set_unchecked_wrong" -- $wrong
 done
 
-# --- --again strikes only the fault of a finding
+# --- --again injects only the fault of a finding
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
 faults='*' sweep 1 '1 faults, 1 runs' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}

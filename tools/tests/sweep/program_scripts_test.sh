@@ -18,7 +18,7 @@ exporter.py wrong answer
 token_timeout.py wrong answer
 END
 
-# --- faults of the host strike children, and the printed commands repeat the finding
+# --- faults of the host hit children, and the printed commands repeat the finding
 search 1 'with host.socket.errno EMFILE in corosync-cmapctl' sweep --plan=$scripts/cluster.yaml \
   --faults='host.socket.errno EMFILE*' -- $scripts/fence_agent.sh wrong
 finding=$(echo "$work"/findings/fence_agent.sh/*EMFILE*)

@@ -103,7 +103,7 @@ class RealClock final : public CaseClock {
   }
 
   // With faults each call waits for the service, as on the virtual host. Otherwise the number of
-  // calls would depend on timing, and faults that strike the nth call would strike at other places.
+  // calls would depend on timing, and faults that hit the nth call would are injected at other places.
   std::unique_ptr<LiveEnvironment> EnvironmentFor(const Plan& plan,
                                                   const LiveEnvironment::Parts& parts) override {
     case_.state.proc_id = OwnProcId();
