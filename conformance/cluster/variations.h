@@ -1,4 +1,4 @@
-// Plans for searches: fixed ones, drawn ones, those that inject a fault at each moment, and smaller ones.
+// Plans for searches: fixed ones, generated ones, those that inject a fault at each moment, and smaller ones.
 #pragma once
 
 #include <cstdint>
@@ -13,38 +13,38 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The plans of fixtures/clusters that `check --cluster` runs before it draws others.
+// The plans of fixtures/clusters that `check --cluster` runs before it generates others.
 extern const EmbeddedTexts kCheckedClusters;
 
 // So many runs of one plan begin alike (runner/common_start.h). The next ones begin otherwise,
 // since defects may show while a cluster forms.
 inline constexpr int64_t kRunsOfOneStart = 8;
 
-struct DrawOptions {
+struct GeneratorOptions {
   bool has_udpu = true;       // the builds have that transport
   bool has_other = false;     // there is a second build
   bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
-  // The user's plan, after whose steps the drawn ones come. Nothing: the cluster is drawn, too.
+  // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated, too.
   std::optional<ClusterPlan> base = {};
   Timing timing = {};  // of `base`
   int rings = 1;
   uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
-  std::vector<Verb> left_out = {};  // of kDrawnFaults, with `base`
+  std::vector<Verb> left_out = {};  // of kGeneratedFaults, with `base`
 };
 
 // The kinds of faults that follow the user's steps.
-inline constexpr Verb kDrawnFaults[] = {
+inline constexpr Verb kGeneratedFaults[] = {
     Verb::kCut,         Verb::kLatency, Verb::kJitter, Verb::kLoss,  Verb::kMtu,
     Verb::kRate,        Verb::kDown,    Verb::kKill,   Verb::kStop,  Verb::kKillCorosync,
     Verb::kKillProgram, Verb::kFreeze,  Verb::kPause,  Verb::kClock, Verb::kReload,
     Verb::kRejoin,      Verb::kFail};
 
 // The same seed and options give the same plan.
-[[nodiscard]] ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options);
+[[nodiscard]] ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options);
 
-// The last part of that for a drawn cluster: calls of cfg, cpg and votequorum among its steps, and
+// The last part of that for a generated cluster: calls of cfg, cpg and votequorum among its steps, and
 // perhaps a quorum device.
-void DrawCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
+void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 
 // The same steps in another cluster of this kind: they come at another moment against the token and
 // the monitors, another node starts first, and the date and the random numbers differ. The run 0

@@ -183,12 +183,12 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
 }
 
 // A finding is repeated from its text: that must be the plan that ran.
-TEST(DrawnClusters, AreTheirTextsAndHaveEveryFault) {
+TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
   std::set<Verb> verbs;
   std::string settings;
   int ordered = 0;
   for (uint64_t seed = 0; seed < 400; ++seed) {
-    const ClusterPlan plan = DrawClusterPlan(seed, {.has_other = seed % 2 == 0});
+    const ClusterPlan plan = GenerateClusterPlan(seed, {.has_other = seed % 2 == 0});
     ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
     const ClusterRules rules = RulesOf(plan, plan.corosync);
     EXPECT_TRUE(rules.must_merge);
@@ -213,20 +213,20 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryFault) {
   }
 }
 
-TEST(DrawnClusters, HaveACipherIfTheBuildNeedsOne) {
+TEST(GeneratedClusters, HaveACipherIfTheBuildNeedsOne) {
   for (uint64_t seed = 0; seed < 200; ++seed) {
-    const ClusterPlan plan = DrawClusterPlan(seed, {.has_udpu = false, .needs_cipher = true});
+    const ClusterPlan plan = GenerateClusterPlan(seed, {.has_udpu = false, .needs_cipher = true});
     EXPECT_EQ(plan.corosync.find("cipher: none"), std::string::npos) << seed;
   }
 }
 
-TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {
+TEST(GeneratedClusters, KeepTheUsersClusterAndSteps) {
   for (const std::string nodes : {"1", "3\nhosts: [h]\ntalk: none"}) {
     const ClusterPlan base =
         Parsed("cmapsim: 1\nnodes: " + nodes + "\nsteps: [{after: 9s, run: x}]");
     for (uint64_t seed = 0; seed < 100; ++seed) {
       const ClusterPlan plan =
-          DrawClusterPlan(seed, {.base = base, .timing = RulesOf(base, "").timing});
+          GenerateClusterPlan(seed, {.base = base, .timing = RulesOf(base, "").timing});
       EXPECT_EQ(plan.nodes, base.nodes);
       EXPECT_EQ(plan.steps.at(0), base.steps[0]);
       ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
@@ -234,17 +234,17 @@ TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {
   }
 }
 
-TEST(DrawnClusters, KeepTheUsersEndAndHaveOnlyTheChosenFaults) {
+TEST(GeneratedClusters, KeepTheUsersEndAndHaveOnlyTheChosenFaults) {
   const ClusterPlan base = Parsed("cmapsim: 1\nnodes: 3\nprograms: [x, y]\nuntil: 90s");
   for (const Verb chosen : {Verb::kKillCorosync, Verb::kKillProgram, Verb::kCut}) {
-    DrawOptions options = {.base = base, .timing = RulesOf(base, "").timing};
-    std::ranges::remove_copy(kDrawnFaults, std::back_inserter(options.left_out), chosen);
+    GeneratorOptions options = {.base = base, .timing = RulesOf(base, "").timing};
+    std::ranges::remove_copy(kGeneratedFaults, std::back_inserter(options.left_out), chosen);
     for (uint64_t seed = 0; seed < 30; ++seed) {
-      const ClusterPlan plan = DrawClusterPlan(seed, options);
+      const ClusterPlan plan = GenerateClusterPlan(seed, options);
       const std::string text = FormatClusterPlan(plan);
       ASSERT_EQ(Parsed(text), plan) << text;
       EXPECT_EQ(plan.until, base.until);
-      for (const Verb fault : kDrawnFaults)
+      for (const Verb fault : kGeneratedFaults)
         EXPECT_EQ(std::ranges::count(plan.steps, fault, &ClusterStep::verb) > 0, fault == chosen)
             << text;
     }

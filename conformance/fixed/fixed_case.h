@@ -1,4 +1,4 @@
-// Fixed cases are the same in every check. Their plans are written in files, not drawn.
+// Fixed cases are the same in every check. Their plans are written in files, not generated.
 //
 //   const FixedCase soname = {.clause = "undocumented.abi.soname", .property = "abi"};
 //   return is_driver ? soname.Skipped("no library is loaded") : soname.Saw("libcmap.so.4");
@@ -21,7 +21,7 @@
 namespace cmapsim {
 inline namespace fixed {
 
-// The note in reports about cases that were left out, fixed or drawn.
+// The note in reports about cases that were left out, fixed or generated.
 inline constexpr char kLeftOut[] =
     "left out, after others that crashed, hung, or cost a new daemon";
 

@@ -48,22 +48,23 @@ int SizeOfCase(int64_t index, int64_t count) {
   return static_cast<int>((index - whole) * rc::kNominalSize / (rest - 1));
 }
 
-Plan DrawCase(const Property& property, const GenerateOptions& options, uint64_t seed,
-              int64_t index, int64_t count) {
+Plan GenerateCase(const Property& property, const GenerateOptions& options, uint64_t seed,
+                  int64_t index, int64_t count) {
   const int size = ScaleOf(options) * SizeOfCase(index, count);
   return Written(property, options, {RandomOfCase(property, seed, index), size}, index).End();
 }
 
-rc::Shrinkable<Plan> DrawShrinkableCase(const Property& property, const GenerateOptions& options,
-                                        uint64_t seed, int64_t index, int64_t count) {
+rc::Shrinkable<Plan> GenerateShrinkableCase(const Property& property,
+                                            const GenerateOptions& options, uint64_t seed,
+                                            int64_t index, int64_t count) {
   const int size = ScaleOf(options) * SizeOfCase(index, count);
   const auto replay = [=, &property](const Numbers& numbers) {
     return Written(property, options, Choices(numbers, size), index);
   };
   const auto shrinks = [replay](const Numbers& numbers) { return replay(numbers).Shrinks(); };
-  const Numbers drawn =
+  const Numbers generated =
       Written(property, options, {RandomOfCase(property, seed, index), size}, index).numbers();
-  return rc::shrinkable::map(rc::shrinkable::shrinkRecur(drawn, shrinks),
+  return rc::shrinkable::map(rc::shrinkable::shrinkRecur(generated, shrinks),
                              [replay](const Numbers& numbers) { return replay(numbers).End(); });
 }
 
@@ -80,18 +81,18 @@ std::vector<int64_t> SpreadCases(int64_t total, size_t properties) {
 
 std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property*>& properties) {
   std::vector<int64_t> counts = SpreadCases(total, properties.size());
-  std::vector<size_t> drawn;
+  std::vector<size_t> generated;
   for (size_t i = 0; i < properties.size(); ++i) {
     if (properties[i]->table == 0) {
-      drawn.push_back(i);
+      generated.push_back(i);
     } else {
       counts[i] = CasesOf(*properties[i], counts[i]);
       total -= counts[i];
     }
   }
-  if (drawn.empty()) return counts;
-  const std::vector<int64_t> rest = SpreadCases(total, drawn.size());
-  for (size_t i = 0; i < drawn.size(); ++i) counts[drawn[i]] = rest[i];
+  if (generated.empty()) return counts;
+  const std::vector<int64_t> rest = SpreadCases(total, generated.size());
+  for (size_t i = 0; i < generated.size(); ++i) counts[generated[i]] = rest[i];
   return counts;
 }
 

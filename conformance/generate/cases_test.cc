@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace generate {
 namespace {
 
-// Writes a sleep of a drawn duration, and a list of further steps.
+// Writes a sleep of a generated duration, and a list of further steps.
 void Numbered(suite::Script& s) {
   s.Add(suite::Sleep(s.Any32()));
   s.Repeat(0, 100, [&] { s.Add(suite::FdGet()); });
@@ -22,7 +22,7 @@ Property Named(const std::string& name) {
 }
 
 Plan Case(const std::string& name, uint64_t seed, int64_t index) {
-  return DrawCase(Named(name), {}, seed, index, 100);
+  return GenerateCase(Named(name), {}, seed, index, 100);
 }
 
 TEST(Cases, AreTheSameForTheSameSeedPropertyAndNumber) {
@@ -30,20 +30,21 @@ TEST(Cases, AreTheSameForTheSameSeedPropertyAndNumber) {
 }
 
 TEST(Cases, DifferBySeedPropertyAndNumber) {
-  std::set<Nanos> drawn;
+  std::set<Nanos> generated;
   for (const uint64_t seed : {1u, 2u}) {
     for (const char* name : {"a", "b", "dispatch/one/a"}) {
-      for (int64_t i = 0; i < 50; ++i) drawn.insert(Case(name, seed, i).steps[0].duration_ns);
+      for (int64_t i = 0; i < 50; ++i) generated.insert(Case(name, seed, i).steps[0].duration_ns);
     }
   }
-  EXPECT_EQ(drawn.size(), 2u * 3 * 50);
+  EXPECT_EQ(generated.size(), 2u * 3 * 50);
 }
 
 TEST(Cases, AreLargerLive) {
   const auto longest_list = [](bool live) {
     size_t most = 0;
     for (uint64_t seed = 0; seed < 2000; ++seed) {
-      most = std::max(most, DrawCase(Named("a"), {.live = live}, seed, 50, 101).steps.size() - 1);
+      most =
+          std::max(most, GenerateCase(Named("a"), {.live = live}, seed, 50, 101).steps.size() - 1);
     }
     return most;
   };
@@ -52,11 +53,11 @@ TEST(Cases, AreLargerLive) {
 }
 
 // Otherwise shrinking would begin with another plan than the one that failed.
-TEST(Cases, AreTheSameWhenTheyAreDrawnForShrinking) {
+TEST(Cases, AreTheSameWhenTheyAreGeneratedForShrinking) {
   for (const Property& property : AllProperties()) {
     for (const bool live : {false, true}) {
-      EXPECT_TRUE(DrawShrinkableCase(property, {.live = live}, 1, 2, 4).value() ==
-                  DrawCase(property, {.live = live}, 1, 2, 4))
+      EXPECT_TRUE(GenerateShrinkableCase(property, {.live = live}, 1, 2, 4).value() ==
+                  GenerateCase(property, {.live = live}, 1, 2, 4))
           << property.name;
     }
   }
@@ -89,11 +90,11 @@ TEST(Cases, AreSpreadEvenlyAndCompletely) {
 }
 
 TEST(Cases, OfAFixedTableRunOnceAndLeaveTheRestToOthers) {
-  Property drawn;
+  Property generated;
   Property table;
   table.table = 2;
-  EXPECT_EQ(SpreadCases(102, {&drawn, &table, &drawn}), (std::vector<int64_t>{50, 2, 50}));
-  EXPECT_EQ(SpreadCases(3, {&drawn, &table, &drawn}), (std::vector<int64_t>{1, 1, 1}));
+  EXPECT_EQ(SpreadCases(102, {&generated, &table, &generated}), (std::vector<int64_t>{50, 2, 50}));
+  EXPECT_EQ(SpreadCases(3, {&generated, &table, &generated}), (std::vector<int64_t>{1, 1, 1}));
   EXPECT_EQ(SpreadCases(100, {&table}), (std::vector<int64_t>{2}));
 }
 

@@ -1,14 +1,14 @@
-// The numbers that decide a case. A property draws them one by one while it writes its plan.
+// The numbers that decide a case. A property generates them one by one while it writes its plan.
 //
-//   Choices drawn(rc::Random(seed), size);
-//   drawn.Repeat(1, 20, [&] { Use(drawn.Below(5), "x"); });   // 1 to 20 times, a number below 5
-//   for (const Numbers& smaller : drawn.Shrinks()) {
+//   Choices generated(rc::Random(seed), size);
+//   generated.Repeat(1, 20, [&] { Use(generated.Below(5), "x"); });   // 1 to 20 times, a number below 5
+//   for (const Numbers& smaller : generated.Shrinks()) {
 //     Choices again(smaller, size);                            // the same code reads these now
 //   }
 //
 // Shrinking makes numbers smaller, so 0 must mean the simplest choice.
 //
-// Never draw in two arguments of one call, or on both sides of an operator such as +. Compilers
+// Never choose in two arguments of one call, or on both sides of an operator such as +. Compilers
 // evaluate them in different orders, and a seed must give the same plan with each compiler.
 #pragma once
 
@@ -28,7 +28,7 @@ using Numbers = std::vector<uint32_t>;
 
 class Choices {
  public:
-  // Draws random numbers. `size` is RapidCheck's size: lists grow with it.
+  // Generates random numbers. `size` is RapidCheck's size: lists grow with it.
   Choices(const rc::Random& random, int size) : random_(random), size_(size) {}
   // Reads these numbers. One that is missing or beyond its bound counts as 0.
   explicit Choices(Numbers given = {}, int size = 0) : given_(std::move(given)), size_(size) {}
@@ -53,7 +53,7 @@ class Choices {
     return from.begin()[Below(from.size())];
   }
 
-  // Draws a list: calls `item` several times, and returns how often. That is `least` with size 0,
+  // Generates a list: calls `item` several times, and returns how often. That is `least` with size 0,
   // up to `most` with RapidCheck's nominal size, and more with larger sizes.
   size_t Repeat(size_t least, size_t most, const std::function<void()>& item);
 

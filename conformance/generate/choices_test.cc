@@ -12,8 +12,8 @@ namespace {
 
 using Lists = std::vector<std::vector<uint32_t>>;
 
-// Draws one to five lists of up to six numbers.
-Lists DrawLists(Choices& choices) {
+// Generates one to five lists of up to six numbers.
+Lists GenerateLists(Choices& choices) {
   Lists lists;
   choices.Repeat(1, 5, [&] {
     lists.emplace_back();
@@ -28,9 +28,9 @@ uint64_t Sum(const Numbers& numbers) {
 
 TEST(Choices, AreAllThatTheirBoundsAllow) {
   Choices choices(rc::Random(1), 0);
-  std::set<int32_t> drawn;
-  for (int i = 0; i < 200; ++i) drawn.insert(choices.Between(-1, 2));
-  EXPECT_EQ(drawn, (std::set<int32_t>{-1, 0, 1, 2}));
+  std::set<int32_t> generated;
+  for (int i = 0; i < 200; ++i) generated.insert(choices.Between(-1, 2));
+  EXPECT_EQ(generated, (std::set<int32_t>{-1, 0, 1, 2}));
 }
 
 TEST(Choices, ListsGrowWithTheSizeBetweenTheirBounds) {
@@ -52,20 +52,20 @@ TEST(Choices, AreTheSimplestWhereGivenNumbersDoNotFit) {
 
 TEST(Choices, EveryShrinkIsSmallerAndCanBeReadAsItIs) {
   for (uint64_t seed = 0; seed < 50; ++seed) {
-    Choices drawn(rc::Random(seed), 100);
-    DrawLists(drawn);
-    for (const Numbers& smaller : drawn.Shrinks()) {
+    Choices generated(rc::Random(seed), 100);
+    GenerateLists(generated);
+    for (const Numbers& smaller : generated.Shrinks()) {
       Choices again(smaller, 100);
-      DrawLists(again);
+      GenerateLists(again);
       EXPECT_EQ(again.numbers(), smaller);
-      EXPECT_LT(Sum(smaller), Sum(drawn.numbers()));
+      EXPECT_LT(Sum(smaller), Sum(generated.numbers()));
     }
   }
 }
 
 TEST(Choices, ShrinkToTheSmallestThatStillFails) {
   const auto fails = [](Choices& choices) {
-    const Lists lists = DrawLists(choices);
+    const Lists lists = GenerateLists(choices);
     return std::any_of(lists.begin(), lists.end(), [](const auto& list) {
       return std::any_of(list.begin(), list.end(), [](uint32_t number) { return number >= 77; });
     });
@@ -80,7 +80,7 @@ TEST(Choices, ShrinkToTheSmallestThatStillFails) {
       shrinks = best.Shrinks();
     }
     Choices smallest(best.numbers(), 100);
-    EXPECT_EQ(DrawLists(smallest), Lists{{77}});
+    EXPECT_EQ(GenerateLists(smallest), Lists{{77}});
   }
 }
 

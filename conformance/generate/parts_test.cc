@@ -1,5 +1,5 @@
 // Runs the properties that are made for parts, on the machine's libcmap, simulated. Each plan that
-// they draw must meet every part of its clauses. Other properties do not count here.
+// they generate must meet every part of its clauses. Other properties do not count here.
 
 #include "conformance/judge/parts.h"
 
@@ -47,7 +47,7 @@ TEST_P(PartsReach, EachPlanMeetsEachPartOfItsPropertysClauses) {
     if (!property.name.starts_with("parts/") && !property.name.starts_with("statistics/")) continue;
     EXPECT_TRUE(property.live) << property.name;
     for (int64_t i = 0; i < kCases; ++i) {
-      const Plan plan = DrawCase(property, {.transport = GetParam()}, 1, i, kCases);
+      const Plan plan = GenerateCase(property, {.transport = GetParam()}, 1, i, kCases);
       const auto trace = target->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
       const auto ending = EndingOf(*trace);

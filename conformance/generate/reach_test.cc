@@ -28,7 +28,7 @@ struct Reached {
 Reached RunProperty(Target& target, const Property& property) {
   Reached reached;
   for (int64_t i = 0; i < CasesOf(property, kCases); ++i) {
-    const Plan plan = DrawCase(property, {.transport = target.info().transport}, 1, i, kCases);
+    const Plan plan = GenerateCase(property, {.transport = target.info().transport}, 1, i, kCases);
     const auto trace = target.Run(plan, TraceLevel::kHost);
     if (!trace) {
       ADD_FAILURE() << property.name << ": " << trace.error();

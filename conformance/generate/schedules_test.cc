@@ -60,7 +60,7 @@ TEST_P(SchedulesTest, EveryScheduleGivesTheSameTraceInTwoProcesses) {
   EXPECT_GT(digests.size(), 20U) << "schedules make no difference";
 }
 
-TEST_P(SchedulesTest, ADrawnScheduleAndItsSwitchesGiveTheSameApiTrace) {
+TEST_P(SchedulesTest, AGeneratedScheduleAndItsSwitchesGiveTheSameApiTrace) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto target = OpenForTest(GetParam());
   size_t switches = 0;

@@ -159,7 +159,7 @@ Step Script::StepFor(const Change& change, int32_t connection) {
 }
 
 Step Script::AnyChange(const ChangeBounds& bounds) {
-  // Braces fix the order of the draws.
+  // Braces fix the order of the random numbers.
   const Change change = {Below(bounds.keys), Below(bounds.kinds), Below(kTypeCount),
                          Below(bounds.sizes)};
   const bool peer = bounds.by ? bounds.by == Actor::kPeer : !OneIn(2);

@@ -1,4 +1,4 @@
-// Writes a plan step by step, and draws what it needs on the way (choices.h).
+// Writes a plan step by step, and generates what it needs on the way (choices.h).
 //
 //   void ManyPending(Script& s) {
 //     s.Begin();
@@ -53,7 +53,7 @@ struct Change {
   uint32_t size = 0;
 };
 
-// Which changes are drawn. A number says how many of the first choices are possible.
+// Which changes are generated. A number says how many of the first choices are possible.
 struct ChangeBounds {
   uint32_t keys = kKeyCount;
   uint32_t kinds = 6;
@@ -134,7 +134,7 @@ class Script : public Choices {
 
   // Opens the connection. For BLOCKING, also prepares an ending.
   void Begin();
-  // Draws what will end a dispatch BLOCKING: nothing, a kill of the service, or the callback of a
+  // Generates what will end a dispatch BLOCKING: nothing, a kill of the service, or the callback of a
   // separate tracker that finalizes the connection.
   void PrepareEnding();
   // Adds the prepared event or kill, once. Dispatch calls this if needed.
@@ -147,7 +147,7 @@ class Script : public Choices {
   // --- Tasks
 
   // The first task starts the tasks that get steps from `body`, takes the steps that it gets
-  // itself, and joins the others. How often they take turns is drawn.
+  // itself, and joins the others. How often they take turns is generated.
   void Together(const std::function<void()>& body);
   void AddTo(int32_t task, Step step);
 

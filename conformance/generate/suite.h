@@ -1,7 +1,7 @@
 // Properties write plans. There is one for every situation in which a target must keep a clause.
 //
 //   for (const Property& property : AllProperties())
-//     Plan plan = DrawCase(property, {.live = false}, seed, index, count);   // cases.h
+//     Plan plan = GenerateCase(property, {.live = false}, seed, index, count);   // cases.h
 //
 // A property writes whole plans (script.h): operations, keys, values, delays, faults and reactions
 // of callbacks. The judge judges their traces. A property lists the clauses that it must exercise;

@@ -22,7 +22,7 @@ std::vector<Plan> PlansOf(const Property& property, const GenerateOptions& optio
   count = static_cast<int>(CasesOf(property, count));
   std::vector<Plan> plans;
   plans.reserve(count);
-  for (int i = 0; i < count; ++i) plans.push_back(DrawCase(property, options, 1, i, count));
+  for (int i = 0; i < count; ++i) plans.push_back(GenerateCase(property, options, 1, i, count));
   return plans;
 }
 

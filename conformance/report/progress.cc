@@ -14,7 +14,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::milliseconds kBetweenDraws{100};
+constexpr std::chrono::milliseconds kBetweenUpdates{100};
 constexpr std::chrono::seconds kBetweenLines{30};
 // Work that takes less time prints no line.
 constexpr std::chrono::seconds kBeforeFirst{1};
@@ -28,30 +28,31 @@ void Progress::Begin(std::string what) {
   what_ = std::move(what);
   findings_ = 0;
   begin_ = Clock::now();
-  next_draw_ = terminal_ ? begin_ : begin_ + kBeforeFirst;
+  next_update_ = terminal_ ? begin_ : begin_ + kBeforeFirst;
 }
 
 void Progress::Update(int64_t done, int64_t total) {
   const Clock::time_point now = Clock::now();
-  if (now < next_draw_) return;
-  if (!terminal_ && next_draw_ == begin_ + kBeforeFirst) {
-    next_draw_ = now + kBetweenLines;
+  if (now < next_update_) return;
+  if (!terminal_ && next_update_ == begin_ + kBeforeFirst) {
+    next_update_ = now + kBetweenLines;
     return Say(what_ + " ...");
   }
-  next_draw_ = now + (terminal_ ? Clock::duration(kBetweenDraws) : Clock::duration(kBetweenLines));
+  next_update_ =
+      now + (terminal_ ? Clock::duration(kBetweenUpdates) : Clock::duration(kBetweenLines));
   const std::string line =
       ProgressLine({.done = done,
                     .total = total,
                     .findings = findings_,
                     .passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - begin_)});
   std::string text = what_ + ": " + line;
-  // A line that the terminal wraps cannot be drawn again.
+  // A line that the terminal wraps cannot be rendered again.
   const size_t width = TerminalWidth(fileno(out_));
   if (width > 0 && text.size() >= width)
     text.erase(std::min(text.rfind(',', width - 1), width - 1));
   std::fprintf(out_, "%s%s%s", terminal_ ? "\r\x1b[K" : "", text.c_str(), terminal_ ? "" : "\n");
   std::fflush(out_);
-  drawn_ = terminal_;
+  rendered_ = terminal_;
 }
 
 void Progress::SayFinding(const std::string& line) {
@@ -66,10 +67,10 @@ void Progress::Say(const std::string& line) {
 }
 
 void Progress::End() {
-  if (!drawn_) return;
+  if (!rendered_) return;
   std::fputs("\r\x1b[K", out_);
   std::fflush(out_);
-  drawn_ = false;
+  rendered_ = false;
 }
 
 std::string ProgressLine(const ProgressState& state) {

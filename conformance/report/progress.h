@@ -4,7 +4,7 @@
 //
 //   Progress progress(stderr);
 //   progress.Begin("libcmap, simulated, shm");
-//   progress.Update(1200, 10'000);        // may be called often: draws 10 times a second
+//   progress.Update(1200, 10'000);        // may be called often: renders 10 times a second
 //   progress.Say("finding: ...");
 //   progress.End();
 //
@@ -46,11 +46,11 @@ class Progress {
  private:
   std::FILE* out_;
   bool terminal_;
-  bool drawn_ = false;
+  bool rendered_ = false;
   std::string what_;
   int64_t findings_ = 0;
   std::chrono::steady_clock::time_point begin_;
-  std::chrono::steady_clock::time_point next_draw_;
+  std::chrono::steady_clock::time_point next_update_;
 };
 
 }  // namespace report

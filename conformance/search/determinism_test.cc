@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-#include "conformance/generate/draw_plan.h"
+#include "conformance/generate/fault_plan.h"
 #include "conformance/targets/simulated/test_support.h"
 #include "conformance/targets/worker_process.h"
 #include "sim/core/text.h"
@@ -41,7 +41,7 @@ void CountMet(std::string_view trace, std::map<std::string, int64_t>& met) {
   }
 }
 
-TEST(Determinism, DrawnPlansWithFaultsGiveTheSameTraceInTwoProcesses) {
+TEST(Determinism, GeneratedPlansWithFaultsGiveTheSameTraceInTwoProcesses) {
   CMAPSIM_NEEDS_LIBCMAP();
   WorkerOptions start;
   start.executable = kWorkerForTest;
@@ -60,7 +60,7 @@ TEST(Determinism, DrawnPlansWithFaultsGiveTheSameTraceInTwoProcesses) {
   for (const uint64_t end = seed + NumberOf("CMAPSIM_PLANS", 2000); seed < end;) {
     std::vector<std::pair<Plan, std::string>> batch;
     for (; seed < end && batch.size() < kBatch; ++seed) {
-      auto& [plan, trace] = batch.emplace_back(DrawFaultPlan(seed), "");
+      auto& [plan, trace] = batch.emplace_back(GenerateFaultPlan(seed), "");
       const auto run = (*first)->Run(plan, TraceLevel::kHost);
       ASSERT_TRUE(run) << run.error() << "\n" << FormatPlan(plan);
       trace = *run;

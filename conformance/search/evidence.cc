@@ -53,10 +53,10 @@ std::vector<Want> WantsOf(const std::vector<Lacking>& lacking, const std::vector
   return wants;
 }
 
-// Returns the job to draw from. Nothing: no job is meant to meet it. `drawn`: the cases of each job
-// that were drawn after the search.
+// Returns the job to take cases from. Nothing: no job is meant to meet it. `generated`: the cases of each job
+// that were generated after the search.
 std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& jobs,
-                             const std::vector<int64_t>& drawn) {
+                             const std::vector<int64_t>& generated) {
   std::optional<size_t> chosen;
   double best = 0;
   for (size_t i = 0; i < jobs.size(); ++i) {
@@ -64,9 +64,9 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
     if (job.property->table > 0) continue;  // it has no more cases
     const int64_t met = want.MetBy(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
-    const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + drawn[i], 1));
+    const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));
     const double rate = static_cast<double>(met) / run;
-    if (chosen && (rate < best || (rate == best && drawn[i] >= drawn[*chosen]))) continue;
+    if (chosen && (rate < best || (rate == best && generated[i] >= generated[*chosen]))) continue;
     chosen = i;
     best = rate;
   }
@@ -127,22 +127,22 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
                        const std::function<std::vector<Lacking>()>& lacking,
                        const std::function<ErrorOr<void>(std::vector<SearchJob>&)>& run,
                        const FindingFn& found) {
-  std::vector<int64_t> drawn(jobs.size());
+  std::vector<int64_t> generated(jobs.size());
   for (int64_t cases_run = 0;;) {
     const std::vector<Lacking> now = lacking();
     std::vector<SearchJob> round;
     std::vector<size_t> places;  // of the round's jobs in `jobs`
     for (const Want& want : WantsOf(now, jobs)) {
-      const std::optional<size_t> place = JobFor(want, jobs, drawn);
+      const std::optional<size_t> place = JobFor(want, jobs, generated);
       if (!place || most == 0 || !AddIfNew(*place, places)) continue;
       const SearchJob& job = jobs[*place];
       const int64_t count = std::min(batch, most);
       round.push_back({.property = job.property,
                        .cases = count,
-                       .begin = job.cases + drawn[*place],
+                       .begin = job.cases + generated[*place],
                        .spread = job.cases,
                        .tally = {}});
-      drawn[*place] += count;
+      generated[*place] += count;
       most -= count;
     }
     if (round.empty()) return cases_run;

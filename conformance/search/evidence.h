@@ -1,5 +1,5 @@
 // Decides how much evidence a clause needs before a report says "conforms". Finds clauses that have
-// less, and draws more cases for them, so that evidence does not depend on luck.
+// less, and generates more cases for them, so that evidence does not depend on luck.
 //
 //   auto lacking = [&] { return FindLacking(jobs, asked, info, /*live=*/false); };
 //   auto more = Steer(jobs, /*most=*/2000, /*batch=*/8, lacking, run, found);
@@ -42,10 +42,10 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
                                                bool live, const std::vector<FixedCase>& fixed = {},
                                                bool hopes = false);
 
-// Lets `run` search rounds of further cases, until nothing is lacking or `most` were drawn. Adds
+// Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated. Adds
 // their tallies to those of `jobs`, and returns the number of cases that ran.
 //
-// For each clause or part that lacks evidence, a round draws `batch` cases of the property that met
+// For each clause or part that lacks evidence, a round generates `batch` cases of the property that met
 // it most often. If no property met it, the properties that are meant to meet it take turns. The
 // clause or part that was met least comes first. A round depends only on the seed, the target and
 // all earlier cases, never on threads or on time.

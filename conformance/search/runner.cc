@@ -61,7 +61,7 @@ class CheckRun {
     report.claims_compatibility = options_.expectations->compatible;
     const Clock::time_point begin = Clock::now();
     Attempt([&] { return Search(properties); });
-    Attempt([&] { return DrawMore(); });
+    Attempt([&] { return GenerateMore(); });
     Attempt([&] { return Repeat(); });
     if (!problem_.empty()) CallUnrepeatedFlaky(jobs_);
     AnnounceRepeated();
@@ -125,18 +125,18 @@ class CheckRun {
     }
     if (info_.no_service_faults.empty() && info_.not_offered.empty()) return {};
     constexpr int64_t kLooks = 4;
-    const auto draw = [&](int64_t i, int64_t count) {
-      return DrawCase(property, options_.generate, options_.seed, i, count);
+    const auto generate = [&](int64_t i, int64_t count) {
+      return GenerateCase(property, options_.generate, options_.seed, i, count);
     };
-    // Properties that need a world draw their faults: one in three is of the service.
-    const int64_t draws = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
-    for (int64_t i = 0; i < draws; ++i) {
-      if (HasServiceFaults(draw(i, std::max(draws, kLooks)))) return info_.no_service_faults;
+    // Properties that need a world generate their faults: one in three is of the service.
+    const int64_t looks = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
+    for (int64_t i = 0; i < looks; ++i) {
+      if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;
     }
     // Perhaps only some cases of the property need the missing feature.
-    std::string why = WhyBeyond(draw(0, kLooks), info_.not_offered);
+    std::string why = WhyBeyond(generate(0, kLooks), info_.not_offered);
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
-      why = WhyBeyond(draw(i, kLooks), info_.not_offered);
+      why = WhyBeyond(generate(i, kLooks), info_.not_offered);
     }
     return why;
   }
@@ -205,7 +205,7 @@ class CheckRun {
   }
 
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
-  ErrorOr<void> DrawMore() {
+  ErrorOr<void> GenerateMore() {
     if (options_.steered_cases == 0 || !IsFirstShard() || IsBeyondHelp()) return {};
     // A wrong daemon withholds evidence, and more of it would not change the result.
     if (options_.generate.in_world && AnythingFails()) return {};
@@ -242,7 +242,7 @@ class CheckRun {
   [[nodiscard]] bool live() const { return options_.generate.live; }
   [[nodiscard]] bool real_time() const { return live() && !options_.generate.in_world; }
 
-  // Tells whether to stop drawing live cases: some were left out because they cost too much, and
+  // Tells whether to stop generating live cases: some were left out because they cost too much, and
   // there is a failure already. More cases would show nothing new.
   [[nodiscard]] bool IsBeyondHelp() const {
     const auto has_lost = [](const SearchJob& job) { return job.lost_daemons > 0; };
@@ -308,7 +308,7 @@ class CheckRun {
 
   void AnnounceFlaky(const SearchJob& job, std::string_view clause, const Failing& failing) {
     CaseFinding flaky(job.property->name, failing);
-    if (!Note(directory_.WriteDrawn(flaky, CaseOf(job, failing.case_index)))) return;
+    if (!Note(directory_.WriteGenerated(flaky, CaseOf(job, failing.case_index)))) return;
     Note(WriteBeside(flaky, ".trace", failing.trace));
     options_.say("flaky: " + info_.name + ": " + flaky.id + " by " + flaky.property + ", " +
                  std::string(kNotTheTargets) + ": " + flaky.path);
@@ -324,7 +324,7 @@ class CheckRun {
   }
 
   [[nodiscard]] Plan CaseOf(const SearchJob& job, int64_t index) const {
-    return DrawCase(*job.property, options_.generate, options_.seed, index, job.cases);
+    return GenerateCase(*job.property, options_.generate, options_.seed, index, job.cases);
   }
 
   [[nodiscard]] const char* ClockNote() const { return real_time() ? ", in real time" : ""; }
@@ -333,7 +333,7 @@ class CheckRun {
   // in many properties, so only the first few are announced, and the others are counted.
   void Announce(const SearchJob& job, std::string_view clause) {
     CaseFinding found(job.property->name, *job.tally.clauses().at(clause).first_failing);
-    const auto written = directory_.WriteDrawn(found, CaseOf(job, found.failing.case_index));
+    const auto written = directory_.WriteGenerated(found, CaseOf(job, found.failing.case_index));
     if (!written && unwritten_.empty()) unwritten_ = written.error();
     if (written && ++announced_[clause] > kPropertiesAnnounced) {
       ++unannounced_;
@@ -347,7 +347,7 @@ class CheckRun {
   void Announce(const FixedCase& fixed, Result& result) const {
     if (fixed.finding) {
       CaseFinding found(fixed.property, {0, *fixed.seen});
-      if (Note(directory_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
+      if (Note(directory_.WriteGenerated(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
       result.plan = found.path;
     }
     options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
@@ -385,10 +385,10 @@ class CheckRun {
       }
     }
     const Shrinking shrinking = {
-        .draw =
+        .generate =
             [this](const ToShrink& one) {
-              return DrawShrinkableCase(*one.job->property, options_.generate, options_.seed,
-                                        one.failing->case_index, one.job->cases);
+              return GenerateShrinkableCase(*one.job->property, options_.generate, options_.seed,
+                                            one.failing->case_index, one.job->cases);
             },
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen); },

@@ -12,7 +12,7 @@
 // A check has these phases:
 //   search      runs all cases on several threads. The findings depend on the seed alone; live runs
 //               depend on the daemon too.
-//   steering    draws more cases for clauses that lack evidence (evidence.h).
+//   steering    generates more cases for clauses that lack evidence (evidence.h).
 //   repeating   only in real time: runs failing cases again, alone (real_time/repeat.h).
 //   shrinking   makes each finding's plan small, within a time limit.
 //   reproducing runs the small plan once more.
@@ -49,7 +49,7 @@ struct RunnerOptions : CaseOptions {
   const Expectations* expectations = nullptr;
   int64_t cases = 10'000;  // spread over the properties
   // The maximum number of further cases, for clauses or parts that were seen too rarely
-  // (evidence.h). 0: exactly `cases` are run. With several shards only the first one draws them. It
+  // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates them. It
   // goes by its own evidence, because it does not know that of the others.
   int64_t steered_cases = 0;
   // The glob selects the clauses to report. The check runs the properties that exercise them, or

@@ -238,7 +238,7 @@ TEST_F(Steers, ReportLackingEvidenceIfNoMoreCasesAreAllowed) {
   EXPECT_LT(report.lacking[0].cases, kCasesWanted);
 }
 
-TEST_F(Steers, DrawMoreUntilThereIsEnoughAndReportTheRest) {
+TEST_F(Steers, GenerateMoreUntilThereIsEnoughAndReportTheRest) {
   options_.steered_cases = 3000;
   const TargetReport report = CheckRare();
   EXPECT_GE(PartSeen(report), kShownWanted);
@@ -252,7 +252,7 @@ TEST_F(Steers, DrawMoreUntilThereIsEnoughAndReportTheRest) {
       std::count(report.lacking[0].parts.begin(), report.lacking[0].parts.end(), "int8 least"), 0);
 }
 
-TEST_F(Steers, DrawTheSameForAnyNumberOfThreadsAndAnyTiming) {
+TEST_F(Steers, GenerateTheSameForAnyNumberOfThreadsAndAnyTiming) {
   options_.steered_cases = 400;
   const auto report_with = [this](int threads, bool jitter) {
     options_.threads = threads;
@@ -266,7 +266,7 @@ TEST_F(Steers, DrawTheSameForAnyNumberOfThreadsAndAnyTiming) {
 }
 
 // The genuine library also hangs in some cases.
-TEST_F(Steers, DrawMoreEvenIfSimulatedCasesWereLeftOut) {
+TEST_F(Steers, GenerateMoreEvenIfSimulatedCasesWereLeftOut) {
   options_.steered_cases = 400;
   behaviour_->ending = "hang";
   const TargetReport report = CheckRare();

@@ -75,7 +75,8 @@ class Searcher {
       const int64_t number = job.begin + i;
       const int64_t spread = job.spread == 0 ? job.cases : job.spread;
       if (options_.interrupted()) return Error(std::string(kInterrupted));
-      const Plan plan = DrawCase(*job.property, options_.generate, options_.seed, number, spread);
+      const Plan plan =
+          GenerateCase(*job.property, options_.generate, options_.seed, number, spread);
       const auto ran = RunCase(target, plan, level, options_, weighing_);
       const auto about_case = [&](const std::string& text) {
         return job.property->name + ", case " + std::to_string(number) + ": " + text;

@@ -82,7 +82,7 @@ struct Cause {
   int64_t cases = 0;  // cases in which it failed first
   int64_t of = 0;     // cases that judged it in this situation
   // From a result that fails as the clause mostly does: what was expected and seen, the
-  // plan that shows it, and the property that drew it.
+  // plan that shows it, and the property that generated it.
   std::string detail = {};
   std::string plan = {};
   std::string property = {};

@@ -77,7 +77,7 @@ TEST_F(InjectorTest, SaysInTheTraceWhichFaultWasInjectedAndWhen) {
   EXPECT_EQ(trace_.text(), "7 * 1 host.poll.errno nth=2\n");
 }
 
-TEST_F(InjectorTest, DrawsChancesFromTheSeedAndFromNothingElse) {
+TEST_F(InjectorTest, TakesChancesFromTheSeedAndFromNothingElse) {
   Add("host.poll.errno").number = EINTR;
   plan_.faults[0].one_in = 3;
   plan_.seed = 5;
@@ -87,7 +87,7 @@ TEST_F(InjectorTest, DrawsChancesFromTheSeedAndFromNothingElse) {
   EXPECT_NE(first.find('.'), std::string::npos);
   injector_.Begin(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 60), first);
-  // A second fault draws from a sequence of its own.
+  // A second fault has a random sequence of its own.
   Add("host.recv.errno").number = EINTR;
   plan_.faults[1].one_in = 2;
   injector_.Begin(plan_);

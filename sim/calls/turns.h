@@ -4,8 +4,8 @@
 //   turns.Begin(plan);
 //   if (const auto turn = turns.Before(call)) ...    // before interposed call number `call`
 //
-// A switch in the plan names its task. A switch that is drawn from the seed chooses one of the
-// tasks that can run. Chances are drawn only while there is more than one task.
+// A switch in the plan names its task. A switch that is generated from the seed chooses one of the
+// tasks that can run. Chances are generated only while there is more than one task.
 #pragma once
 
 #include <algorithm>
@@ -31,8 +31,8 @@ class Turns {
   }
 
   struct Turn {
-    int task = -1;      // gets the turn; -1: `draw` chooses
-    uint64_t draw = 0;  // chooses one of the tasks that can run
+    int task = -1;               // gets the turn; -1: `random_number` chooses
+    uint64_t random_number = 0;  // chooses one of the tasks that can run
   };
   [[nodiscard]] std::optional<Turn> Before(int64_t call) {
     if (next_ < switches_.size() && switches_[next_].at <= call) {

@@ -3,8 +3,8 @@
 //   Random r(seed);
 //   uint64_t n = r.Below(10);        // 0..9, unbiased
 //
-// Random choices are drawn into a plan before the run. During a run the virtual host draws numbers
-// only if client code asks for random ones. Nothing else in the project may draw any.
+// Random choices are generated into a plan before the run. During a run the virtual host generates numbers
+// only if client code asks for random ones. Nothing else in the project may generate any.
 #pragma once
 
 #include <cstdint>
@@ -29,8 +29,8 @@ class Random {
   uint64_t Below(uint64_t bound) {
     const uint64_t reject_below = (0 - bound) % bound;
     for (;;) {
-      const uint64_t draw = Next();
-      if (draw >= reject_below) return draw % bound;
+      const uint64_t random_number = Next();
+      if (random_number >= reject_below) return random_number % bound;
     }
   }
 

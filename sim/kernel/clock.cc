@@ -281,15 +281,15 @@ TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
   return before;
 }
 
-uint64_t Draw() {
-  return DrawFrom(Me().of_init ? TheScheduler().random_of_init : TheScheduler().random);
+uint64_t RandomNumber() {
+  return NextRandom(Me().of_init ? TheScheduler().random_of_init : TheScheduler().random);
 }
 
-uint64_t DrawFrom(uint64_t& state) {  // splitmix64
-  uint64_t drawn = (state += 0x9e3779b97f4a7c15);
-  drawn = (drawn ^ (drawn >> 30)) * 0xbf58476d1ce4e5b9;
-  drawn = (drawn ^ (drawn >> 27)) * 0x94d049bb133111eb;
-  return drawn ^ (drawn >> 31);
+uint64_t NextRandom(uint64_t& state) {  // splitmix64
+  uint64_t number = (state += 0x9e3779b97f4a7c15);
+  number = (number ^ (number >> 30)) * 0xbf58476d1ce4e5b9;
+  number = (number ^ (number >> 27)) * 0x94d049bb133111eb;
+  return number ^ (number >> 31);
 }
 
 uint64_t CopyVdso(const char* vdso, uint64_t copy) {

@@ -66,9 +66,9 @@ TimerSetting SetTimer(Timer timer, TimerSetting setting);
 // Completes what a signal tells, if a timer has sent it.
 void AddOverruns(siginfo_t& information);
 
-// A virtual draw: the same numbers in each run.
-[[nodiscard]] uint64_t Draw();
-[[nodiscard]] uint64_t DrawFrom(uint64_t& state);
+// A virtual random number: the same numbers in each run.
+[[nodiscard]] uint64_t RandomNumber();
+[[nodiscard]] uint64_t NextRandom(uint64_t& state);
 
 // The functions of the vDSO, which read clocks without a system call. Puts a copy of Linux's
 // at `copy` that calls ours, and returns its address, or 0 if there is none.

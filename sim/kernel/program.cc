@@ -29,7 +29,7 @@ constexpr uint64_t kVdso = kProgram - (uint64_t{1} << 20);
 constexpr uint64_t kStackEnd = 0x7ef000000000;
 constexpr uint64_t kStackSize = uint64_t{8} << 20;
 constexpr int kMostSegments = 32;
-// Linux draws these 16 bytes; the C library makes stack guards of them.
+// Linux generates these 16 bytes; the C library makes stack guards of them.
 constexpr std::array<uint64_t, 2> kRandomBytes = {0x5a17c3d2b4e69700, 0x1234567890abcdef};
 
 bool stops_at_main = false;

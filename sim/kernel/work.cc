@@ -52,7 +52,7 @@ void CountInSlice(long result) {
   if (me.of_init) ++scheduler.calls_at_move;
   if (policy.calls_per_slice == 0 || me.borrows || (me.of_init && result != -EAGAIN)) return;
   const bool may_be_preempted = scheduler.preemptions != 0 && !me.of_init;
-  if (may_be_preempted && Draw() % 1'000'000 < scheduler.preemptions) Wait(kNothing, now);
+  if (may_be_preempted && RandomNumber() % 1'000'000 < scheduler.preemptions) Wait(kNothing, now);
   if (++me.slice < policy.calls_per_slice) return;
   me.slice = 0;
   const Nanos busy = now - me.waited;

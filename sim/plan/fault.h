@@ -3,7 +3,7 @@
 // A fault is named layer.operation.effect. The operation can be a call of the C library, such as
 // `poll`. One of three fields says which occurrences of the operation the fault is injected: `nth`
 // (from 1 over the whole run; 0 = every one), `from` (that one and all after it), or `one_in` (each
-// one with a chance of 1 in that number, drawn from the plan's seed). Occurrences are counted in
+// one with a chance of 1 in that number, generated from the plan's seed). Occurrences are counted in
 // the order in which the run reaches them.
 //
 //   faults:

@@ -15,44 +15,44 @@ Gen<T> GenSmallOrAny() {
   return gen::oneOf(gen::cast<T>(gen::inRange(0, 20)), gen::arbitrary<T>());
 }
 
-// Each of these draws a value that the form can write.
+// Each of these generates a value that the form can write.
 
 template <typename T>
-T Draw(const form::Number<T>& form) {
+T Generate(const form::Number<T>& form) {
   return *gen::oneOf(gen::inRange(form.least, form.greatest), gen::just(form.greatest));
 }
-int32_t Draw(const form::Word& form) {
+int32_t Generate(const form::Word& form) {
   if (form.or_number) return *GenSmallOrAny<int32_t>();
   return form.first + *gen::inRange(0, static_cast<int32_t>(form.words.size()));
 }
-bool Draw(form::Truth) { return *gen::arbitrary<bool>(); }
-Nanos Draw(form::Duration) {
+bool Generate(form::Truth) { return *gen::arbitrary<bool>(); }
+Nanos Generate(form::Duration) {
   return *gen::oneOf(gen::just<Nanos>(0), gen::inRange<Nanos>(0, Nanos{1} << 62),
                      gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kDay; }),
                      gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kSecond; }));
 }
-Nanos Draw(form::Timeout) {
+Nanos Generate(form::Timeout) {
   return *gen::arbitrary<bool>() ? -1 : *gen::inRange<Nanos>(0, 0x80000000) * kMillisecond;
 }
-Nanos Draw(form::Jump) { return *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1); }
-std::string Draw(form::Key) { return *GenKey(); }
-std::string Draw(form::Name form) { return (*GenKey()).substr(0, form.longest); }
-int32_t Draw(form::TrackMask) { return *GenSmallOrAny<int32_t>(); }
-int32_t Draw(form::ErrorCode) { return *GenSmallOrAny<int32_t>(); }
-int32_t Draw(form::Revents) { return *gen::inRange(0, 64) & ~2; }  // POLLPRI has no name here
-int32_t Draw(form::Errno) {
+Nanos Generate(form::Jump) { return *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1); }
+std::string Generate(form::Key) { return *GenKey(); }
+std::string Generate(form::Name form) { return (*GenKey()).substr(0, form.longest); }
+int32_t Generate(form::TrackMask) { return *GenSmallOrAny<int32_t>(); }
+int32_t Generate(form::ErrorCode) { return *GenSmallOrAny<int32_t>(); }
+int32_t Generate(form::Revents) { return *gen::inRange(0, 64) & ~2; }  // POLLPRI has no name here
+int32_t Generate(form::Errno) {
   return *ParseErrno(ErrnoNames()[*gen::inRange<size_t>(0, ErrnoNames().size())]);
 }
 
-// Draws each member that it visits. Reactions nest up to `depth` deep.
-struct DrawMember {
+// Generates each member that it visits. Reactions nest up to `depth` deep.
+struct GenerateMember {
   template <typename T, typename Form>
   void operator()(T& member, const Form& form) const {
-    member = static_cast<T>(Draw(form));
+    member = static_cast<T>(Generate(form));
   }
   template <typename T, typename Form>
   void operator()(std::optional<T>& member, const Form& form) const {
-    if (*gen::arbitrary<bool>()) member = Draw(form);
+    if (*gen::arbitrary<bool>()) member = Generate(form);
   }
   void operator()(std::optional<Value>& value, form::Own) const {
     if (*gen::arbitrary<bool>()) value = *GenValue();
@@ -90,7 +90,7 @@ void GenStepField(StepField field, int depth, Step& step) {
     step.null_value_len = *gen::arbitrary<bool>();
     if (step.null_value_len || step.op != Op::kGet) return;
   }
-  VisitField(field, step, DrawMember{depth});
+  VisitField(field, step, GenerateMember{depth});
   if (field == StepField::kKey && !step.key && IsOtherStep(step)) step.key = *GenKey();
   if (field != StepField::kValue) return;
   if (!step.value && IsOtherStep(step)) step.value = *GenValue();
@@ -115,7 +115,7 @@ Gen<Fault> GenFault() {
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
       if (field == FaultField::kCall && *gen::arbitrary<bool>()) continue;  // it may be left out
-      if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, DrawMember());
+      if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, GenerateMember());
     }
     return fault;
   });

@@ -133,7 +133,7 @@ void CountCalls() {
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
-  // Each process draws other numbers for faults with a chance.
+  // Each process generates other numbers for faults with a chance.
   if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
   client.of_first.Begin(client.plan);

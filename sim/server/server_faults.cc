@@ -19,13 +19,13 @@ void ServerFaults::Added() {
   const size_t index = chances_.size();
   Random& chance = chances_.emplace_back(seed_ ^ Random(index + 1).Next());
   const auto one_in = static_cast<uint64_t>(faults_[index].fault.one_in);
-  for (int64_t i = 0; i < state_.draws[index]; ++i) static_cast<void>(chance.Below(one_in));
+  for (int64_t i = 0; i < state_.chances[index]; ++i) static_cast<void>(chance.Below(one_in));
 }
 
 bool ServerFaults::IsDue(size_t index, int64_t occurrence) {
   const ArmedFault& armed = faults_[index];
   if (armed.fault.one_in == 0) return InjectsAt(armed.fault, occurrence - armed.counted_before);
-  ++state_.draws[index];
+  ++state_.chances[index];
   return chances_[index].Below(static_cast<uint64_t>(armed.fault.one_in)) == 0;
 }
 

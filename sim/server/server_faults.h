@@ -33,7 +33,7 @@ struct LastingState {
   int64_t clients = 0;  // of the process that runs
   int64_t damaged = 0;  // beside a guest: connections whose client removed or cut a file of theirs
   std::array<int64_t, kMostFaults> injections{};  // by fault
-  std::array<int64_t, kMostFaults> draws{};       // by fault, of those with `one_in`
+  std::array<int64_t, kMostFaults> chances{};     // by fault, of those with `one_in`
 };
 
 struct ArmedFault {

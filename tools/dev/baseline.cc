@@ -2,7 +2,7 @@
 //
 //   baseline plans --output=FILE [--library=PATH] PLAN...
 //   baseline check --output=FILE [--library=PATH] [--expectations=FILE] [--clause=GLOB] [--seeds=N]
-//                  [--cases=N] [--drawn-alone]
+//                  [--cases=N] [--generated-alone]
 //
 // All lines are sorted, so two runs give the same bytes. Tabs separate the fields.
 
@@ -49,7 +49,7 @@ struct Options {
   std::string clause = "*";
   int64_t seeds = 5;
   int64_t cases = 300;
-  bool drawn_alone = false;
+  bool generated_alone = false;
   std::vector<std::string> plans;
 };
 
@@ -144,7 +144,7 @@ class Seen {
     ++runs_;
     traces_ = Sha256Hex(traces_ + Sha256Hex(trace));
     for (Observation seen : observations) {
-      // Drops the step, because in drawn plans it says nothing and would give each observation its
+      // Drops the step, because in generated plans it says nothing and would give each observation its
       // own line.
       seen.step = -1;
       ++counts_[ObservationText(seen, Weigh(seen, expectations_, build_))];
@@ -226,7 +226,7 @@ Written NoteChecks(const Options& options) {
       runner.findings_directory = scratch.path();
       runner.judge = std::bind_front(&Seen::Judge, &seen);
       // Fixed cases are the same for each seed, so they run only once.
-      if (seed == 1 && !options.drawn_alone) runner.fixed_cases = &RunFixedCases;
+      if (seed == 1 && !options.generated_alone) runner.fixed_cases = &RunFixedCases;
       runner.generate = {.transport = transport};
       runner.expectations = &*expectations;
       runner.open = [&] { return bench->OpenSimulated(transport); };
@@ -268,7 +268,7 @@ int Main(int argc, char** argv) {
   check.AddOption("--seeds", "N", options.seeds, "seeds 1 to this (5)").InRange(1, 1000);
   check.AddOption("--cases", "N", options.cases, "cases for each seed and transport (300)")
       .InRange(1, 1'000'000);
-  check.AddFlag("--drawn-alone", options.drawn_alone,
+  check.AddFlag("--generated-alone", options.generated_alone,
                 "leave out the cases that are written down: error codes, errnos of cmap_dispatch");
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
   const Written written = plans.parsed() ? NotePlans(options) : NoteChecks(options);

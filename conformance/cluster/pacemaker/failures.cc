@@ -75,8 +75,8 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
   return failures;
 }
 
-ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed,
-                              const std::vector<Verb>& left_out) {
+ClusterPlan WithGeneratedFailures(ClusterPlan plan, int rings, uint64_t seed,
+                                  const std::vector<Verb>& left_out) {
   Random random(seed);
   std::vector<ClusterStep> failures;
   for (const ClusterFailure& one : SingleFailures(plan, rings, {})) failures.push_back(one.step);

@@ -1,4 +1,4 @@
-// The failures that an administrator asks about: each alone, or several that are drawn.
+// The failures that an administrator asks about: each alone, or several that are generated.
 #pragma once
 
 #include <cstdint>
@@ -20,8 +20,8 @@ struct ClusterFailure {
                                                          const ResourceStates& placed);
 // Adds two to four of them to the plan's steps, or kills of corosync and of the plan's programs,
 // and repairs some.
-[[nodiscard]] ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed,
-                                            const std::vector<Verb>& left_out = {});
+[[nodiscard]] ClusterPlan WithGeneratedFailures(ClusterPlan plan, int rings, uint64_t seed,
+                                                const std::vector<Verb>& left_out = {});
 
 }  // namespace cluster
 }  // namespace cmapsim

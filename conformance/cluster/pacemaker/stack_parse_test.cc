@@ -26,7 +26,7 @@ std::string SbdOf(const ClusterPlan& plan, const std::string& name) {
 
 constexpr char kDevice[] = "corosync: {quorum.device: {model: net, net: {host: 10.1.1.1}}}\n";
 
-TEST(StackParse, ReadsWhatItWritesAlsoWithDrawnFailures) {
+TEST(StackParse, ReadsWhatItWritesAlsoWithGeneratedFailures) {
   const auto plan = Parse(std::string(kDevice) + R"(boot: never
 resources: {g: {runs_on: [], longest_outage: 3s}, vip: {agent: real}, sbd: {host: qnetd}}
 steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}])");
@@ -35,11 +35,11 @@ steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}]
   EXPECT_EQ(plan->FindResource("web")->longest_outage, 3 * kSecond);
   EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE"), "/dev/sdb;/dev/sdc");
   for (uint64_t seed = 0; seed < 50; ++seed) {
-    const ClusterPlan drawn = WithDrawnFailures(*plan, 1, seed);
-    EXPECT_GE(drawn.steps.size(), plan->steps.size() + 2);
-    const auto again = ParseClusterPlan(FormatClusterPlan(drawn), "p.yaml", {});
+    const ClusterPlan generated = WithGeneratedFailures(*plan, 1, seed);
+    EXPECT_GE(generated.steps.size(), plan->steps.size() + 2);
+    const auto again = ParseClusterPlan(FormatClusterPlan(generated), "p.yaml", {});
     ASSERT_TRUE(again) << again.error();
-    ASSERT_TRUE(*again == drawn) << FormatClusterPlan(drawn);
+    ASSERT_TRUE(*again == generated) << FormatClusterPlan(generated);
   }
 }
 

@@ -23,9 +23,10 @@ struct ClusterSearch {
   bool is_open_ended = false;  // any number of its runs is a complete search
   PlanSource source = {};      // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
-  std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
-  bool expects_known = false;                 // known defects do not count
-  std::optional<ClusterPlan> given = {};      // the user's plan, with which all others begin
+  std::vector<std::string> fixed_plans =
+      {};                                 // the names of the first plans, which are not generated
+  bool expects_known = false;             // known defects do not count
+  std::optional<ClusterPlan> given = {};  // the user's plan, with which all others begin
 };
 
 struct ClusterSearchSettings {

@@ -104,11 +104,12 @@ TEST_F(CommonStartTest, SeedsThatFormAlikeHaveOtherDelaysAfterwards) {
 }
 
 TEST_F(CommonStartTest, GeneratedStepsFollowOneStart) {
-  const DrawOptions options = {.base = PlanOf(std::string(kPair) + "steps: [{after: 2s, say: 1}]"),
-                               .timing = {kSecond, 2 * kSecond, 60 * kSecond}};
-  EXPECT_EQ(CommonPlace(DrawClusterPlan(1, options), DrawClusterPlan(3, options)), 1);
+  const GeneratorOptions options = {
+      .base = PlanOf(std::string(kPair) + "steps: [{after: 2s, say: 1}]"),
+      .timing = {kSecond, 2 * kSecond, 60 * kSecond}};
+  EXPECT_EQ(CommonPlace(GenerateClusterPlan(1, options), GenerateClusterPlan(3, options)), 1);
   for (uint64_t seed = 1; seed <= 4; ++seed) {
-    EXPECT_EQ(ExpectTheSame(DrawClusterPlan(seed, options), 1).start.place, 1);
+    EXPECT_EQ(ExpectTheSame(GenerateClusterPlan(seed, options), 1).start.place, 1);
   }
 }
 

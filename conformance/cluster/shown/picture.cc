@@ -99,8 +99,8 @@ class Picture {
     end_ = view.to > from_ ? std::min(view.to, end_) : end_ + (end_ - begin_) / 25;
   }
 
-  DrawnPicture Draw() {
-    DrawAxis();
+  RenderedPicture Render() {
+    RenderAxis();
     for (const ClusterEvent& event : trace_.events) Take(event);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       EndBand(node, end_);
@@ -110,7 +110,7 @@ class Picture {
       EndCoordinator(node, end_);
     }
     EndLinks(end_);
-    DrawResources();
+    RenderResources();
     return {
         fmt::format(R"(<figure><svg viewBox="0 0 {} {}" style="width: {}00%" role="img")"
                     " aria-label=\"A lane for each node\">\n{}{}{}</svg></figure>\n",
@@ -128,7 +128,7 @@ class Picture {
     Nanos coordinator_since = -1;
     Nanos off_since = -1;
     std::string off = {};  // why
-    // The band that is not drawn yet.
+    // The band that is not rendered yet.
     Nanos since = 0;
     std::string_view look = {};
     NodeSet shown = 0;
@@ -152,7 +152,7 @@ class Picture {
   }
   Lane& At(int node) { return lanes_[static_cast<size_t>(node)]; }
 
-  void DrawAxis() {
+  void RenderAxis() {
     const double bottom = Bottom();
     Nanos unit = kSecond;
     for (int i = 0; (end_ - from_) / zoom_ / unit > 14; ++i)
@@ -232,7 +232,7 @@ class Picture {
     links_since_ = at;
   }
 
-  void DrawResources() {
+  void RenderResources() {
     size_t row = 0;
     if (has_links_) below_ += Label(0, YOfRow(row++), kLeft - 6, "links");
     for (const auto& resource : resources_.all()) {
@@ -258,7 +258,7 @@ class Picture {
   }
 
   // Arrows that go down bend to the left, and the others to the right. So those of a race differ.
-  void DrawFence(const ClusterEvent& event) {
+  void RenderFence(const ClusterEvent& event) {
     const auto effect = event.As<ev::Fence>().effect;
     const int target = event.As<ev::Fence>().target;
     const bool fails = effect == FenceEffect::kFails;
@@ -290,7 +290,7 @@ class Picture {
   }
 
   void TakeOfStack(const ClusterEvent& event, Lane& lane) {
-    if (event.kind == EventKind::kFence) DrawFence(event);
+    if (event.kind == EventKind::kFence) RenderFence(event);
     if (event.kind == EventKind::kPower)
       lane.off = ": " + CauseOfPowerOff(trace_, event.As<ev::Power>());
     if (event.kind == EventKind::kKill && lane.off_since < 0) lane.off_since = event.at;
@@ -318,7 +318,7 @@ class Picture {
     }
   }
 
-  void DrawStep(const ClusterEvent& event, const ev::Step& step) {
+  void RenderStep(const ClusterEvent& event, const ev::Step& step) {
     const std::string text = step.verb + ": " + step.details;
     if (ChangesLinks(event)) {
       EndLinks(event.at);
@@ -344,7 +344,7 @@ class Picture {
                           left, row == 0 ? 24 : 11, Html(text), Html(shown));
   }
 
-  void DrawFinding(const ClusterEvent& event, const ev::Finding& finding) {
+  void RenderFinding(const ClusterEvent& event, const ev::Finding& finding) {
     const int node = event.node != kNoNode ? event.node : std::countr_zero(finding.nodes);
     const double y = Y(node < std::ssize(lanes_) ? node : 0);
     above_ +=
@@ -354,9 +354,9 @@ class Picture {
   }
 
   void Take(const ClusterEvent& event) {
-    if (const auto* step = event.If<ev::Step>()) DrawStep(event, *step);
+    if (const auto* step = event.If<ev::Step>()) RenderStep(event, *step);
     if (const auto* finding = event.If<ev::Finding>(); finding && event.at <= end_)
-      DrawFinding(event, *finding);
+      RenderFinding(event, *finding);
     if (const std::string sentence = story_.Take(trace_, event);
         !sentence.empty() && event.at >= begin_)
       course_ +=
@@ -430,8 +430,8 @@ std::string PageHead(std::string_view title) {
 
 std::string_view PictureKey() { return kKey; }
 
-DrawnPicture DrawPicture(const ClusterTrace& trace, const PictureView& view) {
-  return Picture(trace, view).Draw();
+RenderedPicture RenderPicture(const ClusterTrace& trace, const PictureView& view) {
+  return Picture(trace, view).Render();
 }
 
 std::string FormatRemarks(const ClusterTrace& trace) {
@@ -461,7 +461,7 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
     page += FormatRemarks(run.trace);
     if (const std::string away = FormatTimesAway(run.trace); !away.empty())
       page += "<p>" + Html(away) + "</p>\n";
-    const DrawnPicture picture = DrawPicture(run.trace);
+    const RenderedPicture picture = RenderPicture(run.trace);
     page += picture.figure + picture.events;
     std::vector<ClauseResult> results = ResultsOfClauses(run.trace, "*");
     // An older trace does not say which clauses were left out, so none is listed as held.

@@ -23,7 +23,7 @@ struct PictureView {
   Nanos to = 0;
   int zoom = 1;  // the picture is so many times as wide as the page
 };
-struct DrawnPicture {
+struct RenderedPicture {
   std::string figure;
   std::string events;  // the lists of the steps and of what has happened, in the whole run
 };
@@ -32,7 +32,8 @@ struct DrawnPicture {
 [[nodiscard]] std::string Html(std::string_view text);
 [[nodiscard]] std::string PageHead(std::string_view title);
 [[nodiscard]] std::string_view PictureKey();
-[[nodiscard]] DrawnPicture DrawPicture(const ClusterTrace& trace, const PictureView& view = {});
+[[nodiscard]] RenderedPicture RenderPicture(const ClusterTrace& trace,
+                                            const PictureView& view = {});
 // With the findings.
 [[nodiscard]] std::string FormatRemarks(const ClusterTrace& trace);
 

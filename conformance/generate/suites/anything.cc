@@ -1,4 +1,4 @@
-// Draws any sequence of operations on any number of connections. The service may be late, refuse
+// Generates any sequence of operations on any number of connections. The service may be late, refuse
 // clients, or die.
 
 #include <set>

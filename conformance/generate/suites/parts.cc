@@ -1,6 +1,6 @@
 // Each plan here tests all parts of a clause, such as each character at a place of a name, or each
 // pair of types. So no part depends on chance. Only the order, the client that changes keys, and
-// the values are drawn.
+// the values are generated.
 
 #include "conformance/generate/suites/registry.h"
 

@@ -13,7 +13,7 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-// How many kinds of calls AnyAct draws from.
+// How many kinds of calls AnyAct chooses from.
 constexpr uint32_t kSets = 1;
 constexpr uint32_t kRequests = 6;
 constexpr uint32_t kRequestsAndDispatches = 9;

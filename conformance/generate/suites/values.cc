@@ -192,8 +192,10 @@ void ReadOnly(Script& s) {
   s.Connect();
   s.TrackAll();
   s.Repeat(1, 10, [&] {
-    const std::string& drawn = s.AnyKey();
-    const std::string& key = drawn == "test.a" ? number.key : drawn == "test.b" ? text.key : drawn;
+    const std::string& generated = s.AnyKey();
+    const std::string& key = generated == "test.a"   ? number.key
+                             : generated == "test.b" ? text.key
+                                                     : generated;
     Step step = OnKey(s.Pick({Op::kSet, Op::kSet, Op::kDelete, Op::kDelete, Op::kInc, Op::kInc,
                               Op::kDec, Op::kGet}),
                       key);

@@ -10,7 +10,7 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"
-#include "conformance/programs/trials/draw_trial.h"
+#include "conformance/programs/trials/trial_generator.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -64,12 +64,12 @@ constexpr uint64_t kFreshOneIn = 4;
 
 // The data of one transport.
 struct Ground {
-  Ground(Baseline made, TrialDrawer of_it)
-      : baseline(std::move(made)), judge(baseline), drawer(std::move(of_it)) {}
+  Ground(Baseline made, TrialGenerator of_it)
+      : baseline(std::move(made)), judge(baseline), generator(std::move(of_it)) {}
 
   const Baseline baseline;
   RunJudge judge;
-  const TrialDrawer drawer;
+  const TrialGenerator generator;
 };
 
 struct Result {
@@ -91,10 +91,10 @@ class Fuzzer {
       if (auto made = MakeGround(transport); !made) return Error(made.error());
     }
     report_.baseline = grounds_.at(given_.transport).baseline;
-    std::vector<FuzzCase> round = DrawRound();
+    std::vector<FuzzCase> round = GenerateRound();
     do {
       RunRound(round);
-      round = DrawRound();
+      round = GenerateRound();
     } while (!round.empty() && report_.problem.empty() && !watch_.Enough(report_.state));
     static_cast<SortedCauses&>(report_) = SortOut(report_.share.causes);
     return std::move(report_);
@@ -117,12 +117,12 @@ class Fuzzer {
         .end_ns = baseline->run.end_ns,
         .calls = std::accumulate(counts->calls.begin(), counts->calls.end(), int64_t{0}),
         .threads = 1 + counts->calls[static_cast<size_t>(LibcCall::pthread_create)]};
-    TrialDrawer drawer(TrialsOf(*baseline, *counts, options_.unfair), quiet);
-    grounds_.try_emplace(transport, std::move(*baseline), std::move(drawer));
+    TrialGenerator generator(TrialsOf(*baseline, *counts, options_.unfair), quiet);
+    grounds_.try_emplace(transport, std::move(*baseline), std::move(generator));
     return {};
   }
 
-  std::vector<FuzzCase> DrawRound() {
+  std::vector<FuzzCase> GenerateRound() {
     std::vector<FuzzCase> round;
     const int64_t left = options_.runs == 0 ? kRound : options_.runs - report_.state.runs;
     // The given corpus comes first. It comes in rounds too, so that the bounds hold for it.
@@ -136,11 +136,11 @@ class Fuzzer {
       if (corpus_.empty() || random_.Below(kFreshOneIn) == 0) {
         const Transport transport =
             TransportFor(random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm);
-        round.push_back({grounds_.at(transport).drawer.Fresh(random_), transport});
+        round.push_back({grounds_.at(transport).generator.Fresh(random_), transport});
         continue;
       }
       FuzzCase next = corpus_[random_.Below(corpus_.size())];
-      next.trial = grounds_.at(next.transport).drawer.Mutated(std::move(next.trial), random_);
+      next.trial = grounds_.at(next.transport).generator.Mutated(std::move(next.trial), random_);
       round.push_back(std::move(next));
     }
     return round;

@@ -1,10 +1,10 @@
-// Finds combinations of faults, steps and switches that break a program. They are drawn from a
+// Finds combinations of faults, steps and switches that break a program. They are generated from a
 // seed, and changed if a run did something new.
 //
 //   const auto report = FuzzProgram(plan, runners, options, watch);
 //   report->causes;          // like those of a sweep
 //
-// Trials are drawn in rounds, and what a round found guides the next one. So the same seed and the
+// Trials are generated in rounds, and what a round found guides the next one. So the same seed and the
 // same corpus give the same runs, whatever the number of runners.
 #pragma once
 

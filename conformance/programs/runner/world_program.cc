@@ -197,7 +197,7 @@ bool WorldProgram::IsSample(const Begin& begin) {
 bool WorldProgram::FitsFunction(const Plan& plan) {
   // A new snapshot costs as much as several runs.
   constexpr int64_t kWorthwhile = 3;
-  // Fuzzing draws many plans that come only once.
+  // Fuzzing generates many plans that come only once.
   constexpr size_t kMostAsked = 1000;
   // Corosync reads its faults once.
   const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };

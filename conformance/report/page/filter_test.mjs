@@ -34,7 +34,7 @@ test('a mode is not taken for another that begins like it', () => {
   assert.equal(functionOf('undocumented.dispatch_errno'), 'undocumented');
 });
 
-test('a change is one of what the target does, not of which cases were drawn', () => {
+test('a change is one of what the target does, not of which cases were generated', () => {
   const change = (...cells) => changeOf({cells}, OLD_AND_NEW);
   assert.deepEqual(change(cell('pass'), cell('fail')), {from: 0, to: 1});
   assert.equal(change(cell('pass'), cell('not reached')), null);

@@ -131,18 +131,18 @@ export function diagramOf(lines, planText, operations) {
   for (const line of lines) {
     const event = parseLine(line);
     if (!event) continue;
-    let drawn;
+    let shown;
     if (event.mark === '*') {
       const at = event.word.startsWith('service.') ? SERVICE : 0;
-      drawn = {kind: 'fault', from: at, to: at, label: event.word, rest: event.rest};
+      shown = {kind: 'fault', from: at, to: at, label: event.word, rest: event.rest};
     } else if (event.mark === '=') {
-      drawn = {kind: 'ending', from: 0, to: 0, label: event.word, rest: event.rest};
+      shown = {kind: 'ending', from: 0, to: 0, label: event.word, rest: event.rest};
     } else if (event.mark === '@') {
-      drawn = ofOthers(event, steps, operations, actors);
+      shown = ofOthers(event, steps, operations, actors);
     } else {
-      drawn = ofClient(event, operations, actors, open);
+      shown = ofClient(event, operations, actors, open);
     }
-    events.push({at: event.at, line, ...drawn, words: sentenceOf(drawn)});
+    events.push({at: event.at, line, ...shown, words: sentenceOf(shown)});
   }
   return {actors: actors.names, events};
 }

@@ -34,7 +34,7 @@ export function isBad(verdict) {
   return describe(verdict).tone === 'bad';
 }
 
-// Whether a verdict says something of the target. The others depend on which cases were drawn.
+// Whether a verdict says something of the target. The others depend on which cases were generated.
 function saysSomething(verdict) {
   return ['bad', 'known', 'good'].includes(describe(verdict).tone);
 }

@@ -19,16 +19,16 @@ namespace {
 using Kind = Change::Kind;
 
 constexpr double kByChance = 1e-6;
-// If fewer cases met a situation, another draw may not meet it.
+// If fewer cases met a situation, another seed may not meet it.
 constexpr int64_t kMetForSure = 50;
-// If fewer cases judged a clause, another draw may not judge it.
+// If fewer cases judged a clause, another seed may not judge it.
 constexpr int64_t kJudgedForSure = 20;
 
 constexpr std::pair<Kind, std::string_view> kKinds[] = {
     {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
     {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
     {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
-    {Kind::kByDraw, "possibly by chance"},
+    {Kind::kByChance, "possibly by chance"},
 };
 
 std::string Cases(int64_t cases) { return Count(cases, "case"); }
@@ -51,7 +51,7 @@ class Pair {
         after_(after),
         out_(out),
         whole_(before.problem.empty() && after.problem.empty()),
-        same_draw_(whole_ && before.seed == after.seed && before.cases == after.cases),
+        same_cases_(whole_ && before.seed == after.seed && before.cases == after.cases),
         old_fails_(IsBad(before)),
         new_fails_(IsBad(after)),
         clauses_(ClausesOf(after)) {}
@@ -119,7 +119,7 @@ class Pair {
   // null if it did not meet the situation). `other_fails`: the other check has some failure.
   [[nodiscard]] bool Counts(bool other_fails, const SituationMet& seen,
                             const SituationMet* unseen) const {
-    if (same_draw_ || !other_fails) return true;
+    if (same_cases_ || !other_fails) return true;
     return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
   }
 
@@ -128,13 +128,13 @@ class Pair {
     const bool fails = IsBad(after_, now);
     const bool failed = before != nullptr && IsBad(before_, *before);
     if (fails && !failed) {
-      // The clause failed before too, in a situation that the old draw met.
+      // The clause failed before too, in a situation that the old cases met.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
       const bool counts = !known && Counts(old_fails_, now, before);
-      return AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByDraw, now);
+      return AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
     }
     if (failed && !fails) {
-      return AddVerdicts(Counts(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByDraw, now);
+      return AddVerdicts(Counts(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance, now);
     }
     if (fails || before == nullptr) return;
     CompareDepartures(*before, now);
@@ -155,7 +155,7 @@ class Pair {
       const std::map<std::string, int64_t> others = in.CasesByOutcome();
       for (const auto& [outcome, cases] : from.CasesByOutcome()) {
         if (others.contains(outcome)) continue;
-        if (!same_draw_ && !IsMissed(cases, from.cases, in.cases)) continue;
+        if (!same_cases_ && !IsMissed(cases, from.cases, in.cases)) continue;
         AddListed(words, outcome + " in " + Cases(cases), "; ");
       }
       return words;
@@ -170,8 +170,8 @@ class Pair {
   void CompareUnmet(const SituationMet& before) {
     if (Find(new_, before) != nullptr || Find(clauses_, before.clause) == nullptr) return;
     const bool failed = IsBad(before_, before);
-    if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByDraw, before);
-    if (same_draw_ || before.cases >= kMetForSure) AddVerdicts(Kind::kNotReached, before);
+    if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByChance, before);
+    if (same_cases_ || before.cases >= kMetForSure) AddVerdicts(Kind::kNotReached, before);
   }
 
   void CompareClauses() {
@@ -186,8 +186,8 @@ class Pair {
       const bool fails = IsBad(after_, now);
       Kind kind = Kind::kNotReached;
       if (fails != IsBad(before_, *before)) {
-        const bool counts = same_draw_ || !(fails ? old_fails_ : new_fails_);
-        kind = !counts ? Kind::kByDraw : (fails ? Kind::kNewlyFailing : Kind::kFixed);
+        const bool counts = same_cases_ || !(fails ? old_fails_ : new_fails_);
+        kind = !counts ? Kind::kByChance : (fails ? Kind::kNewlyFailing : Kind::kFixed);
       } else if (now.cases != 0 || before->cases < kJudgedForSure) {
         continue;
       }
@@ -199,7 +199,7 @@ class Pair {
   const RecordedTarget& after_;
   Comparison& out_;
   const bool whole_;  // both checks are complete
-  const bool same_draw_;
+  const bool same_cases_;
   const bool old_fails_;  // the old check has a failure
   const bool new_fails_;
   const std::vector<ClauseResults> clauses_;  // of the new check
@@ -334,7 +334,8 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
                    one.cause.detail,
                    one.directory});
   }
-  const Kind gone = after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByDraw;
+  const Kind gone =
+      after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByChance;
   for (const RecordedFinding& one : before.findings) {
     if (is_only_in(one, after))
       out.push_back({gone, name, one.id, {}, "in " + Count(one.cause.runs, "run"), "not found"});
@@ -427,7 +428,7 @@ std::string FormatComparison(const Comparison& comparison) {
   std::string counts;
   for (const auto& [kind, title] : kKinds) {
     const int64_t count = comparison.Count(kind);
-    if (kind == Kind::kByDraw && count == 0) continue;
+    if (kind == Kind::kByChance && count == 0) continue;
     AddListed(counts, fmt::format("{} {}", count, title));
   }
   if (!comparison.traces.empty()) {

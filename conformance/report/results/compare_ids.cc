@@ -57,15 +57,15 @@ Change::Kind KindOfNew(const RecordedId& record, const RepeatedRuns& on_old, int
                        bool was_clean) {
   using enum Change::Kind;
   if (was_clean && !record.is_expected) return kNewlyFailing;
-  if (on_old.showing > 0) return kByDraw;
+  if (on_old.showing > 0) return kByChance;
   const RepeatedRuns& repeats = record.repeats;
   if (record.is_expected) {
     const bool is_steady = repeats.runs > 0 && repeats.showing == repeats.runs;
-    return on_old.runs > 0 && is_steady ? kNewlyFailing : was_clean ? kNewDeparture : kByDraw;
+    return on_old.runs > 0 && is_steady ? kNewlyFailing : was_clean ? kNewDeparture : kByChance;
   }
   const bool is_rare = record.fixed_plans.empty() && runs < kCommonRuns;
   const bool has_vanished = repeats.runs > 0 && repeats.showing == 0;
-  return is_rare && has_vanished && on_old.runs == 0 ? kByDraw : kNewlyFailing;
+  return is_rare && has_vanished && on_old.runs == 0 ? kByChance : kNewlyFailing;
 }
 
 void ComparePresent(const RecordedTarget& before, const RecordedTarget& after, const Cause& cause,
@@ -99,7 +99,7 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after, co
   const RepeatedRuns repeats = RecordOf(after, id).repeats;
   const bool is_gone =
       repeats.runs > 0 ? repeats.showing == 0 : IsCleanIn(after, RecordOf(before, id));
-  changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByDraw,
+  changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
                      after.target.name,
                      id,
                      {},

@@ -42,14 +42,14 @@ std::optional<Change::Kind> KindOf(const RecordedTarget& before, const RecordedT
 TEST(CompareIds, CountsANewIdUnlessItIsRareAndDoesNotComeAgain) {
   EXPECT_EQ(KindOf(Search(0), Search(3)), kNewlyFailing);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 1}))), kNewlyFailing);
-  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}))), kByDraw);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}))), kByChance);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {}, /*is_fixed=*/true))), kNewlyFailing);
 }
 
 TEST(CompareIds, AsksTheOldBuild) {
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {8, 0}))), kNewlyFailing);
   RecordedTarget after = Search(3, With({}, {2, 1}));
-  EXPECT_EQ(KindOf(Search(0), after), kByDraw);
+  EXPECT_EQ(KindOf(Search(0), after), kByChance);
   after.baseline_sha256 = "of another baseline";
   EXPECT_EQ(KindOf(Search(0), after), kNewlyFailing);
 }
@@ -62,17 +62,17 @@ TEST(CompareIds, CountsAnOldIdIfItComesFarMoreOftenOrInAFixedPlan) {
 }
 
 TEST(CompareIds, CountsAKnownDefectThatIsBackWithAllDelays) {
-  EXPECT_EQ(KindOf(Search(0), Search(4, With({}, {}, false, true))), kByDraw);
+  EXPECT_EQ(KindOf(Search(0), Search(4, With({}, {}, false, true))), kByChance);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 3}, {8, 0}, true, true))), kNewDeparture);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 8}, {8, 0}, true, true))), kNewlyFailing);
 }
 
 TEST(CompareIds, SaysFixedOnlyOfAPlanThatHasRunAgain) {
-  EXPECT_EQ(KindOf(Search(9), Search(0)), kByDraw);
+  EXPECT_EQ(KindOf(Search(9), Search(0)), kByChance);
   EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kFixed);
   const RecordedTarget fixed = Search(1, With({}, {}, /*is_fixed=*/true));
   EXPECT_EQ(KindOf(fixed, Search(0)), kFixed);
-  EXPECT_EQ(KindOf(fixed, Search(0, With({3, 1}))), kByDraw);
+  EXPECT_EQ(KindOf(fixed, Search(0, With({3, 1}))), kByChance);
 }
 
 }  // namespace

@@ -65,7 +65,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       add(now.is_allowed ? kOutcomeChanged : kNewlyFailing, "the row became worse");
     } else if (now.severity() < was) {
       // Fewer runs may only have missed a race.
-      add(old->worst_runs < old->runs && now.runs < old->runs ? kByDraw : kFixed, "");
+      add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
                was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
       add(kOutcomeChanged, "the row became worse: each run has its verdict");

@@ -30,7 +30,7 @@ TEST(CompareRows, TellsWhichBecameWorse) {
   EXPECT_EQ(ChangeOfRow(RowWith("ok", 8000), RowWith("ok", 8300)), std::nullopt);
   FailureRow race = RowWith("fencing.all-off");
   race.runs = 10;
-  EXPECT_EQ(ChangeOfRow(race, RowWith("ok")), kByDraw);
+  EXPECT_EQ(ChangeOfRow(race, RowWith("ok")), kByChance);
   FailureRow of_a = RowWith("down");
   FailureRow of_b = of_a;
   of_a.node = "a";

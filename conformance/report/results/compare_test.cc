@@ -82,15 +82,15 @@ TEST(Compare, ShowsFixedClauses) {
             List{Kind::kFixed});
 }
 
-// If a build has a rare defect, another draw may miss it, or show it in another clause.
-TEST(Compare, DoesNotCountDifferencesThatTheDrawExplains) {
+// If a build has a rare defect, another seed may miss it, or show it in another clause.
+TEST(Compare, DoesNotCountDifferencesThatChanceExplains) {
   const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)}, 1);
   const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
-  EXPECT_EQ(Changes(one, two), List{Kind::kByDraw});
-  EXPECT_EQ(Changes(two, one), List{Kind::kByDraw});
+  EXPECT_EQ(Changes(one, two), List{Kind::kByChance});
+  EXPECT_EQ(Changes(two, one), List{Kind::kByChance});
 }
 
-TEST(Compare, CountsDifferencesThatTheDrawDoesNotExplain) {
+TEST(Compare, CountsDifferencesThatChanceDoesNotExplain) {
   const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 60)}, 1);
   const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
   EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
@@ -134,7 +134,7 @@ TEST(Compare, ShowsChangedOutcomes) {
   ASSERT_EQ(Kinds(comparison), List{Kind::kOutcomeChanged});
   EXPECT_EQ(comparison.changes[0].before, "in order in 100 cases");
   EXPECT_EQ(comparison.changes[0].after, "by key in 100 cases");
-  // The draw can explain a difference in one of a hundred cases.
+  // Chance can explain a difference in one of a hundred cases.
   EXPECT_EQ(Changes(with({{"in order", 100}}, 1), with({{"in order", 99}, {"by key", 1}}, 2)),
             List{});
 }
@@ -163,7 +163,7 @@ TEST(Compare, SaysThatNoTargetIsInBoth) {
   EXPECT_EQ(Compare({Target({})}, {Target({})}).problem, "");
 }
 
-// An interrupted check drew only the first properties. The clauses that it did not reach prove
+// An interrupted check generated only the first properties. The clauses that it did not reach prove
 // nothing.
 TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
   const RecordedTarget whole = Target({Met("a", kPass, 100), Met("b", kPass, 100)});

@@ -48,7 +48,7 @@ ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& w
   return written;
 }
 
-ErrorOr<void> FindingDirectory::WriteDrawn(CaseFinding& finding, const Plan& plan) const {
+ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan& plan) const {
   return Write(finding, "case-" + std::to_string(finding.failing.case_index), FormatPlan(plan));
 }
 

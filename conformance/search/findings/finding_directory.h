@@ -1,10 +1,10 @@
-// The directory of a check's findings. It has the plan that failed as it was drawn, and the smallest
+// The directory of a check's findings. It has the plan that failed as it was generated, and the smallest
 // plan that fails in the same way. The head of each plan says what it shows and how to run it
 // again. An index lists the findings, their files and the command.
 //
 //   FindingDirectory directory(FindingDirectoryOf("cmapsim-findings", sha256, seed), info, seed);
 //   CaseFinding finding(property, failing);
-//   auto written = directory.WriteDrawn(finding, plan);       // sets finding.path
+//   auto written = directory.WriteGenerated(finding, plan);       // sets finding.path
 //   written = WriteBeside(finding, ".trace", trace);
 //
 // The first file creates the directory. File names depend only on target, property, clause and case.
@@ -41,7 +41,7 @@ class FindingDirectory {
   FindingDirectory(std::string directory, const TargetInfo& target, uint64_t seed)
       : directory_(std::move(directory)), target_(target), seed_(seed) {}
 
-  [[nodiscard]] ErrorOr<void> WriteDrawn(CaseFinding& finding, const Plan& plan) const;
+  [[nodiscard]] ErrorOr<void> WriteGenerated(CaseFinding& finding, const Plan& plan) const;
   // `reproduced`: whether it failed in the same way when it was run once more.
   [[nodiscard]] ErrorOr<void> WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
                                           bool reproduced) const;

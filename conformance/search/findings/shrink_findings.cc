@@ -12,14 +12,15 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 // Takes the first of RapidCheck's smaller plans that still fails, and goes on from there.
-ShrunkPlan ShrinkDrawn(rc::Shrinkable<Plan> drawn, const std::function<bool(const Plan&)>& fails,
-                       const std::function<bool()>& is_spent) {
-  Shrinker<Plan> shrinker(drawn.value(), fails, is_spent);
+ShrunkPlan ShrinkGenerated(rc::Shrinkable<Plan> generated,
+                           const std::function<bool(const Plan&)>& fails,
+                           const std::function<bool()>& is_spent) {
+  Shrinker<Plan> shrinker(generated.value(), fails, is_spent);
   const bool complete = shrinker.Repeat([&] {
-    for (auto smaller = drawn.shrinks(); const auto next = smaller.next();) {
+    for (auto smaller = generated.shrinks(); const auto next = smaller.next();) {
       if (shrinker.IsSpent()) return;
       if (!shrinker.Try([&](Plan& plan) { plan = next->value(); })) continue;
-      drawn = *next;
+      generated = *next;
       return;
     }
   });
@@ -30,7 +31,7 @@ ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
   const auto is_spent = [&] { return Clock::now() >= deadline || shrinking.interrupted(); };
-  ShrunkPlan small = ShrinkDrawn(shrinking.draw(finding), fails, is_spent);
+  ShrunkPlan small = ShrinkGenerated(shrinking.generate(finding), fails, is_spent);
   // A property always writes some steps that the finding may not need.
   if (small.complete) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);

@@ -1,6 +1,6 @@
 // Makes the plans of a check's findings smaller, with one deadline for all of them.
 //
-//   ShrinkFindings(findings, {.draw = ..., .fails = ..., .interrupted = ...}, deadline,
+//   ShrinkFindings(findings, {.generate = ..., .fails = ..., .interrupted = ...}, deadline,
 //                  [&](const ShrunkFinding& shrunk) { Write(shrunk.plan); });
 //
 // One defect may show in a hundred properties. The first finding of each kind gets most of the
@@ -35,7 +35,7 @@ struct ShrunkFinding {
 };
 
 struct Shrinking {
-  std::function<rc::Shrinkable<Plan>(const ToShrink& finding)> draw;
+  std::function<rc::Shrinkable<Plan>(const ToShrink& finding)> generate;
   std::function<bool(const Plan& plan, const Observation& seen)> fails;  // runs the plan
   std::function<bool()> interrupted;
 };

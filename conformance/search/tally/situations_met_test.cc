@@ -29,7 +29,7 @@ TEST(SituationsMet, CallsADepartureMendedThatNeverShows) {
   EXPECT_TRUE(IsMendedAfterTenKept({"broken"}));
 }
 
-// The genuine library breaks the promise only in some cases, and another draw may have none of
+// The genuine library breaks the promise only in some cases, and another seed may have none of
 // them.
 TEST(SituationsMet, CallsNoDepartureMendedThatShowsSometimes) {
   EXPECT_FALSE(IsMendedAfterTenKept({"broken", "kept"}));

@@ -43,7 +43,7 @@ Nanos ClientNow() { return MonotonicNow() - g_state->begin_ns.load(std::memory_o
 Turns g_turns;
 
 void TakeTurns(int64_t call) {
-  if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->draw);
+  if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->random_number);
 }
 
 }  // namespace

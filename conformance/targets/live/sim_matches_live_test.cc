@@ -83,8 +83,8 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
     };
     for (int i = 0; i < kPlansPerProperty; ++i) {
       // Early cases of a round have short lists.
-      const Plan plan = DrawCase(property, {.transport = GetParam(), .live = true}, seed,
-                                 int64_t{10} * (i + 1), rc::kNominalSize + 1);
+      const Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
+                                     int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;
       const auto a = simulated->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(a.has_value()) << a.error();

@@ -28,12 +28,13 @@ std::string TraceOf(Target& target, const Plan& plan) {
 class WorldTargetTest : public testing::TestWithParam<Transport> {};
 
 // One plan of every `each`-th property, by its name.
-std::vector<std::pair<std::string, Plan>> DrawPlans(const GenerateOptions& options, uint64_t each) {
+std::vector<std::pair<std::string, Plan>> GeneratePlans(const GenerateOptions& options,
+                                                        uint64_t each) {
   std::vector<std::pair<std::string, Plan>> plans;
   uint64_t number = Seed();
   for (const Property& property : AllProperties()) {
     if (!property.RunsWith(options) || ++number % each != 0) continue;
-    plans.emplace_back(property.name, DrawCase(property, options, Seed(), 1, 4));
+    plans.emplace_back(property.name, GenerateCase(property, options, Seed(), 1, 4));
   }
   return plans;
 }
@@ -44,7 +45,7 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
   if (!forward) GTEST_SKIP() << forward.error();
   auto backward = OpenLiveForTest(GetParam());
   ASSERT_TRUE(backward) << backward.error();
-  const auto plans = DrawPlans({.transport = GetParam(), .live = true, .in_world = true}, 2);
+  const auto plans = GeneratePlans({.transport = GetParam(), .live = true, .in_world = true}, 2);
   std::vector<std::string> traces;
   for (const auto& [name, plan] : plans) {
     traces.push_back(TraceOf(**forward, plan));
@@ -96,7 +97,7 @@ TEST_P(WorldTargetTest, TheMachinesClockGivesTheSameTraces) {
   auto real = OpenLiveForTest(GetParam(), /*real_time=*/true);
   ASSERT_TRUE(real) << real.error();
   int compared = 0;
-  for (const auto& [name, plan] : DrawPlans({.transport = GetParam(), .live = true}, 8)) {
+  for (const auto& [name, plan] : GeneratePlans({.transport = GetParam(), .live = true}, 8)) {
     const auto is_open = [](const Step* step) {
       return step->after_ns || step->op == Op::kInitializeMap;
     };

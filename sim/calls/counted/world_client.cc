@@ -56,7 +56,7 @@ void TakeTurns() {
     }
   }
   if (others.empty()) return;
-  const Thread& next = *others[turn->draw % others.size()];
+  const Thread& next = *others[turn->random_number % others.size()];
   if (g_world_client->traces) {
     TraceWriter& line = WorldLine('|').Word("switch").Field("from", me.task).Field("to", next.task);
     line.Field("at", g_world_client->calls).End();

@@ -94,7 +94,7 @@ int GetResolution(clockid_t clock, timespec* out);
 }
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
-ssize_t DrawBytes(VirtualHost& host, void* out, size_t size);
+ssize_t RandomBytes(VirtualHost& host, void* out, size_t size);
 
 }  // namespace host
 }  // namespace cmapsim

@@ -211,10 +211,10 @@ INTERPOSED(AsClient, random, (), static_cast<long>(host.client_random().Next() &
 INTERPOSED(AsClient, rand, (), static_cast<int>(random()))
 INTERPOSED(AsClient, srandom, (seed), void())
 INTERPOSED(AsClient, srand, (seed), void())
-INTERPOSED(AsClient, getrandom, (out, size, flags), DrawBytes(host, out, size))
-INTERPOSED(AsClient, getentropy, (out, size), size > 256 ? (errno = EIO, -1) : (DrawBytes(host, out, size), 0))
+INTERPOSED(AsClient, getrandom, (out, size, flags), RandomBytes(host, out, size))
+INTERPOSED(AsClient, getentropy, (out, size), size > 256 ? (errno = EIO, -1) : (RandomBytes(host, out, size), 0))
 INTERPOSED(AsClient, arc4random, (), static_cast<uint32_t>(host.client_random().Next()))
-INTERPOSED(AsClient, arc4random_buf, (out, size), void(DrawBytes(host, out, size)))
+INTERPOSED(AsClient, arc4random_buf, (out, size), void(RandomBytes(host, out, size)))
 INTERPOSED(AsClient, arc4random_uniform, (bound), bound < 2 ? 0 : static_cast<uint32_t>(host.client_random().Below(bound)))
 
 // The system's log gets nothing.

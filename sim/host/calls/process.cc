@@ -20,7 +20,7 @@ namespace {
 
 }  // namespace
 
-ssize_t DrawBytes(VirtualHost& host, void* out, size_t size) {
+ssize_t RandomBytes(VirtualHost& host, void* out, size_t size) {
   for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
     const uint64_t number = host.client_random().Next();
     std::memcpy(static_cast<char*>(out) + at, &number, std::min(size - at, sizeof number));

@@ -112,7 +112,7 @@ void Waits::TakeTurns(int64_t call) {
   } else {
     uint64_t count = 0;
     for (const auto& task : tasks_.all()) count += task.get() != &me && CanRun(*task) ? 1 : 0;
-    uint64_t left = count == 0 ? 0 : turn->draw % count;
+    uint64_t left = count == 0 ? 0 : turn->random_number % count;
     for (const auto& task : tasks_.all()) {
       if (task.get() == &me || !CanRun(*task)) continue;
       next = task.get();

@@ -86,13 +86,14 @@ void NameNewTask(int task) {
 
 int OwnTask() { return RunningThread().task; }
 
-void GiveTurnToTask(int task, uint64_t draw) {
+void GiveTurnToTask(int task, uint64_t random_number) {
   std::vector<const Thread*> able;
   for (const Thread& thread : UsedThreads()) {
     const bool meant = thread.pid == RunningThread().pid && (task < 0 || thread.task == task);
     if (meant && CanRun(thread)) able.push_back(&thread);
   }
-  if (!able.empty()) syscall(kOwnCall, kSwitch, able[draw % able.size()] - UsedThreads().data());
+  if (!able.empty())
+    syscall(kOwnCall, kSwitch, able[random_number % able.size()] - UsedThreads().data());
 }
 
 bool HasEnded(pid_t process) {

@@ -60,8 +60,8 @@ void LetOthersFinish();
 // Gives the thread that began last the number of a task.
 void NameNewTask(int task);
 [[nodiscard]] int OwnTask();
-// Gives the turn to this task if it can run. -1: `draw` chooses one of those that can.
-void GiveTurnToTask(int task, uint64_t draw);
+// Gives the turn to this task if it can run. -1: `random_number` chooses one of those that can.
+void GiveTurnToTask(int task, uint64_t random_number);
 
 // Costs no system call.
 [[nodiscard]] bool HasEnded(pid_t process);

@@ -99,12 +99,13 @@ class Router {
       const auto ring = static_cast<size_t>(std::ranges::find(addresses, ip) - addresses.begin());
       if (to == from || ring == addresses.size()) continue;
       Link& link = TheNetwork().links[static_cast<size_t>(from)][static_cast<size_t>(to)][ring];
-      const auto draw = [this] { return random_.Next(); };
-      const auto sent =
-          link.cut ? std::nullopt : Departure(link, bytes.size() - kIpAt, 1, WorldTime(), draw);
+      const auto next_random = [this] { return random_.Next(); };
+      const auto sent = link.cut
+                            ? std::nullopt
+                            : Departure(link, bytes.size() - kIpAt, 1, WorldTime(), next_random);
       if (!sent || std::ssize(queue_) >= kMostDatagrams) continue;
       ++TheNetwork().carried;
-      queue_.emplace(Arrival(link, *sent, draw), Frame{to, protocol, std::string(bytes)});
+      queue_.emplace(Arrival(link, *sent, next_random), Frame{to, protocol, std::string(bytes)});
     }
   }
 

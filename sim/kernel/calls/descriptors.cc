@@ -175,9 +175,9 @@ void TranslateSignals(int fd, void* bytes, uint64_t size) {
   }
 }
 
-void FillWithDraws(void* to, uint64_t size) {
+void FillWithRandom(void* to, uint64_t size) {
   auto* const bytes = static_cast<unsigned char*>(to);
-  for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(Draw());
+  for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(RandomNumber());
 }
 
 }  // namespace
@@ -233,7 +233,7 @@ long Read(Call& call) {
     const auto size = static_cast<uint64_t>(result);
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (S_ISSOCK(status.st_mode)) NoteWork();
-    if (IsRandomDevice(status)) FillWithDraws(call.Pointer<void>(1), size);
+    if (IsRandomDevice(status)) FillWithRandom(call.Pointer<void>(1), size);
     // Only files without a name have no type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
       TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
@@ -336,7 +336,7 @@ long Allocate(Call& call) {
 }
 
 long GetRandom(Call& call) {
-  FillWithDraws(call.Pointer<void>(0), call.arguments[1]);
+  FillWithRandom(call.Pointer<void>(0), call.arguments[1]);
   return static_cast<long>(call.arguments[1]);
 }
 

@@ -73,13 +73,13 @@ char* AddName(std::string_view name) {
 
 void RenameWorld(std::span<char> names) {
   // Abstract names have only this end of "/cmapsim-AbCdEf".
-  const auto drawn = [](std::string_view directory) {
+  const auto random_part = [](std::string_view directory) {
     return directory.substr(directory.rfind('-'));
   };
-  const std::string_view before = drawn(TheImage().directory.view());
+  const std::string_view before = random_part(TheImage().directory.view());
   const std::string_view text(names.data(), names.size());
   for (size_t at = 0; (at = text.find(before, at)) != text.npos; at += before.size()) {
-    drawn(TheConfig().directory.view()).copy(&names[at], before.size());
+    random_part(TheConfig().directory.view()).copy(&names[at], before.size());
   }
 }
 

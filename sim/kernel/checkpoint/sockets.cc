@@ -161,9 +161,9 @@ void SaveSocket(int fd, OpenFile& open) {
   AskName(SYS_getsockname, fd, socket.name);
   socket.is_connected = AskName(SYS_getpeername, fd, socket.peer_name);
   if (socket.type != SOCK_DGRAM) socket.peer_name.size = 0;
-  // Linux draws five digits as the name of a client that sends credentials.
-  constexpr socklen_t kDrawnName = kNoName + 6;
-  if (socket.name.size == kDrawnName && *PathOf(socket.name) == '\0') socket.name.size = 0;
+  // Linux generates five digits as the name of a client that sends credentials.
+  constexpr socklen_t kRandomName = kNoName + 6;
+  if (socket.name.size == kRandomName && *PathOf(socket.name) == '\0') socket.name.size = 0;
   for (SavedSocket& other : TheImage().sockets.All()) {
     if (&other != &socket && HoldsName(socket) && HoldsName(other) &&
         std::memcmp(&other.name.address, &socket.name.address, sizeof other.name.address) == 0) {

@@ -29,8 +29,8 @@ bool IsCut(int node, const Ip& to) {
   return MachineAt(node).down || MachineAt(NodeOf(to, node)).down || LinkTo(node, to).cut;
 }
 
-auto DrawsOf(uint64_t& state) {
-  return [&state] { return DrawFrom(state); };
+auto RandomNumbersOf(uint64_t& state) {
+  return [&state] { return NextRandom(state); };
 }
 
 std::span<Datagram> UnderWay() {
@@ -42,7 +42,7 @@ bool ArrivesLater(const Datagram& one, const Datagram& other) {
 }
 
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
-  datagram.due = Arrival(link, sent, DrawsOf(random));
+  datagram.due = Arrival(link, sent, RandomNumbersOf(random));
   if (TheNetwork().under_way == kMostDatagrams) return;  // lost, as on a network that is full
   datagram.order = ++TheNetwork().order;
   datagram.bytes = std::exchange(bytes, {});
@@ -99,7 +99,8 @@ void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   const size_t fragments = FragmentsOf(head);
   const size_t size = head.size + fragments * HeadersTo(head.to.ip);
   if (IsCut(node, head.to.ip)) return;
-  const auto sent = Departure(link, size, fragments, TheClock().now, DrawsOf(TheNetwork().random));
+  const auto sent =
+      Departure(link, size, fragments, TheClock().now, RandomNumbersOf(TheNetwork().random));
   if (!sent) return;
   ++TheNetwork().carried;
   Carry(link, *sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
@@ -114,9 +115,9 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   Link& link = LinkTo(node, head.from.ip);
   if (link.errors_until > now + (kBurst - 1) * interval) return;
   link.errors_until = std::max(link.errors_until, now) + interval;
-  // Errors leave the draws for datagrams as they are.
+  // Errors leave the random numbers for datagrams as they are.
   uint64_t random = ~TheNetwork().random + TheNetwork().order;
-  if (IsLost(link, 1, DrawsOf(random))) return;
+  if (IsLost(link, 1, RandomNumbersOf(random))) return;
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 

@@ -85,9 +85,9 @@ long OpenUuid(uint64_t seed) {
   constexpr std::string_view kHex = "0123456789abcdef";
   Text<64> text;
   for (const char place : std::string_view("xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx\n")) {
-    const uint64_t drawn = DrawFrom(seed);
-    text << (place == 'x'   ? kHex.substr(drawn % 16, 1)
-             : place == 'y' ? kHex.substr(8 + drawn % 4, 1)
+    const uint64_t number = NextRandom(seed);
+    text << (place == 'x'   ? kHex.substr(number % 16, 1)
+             : place == 'y' ? kHex.substr(8 + number % 4, 1)
                             : std::string_view(&place, 1));
   }
   return FileOf(text.view());
@@ -103,7 +103,7 @@ long OpenMachineFile(std::string_view name) {
   if (name == "/proc/meminfo") return OpenMemory();
   if (name == "/proc/cpuinfo") return OpenProcessors();
   if (name == "/sys/devices/system/cpu/online") return FileOf("0\n");
-  if (name == "/proc/sys/kernel/random/uuid") return OpenUuid(Draw());
+  if (name == "/proc/sys/kernel/random/uuid") return OpenUuid(RandomNumber());
   if (name == "/proc/sys/kernel/random/boot_id") {
     const auto node = static_cast<size_t>(Me().node);
     return OpenUuid(TheClock().boots[node].restarts * TheClock().boots.size() + node);

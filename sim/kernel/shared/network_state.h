@@ -45,7 +45,7 @@ struct Link {
   bool cut;
   bool ordered;  // no datagram overtakes another
   Nanos latency;
-  Nanos jitter;   // is drawn for each datagram, and added
+  Nanos jitter;   // is generated for each datagram, and added
   uint32_t loss;  // packets of a million
   uint32_t mtu;   // larger packets are lost; 0: none is
   int64_t rate;   // bits a second; 0: no bound

@@ -28,27 +28,27 @@ constexpr int64_t kCheckedRuns = 500;
 // A run with knet costs three times as much.
 constexpr int64_t kCheckedRunsWithoutUdpu = 220;
 
-DrawOptions DrawOptionsFor(const Builds& builds) {
+GeneratorOptions GeneratorOptionsFor(const Builds& builds) {
   return {.has_udpu = builds.has_udpu,
           .has_other = builds.has_other,
           .needs_cipher = !builds.first.encryption.empty() || !builds.other.encryption.empty()};
 }
 
 // Neighbouring seeds share no plan.
-ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
+ClusterPlan NthGenerated(uint64_t seed, int64_t run, GeneratorOptions options) {
   const auto seed_of = [seed](int64_t nth) {
     return Random(Random(seed).Next() + static_cast<uint64_t>(nth)).Next();
   };
   options.base_seed = seed_of(-1 - run / kRunsOfOneStart);
-  return DrawClusterPlan(seed_of(run), options);
+  return GenerateClusterPlan(seed_of(run), options);
 }
 
 // `globs`: with commas between them.
-ErrorOr<void> SelectFaults(std::string_view globs, DrawOptions& draw) {
+ErrorOr<void> SelectFaults(std::string_view globs, GeneratorOptions& generation) {
   const auto name_of = [](Verb verb) { return ClusterStep{verb}.row().name(); };
-  draw.left_out.assign(std::begin(kDrawnFaults), std::end(kDrawnFaults));
+  generation.left_out.assign(std::begin(kGeneratedFaults), std::end(kGeneratedFaults));
   std::vector<std::string_view> names;
-  for (const Verb verb : kDrawnFaults) names.push_back(name_of(verb));
+  for (const Verb verb : kGeneratedFaults) names.push_back(name_of(verb));
   do {
     const std::string_view text = TakeTo(globs, ",");
     const auto glob = Glob::Parse(text);
@@ -56,12 +56,14 @@ ErrorOr<void> SelectFaults(std::string_view globs, DrawOptions& draw) {
     if (std::ranges::none_of(names, [&](std::string_view name) { return glob->Matches(name); }))
       return Error("no kind of fault matches " + Quoted(text) + "; expected one of " +
                    JoinWords(names));
-    std::erase_if(draw.left_out, [&](Verb verb) { return glob->Matches(name_of(verb)); });
+    std::erase_if(generation.left_out, [&](Verb verb) { return glob->Matches(name_of(verb)); });
   } while (!globs.empty());
-  const std::vector<ClusterStep> steps = DrawClusterPlan(1, draw).steps;
-  const auto is_fault = [](const ClusterStep& step) { return IsListed(step.verb, kDrawnFaults); };
-  if (draw.left_out.empty() ||
-      std::ranges::any_of(std::span(steps).subspan(draw.base->steps.size()), is_fault))
+  const std::vector<ClusterStep> steps = GenerateClusterPlan(1, generation).steps;
+  const auto is_fault = [](const ClusterStep& step) {
+    return IsListed(step.verb, kGeneratedFaults);
+  };
+  if (generation.left_out.empty() ||
+      std::ranges::any_of(std::span(steps).subspan(generation.base->steps.size()), is_fault))
     return {};
   return Error("none of these is injected into this plan; expected other kinds");
 }
@@ -107,7 +109,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
-  DrawOptions draw = DrawOptionsFor(*builds);
+  GeneratorOptions generation = GeneratorOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
     const auto file = ReadWithNotes(options, files, *builds);
@@ -116,23 +118,24 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     if (!configuration) return Error(configuration.error());
     if (auto kept = KeepIfStream(file->plan, options.findings, files); !kept)
       return Error(kept.error());
-    draw.base = file->plan;
-    draw.timing = RulesOf(file->plan, *configuration).timing;
-    draw.rings = file->rings;
+    generation.base = file->plan;
+    generation.timing = RulesOf(file->plan, *configuration).timing;
+    generation.rings = file->rings;
     source = file->source;
-    if (auto selected = SelectFaults(faults, draw); !selected)
+    if (auto selected = SelectFaults(faults, generation); !selected)
       return Error("--faults=" + faults + ": " + selected.error());
     // The runs that share a checkpoint stay together, if each shard still gets some.
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
   }
-  return SearchClusters(options, *builds, draw.base.value_or(ClusterPlan()),
-                        {.seed = seed,
-                         .runs = runs,
-                         .is_open_ended = true,
-                         .source = source,
-                         .plan_of = [&](int64_t run) { return NthDrawn(seed, run, draw); },
-                         .given = draw.base});
+  return SearchClusters(
+      options, *builds, generation.base.value_or(ClusterPlan()),
+      {.seed = seed,
+       .runs = runs,
+       .is_open_ended = true,
+       .source = source,
+       .plan_of = [&](int64_t run) { return NthGenerated(seed, run, generation); },
+       .given = generation.base});
 }
 
 ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
@@ -164,7 +167,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   if (!builds) return Error(builds.error());
   if (auto named = CheckOracleGlob(options.clause, {}); !named) return Error(named.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
-  const DrawOptions draw = DrawOptionsFor(*builds);
+  const GeneratorOptions generation = GeneratorOptionsFor(*builds);
   std::vector<ClusterPlan> fixed;
   std::vector<std::string> names;
   for (const EmbeddedText& text : kCheckedClusters) {
@@ -174,7 +177,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   }
   const auto plan_of = [&](int64_t run) {
     return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
-                                   : NthDrawn(seed, run - std::ssize(fixed), draw);
+                                   : NthGenerated(seed, run - std::ssize(fixed), generation);
   };
   if (options.runs == 0 && options.limits.duration == 0)
     options.runs = builds->has_udpu ? kCheckedRuns : kCheckedRunsWithoutUdpu;

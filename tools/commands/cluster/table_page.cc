@@ -128,7 +128,7 @@ std::string Timeline(const FailureRow& row) {
     }
     std::string events;
     for (const auto& [name, view] : views) {
-      DrawnPicture picture = DrawPicture(*trace, view);
+      RenderedPicture picture = RenderPicture(*trace, view);
       html += picture.figure;
       events = std::move(picture.events);
     }

@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr std::chrono::milliseconds kBetweenDraws{200};
+constexpr std::chrono::milliseconds kBetweenUpdates{200};
 constexpr std::chrono::seconds kBetweenLines{30};
 constexpr size_t kUsualWidth = 80;
 
@@ -77,7 +77,7 @@ double StatusScreen::Seconds() const {
 void StatusScreen::Update(const SearchStatus& status) {
   const Clock::time_point now = Clock::now();
   if (now < next_) return;
-  next_ = now + (terminal_ ? Clock::duration(kBetweenDraws) : Clock::duration(kBetweenLines));
+  next_ = now + (terminal_ ? Clock::duration(kBetweenUpdates) : Clock::duration(kBetweenLines));
   const std::vector<StatusRow> rows = StatusRows(status, Seconds());
   if (!terminal_) {
     std::string line = title_;
@@ -98,14 +98,14 @@ void StatusScreen::Update(const SearchStatus& status) {
   }
   std::fputs(screen.c_str(), out_);
   std::fflush(out_);
-  drawn_ = rows.size() + 1;
+  rendered_ = rows.size() + 1;
 }
 
 void StatusScreen::End() {
-  if (drawn_ == 0) return;
-  std::fprintf(out_, "\x1b[%zuA\r\x1b[J", drawn_);
+  if (rendered_ == 0) return;
+  std::fprintf(out_, "\x1b[%zuA\r\x1b[J", rendered_);
   std::fflush(out_);
-  drawn_ = 0;
+  rendered_ = 0;
 }
 
 }  // namespace tools

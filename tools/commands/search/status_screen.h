@@ -1,9 +1,9 @@
 // Shows the progress of a search for what breaks a program. On a terminal this is a screen that is
-// drawn again and again, with runs, rate, time left, what was reached, and findings by kind.
+// rendered again and again, with runs, rate, time left, what was reached, and findings by kind.
 // Elsewhere it is one line every half minute.
 //
 //   StatusScreen screen(stderr, "sweep corosync-cmapctl");
-//   screen.Update(status);          // call it often: it draws only a few times a second
+//   screen.Update(status);          // call it often: it renders only a few times a second
 //   screen.End();
 #pragma once
 
@@ -56,7 +56,7 @@ class StatusScreen {
   const bool terminal_;
   const Clock::time_point begin_ = Clock::now();
   Clock::time_point next_;
-  size_t drawn_ = 0;  // lines
+  size_t rendered_ = 0;  // lines
 };
 
 }  // namespace tools

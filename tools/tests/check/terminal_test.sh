@@ -11,7 +11,7 @@ cd "$TEST_TMPDIR" || exit 1
 fits() {
   script --quiet --command "stty cols 80 && cmapsim $1" /dev/null </dev/null |
     sed 's/\r$//; s/\x1b\[[0-9;]*[A-Za-z]//g' | tr '\r' '\n' |
-    sed -E 's/k{60,}/k/g' >screen # a drawn key may be longer than any line
+    sed -E 's/k{60,}/k/g' >screen # a generated key may be longer than any line
   [[ -s screen ]] || fail "$1 prints nothing"
   ! grep -qE '^.{81}' screen || fail "$1 does not fit:" "$(grep -m 3 -E '^.{81}' screen)"
 }

@@ -213,7 +213,7 @@ for program in "${programs[@]}"; do
   done
 done
 
-# The C library draws names of files from the stack's address, which long words must not move.
+# The C library generates names of files from the stack's address, which long words must not move.
 name='import ctypes, os, sys
 name = ctypes.create_string_buffer(sys.argv[1].encode())
 ctypes.CDLL(None).mkdtemp(name)

@@ -111,8 +111,8 @@ struct Arbitrary<cmapsim::Fault> {
     const auto row = gen::inRange<size_t>(0, cmapsim::FairFaults().size());
     return gen::map(
         gen::tuple(row, gen::inRange<int64_t>(1, kLast + 1)),
-        [](const std::tuple<size_t, int64_t>& drawn) {
-          return cmapsim::Fault{cmapsim::FairFaults()[std::get<0>(drawn)], std::get<1>(drawn)};
+        [](const std::tuple<size_t, int64_t>& generated) {
+          return cmapsim::Fault{cmapsim::FairFaults()[std::get<0>(generated)], std::get<1>(generated)};
         });
   }
 };
@@ -124,8 +124,8 @@ struct Arbitrary<cmapsim::Schedule> {
     return gen::map(
         gen::tuple(gen::inRange<uint64_t>(0, 1U << 20), gen::inRange<int64_t>(0, kRarest),
                    gen::arbitrary<bool>()),
-        [](const std::tuple<uint64_t, int64_t, bool>& drawn) {
-          return cmapsim::Schedule{std::get<0>(drawn), std::get<1>(drawn), std::get<2>(drawn)};
+        [](const std::tuple<uint64_t, int64_t, bool>& generated) {
+          return cmapsim::Schedule{std::get<0>(generated), std::get<1>(generated), std::get<2>(generated)};
         });
   }
 };

@@ -1,4 +1,4 @@
-#include "conformance/generate/draw_plan.h"
+#include "conformance/generate/fault_plan.h"
 
 #include <poll.h>
 
@@ -21,7 +21,7 @@ namespace {
 
 using Topic = std::vector<const Property*>;
 
-// Groups properties by the first word of their names. So topics with few properties are drawn as
+// Groups properties by the first word of their names. So topics with few properties are generated as
 // often as others.
 const std::vector<Topic>& Topics() {
   static const std::vector<Topic> topics = [] {
@@ -39,13 +39,13 @@ const std::vector<Topic>& Topics() {
   return topics;
 }
 
-class Drawer : private Choices {
+class Generator : private Choices {
  public:
-  explicit Drawer(uint64_t seed) : Choices(rc::Random(seed), 0) {}
+  explicit Generator(uint64_t seed) : Choices(rc::Random(seed), 0) {}
 
-  Plan Draw(uint64_t seed) {
+  Plan Generate(uint64_t seed) {
     const Property& property = *Pick(Pick(Topics()));
-    // Draw short lists, because later steps do nothing if a plan ends early.
+    // Generate short lists, because later steps do nothing if a plan ends early.
     const int size = Between(0, 24);
     suite::Script script({.transport = Pick({Transport::kShm, Transport::kSocket})}, property.mode,
                          {rc::Random(~seed), size});
@@ -59,7 +59,7 @@ class Drawer : private Choices {
       const size_t at = Below(plan.steps.size() + 1);
       Insert(plan, at, FromOutside());
     }
-    for (uint64_t faults = Below(5); faults > 0; --faults) plan.faults.push_back(DrawFault());
+    for (uint64_t faults = Below(5); faults > 0; --faults) plan.faults.push_back(GenerateFault());
     NumberSteps(plan);
     return plan;
   }
@@ -112,8 +112,8 @@ class Drawer : private Choices {
     return step;
   }
 
-  Fault DrawFault() {
-    // Draw the row of the table first. Otherwise few faults would be the service's, because the
+  Fault GenerateFault() {
+    // Choose the row of the table first. Otherwise few faults would be the service's, because the
     // many faults of calls share few rows.
     const FaultRow& row = Pick(FaultTable());
     Fault fault;
@@ -132,12 +132,12 @@ class Drawer : private Choices {
     if (when == 9 || when == 7) fault.nth = fault.from > 0 ? 1 : 0;
     if (fault.one_in > 0) fault.nth = 1;
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
-      if (row.Takes(static_cast<FaultField>(i))) DrawField(static_cast<FaultField>(i), fault);
+      if (row.Takes(static_cast<FaultField>(i))) GenerateField(static_cast<FaultField>(i), fault);
     }
     return fault;
   }
 
-  void DrawField(FaultField field, Fault& fault) {
+  void GenerateField(FaultField field, Fault& fault) {
     static constexpr int64_t kSizes[] = {0, 1, 8, 20, 24, 100, 400, 5000, 1 << 20, 3 << 20};
     static constexpr int kErrnos[] = {EINTR, EAGAIN, ENOMEM, EPIPE, ECONNRESET, EACCES, EBADF};
     switch (field) {
@@ -177,7 +177,7 @@ class Drawer : private Choices {
 
 }  // namespace
 
-Plan DrawFaultPlan(uint64_t seed) { return Drawer(seed).Draw(seed); }
+Plan GenerateFaultPlan(uint64_t seed) { return Generator(seed).Generate(seed); }
 
 }  // namespace generate
 }  // namespace cmapsim

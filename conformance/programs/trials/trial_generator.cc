@@ -1,4 +1,4 @@
-#include "conformance/programs/trials/draw_trial.h"
+#include "conformance/programs/trials/trial_generator.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -36,7 +36,7 @@ Nanos Near(Nanos duration_ns, Random& random) {
 
 }  // namespace
 
-void TrialDrawer::AddPiece(Trial& trial, Random& random) const {
+void TrialGenerator::AddPiece(Trial& trial, Random& random) const {
   // If the program has threads, every other piece says whose turn it is.
   if (quiet_.threads > 1 && random.Below(2) == 0) {
     const auto below = [&random](int64_t most) {
@@ -52,13 +52,13 @@ void TrialDrawer::AddPiece(Trial& trial, Random& random) const {
   trial.steps.insert(trial.steps.end(), piece.steps.begin(), piece.steps.end());
 }
 
-Trial TrialDrawer::Fresh(Random& random) const {
+Trial TrialGenerator::Fresh(Random& random) const {
   Trial trial;
   for (uint64_t i = random.Below(kPiecesMost) + 1; i > 0; --i) AddPiece(trial, random);
   return trial;
 }
 
-void TrialDrawer::Move(Fault& fault, Random& random) const {
+void TrialGenerator::Move(Fault& fault, Random& random) const {
   switch (random.Below(4)) {
     case 0:
       fault.nth = 1 + static_cast<int64_t>(random.Below(static_cast<uint64_t>(fault.nth) * 2 + 2));
@@ -75,7 +75,7 @@ void TrialDrawer::Move(Fault& fault, Random& random) const {
   }
 }
 
-Trial TrialDrawer::Mutated(Trial trial, Random& random) const {
+Trial TrialGenerator::Mutated(Trial trial, Random& random) const {
   for (uint64_t changes = random.Below(3) + 1; changes > 0; --changes) {
     switch (random.Below(6)) {
       case 0:

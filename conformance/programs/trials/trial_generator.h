@@ -1,8 +1,8 @@
-// Draws the disturbance for a run of a fuzzed program: faults, steps and switches.
+// Generates the disturbance for a run of a fuzzed program: faults, steps and switches.
 //
-//   TrialDrawer drawer(TrialsOf(baseline, counts, false), {.end_ns = ..., .calls = ...});
-//   Trial fresh = drawer.Fresh(random);
-//   Trial next = drawer.Mutated(fresh, random);
+//   TrialGenerator generator(TrialsOf(baseline, counts, false), {.end_ns = ..., .calls = ...});
+//   Trial fresh = generator.Fresh(random);
+//   Trial next = generator.Mutated(fresh, random);
 //
 // Trials consist of the pieces that a sweep tries one at a time, at other points and times.
 #pragma once
@@ -22,13 +22,13 @@ inline namespace programs {
 struct QuietRun {
   Nanos end_ns = 0;
   int64_t calls = 0;    // interposed calls
-  int64_t threads = 1;  // if there are several, their turns are drawn too
+  int64_t threads = 1;  // if there are several, their turns are generated too
 };
 
-class TrialDrawer {
+class TrialGenerator {
  public:
   // `pieces`: at least one.
-  TrialDrawer(std::vector<Trial> pieces, const QuietRun& quiet)
+  TrialGenerator(std::vector<Trial> pieces, const QuietRun& quiet)
       : pieces_(std::move(pieces)), quiet_(quiet) {}
 
   [[nodiscard]] Trial Fresh(Random& random) const;

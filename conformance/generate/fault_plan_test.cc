@@ -1,4 +1,4 @@
-#include "conformance/generate/draw_plan.h"
+#include "conformance/generate/fault_plan.h"
 
 #include <gtest/gtest.h>
 
@@ -12,27 +12,27 @@ namespace cmapsim {
 inline namespace generate {
 namespace {
 
-TEST(DrawFaultPlan, DrawsEveryFaultAndOperationIntoPlansThatCanBeRead) {
+TEST(GenerateFaultPlan, GeneratesEveryFaultAndOperationIntoPlansThatCanBeRead) {
   std::set<FaultKind> faults;
-  std::set<Op> drawn;
+  std::set<Op> generated;
   for (uint64_t seed = 0; seed < 2000; ++seed) {
-    const Plan plan = DrawFaultPlan(seed);
-    const auto again = ParsePlan(FormatPlan(plan), "drawn");
+    const Plan plan = GenerateFaultPlan(seed);
+    const auto again = ParsePlan(FormatPlan(plan), "generated");
     ASSERT_TRUE(again.has_value()) << again.error() << "\n" << FormatPlan(plan);
     ASSERT_TRUE(*again == plan) << FormatPlan(plan) << FormatPlan(*again);
     for (const Fault& fault : plan.faults) faults.insert(fault.kind);
-    for (const Step* step : StepsById(plan)) drawn.insert(step->op);
+    for (const Step* step : StepsById(plan)) generated.insert(step->op);
   }
   EXPECT_EQ(faults.size(), FaultTable().size());
   for (size_t i = 0; i < OpNames().size(); ++i) {
     if (EffectOf(static_cast<Op>(i)) == OpEffect::kOfCluster) continue;  // no model follows it
-    EXPECT_TRUE(drawn.contains(static_cast<Op>(i))) << OpNames()[i];
+    EXPECT_TRUE(generated.contains(static_cast<Op>(i))) << OpNames()[i];
   }
 }
 
-TEST(DrawFaultPlan, GivesTheSamePlanForTheSameSeedAndAnotherForAnother) {
-  EXPECT_TRUE(DrawFaultPlan(7) == DrawFaultPlan(7));
-  EXPECT_FALSE(DrawFaultPlan(7) == DrawFaultPlan(8));
+TEST(GenerateFaultPlan, GivesTheSamePlanForTheSameSeedAndAnotherForAnother) {
+  EXPECT_TRUE(GenerateFaultPlan(7) == GenerateFaultPlan(7));
+  EXPECT_FALSE(GenerateFaultPlan(7) == GenerateFaultPlan(8));
 }
 
 }  // namespace

@@ -27,11 +27,11 @@ constexpr std::array kHarmlessCalls = std::to_array<std::string_view>({
 constexpr std::array kVotingCalls = std::to_array<std::string_view>(
     {"votequorum_setexpected {1}", "votequorum_setexpected {0}", "votequorum_setvotes {0} 2"});
 
-class CallDrawer {
+class CallGenerator {
  public:
-  CallDrawer(uint64_t seed, ClusterPlan& plan) : random_(seed), plan_(plan) {}
+  CallGenerator(uint64_t seed, ClusterPlan& plan) : random_(seed), plan_(plan) {}
 
-  void Draw(bool has_plain_quorum) {
+  void Generate(bool has_plain_quorum) {
     const bool calls = Chance(30);
     const bool votes = Chance(4);
     for (ClusterStep& step : std::exchange(plan_.steps, {})) {
@@ -80,8 +80,8 @@ class CallDrawer {
 
 }  // namespace
 
-void DrawCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan) {
-  CallDrawer(seed, plan).Draw(has_plain_quorum);
+void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan) {
+  CallGenerator(seed, plan).Generate(has_plain_quorum);
 }
 
 }  // namespace cluster

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/draw/reloads.h"
+#include "conformance/cluster/generator/reloads.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
@@ -22,20 +22,20 @@ namespace {
 // Defects hide where one fault meets the change of membership that another has caused, and where
 // messages are under way. So most episodes have a second blow, at a phase of that change.
 //
-// Each draw is a statement of its own: C++ leaves the order of arguments open.
-class Drawer {
+// Each random choice is a statement of its own: C++ leaves the order of arguments open.
+class Generator {
  public:
-  Drawer(uint64_t seed, const DrawOptions& options)
+  Generator(uint64_t seed, const GeneratorOptions& options)
       : random_(options.base ? options.base_seed : seed), seed_(seed), options_(options) {}
 
-  ClusterPlan Draw() {
+  ClusterPlan Generate() {
     if (options_.base) {
       plan_ = *options_.base;
       timing_ = options_.timing;
       wait_ = kSecond;
       given_ = plan_.steps.size();
     } else {
-      DrawCluster();
+      GenerateCluster();
     }
     plan_.seed = 1 + random_.Below(1'000'000);
     all_ = plan_.members();
@@ -43,9 +43,9 @@ class Drawer {
     // Without any, daemons can get into cycles that no real network would keep up.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
-      DrawOrder(has_own_jitter);
+      GenerateOrder(has_own_jitter);
       if (!plan_.cib.empty())
-        return WithDrawnFailures(std::move(plan_), options_.rings, seed_, options_.left_out);
+        return WithGeneratedFailures(std::move(plan_), options_.rings, seed_, options_.left_out);
       random_ = Random(seed_);
     }
     if (opening_ != nullptr) (this->*opening_)();
@@ -57,21 +57,21 @@ class Drawer {
     // Oracles see what a program does without its corosync only if that stays away.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
-    DrawOrder(has_own_jitter);
-    if (!udpu_ && Chance(35)) DrawEncryption();
+    GenerateOrder(has_own_jitter);
+    if (!udpu_ && Chance(35)) GenerateEncryption();
     const bool weighs = !has_options_ && Chance(20);
     const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
-    if (weighs) DrawVotes();
+    if (weighs) GenerateVotes();
     if (relists) ChangeNodelist();
-    DrawCalls(random_.Next(), !has_options_ && !weighs && !relists, plan_);
+    GenerateCalls(random_.Next(), !has_options_ && !weighs && !relists, plan_);
     return std::move(plan_);
   }
 
  private:
-  using Episode = void (Drawer::*)();
+  using Episode = void (Generator::*)();
 
   // Few real links reorder, and on those a cluster need not come back.
-  void DrawOrder(bool has_own_jitter) {
+  void GenerateOrder(bool has_own_jitter) {
     if (!has_own_jitter && Chance(85)) plan_.ordered = true;
   }
   // Many short runs find more than few long ones.
@@ -108,7 +108,7 @@ class Drawer {
     return Some(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
   }
 
-  std::string DrawQuorum(int nodes) {
+  std::string GenerateQuorum(int nodes) {
     if (nodes == 2 && Chance(50)) return "  two_node: 1\n";
     if (Chance(nodes > 3 ? 35 : 70)) return {};
     const bool breaks_ties = Chance(55);
@@ -129,22 +129,22 @@ class Drawer {
   }
 
   // A third of the plans begin with an episode that needs a stable cluster, and one made for it.
-  void DrawOpening() {
+  void GenerateOpening() {
     const uint64_t percent = random_.Below(100);
     if (percent < 16) {
-      opening_ = &Drawer::Reconfigure;
+      opening_ = &Generator::Reconfigure;
       reloaded_ = kSettingsWithFault[random_.Below(std::size(kSettingsWithFault))];
     } else if (percent < 28) {
-      opening_ = &Drawer::UseGroups;
+      opening_ = &Generator::UseGroups;
     } else if (percent < 33) {
-      opening_ = &Drawer::CutLink;
+      opening_ = &Generator::CutLink;
     }
   }
 
-  void DrawLinks() {
+  void GenerateLinks() {
     plan_.rings = Pick({2, 2, 3});
     const std::string mode =
-        opening_ == &Drawer::Reconfigure ? "" : Pick({"", "passive", "active", "rr"});
+        opening_ == &Generator::Reconfigure ? "" : Pick({"", "passive", "active", "rr"});
     if (!mode.empty()) Configure("totem.link_mode", mode);
     for (int link = 0; link < plan_.rings; ++link) {
       if (Chance(65))
@@ -160,10 +160,10 @@ class Drawer {
     plan_.corosync = file.Text();
   }
 
-  void DrawCluster() {
-    DrawOpening();
+  void GenerateCluster() {
+    GenerateOpening();
     const Needs needs = reloaded_.needs;
-    const bool has_links = needs == Needs::kLinks || opening_ == &Drawer::CutLink;
+    const bool has_links = needs == Needs::kLinks || opening_ == &Generator::CutLink;
     const bool needs_knet = has_links || needs == Needs::kKnet;
     const int nodes = needs == Needs::kTwoNodes ? 2
                       : opening_ != nullptr
@@ -184,9 +184,9 @@ class Drawer {
     if (Chance(10)) totem += fmt::format("  window_size: {}\n", Pick({20, 300}));
     if (Chance(10)) totem += fmt::format("  max_messages: {}\n", Pick({2, 25}));
     plan_.corosync = "totem {\n" + totem + "}\n";
-    if (has_links || (!udpu_ && Chance(10))) DrawLinks();
+    if (has_links || (!udpu_ && Chance(10))) GenerateLinks();
     const bool reloads_quorum = needs == Needs::kPlainQuorum || needs == Needs::kTwoNodes;
-    const std::string quorum = reloads_quorum ? "" : DrawQuorum(nodes);
+    const std::string quorum = reloads_quorum ? "" : GenerateQuorum(nodes);
     has_options_ = reloads_quorum || !quorum.empty();
     if (!quorum.empty()) plan_.corosync += "quorum {\n" + quorum + "}\n";
     plan_.latency = Pick({200, 500, 1000, 2000, 5000, has_links ? 1000 : 20'000}) * kMicrosecond;
@@ -196,7 +196,7 @@ class Drawer {
     wait_ = Between(0, 2 * kSecond);
   }
 
-  void DrawEncryption() {
+  void GenerateEncryption() {
     const std::string_view cipher =
         Pick({options_.needs_cipher ? "aes192" : "none", "aes128", "aes256"});
     const std::string_view hash = Pick({"sha1", "sha256", "sha512"});
@@ -205,7 +205,7 @@ class Drawer {
   }
 
   // A later nodelist changes the nodes of the first one.
-  void DrawVotes() {
+  void GenerateVotes() {
     plan_.corosync += "nodelist {\n";
     for (int i = 0; i < plan_.size(); ++i) {
       plan_.corosync += fmt::format("  node {{\n    quorum_votes: {}\n  }}\n", Pick({1, 1, 2, 3}));
@@ -213,16 +213,18 @@ class Drawer {
     plan_.corosync += "}\n";
   }
 
-  Episode DrawEpisode() {
-    if (has_options_ && Chance(50)) return &Drawer::MovePartition;
-    if (options_.base && Chance(30)) return Pick({&Drawer::KillCorosync, &Drawer::KillProgram});
-    return Pick({&Drawer::Partition,         &Drawer::Partition,     &Drawer::Partition,
-                 &Drawer::MovePartition,     &Drawer::CutOddly,      &Drawer::CutOddly,
-                 &Drawer::SpoilLinks,        &Drawer::SpoilLinks,    &Drawer::LoseAndEnd,
-                 &Drawer::LoseAndEnd,        &Drawer::StandStill,    &Drawer::StandStill,
-                 &Drawer::StandStill,        &Drawer::Restart,       &Drawer::Restart,
-                 &Drawer::Restart,           &Drawer::StartOutdated, &Drawer::StartOutdated,
-                 &Drawer::TakeInterfaceDown, &Drawer::Reload,        &Drawer::DoSmallThings});
+  Episode GenerateEpisode() {
+    if (has_options_ && Chance(50)) return &Generator::MovePartition;
+    if (options_.base && Chance(30))
+      return Pick({&Generator::KillCorosync, &Generator::KillProgram});
+    return Pick(
+        {&Generator::Partition,         &Generator::Partition,     &Generator::Partition,
+         &Generator::MovePartition,     &Generator::CutOddly,      &Generator::CutOddly,
+         &Generator::SpoilLinks,        &Generator::SpoilLinks,    &Generator::LoseAndEnd,
+         &Generator::LoseAndEnd,        &Generator::StandStill,    &Generator::StandStill,
+         &Generator::StandStill,        &Generator::Restart,       &Generator::Restart,
+         &Generator::Restart,           &Generator::StartOutdated, &Generator::StartOutdated,
+         &Generator::TakeInterfaceDown, &Generator::Reload,        &Generator::DoSmallThings});
   }
 
   void Add(ClusterStep step) {
@@ -365,7 +367,7 @@ class Drawer {
     Add(std::move(step));
     MaybeSay();
     Wait(Between(0, timing_.token));
-    if (Chance(60)) Play(Pick({&Drawer::Restart, &Drawer::StandStill}));
+    if (Chance(60)) Play(Pick({&Generator::Restart, &Generator::StandStill}));
     Wait(Lasting());
     Heal(all_);
   }
@@ -464,7 +466,7 @@ class Drawer {
   }
 
   // Returns the values before and after a change, and puts the former into the first file.
-  std::pair<std::string, std::string> DrawChange(const ReloadedSetting& setting) {
+  std::pair<std::string, std::string> GenerateChange(const ReloadedSetting& setting) {
     std::array<std::string, 3> values = {"", "", kRemovedValue};
     for (size_t i = 0; i < 2; ++i)
       values[i] =
@@ -480,7 +482,7 @@ class Drawer {
     if (!key.empty()) sections.Set(key, value);
     for (; others > 0; --others) {
       const ReloadedSetting& other = kOtherSettings[random_.Below(std::size(kOtherSettings))];
-      sections.Set(other.key, DrawChange(other).second);
+      sections.Set(other.key, GenerateChange(other).second);
     }
     Add({.verb = Verb::kReload, .sections = sections.Text()});
     timing_ = RulesOf(plan_, plan_.corosync).timing;
@@ -488,7 +490,7 @@ class Drawer {
 
   // The oracles know which value is in force only if all nodes have had it for a while.
   void Reconfigure() {
-    const auto [before, after] = DrawChange(reloaded_);
+    const auto [before, after] = GenerateChange(reloaded_);
     AddReload(reloaded_.key, after, Pick({0, 0, 1, 3}));
     WaitLong();
     if (Chance(25)) {
@@ -572,7 +574,7 @@ class Drawer {
          .sections = fmt::format("totem {{\n{}\n}}\n",
                                  Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
                                        "token_retransmits_before_loss_const: 10"}))});
-    if (Chance(50)) return Play(Pick({&Drawer::Partition, &Drawer::Restart}));
+    if (Chance(50)) return Play(Pick({&Generator::Partition, &Generator::Restart}));
     Wait(Lasting());
   }
 
@@ -611,9 +613,9 @@ class Drawer {
     constexpr int kMostTries = 2000;
     const auto before = std::tuple(plan_.steps, wait_, dead_);
     for (int tries = 0; tries < kMostTries; ++tries) {
-      Play(DrawEpisode());
+      Play(GenerateEpisode());
       const auto is_fault = [](const ClusterStep& step) {
-        return IsListed(step.verb, kDrawnFaults);
+        return IsListed(step.verb, kGeneratedFaults);
       };
       const auto added = std::span(plan_.steps).subspan(std::get<0>(before).size());
       if (options_.left_out.empty() || std::ranges::any_of(added, is_fault)) return;
@@ -623,7 +625,7 @@ class Drawer {
 
   Random random_;
   uint64_t seed_;
-  const DrawOptions& options_;
+  const GeneratorOptions& options_;
   ClusterPlan plan_;
   Timing timing_;
   size_t given_ = 0;  // steps of the user's
@@ -643,8 +645,8 @@ class Drawer {
 
 }  // namespace
 
-ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options) {
-  return Drawer(seed, options).Draw();
+ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options) {
+  return Generator(seed, options).Generate();
 }
 
 }  // namespace cluster
