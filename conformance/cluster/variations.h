@@ -1,4 +1,5 @@
-// Plans for searches: fixed ones, generated ones, those that inject a fault at each moment, and smaller ones.
+// Plans for searches: fixed ones, generated ones, those that inject a fault at each moment, and
+// smaller ones.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +25,8 @@ struct GeneratorOptions {
   bool has_udpu = true;       // the builds have that transport
   bool has_other = false;     // there is a second build
   bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
-  // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated, too.
+  // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated,
+  // too.
   std::optional<ClusterPlan> base = {};
   Timing timing = {};  // of `base`
   int rings = 1;
@@ -42,8 +44,8 @@ inline constexpr Verb kGeneratedFaults[] = {
 // The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options);
 
-// The last part of that for a generated cluster: calls of cfg, cpg and votequorum among its steps, and
-// perhaps a quorum device.
+// The last part of that for a generated cluster: calls of cfg, cpg and votequorum among its steps,
+// and perhaps a quorum device.
 void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 
 // The same steps in another cluster of this kind: they come at another moment against the token and

@@ -136,8 +136,9 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
                             : judged.result.empty() ? "stuck"
                             : later.callbacks > 0   ? "kept"
                                                     : "lost";
-  return CellOutcome{injected ? result_of(judged) : "not struck", std::to_string(judged.callbacks),
-                     event, judged.result.empty() ? "-" : result_of(later)};
+  return CellOutcome{injected ? result_of(judged) : "not injected",
+                     std::to_string(judged.callbacks), event,
+                     judged.result.empty() ? "-" : result_of(later)};
 }
 
 ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {

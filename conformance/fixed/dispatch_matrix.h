@@ -31,7 +31,7 @@ inline namespace fixed {
 // The last four columns of a row.
 struct CellOutcome {
   // What the dispatch returned, or how the run ended in it: "waits" (for ever), "loops" (calls
-  // without end), or "crash SIGSEGV". "not struck": the call was not made.
+  // without end), or "crash SIGSEGV". "not injected": the call was not made.
   std::string result;
   std::string callbacks;  // their number
   // What happened to the event: "dispatched", "kept" for a later dispatch without faults, or

@@ -54,7 +54,7 @@ TEST(DispatchMatrixTest, IsWhatItsRecordSays) {
   }
   if (const char* const path = std::getenv("CMAPSIM_RECORD")) std::ofstream(path) << text;
   EXPECT_EQ(text, kDispatchRecordTexts[0].text);
-  EXPECT_EQ(text.find("not struck"), text.npos);
+  EXPECT_EQ(text.find("not injected"), text.npos);
 }
 
 const CellOutcome kLost = {"CS_ERR_INTERRUPT", "0", "lost", "CS_OK"};

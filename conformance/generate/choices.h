@@ -53,8 +53,8 @@ class Choices {
     return from.begin()[Below(from.size())];
   }
 
-  // Generates a list: calls `item` several times, and returns how often. That is `least` with size 0,
-  // up to `most` with RapidCheck's nominal size, and more with larger sizes.
+  // Generates a list: calls `item` several times, and returns how often. That is `least` with size
+  // 0, up to `most` with RapidCheck's nominal size, and more with larger sizes.
   size_t Repeat(size_t least, size_t most, const std::function<void()>& item);
 
   // The numbers that were chosen so far.

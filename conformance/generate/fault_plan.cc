@@ -21,8 +21,8 @@ namespace {
 
 using Topic = std::vector<const Property*>;
 
-// Groups properties by the first word of their names. So topics with few properties are generated as
-// often as others.
+// Groups properties by the first word of their names. So topics with few properties are generated
+// as often as others.
 const std::vector<Topic>& Topics() {
   static const std::vector<Topic> topics = [] {
     std::map<std::string_view, Topic> by_word;

@@ -1,5 +1,6 @@
-// Generates plans in which anything may happen: a case of any property (suite.h), with signals, input
-// and changes of the service in between, and up to four faults of the whole table at any time.
+// Generates plans in which anything may happen: a case of any property (suite.h), with signals,
+// input and changes of the service in between, and up to four faults of the whole table at any
+// time.
 //
 //   const Plan plan = GenerateFaultPlan(seed);     // the same seed, the same plan
 //

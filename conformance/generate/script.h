@@ -134,8 +134,8 @@ class Script : public Choices {
 
   // Opens the connection. For BLOCKING, also prepares an ending.
   void Begin();
-  // Generates what will end a dispatch BLOCKING: nothing, a kill of the service, or the callback of a
-  // separate tracker that finalizes the connection.
+  // Generates what will end a dispatch BLOCKING: nothing, a kill of the service, or the callback of
+  // a separate tracker that finalizes the connection.
   void PrepareEnding();
   // Adds the prepared event or kill, once. Dispatch calls this if needed.
   void AddEnding();

@@ -39,7 +39,7 @@ bool OrderCanBeSearched(const RunState& state) {
   });
 }
 
-// Judges the lines after a fault that made several outcomes right. The call that it was injected in gets
+// Judges the lines after a fault that made several outcomes right. The call that had the fault gets
 // one observation; without such a call, the next one does. No fault excuses a crash, an exit or a
 // hang.
 void JudgeCrashAlone(RunState& state, const History& history, size_t from) {

@@ -413,8 +413,8 @@ class Judge {
     return {};
   }
 
-  // Tells whether the program has set the key of this line after the disturbance. Then it goes on as it
-  // should, though a counter may lack what it could not count.
+  // Tells whether the program has set the key of this line after the disturbance. Then it goes on
+  // as it should, though a counter may lack what it could not count.
   [[nodiscard]] bool SetsLater(const std::string& line) const {
     const std::string_view key = std::string_view(line).substr(0, line.find(' '));
     const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);

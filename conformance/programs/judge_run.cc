@@ -156,8 +156,8 @@ Plan WithoutLost(Plan plan, Nanos over_ns) {
   return plan;
 }
 
-// The orders for a program that goes on until a signal. While there is a disturbance it may miss what
-// lasts only for a short time, but not the last change of a key.
+// The orders for a program that goes on until a signal. While there is a disturbance it may miss
+// what lasts only for a short time, but not the last change of a key.
 std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
                                   const ProgramOutcome& run) {
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);

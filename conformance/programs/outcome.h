@@ -149,8 +149,8 @@ class ProgramRunner {
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };
 
-// Returns the run of a plan without the disturbance of a trial, or with a part of it. Null: the program
-// could not be run.
+// Returns the run of a plan without the disturbance of a trial, or with a part of it. Null: the
+// program could not be run.
 using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
 
 }  // namespace programs

@@ -64,8 +64,8 @@ class ProgramSubject : public SweepSubject {
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.InjectEach(trials);
-    // A program that went on after a disturbance is asked for one further reaction, unless it is already
-    // known that it gives none.
+    // A program that went on after a disturbance is asked for one further reaction, unless it is
+    // already known that it gives none.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
                            !state_.findings.contains(FindingKind::kNoRecovery);
     if (!sweeper.swept().ended() && options_.trials.empty() && share_.needs_further) {

@@ -53,8 +53,8 @@ std::vector<Want> WantsOf(const std::vector<Lacking>& lacking, const std::vector
   return wants;
 }
 
-// Returns the job to take cases from. Nothing: no job is meant to meet it. `generated`: the cases of each job
-// that were generated after the search.
+// Returns the job to take cases from. Nothing: no job is meant to meet it. `generated`: the cases
+// of each job that were generated after the search.
 std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& jobs,
                              const std::vector<int64_t>& generated) {
   std::optional<size_t> chosen;

@@ -42,13 +42,13 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
                                                bool live, const std::vector<FixedCase>& fixed = {},
                                                bool hopes = false);
 
-// Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated. Adds
-// their tallies to those of `jobs`, and returns the number of cases that ran.
+// Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated.
+// Adds their tallies to those of `jobs`, and returns the number of cases that ran.
 //
-// For each clause or part that lacks evidence, a round generates `batch` cases of the property that met
-// it most often. If no property met it, the properties that are meant to meet it take turns. The
-// clause or part that was met least comes first. A round depends only on the seed, the target and
-// all earlier cases, never on threads or on time.
+// For each clause or part that lacks evidence, a round generates `batch` cases of the property that
+// met it most often. If no property met it, the properties that are meant to meet it take turns.
+// The clause or part that was met least comes first. A round depends only on the seed, the target
+// and all earlier cases, never on threads or on time.
 [[nodiscard]] ErrorOr<int64_t> Steer(
     std::vector<SearchJob>& jobs, int64_t most, int64_t batch,
     const std::function<std::vector<Lacking>()>& lacking,

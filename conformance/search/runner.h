@@ -49,8 +49,8 @@ struct RunnerOptions : CaseOptions {
   const Expectations* expectations = nullptr;
   int64_t cases = 10'000;  // spread over the properties
   // The maximum number of further cases, for clauses or parts that were seen too rarely
-  // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates them. It
-  // goes by its own evidence, because it does not know that of the others.
+  // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates
+  // them. It goes by its own evidence, because it does not know that of the others.
   int64_t steered_cases = 0;
   // The glob selects the clauses to report. The check runs the properties that exercise them, or
   // the clauses that they are judged as.

@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-// A report lists at most this many faults that was not injected. The others are only counted.
+// A report lists at most this many faults that were not injected. The others are only counted.
 constexpr size_t kNotTakenKept = 20;
 constexpr size_t kSecondBits = 32;  // of the order of a pair
 

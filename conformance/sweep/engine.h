@@ -50,7 +50,7 @@ struct SweepCounts {
   int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
   int64_t of_one = 0;       // findings of pairs that one of the two shows alone
   bool stopped = false;     // by the subject
-  std::vector<std::string> not_taken;  // the first faults that was not injected
+  std::vector<std::string> not_taken;  // the first faults that were not injected
 
   void Add(const SweepCounts& other);
   [[nodiscard]] bool Complete() const {

@@ -26,7 +26,8 @@ struct FaultChoice {
   bool robustness = true;      // also errnos that a call's page does not name
   bool wrong_service = false;  // also faults that a correct service never causes
   bool timing = true;          // calls that begin late, and clocks that jump
-  // Tells whether to leave out the point at which a fault would are injected. Empty: none is left out.
+  // Tells whether to leave out the point at which a fault would be injected. Empty: none is left
+  // out.
   std::function<bool(const Fault& fault)> leaves_out = {};
 };
 // The signal of these faults. The plan sets a handler for it, which does nothing.
@@ -49,8 +50,8 @@ void PassOver(const Fault& first, Occurrences& after);
 [[nodiscard]] std::string FaultText(const Fault& fault);
 // Joins their texts by " + ".
 [[nodiscard]] std::string FaultsText(std::span<const Fault> faults);
-// Returns a fault that is never injected. The simulated service counts its fault points only in runs
-// with a fault.
+// Returns a fault that is never injected. The simulated service counts its fault points only in
+// runs with a fault.
 [[nodiscard]] Fault NoFault();
 
 // Tells which faults a correct kernel and a correct service can cause.

@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-// Tells whether each of the faults were injected. A signal hit if its handler ran.
+// Tells whether each of the faults was injected. A signal counts if its handler ran.
 bool AllInjected(std::span<const Fault> faults, const RunRecord& run) {
   std::vector<bool> injected(faults.size(), false);
   bool handled = false;

@@ -2,7 +2,7 @@
 // fault was injected, and finds what no fault excuses.
 //
 // For signals, the plan first sets a handler. Its runs are compared with a run of this plan without
-// a signal. A signal hit if its handler ran.
+// a signal. A signal counts if its handler ran.
 //
 // With two faults, only an effect that neither has alone is a finding. An effect that one of them
 // had alone, at any occurrence, belongs to that one. Pairs have no signals, delays or clock jumps.

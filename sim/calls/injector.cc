@@ -57,7 +57,8 @@ void Injector::BeginAddedFaults() {
   for (size_t i = names_.size(); i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     names_.push_back(FaultName(fault));
-    // Each fault has a random sequence of its own. So other faults do not change its random numbers.
+    // Each fault has a random sequence of its own. So other faults do not change its random
+    // numbers.
     chances_.emplace_back(plan_->seed ^ Random(i + 1).Next());
     if (!RowOf(fault.kind).OfHost() || fault.process != process_) continue;
     for (size_t call = 0; call < kLibcCallCount; ++call) {

@@ -1,16 +1,16 @@
-// The faults of one plan while it runs: counts occurrences and says which of them are tried.
+// The faults of one plan while it runs: counts occurrences and says which of them get a fault.
 //
 //   injector.Begin(plan);
 //   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may hit polls
-//     const Struck injected = injector.Take(LibcCall::poll, now_ns);
+//     const InjectedFaults injected = injector.Take(LibcCall::poll, now_ns);
 //     if (injected.error != 0) ...                          // this one fails
 //   }
 //   if (const Fault* f = injector.Inject(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
 //
-// Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so that
-// a trace shows what was broken, and when. The same object serves the virtual host and a client
-// beside a real service. Counting is one increment and one load: it happens in every interposed
-// call. Nothing here allocates between Begin and the end of the run.
+// Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so
+// that a trace shows what was broken, and when. The same object serves the virtual host and a
+// client beside a real service. Counting is one increment and one load: it happens in every
+// interposed call. Nothing here allocates between Begin and the end of the run.
 #pragma once
 
 #include <poll.h>
@@ -52,17 +52,18 @@ class Injector {
  public:
   explicit Injector(TraceWriter& trace) : trace_(trace) {}
 
-  // Of the host's faults only those hit that name this process.
+  // Of the host's faults only those apply that name this process.
   void Begin(const Plan& plan, const ProgramName& process = {});
-  // Call this when the plan got more faults, after those that it had. They are injected from now on.
+  // Call this when the plan got more faults, after those that it had. They are injected from now
+  // on.
   void BeginAddedFaults();
-  // Call this when the plan has other faults than before, and none of them has been injected. The counts
-  // stay.
+  // Call this when the plan has other faults than before, and none of them has been injected. The
+  // counts stay.
   void ReplaceFaults();
   // For calls that others count: whether Take must be asked, and the counts to tell it before.
   [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
   void SetCounts(std::span<const int64_t> counts);
-  // Called at each injection, on the stack of the call that it is injected. It must not allocate.
+  // Called at each injection, on the stack of the call that it hits. It must not allocate.
   void OnInjection(void (*hook)()) { on_injection_ = hook; }
 
   // Counts one call. Returns true if Take must be asked what hits it.
@@ -82,7 +83,7 @@ class Injector {
   // Interposed calls so far, and those of one kind.
   [[nodiscard]] int64_t calls() const { return calls_; }
   [[nodiscard]] int64_t count(LibcCall call) const { return counts_[static_cast<size_t>(call)]; }
-  // How often the run reached a point that this fault of the service can be injected. Known only if the
+  // How often the run reached a point that this fault of the service can hit. Known only if the
   // plan has faults.
   [[nodiscard]] int64_t reached(FaultKind kind) const {
     return reached_[static_cast<size_t>(kind)];
@@ -94,7 +95,7 @@ class Injector {
   [[nodiscard]] int64_t reached_at_injection(FaultKind kind) const {
     return reached_at_injection_[static_cast<size_t>(kind)];
   }
-  // How often each of the plan's faults were injected.
+  // How often each of the plan's faults was injected.
   [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }
 
  private:

@@ -6,8 +6,8 @@
 //   if (TrackerId* tracker = handles.Get(handle)) { ...; handles.Destroy(handle); }
 //
 // As in libqb 2.0.6, a new handle takes the lowest empty slot, and a handle whose upper half is
-// 0xffffffff matches any value in its slot. libqb generates each check number at random; here it comes
-// from a fixed sequence.
+// 0xffffffff matches any value in its slot. libqb generates each check number at random; here it
+// comes from a fixed sequence.
 #pragma once
 
 #include <algorithm>

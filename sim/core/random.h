@@ -3,8 +3,8 @@
 //   Random r(seed);
 //   uint64_t n = r.Below(10);        // 0..9, unbiased
 //
-// Random choices are generated into a plan before the run. During a run the virtual host generates numbers
-// only if client code asks for random ones. Nothing else in the project may generate any.
+// Random choices are generated into a plan before the run. During a run the virtual host generates
+// numbers only if client code asks for random ones. Nothing else in the project may generate any.
 #pragma once
 
 #include <cstdint>

@@ -26,8 +26,8 @@ constexpr std::array<std::string_view, 7> kLibraries = {"lib/.libs",
                                                         "usr/lib",
                                                         "usr/lib64",
                                                         "usr/lib/x86_64-linux-gnu"};
-// Other directories of a build, if they exist. A libqb that is built beside corosync is taken before
-// the system's.
+// Other directories of a build, if they exist. A libqb that is built beside corosync is taken
+// before the system's.
 constexpr std::array<std::string_view, 3> kOthers = {"common_lib/.libs", "libqb/lib/.libs",
                                                      "../libqb/lib/.libs"};
 constexpr std::string_view kLibrary = "libcmap.so.4";

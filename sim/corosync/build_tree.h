@@ -1,5 +1,5 @@
-// Finds the parts of a build of corosync in a directory. The directory is a tree as autotools leaves it,
-// or a prefix into which corosync was installed.
+// Finds the parts of a build of corosync in a directory. The directory is a tree as autotools
+// leaves it, or a prefix into which corosync was installed.
 //
 //   auto tree = LookIntoTree("/home/me/corosync");
 //   tree.daemon        // ".../exec/.libs/corosync"; empty if there is none

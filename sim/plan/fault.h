@@ -1,10 +1,10 @@
 // Faults: the table of what a plan can break, and one fault as a plan states it.
 //
 // A fault is named layer.operation.effect. The operation can be a call of the C library, such as
-// `poll`. One of three fields says which occurrences of the operation the fault is injected: `nth`
+// `poll`. One of three fields says which occurrences of the operation the fault hits: `nth`
 // (from 1 over the whole run; 0 = every one), `from` (that one and all after it), or `one_in` (each
-// one with a chance of 1 in that number, generated from the plan's seed). Occurrences are counted in
-// the order in which the run reaches them.
+// one with a chance of 1 in that number, generated from the plan's seed). Occurrences are counted
+// in the order in which the run reaches them.
 //
 //   faults:
 //     - {fault: host.poll.errno, errno: EINTR, nth: 2}     # the second poll is interrupted
@@ -97,8 +97,8 @@ struct FaultRow {
   std::string_view sentence;
 
   [[nodiscard]] bool Takes(FaultField field) const { return (fields & Bit(field)) != 0; }
-  // Whether the fault is injected on the client's side. Such a fault can also be injected beside a real
-  // service.
+  // Whether the fault is injected on the client's side. Such a fault can also be injected beside a
+  // real service.
   [[nodiscard]] bool OfHost() const {
     return counts == FaultCounts::kCalls || counts == FaultCounts::kReadings;
   }

@@ -1,4 +1,4 @@
-// CMAPSIM_CALL(call, effects, documented errnos): one row for each call that faults can be injected. See
+// CMAPSIM_CALL(call, effects, documented errnos): one row for each call that faults can hit. See
 // host_calls.h.
 // Sockets.
 CMAPSIM_CALL(socket, kNoEffects, "EACCES EAFNOSUPPORT EINVAL EMFILE ENFILE ENOBUFS ENOMEM EPROTONOSUPPORT")

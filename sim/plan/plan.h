@@ -196,8 +196,8 @@ struct Switch {
 // Which task runs if several can. By default a task runs until it waits. Then the task with the
 // lowest number gets the turn, of those that can run.
 struct Schedule {
-  // Before each interposed call another task gets the turn with a chance of 1 in `one_in`, generated
-  // from the plan's seed. 0: never.
+  // Before each interposed call another task gets the turn with a chance of 1 in `one_in`,
+  // generated from the plan's seed. 0: never.
   int64_t one_in = 0;
   std::vector<Switch> switches;
   bool operator==(const Schedule&) const = default;

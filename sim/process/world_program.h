@@ -1,5 +1,5 @@
 // The calls of a program in a world, for plans with faults of its host, and for
-// traces: counts them, lets faults are injected, and notes them. Then they are real.
+// traces: counts them, injects faults, and notes them. Then they are real.
 //
 //   if (IsCountedInWorld()) CountCalls();   // before its main
 #pragma once

@@ -14,8 +14,8 @@ inline namespace sandbox {
 // Whom a sandbox is for. All files that are not named here are the machine's.
 enum class Tenant {
   // A user's program, in a world or not. It keeps its user and group. /dev/shm shows only the
-  // machine's directories and executable files that are not libqb's. Connections to corosync's sockets
-  // in /run are refused.
+  // machine's directories and executable files that are not libqb's. Connections to corosync's
+  // sockets in /run are refused.
   kProgram,
   // A real corosync and its clients in a world. They are root, and /run and /dev/shm are empty.
   kDaemonInWorld,

@@ -34,8 +34,8 @@ enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 
 // The file that `path` names for the process, as a path without symbolic links. A relative path
 // starts at `directory`: AT_FDCWD, or one of the process's descriptors. If the file does not exist,
-// returns the path of its directory with the last component. If the directory does not exist either,
-// returns an empty string. `follow`: also follows a link in the last component.
+// returns the path of its directory with the last component. If the directory does not exist
+// either, returns an empty string. `follow`: also follows a link in the last component.
 [[nodiscard]] std::string ResolveFor(pid_t process, int directory, const std::string& path,
                                      bool follow);
 

@@ -1,7 +1,7 @@
 // The CMAP service as its clients feel it: faults, delays, queues, and the end of its process, in
 // one order for every server. It knows neither sockets nor a clock: the server is Below.
 //
-//   Endpoint endpoint(below, are injected, counts);
+//   Endpoint endpoint(below, inject, counts);
 //   const auto delay = endpoint.Accept(client);        // answer its set-up that much later
 //   if (const int error = endpoint.Refusal(client)) ...
 //   if (endpoint.Admit(client)) {                      // a request has come

@@ -223,7 +223,8 @@ void Server::ReadSignals() {
 // their number is not used.
 void Server::ReadStream(Client& client) {
   // As corosync does, it answers first and takes the byte while the client wakes up. But a service
-  // that dies with an unread byte gives its client another error, so not where a fault may be injected.
+  // that dies with an unread byte gives its client another error, so not where a fault may be
+  // injected.
   if (client.channel->wakes_by_stream() && faults_.empty() && options_.surroundings == nullptr) {
     const cmap::ConnectionId id = client.id;
     ReadRequests(client);

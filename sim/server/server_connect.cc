@@ -187,8 +187,8 @@ int Server::Connect(Client& client, std::string& response) {
   ChannelNames names;
   auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);
   if (!channel) return channel.error();
-  // The client gets the directory only now. This process may be root, so it must not create files by
-  // name in a directory that the client can change.
+  // The client gets the directory only now. This process may be root, so it must not create files
+  // by name in a directory that the client can change.
   if (chmod(client.directory.c_str(), 0770) != 0) return errno;
   GiveTo(client.owner, AT_FDCWD, client.directory.c_str());
   client.channel = std::move(*channel);

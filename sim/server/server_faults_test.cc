@@ -16,7 +16,7 @@ Fault OfReplies(int64_t nth, int64_t one_in) {
   return fault;
 }
 
-// The replies that are tried, of those with these numbers.
+// The replies that get a fault, of those with these numbers.
 std::string InjectedFaults(ServerFaults& faults, int64_t first, int64_t last) {
   std::string injected;
   for (int64_t nth = first; nth <= last; ++nth) {

@@ -24,8 +24,8 @@ struct Owner {
   gid_t gid = 0;
 };
 
-// Gives a file to the client, if this process may do that. `path` is relative to `directory`; if it is
-// empty, the file is `directory` itself.
+// Gives a file to the client, if this process may do that. `path` is relative to `directory`; if it
+// is empty, the file is `directory` itself.
 void GiveTo(const Owner& owner, int directory, const char* path);
 
 class SharedFile {

@@ -22,7 +22,7 @@ class Surroundings {
   virtual ~Surroundings() = default;
   // The fault with this index in the plan was injected, at the nth of what it counts.
   virtual void OnInjection(size_t fault, int64_t nth) = 0;
-  // The service has come to the nth point that a fault of this kind can be injected.
+  // The service has come to the nth point that a fault of this kind can hit.
   virtual void OnPoint(FaultKind kind, int64_t nth) = 0;
   virtual void OnEvent() = 0;
   // Other faults in place of the plan's, once. None of them would have been injected before.

@@ -70,8 +70,8 @@ struct TraceEvent {
 // The events of a trace, without the host level. Returns nothing if a line is not a trace line.
 [[nodiscard]] std::optional<std::vector<TraceEvent>> ParseTrace(std::string_view trace);
 
-// The indices of the faults that were never injected, of a plan with `faults` faults. If the text is not a
-// trace, these are all of them.
+// The indices of the faults that were never injected, of a plan with `faults` faults. If the text
+// is not a trace, these are all of them.
 [[nodiscard]] std::vector<size_t> NeverInjected(std::string_view trace, size_t faults);
 
 // Removes the lines of the host level and writes every time as "-". Simulated and live runs are

@@ -1,7 +1,7 @@
 // Applies a plan's faults to one message of the service: those of service.reply.* and
 // service.event.* that change its bytes or how often it is sent.
 //
-//   const int copies = BreakReply(are injected, seed, request, bytes);     // 0 = dropped, 2 = duplicated
+//   const int copies = BreakReply(inject, seed, request, bytes);     // 0 = dropped, 2 = duplicated
 //   for (int i = 0; i < copies; ++i) Send(bytes);
 //
 // Each kind of fault is looked up once for each message. The faults are applied in the order of the

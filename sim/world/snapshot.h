@@ -28,8 +28,8 @@ class WorldSnapshot {
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
   // Whether a world would not have stopped before, nor have begun otherwise.
   [[nodiscard]] bool IsEarlyFor(const StopRequest& request) const;
-  // False: a run has done to the directory what cannot be undone. `earlier`: as in FileSpec, for the
-  // next run.
+  // False: a run has done to the directory what cannot be undone. `earlier`: as in FileSpec, for
+  // the next run.
   [[nodiscard]] bool PutBack(const std::string& earlier);
   // The one on which all processes of the world run.
   [[nodiscard]] int processor() const { return world_.scheduler.processor - 1; }

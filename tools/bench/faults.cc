@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// The calls that kGet makes, with this fault at the first call that it can be injected.
+// The calls that kGet makes, with this fault at the first call that it can hit.
 Plan GetOneKey(const char* fault_name, int error_number) {
   Plan plan;
   Fault fault;

@@ -119,8 +119,8 @@ class CommandLine {
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
 
-  // For a subcommand: this option, whose value is a program or a directory, may stand without one. It
-  // then gets `alone`.
+  // For a subcommand: this option, whose value is a program or a directory, may stand without one.
+  // It then gets `alone`.
   void AllowAlone(const std::string& name, const std::string& alone) { alone_ = {name, alone}; }
 
   // Sets the text that --version prints. Only for the command itself.

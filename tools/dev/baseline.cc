@@ -144,8 +144,8 @@ class Seen {
     ++runs_;
     traces_ = Sha256Hex(traces_ + Sha256Hex(trace));
     for (Observation seen : observations) {
-      // Drops the step, because in generated plans it says nothing and would give each observation its
-      // own line.
+      // Drops the step, because in generated plans it says nothing and would give each observation
+      // its own line.
       seen.step = -1;
       ++counts_[ObservationText(seen, Weigh(seen, expectations_, build_))];
     }

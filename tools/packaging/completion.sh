@@ -16,7 +16,7 @@ rows() {
       function kind_of(type) {
         if (type == "") return "none"
         if (type ~ /^[a-z]+(\|[a-z]+)+$/) return "words " type
-        if (type == "DIR") return "folder"
+        if (type == "DIR") return "directory"
         if (type ~ /^(PATH|FILE|PLAN|[A-Z]+\.json)$/) return "file"
         if (type == "GLOB" && name == "--clause" || type ~ /^CLAUSE/) return "clause"
         if (type == "COMMAND") return "command"

@@ -1,5 +1,5 @@
-// Generates any sequence of operations on any number of connections. The service may be late, refuse
-// clients, or die.
+// Generates any sequence of operations on any number of connections. The service may be late,
+// refuse clients, or die.
 
 #include <set>
 

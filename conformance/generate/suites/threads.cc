@@ -1,7 +1,7 @@
 // Tests what the judge explains by an order of the calls (conformance/judge/concurrent): several
 // tasks at once, on one handle and on several; signal handlers that call cmap functions; and faults
-// of the client's host and of the service. Nobody knows whether a hit call had an effect, so the
-// judge decides by later results.
+// of the client's host and of the service. Nobody knows whether a call with a fault had an effect,
+// so the judge decides by later results.
 
 #include <cerrno>
 #include <csignal>

@@ -98,7 +98,7 @@ class Comparison {
   }
 
   // Returns the last event at which the connection's queue was surely empty. A dispatch that a
-  // fault hit does not prove that. Neither does one before a delayed event has arrived.
+  // fault was injected does not prove that. Neither does one before a delayed event has arrived.
   size_t EmptiedAt(const RunRecord& run, int32_t connection) const {
     size_t emptied = 0;
     bool injected_within = false;

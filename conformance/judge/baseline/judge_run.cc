@@ -282,8 +282,8 @@ class RunJudging {
     Add("damages files", injected_in_, std::to_string(run_.Left("damaged")) + " times");
   }
 
-  // Returns how many files may be left because calls of the clean-up failed. If the directory cannot
-  // be opened, the two files of a ring stay.
+  // Returns how many files may be left because calls of the clean-up failed. If the directory
+  // cannot be opened, the two files of a ring stay.
   int64_t FilesThatCannotGo() const {
     constexpr int64_t kFilesOfRing = 2;
     return FailedCalls(faults_, {LibcCall::unlink, LibcCall::rmdir}) +

@@ -40,7 +40,7 @@ inline namespace judge {
 
 struct RunFinding {
   std::string kind;      // as above
-  std::string function;  // "cmap_dispatch ONE": the call that showed it, or was was injected
+  std::string function;  // "cmap_dispatch ONE": the call that showed it, or had the fault
   std::string detail;    // for people; findings that differ only here are the same
 };
 

@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-// Counts calls of the C library, and the events that faults of the service can be injected.
+// Counts calls of the C library, and the events that faults of the service can hit.
 struct Occurrences {
   std::array<int64_t, kLibcCallCount> calls{};
   std::array<int64_t, kFaultKindCount> kinds{};
@@ -32,8 +32,8 @@ struct RunRecord {
   bool has_summary = false;  // not after a crash or a hang
   Occurrences counts;
   Occurrences at_injection;  // the counts at the last injection
-  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_directories (in
-  // /dev/shm), and damaged (how often the client damaged files of a living service).
+  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_directories
+  // (in /dev/shm), and damaged (how often the client damaged files of a living service).
   std::string_view left;
 
   [[nodiscard]] int64_t Left(std::string_view name) const {

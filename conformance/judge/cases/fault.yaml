@@ -14,7 +14,7 @@ parts:
     faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
 
 cases:
-  - name: a call in which a fault of the host hit may have any outcome
+  - name: a call in which a fault of the host was injected may have any outcome
     plan: SECOND_SEND_FAILS
     steps: STEPS
     trace: |

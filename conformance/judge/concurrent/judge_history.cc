@@ -135,7 +135,7 @@ class HistoryJudge {
         [](Index<Operation> /*any*/) { return true; });
   }
 
-  // Events may be lost if they are pending on a connection that a fault was injected.
+  // Events may be lost if they are pending on a connection that a fault has hit.
   void Shake() {
     for (const Operation& operation : history_.operations) {
       if (operation.called > line_) break;
@@ -474,11 +474,11 @@ class HistoryJudge {
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
   Index<Operation> last_;         // the call that was made last
-  int32_t faults_ = 0;            // that was injected so far and do more than delay
+  int32_t faults_ = 0;            // that were injected so far and do more than delay
   bool flooded_ = false;          // a real daemon may hold events back, from some line on
   bool lost_ = false;             // no world is left, or nothing more can be judged
   bool has_broken_down_ = false;  // the run has ended in a crash or the like
-  bool told_ = false;             // since then, one hit call was reported as unknown
+  bool told_ = false;             // since then, one call with a fault was reported as unknown
 };
 
 }  // namespace

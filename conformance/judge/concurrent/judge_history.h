@@ -1,5 +1,5 @@
-// Judges a run in which several tasks called, a signal's handler ran, or a fault hit that the
-// walk (sequential/walk.h) does not follow.
+// Judges a run in which several tasks called, a signal's handler ran, or a fault was injected that
+// the walk (sequential/walk.h) does not follow.
 //
 //   JudgeHistory(observations, plan, history, 0, /*live=*/false);  // observations from line 0 on
 //
@@ -14,7 +14,7 @@
 //   a handler's request within another call  the handler had interrupted a call
 //   connections made at once                 another connection was made at the same time
 //   after a fault                            a fault had been injected
-//   after a request that was cut off         a hit request on the connection had failed
+//   after a request that was cut off         a fault had made a request on the connection fail
 //
 // After that only a crash is judged, because it is never correct. A call is `inconclusive` if a
 // fault was injected in it and it failed. So is everything past the search's limit.

@@ -63,7 +63,7 @@ class Relating {
     if (moment.kind != Moment::Kind::kFault) return;
     const FaultMeaning meaning = MeaningOf(moment.fault->kind);
     if (meaning == FaultMeaning::kLies || meaning == FaultMeaning::kRestarts) EndAt(line_);
-    // The trace does not say which task the fault was injected.
+    // The trace does not say which task the fault has hit.
     if (!OnlyDelays(*moment.fault)) Inject();
   }
 
@@ -190,7 +190,7 @@ class Relating {
   std::map<int32_t, Slot> trackers_;
   std::map<Index<Operation>, int32_t> shaken_;  // by connection: the line of the first injection
   std::map<Index<Operation>, int32_t> shared_;  // where the first of two requests at once began
-  std::set<Index<Operation>> cut_off_;          // connections with a hit request that failed
+  std::set<Index<Operation>> cut_off_;          // connections on which a fault made a request fail
   std::set<Index<Operation>> at_once_;
 };
 

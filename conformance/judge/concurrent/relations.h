@@ -1,5 +1,5 @@
 // Tells how the operations of a history bear on each other, without a search for an order: which
-// were open at once, which a fault was injected, and what had ended their connections.
+// were open at once, which had a fault, and what had ended their connections.
 //
 //   RelateOperations(plan, history);                     // first
 //   if (const Operation* finalize = FinalizeBefore(history, dispatch, dispatch.returned)) ...

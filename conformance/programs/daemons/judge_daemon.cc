@@ -196,8 +196,8 @@ class DaemonJudge {
     return asked == life.asked.end() ? -1 : asked->second;
   }
 
-  // What it does for good without a disturbance, and not any more since `over_ns`. The second part tells
-  // one such finding from another.
+  // What it does for good without a disturbance, and not any more since `over_ns`. The second part
+  // tells one such finding from another.
   [[nodiscard]] std::pair<std::string, std::string> Lack(Nanos over_ns) const {
     const Nanos calm_ns = baseline_.signal_ns / 2;
     // The plan's changes are lost with corosync, and so is what they have led to.

@@ -164,7 +164,7 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
     key += "|" + crashed.innermost + "|" + (crashed.in_library ? "" : crashed.program);
     return finding.library.empty() ? key : key + "|" + finding.library;
   }
-  // A signal handler that waits for ever does so wherever the signal is injected.
+  // A signal handler that waits for ever does so wherever the signal comes.
   const CallSite ended = SiteOf(run.where);
   if (DisturbanceKind(trial) == "signal" && ended.from_library && finding.library.empty()) {
     return key + "|signal|" + ended.program;

@@ -66,9 +66,9 @@ struct SortedCauses {
   std::vector<ProgramCause> not_repeated;
   int64_t of_one = 0;  // runs of pairs that show what an earlier pair shows
 };
-// Joins the causes that are one defect of the program, seen after different disturbances: they have the
-// same effect, or come from an error of the same call. Of the libraries' defects it removes those
-// that show such a defect, too. The ranks of `confirmed` decide, and not their order.
+// Joins the causes that are one defect of the program, seen after different disturbances: they have
+// the same effect, or come from an error of the same call. Of the libraries' defects it removes
+// those that show such a defect, too. The ranks of `confirmed` decide, and not their order.
 [[nodiscard]] SortedCauses SortOut(std::vector<ProgramCause> confirmed);
 
 // Returns a text that is equal for findings of the same cause.

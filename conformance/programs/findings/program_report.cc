@@ -123,8 +123,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
          command.TextAnywhere() + "\n";
 }
 
-// Removes old directories of findings, and nothing else. A directory of a known finding stays, because the
-// user's expectations may refer to it.
+// Removes old directories of findings, and nothing else. A directory of a known finding stays,
+// because the user's expectations may refer to it.
 void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& causes) {
   std::set<std::string> old = ReadFindingIds(directory).value_or(std::set<std::string>());
   for (const ProgramCause& one : causes) {

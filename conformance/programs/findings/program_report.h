@@ -49,9 +49,9 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 [[nodiscard]] std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
                                           const std::string& directory);
 
-// Writes a directory for each cause that counts. `whole`: the search was complete, so the directories of
-// findings that it did not meet are removed. After an error, such as a full disk, the written files
-// stay.
+// Writes a directory for each cause that counts. `whole`: the search was complete, so the
+// directories of findings that it did not meet are removed. After an error, such as a full disk,
+// the written files stay.
 [[nodiscard]] ErrorOr<void> WriteProgramFindings(const ProgramCommand& command,
                                                  const std::string& directory,
                                                  std::vector<ProgramCause>& causes, bool whole);

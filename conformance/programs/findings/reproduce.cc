@@ -41,8 +41,8 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
 void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
   int tries = 0;
   const auto is_spent = [&tries] { return tries >= kTries; };
-  // Only the kind of finding must stay the same, because with fewer disturbances the same defect may show
-  // in another place.
+  // Only the kind of finding must stay the same, because with fewer disturbances the same defect
+  // may show in another place.
   std::string key;
   const auto shows = [&](const Baseline& usual, const Trial& trial) {
     ++tries;

@@ -36,8 +36,8 @@ std::string_view OutcomeIn(std::string_view rest) {
 
 // Describes a run by numbers, so that the fuzzer can tell whether the run did something new. Each
 // of these is a feature: two calls in a row with their outcomes, and how often they occurred (1, 2,
-// 4, 8, ...); where a fault was injected; how the run ended; and each edge of the program's code that the
-// run took, if the program was built with coverage.
+// 4, 8, ...); where a fault was injected; how the run ended; and each edge of the program's code
+// that the run took, if the program was built with coverage.
 std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   std::map<uint64_t, uint32_t> pairs;
   uint64_t before = 0;

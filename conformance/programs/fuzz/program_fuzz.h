@@ -4,8 +4,8 @@
 //   const auto report = FuzzProgram(plan, runners, options, watch);
 //   report->causes;          // like those of a sweep
 //
-// Trials are generated in rounds, and what a round found guides the next one. So the same seed and the
-// same corpus give the same runs, whatever the number of runners.
+// Trials are generated in rounds, and what a round found guides the next one. So the same seed and
+// the same corpus give the same runs, whatever the number of runners.
 #pragma once
 
 #include <cstdint>

@@ -73,7 +73,8 @@ Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
   return trial;
 }
 
-// Describes how the program went on: where it had the disturbance, and what its next calls returned.
+// Describes how the program went on: where it had the disturbance, and what its next calls
+// returned.
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty())
     return DisturbanceText(trial) + std::to_string(TimeOf(trial.steps.front()));

@@ -1,12 +1,12 @@
-// Asks a program that went on after a disturbance for one further reaction. A thread may have ended at
-// its first error without anybody noticing, so that the program reports an old value for ever.
+// Asks a program that went on after a disturbance for one further reaction. A thread may have ended
+// at its first error without anybody noticing, so that the program reports an old value for ever.
 //
 //   FurtherTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
 //   for (const auto& [run, trial] : further.Take()) ...  // the disturbance, and a change long after
 //
-// Such a trial is judged by four runs: with and without the change, after the disturbance and without
-// disturbance.
+// Such a trial is judged by four runs: with and without the change, after the disturbance and
+// without disturbance.
 #pragma once
 
 #include <cstddef>

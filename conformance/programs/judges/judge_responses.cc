@@ -133,8 +133,8 @@ class ResponseJudge {
     return {};
   }
 
-  // Tells whether a key was set and deleted again during the disturbance. A program that looks at the
-  // map afterwards finds nothing new.
+  // Tells whether a key was set and deleted again during the disturbance. A program that looks at
+  // the map afterwards finds nothing new.
   [[nodiscard]] bool CameAndWent(const Response& response) const {
     if (!response.late.empty() || over_ns_ < response.at_ns) return false;
     return std::ranges::any_of(baseline_.responses, [&](const Response& before) {

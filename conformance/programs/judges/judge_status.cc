@@ -38,8 +38,8 @@ bool ChangesMap(const ProgramOutcome& run) {
                              [](const Call& call) { return call.Changes() && call.IsOk(); });
 }
 
-// Says what the program should have done. Empty: nothing is missing. `hears`: the disturbance does not
-// keep changes from it.
+// Says what the program should have done. Empty: nothing is missing. `hears`: the disturbance does
+// not keep changes from it.
 std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, bool hears) {
   const LineCounts shown = baseline.Shown(run);
   std::vector<std::string> lacking;

@@ -22,8 +22,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // --- judge_responses.cc
 
 // The program must respond as in its baseline run to each change whose event it got. Once the
-// disturbance is over, it must also respond to the last change of each key, which it learns by an event
-// or by reading the map again.
+// disturbance is over, it must also respond to the last change of each key, which it learns by an
+// event or by reading the map again.
 [[nodiscard]] MaybeFinding JudgeResponses(const Baseline& baseline, const Trial& trial,
                                           const ProgramOutcome& run, bool told);
 

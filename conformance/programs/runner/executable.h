@@ -12,7 +12,8 @@ inline namespace programs {
 // An error if the program could not be started, or its sandbox was lost.
 [[nodiscard]] ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end);
 
-// Returns the path of a program. A name without a slash is searched in PATH and the sbin directories.
+// Returns the path of a program. A name without a slash is searched in PATH and the sbin
+// directories.
 [[nodiscard]] ErrorOr<std::string> FindExecutable(const std::string& name);
 
 }  // namespace programs

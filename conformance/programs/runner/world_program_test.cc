@@ -56,8 +56,8 @@ std::vector<SnapshotRow> SnapshotRows() {
           {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
 }
 
-// Steps and faults of plans. Each fault is injected at its first points, and some of these come before
-// the snapshot.
+// Steps and faults of plans. Each fault is injected at its first points, and some of these come
+// before the snapshot.
 std::vector<std::string> EarlyFaults() {
   std::vector<std::string> plans;
   for (int nth = 1; nth <= 8; ++nth) {

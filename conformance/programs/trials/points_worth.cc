@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr size_t kFew = 100;   // up to this number, every occurrence is was injected
+constexpr size_t kFew = 100;   // up to this number, every occurrence is tried
 constexpr size_t kBefore = 8;  // points are alike if these calls before them were
 constexpr int kOfEach = 2;     // points that are tried in each group of alike ones
 constexpr uint64_t kPrime = 0x100000001b3;

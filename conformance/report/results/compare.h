@@ -9,11 +9,11 @@
 // situations, because an earlier version wrote it, they are matched by clause alone, and a note
 // says so. Searches of clusters are matched by the ids of their findings (compare_ids.h).
 //
-// Two checks with different seeds generate different cases. So a rare defect can show in one check and
-// not in the other. A difference counts only if chance does not explain it: for equal builds, the
-// chance that all failing cases are in one check would be below one in a million. If the other
-// check has no failure at all, every failure counts. If both generated the same cases, every difference
-// counts. Differences that do not count are reported as kByChance.
+// Two checks with different seeds generate different cases. So a rare defect can show in one check
+// and not in the other. A difference counts only if chance does not explain it: for equal builds,
+// the chance that all failing cases are in one check would be below one in a million. If the other
+// check has no failure at all, every failure counts. If both generated the same cases, every
+// difference counts. Differences that do not count are reported as kByChance.
 #pragma once
 
 #include <cstdint>

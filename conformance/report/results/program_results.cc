@@ -29,7 +29,7 @@ RecordedCause RecordOf(const ProgramCause& cause) {
           .repeated = cause.repeated};
 }
 
-// The calls and callbacks around the last fault, or before the end if none hit.
+// The calls and callbacks around the last fault, or before the end if there was none.
 std::vector<std::string> LinesToShow(std::string_view trace) {
   constexpr size_t kBefore = 40;
   constexpr size_t kMost = 100;

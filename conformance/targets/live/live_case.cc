@@ -351,7 +351,7 @@ void LiveCase::NoteDaemonEnd() {
   daemon_ended_by_ = daemon_.ended_by();
 }
 
-// Brings the daemon back after a fault killed or stopped it. The daemon's shim hits the fault.
+// Brings the daemon back after a fault killed or stopped it. The daemon's shim injects the fault.
 ErrorOr<void> LiveCase::FollowFaults() {
   if (case_.orders == nullptr) return {};
   if (const int signal = case_.orders->signal.exchange(0); signal != 0) {

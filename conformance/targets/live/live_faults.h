@@ -1,7 +1,7 @@
 // Tells which faults of a plan can be injected beside a real service.
 // In real time, delays must be short.
-// Faults of the client's host are injected in the client, and those of the service by the daemon's shim
-// (conformance/targets/shim/service_shim.h).
+// Faults of the client's host are injected in the client, and those of the service by the daemon's
+// shim (conformance/targets/shim/service_shim.h).
 //
 //   if (auto possible = CheckLiveFaults(plan, real_time); !possible) std::cerr << possible.error();
 #pragma once

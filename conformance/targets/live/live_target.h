@@ -5,8 +5,9 @@
 //       {.worker = worker, .library = library, .corosync = "/usr/sbin/corosync"});
 //   if (!target) std::cerr << target.error();     // what is missing, the daemon's last log lines
 //
-// It runs in a world, or on the machine's clock. The plan's faults are injected too; a shim in the daemon
-// carries out those of the service. In real time, long delays of faults are errors (live_faults.h).
+// It runs in a world, or on the machine's clock. The plan's faults are injected too; a shim in the
+// daemon carries out those of the service. In real time, long delays of faults are errors
+// (live_faults.h).
 #pragma once
 
 #include <memory>

@@ -9,8 +9,8 @@
 // On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
 // whose first process is this program again.
 //
-// The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
-// and the peer get an environment without it. This program links neither libcmap nor libqb.
+// The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the
+// daemon and the peer get an environment without it. This program links neither libcmap nor libqb.
 
 #include <dlfcn.h>
 #include <fcntl.h>

@@ -151,8 +151,8 @@ std::string RunInWorld(const std::string& name, Transport transport) {
   return trace + ReadText(said);
 }
 
-// What a client sees: the lines of a trace without injections and steps of others, with whole seconds.
-// Of the ending, which the command says in a world, only the kind.
+// What a client sees: the lines of a trace without injections and steps of others, with whole
+// seconds. Of the ending, which the command says in a world, only the kind.
 // With --until, a stall and a deadlock end alike.
 std::string SeenByClient(std::string_view trace) {
   std::string seen;
@@ -186,7 +186,7 @@ TEST_P(FaultPlansTest, TheServiceOfAWorldDoesTheSame) {
     std::string recorded = ReadText(RecordingFile(name, GetParam()));
     if (!name.starts_with("service.") || !RunsOver(name, GetParam())) continue;
     const std::string trace = RunInWorld(name, GetParam());
-    EXPECT_EQ(trace.find("never struck"), trace.npos) << name << ":\n" << trace;
+    EXPECT_EQ(trace.find("never injected"), trace.npos) << name << ":\n" << trace;
     std::string seen = SeenByClient(trace);
     if (std::find(kDependOnMemory.begin(), kDependOnMemory.end(), name) != kDependOnMemory.end()) {
       recorded = SeenByClient(recorded.substr(0, recorded.rfind('\n', recorded.find(" * ")) + 1));

@@ -1,5 +1,6 @@
-// Gives a daemon a private directory for its lock file, so that another daemon does not keep it from
-// starting. The path, LOCALSTATEDIR/run/corosync.pid, is compiled in, and no option changes it.
+// Gives a daemon a private directory for its lock file, so that another daemon does not keep it
+// from starting. The path, LOCALSTATEDIR/run/corosync.pid, is compiled in, and no option changes
+// it.
 //
 //   const std::string directory = LockDirectory("/opt/x/sbin/corosync");     // "/opt/x/var/run"
 //   ...                                                                 // in the daemon's process:
@@ -14,14 +15,14 @@
 namespace cmapsim {
 inline namespace corosync {
 
-// Reads the directory of the lock file from the program's file. For a script, reads the programs that
-// the script names. Empty: not found.
+// Reads the directory of the lock file from the program's file. For a script, reads the programs
+// that the script names. Empty: not found.
 [[nodiscard]] std::string LockDirectory(const std::string& program);
 
-// Makes `directory` exist, writable and empty, for the calling process only. The process gets mounts
-// of its own, and the real file system does not change. It must have one thread and be root of its
-// namespace. If the directory is in /run, nothing is mounted, because a sandbox has its own /run
-// (sim/sandbox). `scratch` is a directory in /run. The error says what failed.
+// Makes `directory` exist, writable and empty, for the calling process only. The process gets
+// mounts of its own, and the real file system does not change. It must have one thread and be root
+// of its namespace. If the directory is in /run, nothing is mounted, because a sandbox has its own
+// /run (sim/sandbox). `scratch` is a directory in /run. The error says what failed.
 [[nodiscard]] ErrorOr<void> MakeOwnDirectory(const std::string& directory,
                                              const std::string& scratch);
 

@@ -3,8 +3,8 @@
 //   const ShmEntry entry(service, path);
 //   return entry.error() != 0 ? entry.error() : entry.Unlink();
 //
-// The only list of /dev/shm is that of the service's connections: each has a directory and its files.
-// A library that makes a file there needs a world. The functions return 0 or -errno.
+// The only list of /dev/shm is that of the service's connections: each has a directory and its
+// files. A library that makes a file there needs a world. The functions return 0 or -errno.
 #pragma once
 
 #include <dirent.h>

@@ -75,8 +75,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
   // For the interposed calls -------------------------------------------------------------------
 
-  // Counts a call, lets what is due happen and says which faults are injected. Every interposed call
-  // begins with it, and ends with OnReturn.
+  // Counts a call, lets what is due happen and says which faults are injected. Every interposed
+  // call begins with it, and ends with OnReturn.
   void OnCall(LibcCall call, InjectedFaults& injected) {
     if (tasks_.several()) waits_.TakeTurns(injector_.calls() + 1);
     if (injector_.Count(call)) Take(call, injected);

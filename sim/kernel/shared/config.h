@@ -84,14 +84,13 @@ struct WorldConfig {
   bool real_time;  // virtual time passes no faster than real time
 
   // How some calls are answered.
-  bool large_pages;         // for large memory of the service
-  bool lazy_zeros;          // sim/kernel/calls/zeros.h
-  bool exact_wakeups;       // sim/kernel/descriptors/wakeups.h
-  bool ignores_full_shm;    // fallocate(2) never notices that /dev/shm is nearly full
-  bool answers_system_log;  // the program reaches /dev/log (sim/kernel/files/reactions.h)
-  bool outlives_program;    // a run goes on with the orphans of the program's first process
-  FixedPath
-      counted_service;  // a program of the service whose calls faults can be injected, or empty
+  bool large_pages;           // for large memory of the service
+  bool lazy_zeros;            // sim/kernel/calls/zeros.h
+  bool exact_wakeups;         // sim/kernel/descriptors/wakeups.h
+  bool ignores_full_shm;      // fallocate(2) never notices that /dev/shm is nearly full
+  bool answers_system_log;    // the program reaches /dev/log (sim/kernel/files/reactions.h)
+  bool outlives_program;      // a run goes on with the orphans of the program's first process
+  FixedPath counted_service;  // a program of the service whose calls faults can hit, or empty
 
   // What is recorded.
   bool logs;         // each system call

@@ -27,8 +27,8 @@ struct ClusterPlanFile {
 [[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
                                                        const ErrorOr<Builds>& builds);
 
-// A plan that came from a pipe is written into `directory`, so that a command can repeat the search.
-// `paths` then names that file.
+// A plan that came from a pipe is written into `directory`, so that a command can repeat the
+// search. `paths` then names that file.
 [[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
                                          std::vector<std::string>& paths);
 

@@ -22,7 +22,8 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Reads the plan in a finding's directory, and removes the finding's own faults, steps and switches.
+// Reads the plan in a finding's directory, and removes the finding's own faults, steps and
+// switches.
 ErrorOr<Plan> ReadBaselinePlan(const std::string& finding) {
   auto plan = ReadProgramPlan(finding + "/plan.yaml");
   if (!plan) return plan;

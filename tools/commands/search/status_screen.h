@@ -24,7 +24,7 @@ struct SearchStatus {
   int64_t runs = 0;
   int64_t total = 0;    // planned runs; 0: the search ends by time
   Nanos for_ns = 0;     // planned real time; 0: the search ends by runs
-  std::string reached;  // "311 faults struck"
+  std::string reached;  // "311 faults injected"
   std::map<FindingKind, int64_t> findings = {};
   int64_t last_new = 0;  // the last run that showed something new; 0: none
 };

@@ -24,8 +24,8 @@ inline namespace tools {
 // output directory, git knows at which commit the sources were when the command was linked.
 [[nodiscard]] std::string CommitOfBuild();
 
-// The directory of the sources from which Bazel made the file `built`. Empty if Bazel did not make it,
-// or if it is a part of another workspace.
+// The directory of the sources from which Bazel made the file `built`. Empty if Bazel did not make
+// it, or if it is a part of another workspace.
 [[nodiscard]] std::string SourcesOf(const std::string& built);
 
 }  // namespace tools

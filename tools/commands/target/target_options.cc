@@ -81,8 +81,8 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
 
 namespace {
 
-// Replaces directories in the options by the daemon or library in them. The error lists the places that
-// were searched.
+// Replaces directories in the options by the daemon or library in them. The error lists the places
+// that were searched.
 ErrorOr<void> ResolveTrees(TargetOptions& options) {
   if (IsDirectory(options.corosync)) {
     const BuildTree tree = LookIntoTree(options.corosync);

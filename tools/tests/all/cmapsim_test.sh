@@ -191,7 +191,7 @@ printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}, {fault: hos
 printf 'steps: [{op: initialize}]\n' >>"$work/late.yaml"
 call 0 replay "$work/late.yaml"
 says 'late.yaml: fault 1, host.poll.errno, never injected'
-[[ $err != *'fault 0'* ]] || fail "$last" 'a fault that hit is said not to have'
+[[ $err != *'fault 0'* ]] || fail "$last" 'an injected fault is said not to be'
 
 # --- sweep
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: [{op: initialize}]\n' >"$work/broken.yaml"

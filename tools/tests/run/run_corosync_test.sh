@@ -95,7 +95,7 @@ for service in --world --corosync; do
     sed 's/connection=[0-9]* //' >>"$work/seen$service"
   count=$((count + 1))
 done
-[[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults hit' "$(<"$work/seen--corosync")"
+[[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults were injected' "$(<"$work/seen--corosync")"
 diff "$work/seen--world" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
 
 # And at the other services. What needs the ring is refused during a synchronisation.

@@ -25,7 +25,7 @@ for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlin
   for trace in call again; do
     "$cmapsim" run --trace="$work/$trace" --plan="$work/call.yaml" -- $directories >"$work/out" 2>"$work/err" </dev/null
   done
-  grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault did not hit'
+  grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault was not injected'
   ! cmp -s "$work/native" "$work/out" || fail "$call" 'the program did not notice'
   same_files "two runs with host.$call.errno differ" "$work/call" "$work/again"
 done

@@ -54,7 +54,7 @@ says 'cmapsim: deadlock poll'
 says '{op: input}'
 run 0 --plan=$plans/poll-interrupted.yaml --trace="$work/trace" -- corosync-cmapctl -t test.a
 says 'poll: Interrupted system call'
-grep -q ' \* 0 host.poll.errno nth=5$' "$work/trace" || fail "$last" "the fault did not hit"
+grep -q ' \* 0 host.poll.errno nth=5$' "$work/trace" || fail "$last" "the fault was not injected"
 
 # --- threads, in many orders; each order gives the same trace twice
 threads=fixtures/programs/threads
@@ -83,7 +83,7 @@ printf 'cmapsim: 1\nfaults:\n  - {fault: host.epoll_wait.errno, errno: EINTR, nt
 run 0 --plan="$work/waiting.yaml" --trace="$work/trace" -- $waiting
 prints 'timerfd_settime(timer, 0, &ticking, nullptr): ECANCELED'
 for injected in host.epoll_wait.errno host.eventfd.errno host.timerfd_settime.errno; do
-  grep -q " \* . $injected " "$work/trace" || fail "$last" "$injected did not hit"
+  grep -q " \* . $injected " "$work/trace" || fail "$last" "$injected was not injected"
 done
 # Each call of the program fails once. The fault must be injected, the run must have an ending, and two
 # runs must be the same.
@@ -98,7 +98,7 @@ for call in $calls; do
     status=$?
     ((status <= 1)) || fail "$waiting with host.$call.errno" "exit status $status" "$(<"$work/err")"
   done
-  grep -q " \* 0 host.$call.errno nth=$nth" "$work/first" || fail "$waiting" "host.$call.errno did not hit"
+  grep -q " \* 0 host.$call.errno nth=$nth" "$work/first" || fail "$waiting" "host.$call.errno was not injected"
   same_files "two runs with host.$call.errno differ" "$work/first" "$work/second"
 done
 printf 'cmapsim: 1\nfaults: [{fault: host.epoll_wait.ready, revents: [IN, HUP], nth: 1}]\n' >"$work/ready.yaml"

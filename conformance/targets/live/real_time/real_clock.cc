@@ -103,7 +103,8 @@ class RealClock final : public CaseClock {
   }
 
   // With faults each call waits for the service, as on the virtual host. Otherwise the number of
-  // calls would depend on timing, and faults that hit the nth call would are injected at other places.
+  // calls would depend on timing, and faults that hit the nth call would be injected at other
+  // places.
   std::unique_ptr<LiveEnvironment> EnvironmentFor(const Plan& plan,
                                                   const LiveEnvironment::Parts& parts) override {
     case_.state.proc_id = OwnProcId();

@@ -1,5 +1,5 @@
-// The processes that the steps `join` and `leave` put into CPG groups. Each has a connection for each
-// of its groups, records what it is notified of, and sends a message at each change.
+// The processes that the steps `join` and `leave` put into CPG groups. Each has a connection for
+// each of its groups, records what it is notified of, and sends a message at each change.
 //
 //   GroupMembers members(node);
 //   members.Take(step);

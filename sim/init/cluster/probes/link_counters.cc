@@ -14,7 +14,8 @@ inline namespace init {
 namespace {
 
 constexpr int kMostLinks = 8;  // of knet
-// Between two messages. On usual links the token comes by in this time, so each gets its own packet.
+// Between two messages. On usual links the token comes by in this time, so each gets its own
+// packet.
 constexpr Nanos kBetweenMessages = 5 * kMillisecond;
 
 struct Counters {
