@@ -60,7 +60,7 @@ struct Baseline {
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
   bool waits = false;               // not even the signal ends it
   std::optional<Life> daemon;       // of a daemon, until the signal
-  std::vector<CallPlace> places;    // of its calls; only a sweep finds them
+  std::vector<FirstCallAtSite> places;           // of its calls; only a sweep finds them
   Likeness likeness = Likeness::kLoopsOverKeys;  // of the points that get no faults
   std::vector<std::string> told;                 // notes for the user
 

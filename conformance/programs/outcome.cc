@@ -13,8 +13,8 @@ inline namespace programs {
 
 namespace {
 
-void ReadPlace(std::string_view line, std::vector<CallPlace>& places) {
-  CallPlace place;
+void ReadPlace(std::string_view line, std::vector<FirstCallAtSite>& places) {
+  FirstCallAtSite place;
   place.program = TakeWord(line);
   place.call = ParseLibcCall(TakeWord(line)).value_or(LibcCall::kCount);
   for (int64_t* const number : {&place.site, &place.nth, &place.nth_of_first, &place.next_request,

@@ -29,7 +29,7 @@ struct TrackedKey {
 };
 
 // The first call of a function of the C library that comes from one place in a program's own code.
-struct CallPlace {
+struct FirstCallAtSite {
   std::string program;  // the name of the process's program
   int64_t site = 0;     // is equal for all calls from this place
   LibcCall call = {};
@@ -57,13 +57,13 @@ struct ProgramOutcome {
   std::vector<std::string> wrote;     // files that the program created or rewrote
   std::string files;                  // their content at the end: "NAME: LINE" for each line
   std::string checked;                // what --check finds wrong
-  std::string removed;            // the same of files below /run that it removed when told to end
-  std::string log;                // "syslog: MESSAGE" for each; warnings and errors are in `errors`
-  bool listens = false;           // it has opened a socket for requests
-  std::vector<CallPlace> places;  // only of ProgramRunner::FindPlaces
-  std::string refused;            // the first service of corosync that is not simulated
-  std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
-  int crashed = 0;                // in a world: the signal by which a process has crashed first
+  std::string removed;   // the same of files below /run that it removed when told to end
+  std::string log;       // "syslog: MESSAGE" for each; warnings and errors are in `errors`
+  bool listens = false;  // it has opened a socket for requests
+  std::vector<FirstCallAtSite> places;  // only of ProgramRunner::FindPlaces
+  std::string refused;                  // the first service of corosync that is not simulated
+  std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
+  int crashed = 0;  // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;
@@ -104,27 +104,27 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
 [[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
 
 // Where a process was at some moment of a run.
-struct ProcessPlace {
+struct ProcessStack {
   CallStack stack;
   Nanos at = 0;
   int process = 0;
   std::string command = {};  // for a shell; only of a process that the program has started
 };
 
-struct RunPlaces {
-  std::vector<ProcessPlace> faults;  // the first ones
-  std::optional<ProcessPlace> line;  // of the trace
-  std::optional<ProcessPlace> crash;
-  std::optional<ProcessPlace> spin;  // the first thread that makes many calls without a wait
+struct RunStacks {
+  std::vector<ProcessStack> faults;  // the first ones
+  std::optional<ProcessStack> line;  // of the trace
+  std::optional<ProcessStack> crash;
+  std::optional<ProcessStack> spin;  // the first thread that makes many calls without a wait
   // Where the world has ended the run, or else where the process with the fault has ended.
-  std::optional<ProcessPlace> end;
-  std::optional<ProcessPlace> next;    // the next call of the thread with the fault, from elsewhere
-  std::optional<ProcessPlace> call;    // that the finding is about
-  std::optional<ProcessPlace> output;  // where it writes the wrong text
+  std::optional<ProcessStack> end;
+  std::optional<ProcessStack> next;    // the next call of the thread with the fault, from elsewhere
+  std::optional<ProcessStack> call;    // that the finding is about
+  std::optional<ProcessStack> output;  // where it writes the wrong text
 };
 
 // The lines are those of the trace, from 1; 0: none.
-struct WantedPlaces {
+struct WantedStacks {
   int64_t line = 0;
   int64_t next_from = 0;    // the call with the fault has returned here
   std::string output = {};  // to find this, the run has other buffering
@@ -138,11 +138,11 @@ class ProgramRunner {
   // Starts the program anew for this run. So nothing that earlier runs have left can change it.
   [[nodiscard]] virtual ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) { return Run(plan); }
   // Runs the plan, and returns the places from which the program makes calls.
-  [[nodiscard]] virtual ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& /*plan*/) {
+  [[nodiscard]] virtual ErrorOr<std::vector<FirstCallAtSite>> FindPlaces(const Plan& /*plan*/) {
     return {};
   }
   // Runs the plan, and reads call stacks.
-  [[nodiscard]] virtual RunPlaces Locate(const Plan& /*plan*/, const WantedPlaces& /*wanted*/) {
+  [[nodiscard]] virtual RunStacks Locate(const Plan& /*plan*/, const WantedStacks& /*wanted*/) {
     return {};
   }
   // From now on, Run is like RunAfresh. Returns false if it has done so before.

@@ -397,7 +397,7 @@ void Wake(uint32_t awaited) {
 }
 
 void AwaitTurn(void (*before)()) {
-  if (TheSnapshot().place == SnapshotPlace::kNone) {
+  if (TheSnapshot().place == SnapshotPoint::kNone) {
     Sleep(before);
   } else {
     CmapsimSleepOn(before, &Sleep, StackForSleep(), &Own().left_stack);

@@ -277,7 +277,7 @@ bool NeedsNoMask(const Call& call) {
   // A program may get signals from outside, unless its world is one for a snapshot. Linux itself
   // sends SIGIO.
   const Thread& me = Me();
-  const bool is_known_outside = TheSnapshot().place == SnapshotPlace::kNone &&
+  const bool is_known_outside = TheSnapshot().place == SnapshotPoint::kNone &&
                                 (me.of_program || (me.runs_init && !IsHelper(me)));
   if (is_known_outside || me.raises != 0 || TheScheduler().has_io_signals || !HasSeenAllSignals()) {
     return false;

@@ -87,7 +87,7 @@ void ReachFunction() {
   if (!IsFirstProcess()) return;
   const Unnoticed unnoticed;
   const uint64_t plans = TheScenario().plans;
-  CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
+  CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kFunction));
   if (plans == TheScenario().plans) return;
   const AsHarness harness;
   const int error = errno;
@@ -116,7 +116,7 @@ void CountCalls() {
       program_invocation_short_name != std::string_view("env")) {
     if (TheProgram().takes_notes) FindEdges();
     HookFunction();
-    CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
+    CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kMain));
     CallKernel(kOpenGate);
   }
   char* const begin = reinterpret_cast<char*>(kWorldAddress);
@@ -148,7 +148,7 @@ void CountCalls() {
     TheProgram().open_fds = shared->connections_left = 0;
     shared->phase = ProgramPhase::kRuns;
     ScheduleTurns(client.plan);
-    if (TheSnapshot().place == SnapshotPlace::kFunction && TheSnapshot().function[0] == '\0') {
+    if (TheSnapshot().place == SnapshotPoint::kFunction && TheSnapshot().function[0] == '\0') {
       client.before_connecting = &ReachFunction;
     }
   }

@@ -116,7 +116,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.lazy_zeros = cluster != nullptr;
   // Their epoll instance would not go back to a snapshot, and an adopted process does not have it.
   config.exact_wakeups =
-      HasDaemons(spec) && adopt == nullptr && spec.snapshot.place == SnapshotPlace::kNone;
+      HasDaemons(spec) && adopt == nullptr && spec.snapshot.place == SnapshotPoint::kNone;
   config.ignores_full_shm = adopt != nullptr;  // its plans and tests have hundreds of connections
   config.answers_system_log = !HasDaemons(spec);
   config.logs = spec.recording.logs;

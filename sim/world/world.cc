@@ -213,7 +213,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
   IsolatedEnd end;
   bool late = false;
   for (auto news = SnapshotNews::kNone; lives_;) {
-    const bool tells = spec_.snapshot.place != SnapshotPlace::kNone && news == SnapshotNews::kNone;
+    const bool tells = spec_.snapshot.place != SnapshotPoint::kNone && news == SnapshotNews::kNone;
     if (tells) news = AwaitNews(memory.snapshot, spec_.watcher == nullptr ? kLookMs : 0);
     if (news == SnapshotNews::kBack) break;
     if (news == SnapshotNews::kTaken) {

@@ -68,7 +68,7 @@ struct Recording {
 
 // Where the world pauses for a snapshot. Its plan must have no fault that is injected before.
 struct SnapshotSpec {
-  SnapshotPlace place = SnapshotPlace::kNone;
+  SnapshotPoint place = SnapshotPoint::kNone;
   std::string function = {};
 };
 

@@ -87,7 +87,7 @@ class GroupJudge {
     if (verdicts_.HasClause("group.gap"))
       verdicts_.Suspend(0, "group.same", "a gap makes the messages differ, too");
     for (size_t i = 0; i < hearers_.size(); ++i) {
-      const Places places = PlacesAt(hearers_[i]);
+      const Positions places = PositionsAt(hearers_[i]);
       for (size_t j = i + 1; j < hearers_.size(); ++j) {
         CompareOrders(hearers_[i], places, hearers_[j]);
         if (!verdicts_.IsSuspended("group.same")) CompareStretches(hearers_[i], hearers_[j]);
@@ -97,7 +97,7 @@ class GroupJudge {
 
  private:
   // By Delivered::index: as which one a process got the message, from 1. 0: it did not.
-  using Places = std::vector<size_t>;
+  using Positions = std::vector<size_t>;
 
   [[nodiscard]] std::string NameOf(Process process) const {
     return trace_.NameOf(NodeOfProcess(process));
@@ -286,13 +286,13 @@ class GroupJudge {
     hearer.last[sender] = {number, delivered.at};
   }
 
-  [[nodiscard]] Places PlacesAt(const Hearer& hearer) const {
-    Places places(delivered_.size());
+  [[nodiscard]] Positions PositionsAt(const Hearer& hearer) const {
+    Positions places(delivered_.size());
     for (size_t i = 0; i < hearer.got.size(); ++i) places[hearer.got[i].message] = i + 1;
     return places;
   }
 
-  void CompareOrders(const Hearer& one, const Places& places, const Hearer& other) {
+  void CompareOrders(const Hearer& one, const Positions& places, const Hearer& other) {
     size_t reached = 0;
     for (const auto& [event, message] : other.got) {
       const size_t place = places[message];

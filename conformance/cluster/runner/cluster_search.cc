@@ -78,7 +78,7 @@ class Searcher {
       // Those between may have begun already.
       const int64_t later = limits.shard.Nth(limits.shard.Count(0, number) + limits.jobs);
       const auto common =
-          later < search_.runs ? CommonPlace(plan, search_.plan_of(later)) : std::nullopt;
+          later < search_.runs ? CommonCheckpoint(plan, search_.plan_of(later)) : std::nullopt;
       return ResultOfRun(plan, {&store, common});
     };
     const std::string left =
@@ -202,7 +202,8 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
   ClusterPlan sure = plan;  // the last that has shown it from nothing, as people will run it
   const auto still_shows = [&](const ClusterPlan& smaller) {
     if (WasInterrupted()) return false;
-    const auto run = RunCluster(smaller, builds, {.start = {&store, CommonPlace(smaller, best)}});
+    const auto run =
+        RunCluster(smaller, builds, {.start = {&store, CommonCheckpoint(smaller, best)}});
     if (!shows(run)) return false;
     best = smaller;
     if (!run->start.place) sure = smaller;

@@ -41,7 +41,7 @@ bool CanHaveCheckpoints(const WorldSpec& spec) {
 
 }  // namespace
 
-std::optional<int> CommonPlace(const ClusterPlan& plan, const ClusterPlan& other) {
+std::optional<int> CommonCheckpoint(const ClusterPlan& plan, const ClusterPlan& other) {
   const auto differs = std::ranges::mismatch(plan.steps, other.steps).in1;
   for (auto place = static_cast<int>(differs - plan.steps.begin()); place >= 0; --place) {
     if (IsAtRest(place, plan) && IsAtRest(place, other) &&

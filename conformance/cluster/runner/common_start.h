@@ -18,7 +18,8 @@ namespace cmapsim {
 inline namespace cluster {
 
 // The last place up to which two plans are the same, and at which a cluster is mostly at rest.
-[[nodiscard]] std::optional<int> CommonPlace(const ClusterPlan& plan, const ClusterPlan& other);
+[[nodiscard]] std::optional<int> CommonCheckpoint(const ClusterPlan& plan,
+                                                  const ClusterPlan& other);
 
 // All plans of a store have the same builds.
 struct CommonStart {

@@ -61,9 +61,9 @@ class CommonStartTest : public testing::Test {
   CheckpointStore store_;
 };
 
-TEST(CommonPlaceTest, IsTheLastCommonStepBeforeWhichTheClusterRests) {
+TEST(CommonCheckpointTest, IsTheLastCommonStepBeforeWhichTheClusterRests) {
   const auto place = [](const std::string& one, const std::string& other) {
-    return CommonPlace(PlanOf(kPair + one), PlanOf(kPair + other));
+    return CommonCheckpoint(PlanOf(kPair + one), PlanOf(kPair + other));
   };
   const std::string steps = "steps: [{after: 1s, cut: a}, {wait: 5s, heal: all}";
   EXPECT_EQ(place(steps + ", {kill: a}]", steps + ", {kill: b}]"), 2);
@@ -107,7 +107,7 @@ TEST_F(CommonStartTest, GeneratedStepsFollowOneStart) {
   const GeneratorOptions options = {
       .base = PlanOf(std::string(kPair) + "steps: [{after: 2s, say: 1}]"),
       .timing = {kSecond, 2 * kSecond, 60 * kSecond}};
-  EXPECT_EQ(CommonPlace(GenerateClusterPlan(1, options), GenerateClusterPlan(3, options)), 1);
+  EXPECT_EQ(CommonCheckpoint(GenerateClusterPlan(1, options), GenerateClusterPlan(3, options)), 1);
   for (uint64_t seed = 1; seed <= 4; ++seed) {
     EXPECT_EQ(ExpectTheSame(GenerateClusterPlan(seed, options), 1).start.place, 1);
   }

@@ -54,8 +54,8 @@ size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t m
 // Finds the place in the program at which a fault is injected.
 class Sites {
  public:
-  explicit Sites(const std::vector<CallPlace>& places) {
-    for (const CallPlace& place : places) {
+  explicit Sites(const std::vector<FirstCallAtSite>& places) {
+    for (const FirstCallAtSite& place : places) {
       calls_.emplace(std::tuple(place.program, place.call, place.nth), place.site);
       calls_.emplace(std::tuple("", place.call, place.nth_of_first), place.site);
       // Libqb posts a semaphore for a request in shared memory, and sends one over sockets.

@@ -30,7 +30,7 @@ TEST(Sample, MeetsEachPlace) {
   EXPECT_EQ(sample.of, 10'000);
   EXPECT_EQ(sample.met, 5);
   EXPECT_LE(trials.size(), 500);
-  for (const CallPlace& place : baseline.places) {
+  for (const FirstCallAtSite& place : baseline.places) {
     const auto is_there = [&place](const Trial& one) { return one.faults[0].nth == place.nth; };
     EXPECT_TRUE(std::ranges::any_of(trials, is_there)) << place.nth;
   }

@@ -30,7 +30,7 @@ struct ProgramCause : Finding {
   Plan plan;  // the baseline's plan with the trial
   ProgramOutcome run;
   ProgramOutcome baseline;  // of the plan without the trial
-  RunPlaces places;         // source_places.h
+  RunStacks places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
   // These decide which causes are one defect. With them, that needs no run.
   std::string key;                  // CauseKey of its runs

@@ -275,14 +275,14 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
     if (!cause.known.empty()) continue;
     text += "finding: " + Headline(cause) + " (" + Count(cause.runs, "run") + ")\n";
     text += "  " + cause.detail + "\n";
-    const ProcessPlace* const wrong = WhereWrong(cause);
+    const ProcessStack* const wrong = WhereWrong(cause);
     if (cause.detail.find(TextOfPlace(wrong)) == std::string::npos)
       text += "  " + SentenceOnWrongPlace(cause) + "\n";
     if (const std::string into = SentenceOnInjection(cause); !into.empty())
       text += "  " + into + "\n";
     if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
-    for (const ProcessPlace* const place : {WhereInjected(cause), wrong}) {
+    for (const ProcessStack* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;
       if (text.find(advice) == text.npos) text += "  " + advice + "\n";
     }

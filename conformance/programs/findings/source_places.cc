@@ -17,7 +17,7 @@ inline namespace programs {
 
 namespace {
 
-const ProcessPlace* PointerTo(const std::optional<ProcessPlace>& place) {
+const ProcessStack* PointerTo(const std::optional<ProcessStack>& place) {
   return place ? &*place : nullptr;
 }
 
@@ -31,20 +31,20 @@ std::string FileOf(const CallFrame& frame) {
   return frame.module.substr(frame.module.rfind('/') + 1);
 }
 
-bool IsInOwnCode(const std::optional<ProcessPlace>& place) {
+bool IsInOwnCode(const std::optional<ProcessStack>& place) {
   const CallFrame* const own = place ? place->stack.OwnFrame() : nullptr;
   return own != nullptr && !place->stack.has_left_main &&
          (!own->source.empty() || !IsInRuntime(SiteOf(FileOf(*own))));
 }
 
-struct WrongPlace {
-  const ProcessPlace* place;
+struct WrongLine {
+  const ProcessStack* place;
   std::string verb;
 };
 
-WrongPlace WrongPlaceOf(const ProgramCause& cause) {
+WrongLine WrongPlaceOf(const ProgramCause& cause) {
   using enum FindingKind;
-  const RunPlaces& places = cause.places;
+  const RunStacks& places = cause.places;
   const FindingKind kind = cause.finding.kind;
   const bool exits = cause.run.ending.kind == EndingKind::kExit;
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
@@ -57,7 +57,7 @@ WrongPlace WrongPlaceOf(const ProgramCause& cause) {
   if (IsInOwnCode(places.output)) return {&*places.output, "prints that"};
   if (IsInOwnCode(places.next)) return {&*places.next, "makes its next call"};
   if (IsInOwnCode(places.end)) return {&*places.end, exits ? "exits" : "waits"};
-  const ProcessPlace* const injected = WhereInjected(cause);
+  const ProcessStack* const injected = WhereInjected(cause);
   if (injected != nullptr) return {injected, "continues after the call"};
   return {PointerTo(places.end), "exits"};
 }
@@ -101,7 +101,7 @@ std::string LineOfSource(const CallFrame* frame) {
          line.substr(std::min(line.find_first_not_of(" \t"), line.size()), kWidth) + "\n";
 }
 
-std::string Section(const std::string& title, const ProcessPlace& place) {
+std::string Section(const std::string& title, const ProcessStack& place) {
   if (place.stack.frames.empty()) return {};
   std::string text = "\n" + title + ", in " + place.stack.program + " (process " +
                      std::to_string(place.process) + "):\n" + LineOfSource(place.stack.OwnFrame());
@@ -129,7 +129,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
   // The judge knows only files and offsets.
   const std::string raw = SiteOf(cause.run.where).program;
-  const ProcessPlace* const wrong =
+  const ProcessStack* const wrong =
       EndsWhereWrong(cause.finding.kind) ? WhereWrong(cause) : PointerTo(cause.places.end);
   const CallFrame* const own = wrong == nullptr ? nullptr : wrong->stack.OwnFrame();
   const size_t at = cause.detail.find(raw);
@@ -137,14 +137,14 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   cause.detail.replace(at, raw.size(), PlaceOf(wrong->stack));
 }
 
-const ProcessPlace* WhereInjected(const ProgramCause& cause) {
-  const RunPlaces& places = cause.places;
+const ProcessStack* WhereInjected(const ProgramCause& cause) {
+  const RunStacks& places = cause.places;
   return places.faults.empty() ? PointerTo(places.line) : &places.faults.front();
 }
 
-const ProcessPlace* WhereWrong(const ProgramCause& cause) { return WrongPlaceOf(cause).place; }
+const ProcessStack* WhereWrong(const ProgramCause& cause) { return WrongPlaceOf(cause).place; }
 
-std::string TextOfPlace(const ProcessPlace* place) {
+std::string TextOfPlace(const ProcessStack* place) {
   return place == nullptr ? "" : PlaceOf(place->stack);
 }
 
@@ -175,9 +175,9 @@ std::string SentenceOnWrongPlace(const ProgramCause& cause) {
 }
 
 std::string SentenceOnCall(const ProgramCause& cause) {
-  const ProcessPlace* const injected = WhereInjected(cause);
-  const std::optional<ProcessPlace>& next = cause.places.next;
-  const auto is_foreign = [](const ProcessPlace* place) {
+  const ProcessStack* const injected = WhereInjected(cause);
+  const std::optional<ProcessStack>& next = cause.places.next;
+  const auto is_foreign = [](const ProcessStack* place) {
     const CallFrame* const own = place == nullptr ? nullptr : place->stack.OwnFrame();
     return own != nullptr && (!place->command.empty() || IsInRuntime(SiteOf(FileOf(*own))));
   };
@@ -191,7 +191,7 @@ std::string SentenceOnCall(const ProgramCause& cause) {
     return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
   });
   std::string text = call == calls.end() ? "" : "the call is " + TextOfCall(*call);
-  for (const ProcessPlace* const place : {injected, WhereWrong(cause)}) {
+  for (const ProcessStack* const place : {injected, WhereWrong(cause)}) {
     if (place != nullptr && !place->command.empty())
       return text + (text.empty() ? "the command is " : ", in the command ") + place->command;
   }
@@ -200,11 +200,11 @@ std::string SentenceOnCall(const ProgramCause& cause) {
 
 std::string FormatPlaces(const ProgramCause& cause) {
   std::string text;
-  for (const ProcessPlace& fault : cause.places.faults)
+  for (const ProcessStack& fault : cause.places.faults)
     text += Section("Where the fault is injected", fault);
   if (cause.places.faults.empty() && cause.places.line)
     text += Section("Where the program is when the run leaves the baseline", *cause.places.line);
-  const ProcessPlace* const wrong = WhereWrong(cause);
+  const ProcessStack* const wrong = WhereWrong(cause);
   if (TextOfPlace(wrong).empty() || wrong == WhereInjected(cause)) return text;
   return text + Section("Where it " + WrongPlaceOf(cause).verb, *wrong);
 }
@@ -217,7 +217,7 @@ std::string BoundOptionsFor(const ProgramCause& cause) {
 
 std::string DebugOptionsFor(const ProgramCause& cause) {
   const FindingKind kind = cause.finding.kind;
-  const ProcessPlace* const wrong = WhereWrong(cause);
+  const ProcessStack* const wrong = WhereWrong(cause);
   const std::string process = wrong == nullptr ? "" : ",process=" + std::to_string(wrong->process);
   if (kind == FindingKind::kCrash && cause.places.crash) return " --gdb=crash";
   if (kind == FindingKind::kSpins && cause.places.spin)

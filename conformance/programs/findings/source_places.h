@@ -13,10 +13,10 @@ inline namespace programs {
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
 // Null: it is not known.
-[[nodiscard]] const ProcessPlace* WhereInjected(const ProgramCause& cause);
-[[nodiscard]] const ProcessPlace* WhereWrong(const ProgramCause& cause);
+[[nodiscard]] const ProcessStack* WhereInjected(const ProgramCause& cause);
+[[nodiscard]] const ProcessStack* WhereWrong(const ProgramCause& cause);
 // As PlaceOf. Empty for null.
-[[nodiscard]] std::string TextOfPlace(const ProcessPlace* place);
+[[nodiscard]] std::string TextOfPlace(const ProcessStack* place);
 
 // "the plan injects its fault into cmap_get, which returns CS_ERR_BUSY". Empty: into no call.
 [[nodiscard]] std::string SentenceOnInjection(const ProgramCause& cause);

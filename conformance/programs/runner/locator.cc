@@ -15,9 +15,9 @@ inline namespace programs {
 
 namespace {
 
-ProcessPlace PlaceAt(const WorldStop& stop) {
+ProcessStack PlaceAt(const WorldStop& stop) {
   const StoppedThread thread = stop.subject();
-  ProcessPlace place = {StackOf(stop, thread), stop.moment().at, thread.process};
+  ProcessStack place = {StackOf(stop, thread), stop.moment().at, thread.process};
   if (thread.process == stop.first_process()) return place;
   const auto words = stop.View(thread).and_then(
       [](const ProcessView& view) { return ReadWhole(ProcOf(view.pid) + "/cmdline"); });
@@ -34,7 +34,7 @@ std::span<const CallFrame> OwnFrames(const CallStack& stack) {
 
 }  // namespace
 
-Locator::Locator(WantedPlaces wanted) : wanted_(std::move(wanted)), crash_(&PlaceAt) {}
+Locator::Locator(WantedStacks wanted) : wanted_(std::move(wanted)), crash_(&PlaceAt) {}
 
 StopRequest Locator::Request() {
   using enum StopReason;
@@ -58,7 +58,7 @@ void Locator::OnLine(WorldStop& stop) {
     if (wanted_.next_from == 0) return;
     stop.request().line = static_cast<uint64_t>(wanted_.next_from);
   } else if (thread.number == thread_) {
-    const ProcessPlace place = PlaceAt(stop);
+    const ProcessStack place = PlaceAt(stop);
     const auto now = OwnFrames(place.stack);
     const auto then = OwnFrames((places_.faults.empty() ? *places_.line : places_.faults[0]).stack);
     if (!now.empty() && !std::ranges::equal(now, then, {}, &CallFrame::offset, &CallFrame::offset))
@@ -102,8 +102,8 @@ void Locator::OnStop(WorldStop& stop) {
   }
 }
 
-RunPlaces Locator::places() const {
-  RunPlaces places = places_;
+RunStacks Locator::places() const {
+  RunStacks places = places_;
   places.crash = crash_.kept();
   return places;
 }

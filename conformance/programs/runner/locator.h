@@ -10,19 +10,19 @@ inline namespace programs {
 
 class Locator : public WorldWatcher {
  public:
-  explicit Locator(WantedPlaces wanted);
+  explicit Locator(WantedStacks wanted);
 
   StopRequest Request() override;
   void OnStop(WorldStop& stop) override;
 
-  [[nodiscard]] RunPlaces places() const;
+  [[nodiscard]] RunStacks places() const;
 
  private:
   void OnLine(WorldStop& stop);
 
-  const WantedPlaces wanted_;
-  RunPlaces places_;
-  CrashKeeper<ProcessPlace> crash_;
+  const WantedStacks wanted_;
+  RunStacks places_;
+  CrashKeeper<ProcessStack> crash_;
   int thread_ = 0;  // that has got the fault: its number
   int steps_ = 0;   // in the search for its next call
   int own_steps_ = 0;

@@ -68,7 +68,7 @@ ErrorOr<RunResult> RunCheck::Run(const std::string& directory) {
   const auto run = [this] { return world_->Run(); };
   if (!has_snapshot() && snapshots_ < kMostSnapshots) {
     ++snapshots_;
-    auto taken = Start({SnapshotPlace::kFunction, std::string(kAtStart)}, {}).and_then(run);
+    auto taken = Start({SnapshotPoint::kFunction, std::string(kAtStart)}, {}).and_then(run);
     if (!taken) return taken;
   }
   if (has_snapshot() && world_->Restore(plan_, directory).value_or(false)) return run();

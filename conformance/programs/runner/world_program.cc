@@ -171,10 +171,10 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
       spec.bounds.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
     for (size_t i = 0; i < program.begins_.size(); ++i) {
       WorldProgram::Begin& begin = program.begins_[i];
-      begin.place = static_cast<SnapshotPlace>(i);
-      if (begin.place == SnapshotPlace::kFunction && snapshot == "main") continue;
+      begin.place = static_cast<SnapshotPoint>(i);
+      if (begin.place == SnapshotPoint::kFunction && snapshot == "main") continue;
       // A host costs as much as several runs. These two seldom take turns.
-      if (begin.place == SnapshotPlace::kService) {
+      if (begin.place == SnapshotPoint::kService) {
         begin.host = program.begins_.front().host;
         continue;
       }
@@ -183,7 +183,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
       begin.host = std::move(*host);
     }
     if (job == 0)
-      program.jobs_->first_main = &program.begins_[static_cast<size_t>(SnapshotPlace::kMain)];
+      program.jobs_->first_main = &program.begins_[static_cast<size_t>(SnapshotPoint::kMain)];
   }
   return programs;
 }
@@ -214,7 +214,7 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   if (common == common_) return true;
   // The later jobs begin when the baseline is made, and so may need no snapshot at main.
   const bool begins =
-      common_.empty() && &begins_[static_cast<size_t>(SnapshotPlace::kMain)] != jobs_->first_main;
+      common_.empty() && &begins_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
   if (!begins && asked < asked_[common_] + kWorthwhile) return false;
   common_ = std::move(common);
   begins_.back().world.reset();
@@ -233,9 +233,9 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
   spec.descriptors = inherited.pairs();
   spec.output = begin.output.fd();
   spec.errors = begin.errors.fd();
-  const bool is_named = begin.place == SnapshotPlace::kFunction && snapshot_ != kFirstCmapCall;
+  const bool is_named = begin.place == SnapshotPoint::kFunction && snapshot_ != kFirstCmapCall;
   spec.snapshot = {begin.place, is_named ? snapshot_ : ""};
-  if (begin.place == SnapshotPlace::kFunction && at_start_) spec.snapshot.function = kAtStart;
+  if (begin.place == SnapshotPoint::kFunction && at_start_) spec.snapshot.function = kAtStart;
   auto world = World::Start(begin.host, spec, std::cref(plan));
   if (!world) return Error(world.error());
   begin.world = std::move(*world);
@@ -249,10 +249,10 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   harmless.faults = {NoFault()};
   auto ended = RunNew(harmless, begin);
   if (!ended) return Error(ended.error());
-  if (ended->paused && begin.place == SnapshotPlace::kMain) jobs_->reaches_main = true;
+  if (ended->paused && begin.place == SnapshotPoint::kMain) jobs_->reaches_main = true;
   if (ended->paused) return {};
   // Corosync has started at main. And what runs do to that snapshot, they would do to this one.
-  if (begin.place == SnapshotPlace::kFunction && snapshot_ == kFirstCmapCall &&
+  if (begin.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
       ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync && jobs_->reaches_main &&
       !std::exchange(at_start_, true)) {
     return TakeSnapshot(plan, begin);
@@ -267,10 +267,10 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
     return std::nullopt;
   }
   // The simulated service starts when the program is at main.
-  const bool has_service = prepared_.spec.corosync || begin.place == SnapshotPlace::kFunction;
+  const bool has_service = prepared_.spec.corosync || begin.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);
-  if (begin.risks[risk] > 0 || (begin.place == SnapshotPlace::kFunction && !FitsFunction(plan))) {
+  if (begin.risks[risk] > 0 || (begin.place == SnapshotPoint::kFunction && !FitsFunction(plan))) {
     return std::nullopt;
   }
   if (begin.snapshot() == nullptr) {
@@ -295,12 +295,12 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
   return ended;
 }
 
-WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPlace place, SharedLock& lock) {
+WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPoint place, SharedLock& lock) {
   // A new world costs a job as much as to wait so often, or so long, for the runs of others.
   constexpr int64_t kMostShared = 8;
   constexpr std::chrono::milliseconds kLongestWait(20);
   Begin* const own = &begins_[static_cast<size_t>(place)];
-  if (place != SnapshotPlace::kMain) return own;
+  if (place != SnapshotPoint::kMain) return own;
   const bool is_first = own == jobs_->first_main;
   const bool shares = is_first || (begins_.back().snapshot() != nullptr &&
                                    own->snapshot() == nullptr && ++shared_runs_ <= kMostShared);
@@ -318,7 +318,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
   const bool afresh = NeedsNewWorld(plan);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
     SharedLock lock;
-    Begin* const found = BeginAt(static_cast<SnapshotPlace>(i), lock);
+    Begin* const found = BeginAt(static_cast<SnapshotPoint>(i), lock);
     if (found == nullptr) continue;
     Begin& begin = *found;
     auto ended = RunFrom(plan, begin);
@@ -331,7 +331,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     }
     // The baseline has just compared a run from main with one in a new world.
     const bool with_main =
-        begin.place > SnapshotPlace::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
+        begin.place > SnapshotPoint::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
     return Compared(std::move(outcome), plan, with_main);
   }
   return RunAfresh(plan);
@@ -340,7 +340,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
 ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
                                                bool with_main) {
   if (SharedLock lock;
-      Begin* const main = with_main ? BeginAt(SnapshotPlace::kMain, lock) : nullptr) {
+      Begin* const main = with_main ? BeginAt(SnapshotPoint::kMain, lock) : nullptr) {
     const auto ended = RunFrom(plan, *main);
     if (!ended) return Error(ended.error());
     if (*ended && (*ended)->trace == sample.trace) return sample;
@@ -384,7 +384,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   return outcome;
 }
 
-ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
+ErrorOr<std::vector<FirstCallAtSite>> WorldProgram::FindPlaces(const Plan& plan) {
   // A call stack for each call takes time.
   constexpr int kSlower = 4;
   WorldSpec& spec = prepared_.spec;
@@ -398,7 +398,7 @@ ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
   return std::move(run->places);
 }
 
-RunPlaces WorldProgram::Locate(const Plan& plan, const WantedPlaces& wanted) {
+RunStacks WorldProgram::Locate(const Plan& plan, const WantedStacks& wanted) {
   for (size_t i = begins_.size(); i-- > 0;) {
     Begin& begin = begins_[i];
     if (begin.snapshot() == nullptr || NeedsNewWorld(plan)) continue;
@@ -413,7 +413,7 @@ RunPlaces WorldProgram::Locate(const Plan& plan, const WantedPlaces& wanted) {
   return locator.places();
 }
 
-int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {
+int64_t WorldProgram::RunsFrom(SnapshotPoint place) const {
   return begins_[static_cast<size_t>(place)].runs;
 }
 
@@ -422,13 +422,13 @@ std::string WorldProgram::WhySlow() const {
     return "earlier runs change a run from a snapshot, so it was started for each run, which takes "
            "longer";
   }
-  const auto is_unused = [this](SnapshotPlace place) {
+  const auto is_unused = [this](SnapshotPoint place) {
     const Begin& begin = begins_[static_cast<size_t>(place)];
     return begin.obstacle != Obstacle::kNone || begin.IsInVain();
   };
-  if (is_unused(SnapshotPlace::kMain) &&
-      (is_unused(SnapshotPlace::kFunction) || !begins_.back().host)) {
-    const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPlace::kMain)].obstacle;
+  if (is_unused(SnapshotPoint::kMain) &&
+      (is_unused(SnapshotPoint::kFunction) || !begins_.back().host)) {
+    const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
     // Another sentence says that cmapsim has no code in such a program.
     if (obstacle == Obstacle::kNeverThere) return {};
     return "no run began at main, so it was started for each run, which takes longer: " +
@@ -438,7 +438,7 @@ std::string WorldProgram::WhySlow() const {
   const Obstacle obstacle = begins_.back().obstacle;
   const bool never_calls =
       at_start_ || (obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall);
-  if (!is_unused(SnapshotPlace::kFunction) || never_calls) return {};
+  if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
   return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
 }
 

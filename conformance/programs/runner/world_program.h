@@ -53,13 +53,13 @@ class WorldProgram : public ProgramRunner {
  public:
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
-  [[nodiscard]] ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& plan) override;
-  [[nodiscard]] RunPlaces Locate(const Plan& plan, const WantedPlaces& wanted) override;
+  [[nodiscard]] ErrorOr<std::vector<FirstCallAtSite>> FindPlaces(const Plan& plan) override;
+  [[nodiscard]] RunStacks Locate(const Plan& plan, const WantedStacks& wanted) override;
   // Also concerns the programs that were made together with this one.
   [[nodiscard]] bool StartAfresh() override { return !jobs_->afresh.exchange(true); }
 
   // How many runs began there. kNone: in a new world.
-  [[nodiscard]] int64_t RunsFrom(SnapshotPlace place) const;
+  [[nodiscard]] int64_t RunsFrom(SnapshotPoint place) const;
   // Why runs took longer than they could, as a sentence for the user. Empty: they did not.
   [[nodiscard]] std::string WhySlow() const;
 
@@ -69,7 +69,7 @@ class WorldProgram : public ProgramRunner {
       const std::string& snapshot, const std::string& check);
 
   struct Begin {
-    SnapshotPlace place = {};
+    SnapshotPoint place = {};
     std::shared_ptr<SandboxHost> host;  // null: no run begins here
     std::unique_ptr<World> world;       // the last one
     MemoryFile output{"cmapsim-output"};
@@ -93,7 +93,7 @@ class WorldProgram : public ProgramRunner {
 
     cpu_set_t processors = {};
     std::atomic<bool> afresh = false;
-    std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPlace
+    std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPoint
     // Most jobs have only a few runs from main, and the first job's snapshot serves for those.
     Begin* first_main = nullptr;
     std::timed_mutex first_main_mutex;
@@ -117,13 +117,13 @@ class WorldProgram : public ProgramRunner {
                                                           WorldWatcher* watcher = nullptr);
   // `lock` gets what guards it, if it is shared. Null: another job has a long run there.
   using SharedLock = std::unique_lock<std::timed_mutex>;
-  [[nodiscard]] Begin* BeginAt(SnapshotPlace place, SharedLock& lock);
+  [[nodiscard]] Begin* BeginAt(SnapshotPoint place, SharedLock& lock);
   [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
 
   PreparedWorld prepared_;
   std::string snapshot_;         // as the user has named it
   bool at_start_ = false;        // it never connects itself, and kAtStart stands for that function
-  std::array<Begin, 4> begins_;  // by SnapshotPlace
+  std::array<Begin, 4> begins_;  // by SnapshotPoint
   std::shared_ptr<Jobs> jobs_;
   std::vector<std::pair<int, int>> stand_ins_;  // inherited.h
   std::string common_;                    // the plan of the snapshot at a function, without faults

@@ -79,7 +79,7 @@ std::vector<std::pair<std::string, std::string>> HarmfulScripts() {
           {"kill -SEGV $$", "crash SIGSEGV"}};
 }
 
-using enum SnapshotPlace;
+using enum SnapshotPoint;
 
 std::unique_ptr<WorldProgram> Make(const std::string& program, std::vector<std::string> words,
                                    const std::string& snapshot = "main",

@@ -156,7 +156,7 @@ std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trac
                                  const Occurrences& counts, bool unfair,
                                  std::string_view program = {}) {
   AlikePoints alike(trace, counts, baseline.likeness);
-  for (const CallPlace& place : baseline.places) {
+  for (const FirstCallAtSite& place : baseline.places) {
     if (program.empty() || place.program == program) {
       alike.Keep(place.call, program.empty() ? place.nth_of_first : place.nth);
     }

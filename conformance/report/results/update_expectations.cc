@@ -29,8 +29,8 @@ struct Shown {
   std::string plan;
 };
 
-using Place = std::pair<std::string, std::string>;  // a clause and a situation
-using ByPlace = std::map<Place, Shown>;
+using ClauseInSituation = std::pair<std::string, std::string>;  // a clause and a situation
+using ByClauseInSituation = std::map<ClauseInSituation, Shown>;
 
 void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
   const bool finding = IsBad(report, met);
@@ -51,8 +51,8 @@ void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
   }
 }
 
-ByPlace WhatWasShown(const std::vector<TargetReport>& reports) {
-  ByPlace all;
+ByClauseInSituation WhatWasShown(const std::vector<TargetReport>& reports) {
+  ByClauseInSituation all;
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
       if (met.clause != kFunctionsClause) Enter(report, met, all[{met.clause, met.situation}]);
@@ -81,12 +81,12 @@ std::string ListOf(const std::vector<std::string>& texts) {
   return "[" + list + "]";
 }
 
-std::string PlaceWords(const Place& place) {
+std::string PlaceWords(const ClauseInSituation& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
 // It names no `versions`, which would require the departure of each case.
-std::string EntryOf(const std::string& indent, const Place& place, const Shown& shown,
+std::string EntryOf(const std::string& indent, const ClauseInSituation& place, const Shown& shown,
                     const std::string& command) {
   const auto& [clause, situation] = place;
   const std::string field = indent + "  ";
@@ -136,7 +136,7 @@ bool IsEntrysOwn(const std::string& line) {
 
 class Updating {
  public:
-  Updating(std::string_view text, const Expectations& old, ByPlace shown)
+  Updating(std::string_view text, const Expectations& old, ByClauseInSituation shown)
       : lines_(LinesOf(text)), old_(old), shown_(std::move(shown)) {}
 
   ErrorOr<ExpectationsUpdate> Run(const std::string& command,
@@ -249,7 +249,7 @@ class Updating {
 
   std::vector<std::string> lines_;
   const Expectations& old_;
-  ByPlace shown_;
+  ByClauseInSituation shown_;
   std::string indent_ = "  ";
   std::string added_;
   int64_t left_ = 0;

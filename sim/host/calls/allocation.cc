@@ -45,13 +45,13 @@ bool FromArena() { return InClient() && TargetArena() != nullptr; }
 
 // Whether the address is in the code or data of a loaded file, and so was never allocated.
 bool IsLoaded(const void* block) {
-  struct Place {
+  struct Lookup {
     uintptr_t address;
     bool found;
-  } place = {reinterpret_cast<uintptr_t>(block), false};
+  } lookup = {reinterpret_cast<uintptr_t>(block), false};
   dl_iterate_phdr(
       [](dl_phdr_info* object, size_t, void* data) {
-        Place& at = *static_cast<Place*>(data);
+        Lookup& at = *static_cast<Lookup*>(data);
         for (int i = 0; i < object->dlpi_phnum; ++i) {
           const ElfW(Phdr)& segment = object->dlpi_phdr[i];
           const uintptr_t begin = object->dlpi_addr + segment.p_vaddr;
@@ -59,8 +59,8 @@ bool IsLoaded(const void* block) {
         }
         return at.found ? 1 : 0;
       },
-      &place);
-  return place.found;
+      &lookup);
+  return lookup.found;
 }
 
 bool Owned(const void* block) { return TargetArena() != nullptr && TargetArena()->Owns(block); }

@@ -71,12 +71,12 @@ class ClusterSteps {
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
     if (plan_.rest_after_forming() >= kClusterTick) {
       Pass(next_tick_);
-      ReachPlace(0);
+      ReachCheckpoint(0);
     }
     if (TheScenario().seed >= kFormingSeeds) SeedWorld(TheScenario().seed, TheMemory());
     for (int i = 0; i < std::ssize(plan_.steps); ++i) {
       AwaitMoment(StepAt(i), i);
-      ReachPlace(i + 1);
+      ReachCheckpoint(i + 1);
       Take(StepAt(i), i);
     }
     Pass(formed_ + plan_.until);
@@ -93,7 +93,7 @@ class ClusterSteps {
 
   // A world that goes on from a checkpoint here has another plan, which is the same up to here
   // (conformance/cluster/runner/common_start.h).
-  void ReachPlace(int place) {
+  void ReachCheckpoint(int place) {
     if (TheCheckpoint().wanted != place + 1) return;
     CallKernel(kTakeCheckpoint);
     ClusterPlan other = DecodeScenario(ScenarioOf(TheMemory())).plan;

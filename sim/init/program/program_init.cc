@@ -121,7 +121,7 @@ int RunWithProgram(char** words) {
   TheInit().no_service = service < 0;
   if (service < 0) return 1;
   close(input[1]);
-  CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kService));
+  CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kService));
   TheInit().program_start = TheClock().now;
   if (TheAdopted().expected) CallKernel(kOpenGate);
   const pid_t program = TheAdopted().expected ? AdoptProcess() : fork();

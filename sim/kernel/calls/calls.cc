@@ -182,10 +182,10 @@ long OwnCall(Call& call) {
     SwitchTo(call.Int(1));
     return 0;
   }
-  if (request == kReachPlace) {
-    const auto place = static_cast<SnapshotPlace>(call.arguments[1]);
-    if (place == SnapshotPlace::kService) Settle();
-    ReachPlace(place);
+  if (request == kReachSnapshotPoint) {
+    const auto place = static_cast<SnapshotPoint>(call.arguments[1]);
+    if (place == SnapshotPoint::kService) Settle();
+    ReachSnapshotPoint(place);
     return 0;
   }
   if (request == kAwaitGate || request == kPassGate || request == kOpenGate) {

@@ -29,7 +29,7 @@ inline namespace kernel {
 namespace {
 
 long Bind(const Call& call, NetworkSocket& socket) {
-  Place place = {};
+  SocketAddress place = {};
   long error = ReadPlace(socket, call.Pointer<void>(1), call.arguments[2], place);
   if (error != 0) return error;
   if (socket.family == AF_NETLINK) {

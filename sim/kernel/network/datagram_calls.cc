@@ -43,7 +43,7 @@ class Controls {
     std::memcpy(at + sizeof head, &data, head.cmsg_len - sizeof head);
     message_.msg_controllen += std::min(CMSG_SPACE(size), left);
   }
-  void AddPlace(int level, int type, int family, const Place& place) {
+  void AddPlace(int level, int type, int family, const SocketAddress& place) {
     sockaddr_in6 address = {};
     socklen_t size = sizeof address;
     WritePlace(family, place, &address, &size);
@@ -176,7 +176,7 @@ long SendToNetlink(NetworkSocket& socket, Parts& bytes) {
 }
 
 long SendOverUdp(NetworkSocket& socket, const msghdr& message, Parts& bytes, int flags) {
-  Place to = socket.corked ? socket.corked_to : socket.peer;
+  SocketAddress to = socket.corked ? socket.corked_to : socket.peer;
   if (!socket.corked && message.msg_name != nullptr && message.msg_namelen != 0) {
     const long error = ReadPlace(socket, message.msg_name, message.msg_namelen, to);
     if (error != 0) return error;
@@ -186,7 +186,7 @@ long SendOverUdp(NetworkSocket& socket, const msghdr& message, Parts& bytes, int
   }
   if (const long error = Route(socket, to); error != 0) return error;
   if (const long error = BindIfUnbound(socket); error != 0) return error;
-  Place from = socket.local;
+  SocketAddress from = socket.local;
   if (const Ip wanted = WantedSource(message); !IsAny(wanted) && IsIpv4(wanted) == IsIpv4(to.ip)) {
     if (!HasAddress(socket.node, wanted)) return IsIpv4(wanted) ? -ENETUNREACH : -EINVAL;
     from.ip = wanted;

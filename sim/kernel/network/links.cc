@@ -57,7 +57,7 @@ bool HasAddress(int node, const Ip& ip) {
   return IsLoopback(ip) || (!MachineAt(node).down && NodeOf(ip, node) == node);
 }
 
-long Route(const NetworkSocket& socket, Place& to) {
+long Route(const NetworkSocket& socket, SocketAddress& to) {
   const Ip& own = socket.local.ip;
   if (to.ip == kAnyIpv6 && socket.chose_address && IsIpv4(own)) to.ip = kAnyIpv4;
   if (to.ip == kAnyIpv4) to.ip = IsIpv4(own) && !IsAny(own) ? own : Ipv4(127, 0, 0, 1);

@@ -11,7 +11,7 @@ inline namespace kernel {
 // Whether `node` has this address now.
 [[nodiscard]] bool HasAddress(int node, const Ip& ip);
 // The address to which a program sends: to any address means to itself. Returns 0 or -errno.
-[[nodiscard]] long Route(const NetworkSocket& socket, Place& to);
+[[nodiscard]] long Route(const NetworkSocket& socket, SocketAddress& to);
 // Whether any packet that `node` sends to this address arrives.
 [[nodiscard]] bool Reaches(int node, const Ip& to);
 // The largest packet that `node` can send there in one piece.

@@ -17,7 +17,8 @@ uint16_t Swapped(uint16_t port) { return static_cast<uint16_t>(port << 8 | port 
 
 }  // namespace
 
-long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size, Place& place) {
+long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
+               SocketAddress& place) {
   sockaddr_storage given = {};
   if (address == nullptr || size < sizeof(sa_family_t)) return -EINVAL;
   std::memcpy(&given, address, std::min(size, sizeof given));
@@ -43,7 +44,7 @@ long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size, 
   return 0;
 }
 
-void WritePlace(int family, const Place& place, void* address, socklen_t* size) {
+void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size) {
   if (address == nullptr || size == nullptr) return;
   sockaddr_storage whole = {};
   whole.ss_family = static_cast<sa_family_t>(family);
@@ -66,7 +67,7 @@ void WritePlace(int family, const Place& place, void* address, socklen_t* size) 
 }
 
 long ChoosePeer(const Call& call, NetworkSocket& socket) {
-  Place to = {};
+  SocketAddress to = {};
   long error = ReadPlace(socket, call.Pointer<void>(1), call.arguments[2], to);
   if (error != 0 || socket.family == AF_NETLINK) return error;
   error = Route(socket, to);

@@ -19,9 +19,9 @@ inline namespace kernel {
 
 // Reads an address of the program's. Returns 0 or -errno.
 [[nodiscard]] long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
-                             Place& place);
+                             SocketAddress& place);
 // Gives the program an address. `size` has the room, and gets the whole size.
-void WritePlace(int family, const Place& place, void* address, socklen_t* size);
+void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size);
 // Gives the socket its peer, and an address from which it reaches that. Returns 0 or -errno.
 [[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);
 

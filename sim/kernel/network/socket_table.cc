@@ -215,8 +215,8 @@ Ip AnyAddressOf(const NetworkSocket& socket) {
   return socket.family == AF_INET ? kAnyIpv4 : kAnyIpv6;
 }
 
-long BindTo(NetworkSocket& socket, const Place& place) {
-  const Place before = socket.local;
+long BindTo(NetworkSocket& socket, const SocketAddress& place) {
+  const SocketAddress before = socket.local;
   socket.local = place;
   socket.bound = true;
   if (place.port != 0 && TakePortIfFree(socket)) return 0;
@@ -254,7 +254,7 @@ void KeepPortClosed(const NetworkSocket& socket) {
       IsOn<SOL_SOCKET, SO_REUSEPORT>(socket)};
 }
 
-void ReopenPort(int node, const Place& place) {
+void ReopenPort(int node, const SocketAddress& place) {
   ClosedPort* last = nullptr;
   for (ClosedPort& closed : ClosedPorts()) {
     if (closed.node != node || closed.place.port != place.port || closed.place.ip != place.ip)

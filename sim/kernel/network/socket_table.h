@@ -36,7 +36,7 @@ void ForgetSocketsOf(int node);
 [[nodiscard]] bool Accepts(const NetworkSocket& socket, const Ip& ip);
 [[nodiscard]] Ip AnyAddressOf(const NetworkSocket& socket);
 // Gives the socket this address. Port 0: any free one. Returns 0 or -errno.
-[[nodiscard]] long BindTo(NetworkSocket& socket, const Place& place);
+[[nodiscard]] long BindTo(NetworkSocket& socket, const SocketAddress& place);
 [[nodiscard]] long BindIfUnbound(NetworkSocket& socket);
 // The first of a list that has each UDP socket at this port of the node, and perhaps others.
 // nullptr is its end.
@@ -47,7 +47,7 @@ void Unbind(NetworkSocket& socket);
 // The address of this connection is in TIME_WAIT from now on.
 void KeepPortClosed(const NetworkSocket& socket);
 // The last connection that had this address has been reset, which ends its TIME_WAIT.
-void ReopenPort(int node, const Place& place);
+void ReopenPort(int node, const SocketAddress& place);
 
 }  // namespace kernel
 }  // namespace cmapsim

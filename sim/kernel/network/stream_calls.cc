@@ -97,7 +97,8 @@ long ListenOnStream(const Call& call, NetworkSocket& socket) {
   if (tcp.state != TcpState::kNew && tcp.state != TcpState::kListens) return -EINVAL;
   // Sockets with SO_REUSEADDR share a port only until one of them listens.
   const bool asks_again = tcp.state == TcpState::kNew && socket.bound;
-  const long error = asks_again ? BindTo(socket, Place(socket.local)) : BindIfUnbound(socket);
+  const long error =
+      asks_again ? BindTo(socket, SocketAddress(socket.local)) : BindIfUnbound(socket);
   socket.bound = socket.local.port != 0;
   if (error != 0) return error;
   tcp.state = TcpState::kListens;

@@ -185,7 +185,7 @@ bool SendSegment(NetworkSocket& socket) {
   return answered;
 }
 
-NetworkSocket* FindListener(int node, const Place& to) {
+NetworkSocket* FindListener(int node, const SocketAddress& to) {
   NetworkSocket* with_any = nullptr;
   for (NetworkSocket& socket : UsedSockets()) {
     if (socket.tcp.state != kListens || socket.node != node || socket.local.port != to.port ||

@@ -50,7 +50,7 @@ bool Enqueue(NetworkSocket& socket, ByteQueue& queue, DatagramHead head, const B
 
 // One that is connected to the sender, or else one with just this address, comes before others. Of
 // equal ones it is the first in the table.
-NetworkSocket* FindReceiver(int node, const Place& from, const Place& to) {
+NetworkSocket* FindReceiver(int node, const SocketAddress& from, const SocketAddress& to) {
   NetworkSocket* best = nullptr;
   int best_score = -1;
   for (NetworkSocket* at = FirstAtPort(node, to.port); at != nullptr; at = NextAtPort(*at)) {
@@ -120,8 +120,8 @@ uint32_t EventsOfDatagrams(const NetworkSocket& socket) {
   return events;
 }
 
-long SendDatagram(NetworkSocket& socket, const Place& from, const Place& to, Parts& bytes,
-                  bool more) {
+long SendDatagram(NetworkSocket& socket, const SocketAddress& from, const SocketAddress& to,
+                  Parts& bytes, bool more) {
   const bool ipv4 = IsIpv4(to.ip);
   DatagramHead head = {};
   head.from = from;

@@ -14,8 +14,8 @@ inline namespace kernel {
 
 // Adds these bytes to the socket's next datagram, and sends that unless `more` follow. Within a
 // node it arrives at once. Returns 0 or -errno.
-[[nodiscard]] long SendDatagram(NetworkSocket& socket, const Place& from, const Place& to,
-                                Parts& bytes, bool more);
+[[nodiscard]] long SendDatagram(NetworkSocket& socket, const SocketAddress& from,
+                                const SocketAddress& to, Parts& bytes, bool more);
 // At the end of its way. The caller keeps the bytes.
 void Arrive(int node, DatagramHead head, ByteQueue& bytes);
 // Puts a datagram into the socket's own queue.

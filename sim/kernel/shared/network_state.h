@@ -22,7 +22,7 @@ inline constexpr uint32_t kMtu = 1500;  // of eth0
 
 // An address of the network (network.h). IPv4 is mapped into IPv6: ::ffff:127.0.0.1.
 using Ip = std::array<uint8_t, 16>;
-struct Place {
+struct SocketAddress {
   Ip ip;
   uint16_t port;
 };
@@ -117,9 +117,9 @@ struct NetworkSocket {
   bool has_edges;    // an epoll instance watches it with EPOLLET
   int next_at_port;  // NetworkState::udp_ports
   int tokens;        // network/readiness.h
-  Place local;
-  Place peer;
-  Place corked_to;  // where `unsent` goes, if it is a datagram
+  SocketAddress local;
+  SocketAddress peer;
+  SocketAddress corked_to;  // where `unsent` goes, if it is a datagram
   bool corked;
   uint32_t charged;  // what its datagrams and errors count towards SO_RCVBUF
   ByteQueue unread;  // each datagram begins with its head
@@ -130,8 +130,8 @@ struct NetworkSocket {
 };
 
 struct DatagramHead {
-  Place from;
-  Place to;
+  SocketAddress from;
+  SocketAddress to;
   uint32_t size;
   uint8_t service;  // the type of service, or the traffic class
   uint8_t hops;
@@ -152,7 +152,7 @@ struct Datagram {
 struct ClosedPort {
   Nanos until;
   int node;
-  Place place;
+  SocketAddress place;
   bool shares_address;
   bool shares_port;
 };

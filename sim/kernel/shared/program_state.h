@@ -46,7 +46,7 @@ enum OwnRequest : uint64_t {
   kTraceIsFull,             // does not return
   kLetOthersFinish,         // all that can run at this instant do so first
   kFlushed,                 // of a world that ends: does not return
-  kReachPlace,              // the SnapshotPlace in the second argument
+  kReachSnapshotPoint,      // the SnapshotPoint in the second argument
   kAwaitGate,               // these three: snapshot/gate.h
   kPassGate,
   kOpenGate,

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 // In the order in which a run comes by.
-enum class SnapshotPlace : uint8_t {
+enum class SnapshotPoint : uint8_t {
   kNone,
   kService,   // the program has not started
   kMain,      // of the program; nobody has read the plan's steps
@@ -48,7 +48,7 @@ inline constexpr uint32_t kUsedOtherDirectories = 2;
 
 struct SnapshotState {
   // Set by the command.
-  SnapshotPlace place;
+  SnapshotPoint place;
   std::array<char, 256> function;  // empty: those that connect to CMAP; or kAtStart
 
   std::atomic<SnapshotNews> news;  // a futex

@@ -129,7 +129,7 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
 }
 
 Obstacle ObstacleOfWorld() {
-  if (Snapshot().place == SnapshotPlace::kMain && TheScheduler().gate != Gate::kShut) {
+  if (Snapshot().place == SnapshotPoint::kMain && TheScheduler().gate != Gate::kShut) {
     return Obstacle::kBegun;
   }
   if (TheProgram().written_files > 0 || TheFiles().changed_layer) return Obstacle::kFiles;
@@ -222,7 +222,7 @@ bool OnlyAsks(int option) {
 
 }  // namespace
 
-void ReachPlace(SnapshotPlace place) {
+void ReachSnapshotPoint(SnapshotPoint place) {
   if (Snapshot().place != place || Snapshot().obstacle != Obstacle::kNeverThere) return;
   AwaitTurn(&TakeSnapshot);
 }

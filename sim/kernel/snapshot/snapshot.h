@@ -1,6 +1,6 @@
 // A snapshot of a world: many runs begin where one has stopped.
 //
-//   ReachPlace(SnapshotPlace::kMain);    // returns once for each run
+//   ReachSnapshotPoint(SnapshotPoint::kMain);    // returns once for each run
 //
 // The processes that a world has at the snapshot are saved. After a run they go back in place:
 // their memory (pages.h), their descriptors (descriptors.h), and what else Linux knows of them.
@@ -24,7 +24,7 @@ inline namespace kernel {
 enum SnapshotRequest : uint32_t { kSave = 2, kGoBack, kEndThread };
 
 // Takes the snapshot if the command wants it here.
-void ReachPlace(SnapshotPlace place);
+void ReachSnapshotPoint(SnapshotPoint place);
 // Handles a request, while this thread sleeps.
 void HandleRequest(uint32_t request);
 

@@ -43,7 +43,7 @@ class PlanReader {
   void ReadMember(const YamlNode& node, form::Own, std::vector<FirstKey>& reloaded);
   void ReadMember(const YamlNode& node, form::Own, std::vector<std::string>& keys);
 
-  struct TaskPlace {
+  struct TaskMention {
     int32_t task;  // the task that is started, joined or defined
     int32_t in;    // the task that contains the step
     const YamlNode* place;
@@ -52,9 +52,9 @@ class PlanReader {
   int32_t step_count_ = 0;
   int32_t reading_task_ = 0;
   int depth_ = 0;  // of reactions
-  std::vector<TaskPlace> starts_;
-  std::vector<TaskPlace> joins_;
-  std::vector<TaskPlace> tasks_;
+  std::vector<TaskMention> starts_;
+  std::vector<TaskMention> joins_;
+  std::vector<TaskMention> tasks_;
   size_t values_size_ = 0;
 };
 
@@ -255,7 +255,7 @@ Task PlanReader::ReadTask(const YamlNode& node) {
   const Fields fields(node, kNames, "a task");
   Task task;
   task.task = ReadNumber<int32_t>(fields.Needed(0), 1, kMaxTask);
-  for (const TaskPlace& other : tasks_) {
+  for (const TaskMention& other : tasks_) {
     if (other.task == task.task) {
       Fail(fields.Needed(0),
            "task " + std::to_string(task.task) + " stands here twice; expected every number once");
@@ -306,24 +306,24 @@ void PlanReader::CheckTasks(const Plan& plan) const {
   std::array<bool, kMaxTask + 1> named{};
   there[0] = begun[0] = true;
   for (const Task& task : plan.tasks) there[static_cast<size_t>(task.task)] = true;
-  const auto expect_there = [&there](const TaskPlace& at) {
+  const auto expect_there = [&there](const TaskMention& at) {
     if (there[static_cast<size_t>(at.task)]) return;
     Fail(*at.place,
          "there is no task " + std::to_string(at.task) + "; expected one of those under \"tasks\"");
   };
-  for (const TaskPlace& at : joins_) expect_there(at);
-  for (const TaskPlace& at : starts_) {
+  for (const TaskMention& at : joins_) expect_there(at);
+  for (const TaskMention& at : starts_) {
     expect_there(at);
     if (std::exchange(named[static_cast<size_t>(at.task)], true)) {
       Fail(*at.place, "task " + std::to_string(at.task) + " is started twice; expected once");
     }
   }
   for (size_t round = 0; round < starts_.size(); ++round) {
-    for (const TaskPlace& at : starts_) {
+    for (const TaskMention& at : starts_) {
       if (begun[static_cast<size_t>(at.in)]) begun[static_cast<size_t>(at.task)] = true;
     }
   }
-  for (const TaskPlace& at : tasks_) {
+  for (const TaskMention& at : tasks_) {
     if (begun[static_cast<size_t>(at.task)]) continue;
     Fail(*at.place, "task " + std::to_string(at.task) +
                         " never starts; expected a step {op: start, task: " +

@@ -20,12 +20,12 @@ namespace {
 
 constexpr std::string_view kBreakpoint = "\xcc";  // int3
 
-struct Place {
+struct Breakpoint {
   char* at;
   char instruction;
 };
 
-std::vector<Place> g_places;
+std::vector<Breakpoint> g_places;
 void (*g_hook)() = nullptr;
 struct sigaction g_action_before = {};
 
@@ -34,11 +34,11 @@ void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
   const AsHarness harness;
   const int error = errno;
   auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];
-  const auto is_here = [&](const Place& place) {
+  const auto is_here = [&](const Breakpoint& place) {
     return reinterpret_cast<intptr_t>(place.at) + 1 == next;
   };
   const bool ours = std::any_of(g_places.begin(), g_places.end(), is_here);
-  for (const Place& place : g_places) WriteCode(place.at, {&place.instruction, 1});
+  for (const Breakpoint& place : g_places) WriteCode(place.at, {&place.instruction, 1});
   g_places.clear();
   Real().sigaction(SIGTRAP, &g_action_before, nullptr);
   --next;  // runs the instruction again: the original one, or the program's own breakpoint
@@ -61,7 +61,7 @@ bool HookEntry(const std::vector<std::string>& functions, void (*hook)()) {
   // The handler runs on the stack of signals, so that the client's own stack does not change.
   action.sa_flags = SA_SIGINFO | SA_ONSTACK;
   Real().sigaction(SIGTRAP, &action, &g_action_before);
-  for (const Place& place : g_places) WriteCode(place.at, kBreakpoint);
+  for (const Breakpoint& place : g_places) WriteCode(place.at, kBreakpoint);
   return true;
 }
 

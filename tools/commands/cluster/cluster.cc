@@ -183,13 +183,13 @@ std::optional<ClusterEvent> EventInLine(const ClusterTrace& trace, int64_t numbe
 }
 
 // A cluster's faults, findings and lines are known only from the trace of a run without gdb.
-ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
+ErrorOr<DebugStop> PlaceInTrace(const ClusterTrace& trace, DebugStop place) {
   if (!place.node.empty() && std::ranges::count(trace.names, place.node) == 0) {
     return Error("unknown node " + Quoted(place.node) + "; " +
                  Suggestion(place.node,
                             std::vector<std::string_view>(trace.names.begin(), trace.names.end())));
   }
-  if (place.kind == DebugPlace::kWrong) {
+  if (place.kind == DebugStop::kWrong) {
     const auto is_crash = [](const ClusterEvent& one) {
       return one.kind == EventKind::kFinding && MatchesId("*.crash", one.As<ev::Finding>().id);
     };
@@ -198,19 +198,19 @@ ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
         crash == trace.events.end() ? trace.First(EventKind::kFinding) : &*crash;
     if (finding == nullptr)
       return Error("the run has no finding; expected a place, such as --gdb=fault or --gdb=10s");
-    DebugPlace found = ParseDebugPlace(DebugPlaceOf(trace, *finding)).value_or(place);
+    DebugStop found = ParseDebugPlace(DebugPlaceOf(trace, *finding)).value_or(place);
     if (!place.node.empty()) found.node = place.node;
     if (!place.node.empty() || !place.process.empty()) found.process = place.process;
     if (place.program > 0 || !place.process.empty()) found.program = place.program;
     return found;
   }
-  if (place.kind != DebugPlace::kFault && place.kind != DebugPlace::kLine) return place;
-  const bool is_line = place.kind == DebugPlace::kLine;
+  if (place.kind != DebugStop::kFault && place.kind != DebugStop::kLine) return place;
+  const bool is_line = place.kind == DebugStop::kLine;
   const auto in_line = is_line ? EventInLine(trace, place.line) : std::nullopt;
   const ClusterEvent* const event = in_line ? &*in_line : trace.First(EventKind::kStep);
   if (is_line && !in_line) return Error(WhyNotReached(place));
   if (event == nullptr) return Error("the plan has no step");
-  place.kind = DebugPlace::kTime;
+  place.kind = DebugStop::kTime;
   place.at = event->at - trace.formed();
   if (place.node.empty() && event->node != kNoNode) place.node = trace.NameOf(event->node);
   return place;
@@ -219,7 +219,7 @@ ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
 DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& crashes,
                                   const Builds& builds) {
   return {NameOfDaemon(builds), trace.formed(),
-          [trace](const DebugPlace& place) { return PlaceInTrace(trace, place); }, crashes};
+          [trace](const DebugStop& place) { return PlaceInTrace(trace, place); }, crashes};
 }
 
 ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,

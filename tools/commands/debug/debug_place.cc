@@ -31,7 +31,7 @@ std::optional<Nanos> ParseInstant(std::string_view text) {
   return sign * *sum;
 }
 
-bool Take(std::string_view word, DebugPlace& place) {
+bool Take(std::string_view word, DebugStop& place) {
   constexpr std::string_view kKinds[] = {kWhereItGoesWrong, "crash", "fault", "end"};
   std::string_view value = word;
   const std::string_view name = TakeTo(value, "=");
@@ -40,26 +40,26 @@ bool Take(std::string_view word, DebugPlace& place) {
     return !value.empty();
   }
   if (name == "program") return (place.program = ParseNumber<int>(value).value_or(0)) > 0;
-  if (place.kind != DebugPlace::kWrong) return false;
+  if (place.kind != DebugStop::kWrong) return false;
   if (name == "clause") return !(place.clause = value).empty();
   if (name == "line") {
-    place.kind = DebugPlace::kLine;
+    place.kind = DebugStop::kLine;
     return (place.line = ParseNumber<int64_t>(value).value_or(0)) != 0;
   }
   if (const auto* const kind = std::ranges::find(kKinds, word); kind != std::end(kKinds)) {
-    place.kind = static_cast<DebugPlace::Kind>(kind - std::begin(kKinds));
+    place.kind = static_cast<DebugStop::Kind>(kind - std::begin(kKinds));
     return true;
   }
   const auto at = ParseInstant(name == "time" ? value : word);
-  place.kind = DebugPlace::kTime;
+  place.kind = DebugStop::kTime;
   place.at = at.value_or(0);
   return at.has_value();
 }
 
 }  // namespace
 
-ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text) {
-  DebugPlace place;
+ErrorOr<DebugStop> ParseDebugPlace(std::string_view text) {
+  DebugStop place;
   do {
     const std::string_view word = TakeTo(text, ", ");
     if (Take(word, place)) continue;
@@ -70,19 +70,19 @@ ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text) {
   return place;
 }
 
-std::string WhyNotReached(const DebugPlace& place) {
+std::string WhyNotReached(const DebugStop& place) {
   std::string who = place.process.empty() ? "the program" : "the process " + place.process;
   if (!place.node.empty()) who += " on " + place.node;
   switch (place.kind) {
-    case DebugPlace::kWrong:
+    case DebugStop::kWrong:
       return who + " neither crashes nor hangs; --gdb=fault, --gdb=end or a time stop it elsewhere";
-    case DebugPlace::kCrash:
+    case DebugStop::kCrash:
       return who + " does not crash";
-    case DebugPlace::kFault:
+    case DebugStop::kFault:
       return "no fault is injected";
-    case DebugPlace::kEnd:
+    case DebugStop::kEnd:
       return who + " does not end by itself";
-    case DebugPlace::kTime:
+    case DebugStop::kTime:
       return "the run ends before that time";
     default:
       return "the trace has no such line, or only in its summary";

@@ -16,7 +16,7 @@ inline namespace tools {
 // The value of --gdb without one.
 inline constexpr char kWhereItGoesWrong[] = "auto";
 
-struct DebugPlace {
+struct DebugStop {
   enum Kind : uint8_t { kWrong, kCrash, kFault, kEnd, kTime, kLine };
   Kind kind = kWrong;
   Nanos at = 0;
@@ -28,9 +28,9 @@ struct DebugPlace {
 };
 
 // Negative times and lines are for the caller to interpret.
-[[nodiscard]] ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text);
+[[nodiscard]] ErrorOr<DebugStop> ParseDebugPlace(std::string_view text);
 // "it does not crash"
-[[nodiscard]] std::string WhyNotReached(const DebugPlace& place);
+[[nodiscard]] std::string WhyNotReached(const DebugStop& place);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -50,14 +50,14 @@ bool IsNamed(const StoppedThread& thread, const std::string& name) {
 
 // A plan without faults may kill the service, change a key, or send a signal. The plans of a sweep
 // end their program by one, so signals come last.
-DebugPlace WithStepAsFault(const Plan& plan, DebugPlace place) {
-  if (place.kind != DebugPlace::kFault || !plan.faults.empty() || plan.steps.empty()) return place;
+DebugStop WithStepAsFault(const Plan& plan, DebugStop place) {
+  if (place.kind != DebugStop::kFault || !plan.faults.empty() || plan.steps.empty()) return place;
   const auto rank = [](const Step& step) {
     const bool is_outage =
         step.op == Op::kService || step.op == Op::kSync || step.op == Op::kMember;
     return std::tuple(!is_outage, IsSignal(step), TimeOf(step));
   };
-  place.kind = DebugPlace::kTime;
+  place.kind = DebugStop::kTime;
   place.at = TimeOf(*std::ranges::min_element(plan.steps, {}, rank));
   return place;
 }
@@ -100,7 +100,7 @@ ErrorOr<void> Debugger::UseProgram(WorldSpec& spec, const Plan& plan) {
     static_cast<void>(RunWorld(quiet, std::cref(plan)));
   };
   only_counts_lines_ = !std::exchange(spec.recording.traces, true);
-  return session_.Use([&plan](const DebugPlace& place) { return WithStepAsFault(plan, place); });
+  return session_.Use([&plan](const DebugStop& place) { return WithStepAsFault(plan, place); });
 }
 
 ErrorOr<void> Debugger::UseCluster(DebuggedCluster cluster) {
@@ -119,13 +119,13 @@ StopRequest Debugger::Request() {
   request.only_counts_lines = only_counts_lines_;
   if (options_.place.empty()) return request;
   so_far_ = {};
-  const DebugPlace::Kind kind = place().kind;
-  if (kind <= DebugPlace::kCrash) request.Add(StopReason::kCrash);
-  if (kind == DebugPlace::kWrong || kind == DebugPlace::kEnd) request.Add(StopReason::kEnd);
-  if (kind == DebugPlace::kEnd) request.Add(StopReason::kExit);
-  if (kind == DebugPlace::kFault) request.Add(StopReason::kFault);
-  if (kind == DebugPlace::kTime) request.Add(StopReason::kTime);
-  if (kind == DebugPlace::kLine) request.Add(StopReason::kLine);
+  const DebugStop::Kind kind = place().kind;
+  if (kind <= DebugStop::kCrash) request.Add(StopReason::kCrash);
+  if (kind == DebugStop::kWrong || kind == DebugStop::kEnd) request.Add(StopReason::kEnd);
+  if (kind == DebugStop::kEnd) request.Add(StopReason::kExit);
+  if (kind == DebugStop::kFault) request.Add(StopReason::kFault);
+  if (kind == DebugStop::kTime) request.Add(StopReason::kTime);
+  if (kind == DebugStop::kLine) request.Add(StopReason::kLine);
   request.at = place().at + (cluster_ ? cluster_->formed : 0);
   request.line = static_cast<uint64_t>(std::max<int64_t>(place().line, 1));
   return request;
@@ -145,7 +145,7 @@ bool Debugger::IsCrash(const StoppedThread& thread) {
   const CrashSignal* const crash =
       crashes_.Find([this](const StoppedThread& one) { return Fits(one); });
   if (crash == nullptr) return true;
-  return (crash->is_fatal() || place().kind == DebugPlace::kCrash) &&
+  return (crash->is_fatal() || place().kind == DebugStop::kCrash) &&
          crash->thread.process == thread.process && crash->nth == so_far_.Of(thread.process)->nth;
 }
 
@@ -153,11 +153,11 @@ bool Debugger::IsPlace(const WorldStop& stop) {
   const StoppedThread subject = stop.subject();
   switch (stop.reason()) {
     case StopReason::kCrash:
-      return place().kind <= DebugPlace::kCrash && Fits(subject) && IsCrash(subject);
+      return place().kind <= DebugStop::kCrash && Fits(subject) && IsCrash(subject);
     case StopReason::kEnd:
-      return place().kind == DebugPlace::kWrong || place().kind == DebugPlace::kEnd;
+      return place().kind == DebugStop::kWrong || place().kind == DebugStop::kEnd;
     case StopReason::kExit:
-      return place().kind == DebugPlace::kEnd && Fits(subject) &&
+      return place().kind == DebugStop::kEnd && Fits(subject) &&
              (!place().process.empty() || place().program > 0 ||
               (cluster_ ? IsNamed(subject, cluster_->daemon)
                         : subject.process == stop.first_process()));

@@ -64,7 +64,7 @@ class Debugger : public WorldWatcher {
     std::string bytes;
   };
 
-  [[nodiscard]] const DebugPlace& place() const { return session_.place(); }
+  [[nodiscard]] const DebugStop& place() const { return session_.place(); }
   [[nodiscard]] bool Fits(const StoppedThread& thread) const;
   [[nodiscard]] bool IsCrash(const StoppedThread& thread);
   [[nodiscard]] bool IsPlace(const WorldStop& stop);

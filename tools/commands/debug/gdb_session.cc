@@ -52,7 +52,7 @@ ErrorOr<void> GdbSession::Use(Resolver resolve, std::optional<Nanos> formed) {
   return Aim(place_);
 }
 
-ErrorOr<void> GdbSession::Aim(const DebugPlace& place) {
+ErrorOr<void> GdbSession::Aim(const DebugStop& place) {
   if (place.line < 0) return Error("--gdb: expected the number of a line, from 1");
   if (const Nanos start = -formed_.value_or(0); place.at < start)
     return Error("--gdb: the run begins after that time; expected " + FormatSeconds(start) +
@@ -155,7 +155,7 @@ void GdbSession::Serve(int timeout_ms) {
   auto place = ParseDebugPlace(!words->empty() ? *words : formed_ ? "-1s" : "line=-1");
   if (place && place->at < 0) place->at = std::max(place->at + now_, -formed_.value_or(0));
   // A stop for a line comes just before it, or just after.
-  const bool is_there = place_.kind == DebugPlace::kLine && lines_ <= place_.line;
+  const bool is_there = place_.kind == DebugStop::kLine && lines_ <= place_.line;
   if (place && place->line < 0 && !formed_)
     place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);
   const auto aimed = place ? Aim(*place) : Error("rewind: " + place.error());

@@ -17,7 +17,7 @@ inline namespace tools {
 class GdbSession {
  public:
   // Turns a place into one at which this kind of run can stop.
-  using Resolver = std::function<ErrorOr<DebugPlace>(DebugPlace)>;
+  using Resolver = std::function<ErrorOr<DebugStop>(DebugStop)>;
 
   // `place`: the value of --gdb. Until then the session has no gdb.
   [[nodiscard]] ErrorOr<void> Begin(const std::string& place);
@@ -39,7 +39,7 @@ class GdbSession {
   // Also takes a `rewind`. False: the run is to end.
   [[nodiscard]] bool GoesOn(const WorldMoment& moment);
 
-  [[nodiscard]] const DebugPlace& place() const { return place_; }
+  [[nodiscard]] const DebugStop& place() const { return place_; }
   [[nodiscard]] bool is_reached() const { return is_reached_; }
   [[nodiscard]] bool is_rewinding() const { return rewinds_ || !done_; }
   [[nodiscard]] bool has_gdb() const { return gdb_.runs(); }
@@ -48,13 +48,13 @@ class GdbSession {
   [[nodiscard]] const std::optional<StoppedThread>& last() const { return last_; }
 
  private:
-  [[nodiscard]] ErrorOr<void> Aim(const DebugPlace& place);
+  [[nodiscard]] ErrorOr<void> Aim(const DebugStop& place);
   void Serve(int timeout_ms);
 
   GdbProcess gdb_;
   Resolver resolve_;
   std::optional<Nanos> formed_;
-  DebugPlace place_;
+  DebugStop place_;
   std::optional<StoppedThread> last_;
   pid_t attached_ = 0;
   ErrorOr<void> done_;  // what has failed in this run

@@ -45,7 +45,7 @@ class PlanDebugger : public WorkerDebugger {
   PlanDebugger(const PlanDebugger&) = delete;
   PlanDebugger& operator=(const PlanDebugger&) = delete;
 
-  [[nodiscard]] ErrorOr<DebugPlace> Resolve(const DebugPlace& place) {
+  [[nodiscard]] ErrorOr<DebugStop> Resolve(const DebugStop& place) {
     const bool is_known = place.process.empty() || place.process == kClientProcess ||
                           (target_.live() && place.process == "corosync");
     if (!place.node.empty() || !is_known)
@@ -62,7 +62,7 @@ class PlanDebugger : public WorkerDebugger {
            FunctionCalledIn(Line(*line)).empty())
       --*line;
     if (!place.process.empty()) wants_client_ = place.process == kClientProcess;
-    return DebugPlace{.kind = DebugPlace::kLine, .line = *line};
+    return DebugStop{.kind = DebugStop::kLine, .line = *line};
   }
 
   int NewLink() override {
@@ -172,7 +172,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   }
   PlanDebugger debugger(session, target.info(), plan, *trace);
   const auto debugged =
-      session.Use([&](const DebugPlace& one) { return debugger.Resolve(one); }).and_then([&] {
+      session.Use([&](const DebugStop& one) { return debugger.Resolve(one); }).and_then([&] {
         return session.Repeat([&] {
           worker->UseDebugger(&debugger);
           trace = run();

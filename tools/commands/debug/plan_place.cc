@@ -40,7 +40,7 @@ int64_t WrongCall(const std::string& clause, std::span<const TraceLine> lines,
 
 }  // namespace
 
-ErrorOr<int64_t> LineAt(const DebugPlace& place, const std::vector<TraceLine>& trace,
+ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& trace,
                         const std::vector<Observation>& observations) {
   const auto first = [&](auto holds) -> ErrorOr<int64_t> {
     const auto found = std::ranges::find_if(trace, holds);
@@ -48,18 +48,18 @@ ErrorOr<int64_t> LineAt(const DebugPlace& place, const std::vector<TraceLine>& t
     return found - trace.begin() + 1;
   };
   switch (place.kind) {
-    case DebugPlace::kWrong:
+    case DebugStop::kWrong:
       if (ShowsCrash(trace.back())) return std::ssize(trace);
       return WrongCall(trace.back().Word(0) == "finished" ? place.clause : "", trace, observations);
-    case DebugPlace::kCrash:
+    case DebugStop::kCrash:
       return first(&ShowsCrash);
-    case DebugPlace::kFault:
+    case DebugStop::kFault:
       if (auto fault = first([](const TraceLine& line) { return line.mark == '*'; })) return fault;
       return first(
           [](const TraceLine& line) { return line.mark == '@' && line.Word(1) == "service"; });
-    case DebugPlace::kEnd:
+    case DebugStop::kEnd:
       return std::ssize(trace);
-    case DebugPlace::kTime:
+    case DebugStop::kTime:
       return first(
           [&](const TraceLine& line) { return ParseNumber<Nanos>(line.time) >= place.at; });
     default:

@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // From 1. Fails if the run does not come there.
-[[nodiscard]] ErrorOr<int64_t> LineAt(const DebugPlace& place, const std::vector<TraceLine>& trace,
+[[nodiscard]] ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& trace,
                                       const std::vector<Observation>& observations);
 // "cmap_get". Empty: no call of the library begins in this line.
 [[nodiscard]] std::string FunctionCalledIn(const TraceLine& line);
