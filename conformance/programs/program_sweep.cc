@@ -5,19 +5,19 @@
 #include <set>
 #include <utility>
 
-#include "conformance/programs/daemons/sample.h"
 #include "conformance/programs/findings/reproduce.h"
-#include "conformance/programs/judge_run.h"
-#include "conformance/programs/judges/judge_further.h"
+#include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/processes.h"
 #include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
+#include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/points_worth.h"
-#include "conformance/programs/trials/processes.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"

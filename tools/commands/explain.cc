@@ -16,7 +16,7 @@
 #include "conformance/cluster/table/remedies.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
-#include "conformance/programs/judge_program.h"
+#include "conformance/programs/judges/judge_program.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/spec/clause.h"

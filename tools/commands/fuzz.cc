@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/programs/fuzz/program_fuzz.h"
+#include "conformance/programs/program_fuzz.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/sha256.h"

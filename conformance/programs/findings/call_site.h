@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
-#include "conformance/programs/judge_program.h"
+#include "conformance/programs/judges/judge_program.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {

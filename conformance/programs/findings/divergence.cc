@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
 

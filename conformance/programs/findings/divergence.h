@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 
 namespace cmapsim {
 inline namespace programs {

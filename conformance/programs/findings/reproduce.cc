@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "conformance/programs/judge_run.h"
+#include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/shrinker.h"
 

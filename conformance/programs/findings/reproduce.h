@@ -7,9 +7,9 @@
 
 #include <string>
 
-#include "conformance/programs/baseline.h"
 #include "conformance/programs/findings/causes.h"
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/runs/outcome.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conformance/programs/findings/causes.h"
-#include "conformance/programs/judges/judge_further.h"
+#include "conformance/programs/situations/further_reaction.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/programs/findings/divergence.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/value.h"

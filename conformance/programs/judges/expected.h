@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/core/match/pattern.h"
 
 namespace cmapsim {

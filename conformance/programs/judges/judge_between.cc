@@ -6,9 +6,9 @@
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/steps.h"
-#include "conformance/programs/subject.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"

@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
-#include "conformance/programs/history.h"
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/lines.h"
-#include "conformance/programs/responses.h"
+#include "conformance/programs/runs/history.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/responses.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/responses.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 

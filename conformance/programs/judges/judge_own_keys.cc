@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/programs/history.h"
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/runs/history.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/trace/trace.h"

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/disturbance.h"
 
 namespace cmapsim {

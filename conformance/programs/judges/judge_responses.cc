@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/responses.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/runs/responses.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {

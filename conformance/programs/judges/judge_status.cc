@@ -5,8 +5,8 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/library_fault.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "conformance/debug/crash_keeper.h"
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/world/stops/watcher.h"
 
 namespace cmapsim {

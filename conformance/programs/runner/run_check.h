@@ -17,7 +17,7 @@
 #include <memory>
 #include <string>
 
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 

@@ -10,10 +10,10 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/runner/inherited.h"
 #include "conformance/programs/runner/locator.h"
 #include "conformance/programs/runner/written_files.h"
+#include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"

@@ -29,9 +29,9 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/outcome.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/programs/runner/run_check.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/core/error_or.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/sandboxed/sandbox_host.h"

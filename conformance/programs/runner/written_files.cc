@@ -5,7 +5,7 @@
 #include <optional>
 #include <system_error>
 
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/core/process/files.h"
 #include "sim/world/files/layer_files.h"
 

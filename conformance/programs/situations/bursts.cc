@@ -6,9 +6,9 @@
 #include <string>
 
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/steps.h"
-#include "conformance/programs/subject.h"
+#include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/lines.h"
-#include "conformance/programs/responses.h"
-#include "conformance/programs/statements.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/statements.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
 inline namespace programs {

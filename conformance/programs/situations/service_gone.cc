@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/steps.h"
-#include "conformance/programs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "conformance/programs/judge_program.h"
+#include "conformance/programs/judges/judge_program.h"
 
 namespace cmapsim {
 inline namespace programs {

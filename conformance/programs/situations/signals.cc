@@ -9,12 +9,12 @@
 #include <string>
 #include <utility>
 
-#include "conformance/programs/history.h"
-#include "conformance/programs/lines.h"
-#include "conformance/programs/responses.h"
+#include "conformance/programs/runs/history.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/responses.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"

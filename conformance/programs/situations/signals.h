@@ -7,9 +7,9 @@
 
 #include <vector>
 
-#include "conformance/programs/baseline.h"
-#include "conformance/programs/judge_program.h"
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/judges/judge_program.h"
+#include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/runs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
 namespace cmapsim {

@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "conformance/programs/history.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/history.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"

@@ -10,8 +10,8 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/programs/history.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/runs/history.h"
+#include "conformance/programs/trials/steps.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/operations.h"

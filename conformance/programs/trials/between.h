@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/lines.h"
-#include "conformance/programs/outcome.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/outcome.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"

@@ -6,7 +6,7 @@
 #include <csignal>
 #include <cstdint>
 
-#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
 #include "sim/plan/fault.h"
 

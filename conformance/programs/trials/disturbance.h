@@ -5,7 +5,7 @@
 //   DisturbanceEnd(baseline, trial, run);            // after this time there is no more disturbance
 #pragma once
 
-#include "conformance/programs/baseline.h"
+#include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/trials.h"
 
 namespace cmapsim {

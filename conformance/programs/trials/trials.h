@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "conformance/judge/baseline/run_record.h"
-#include "conformance/programs/baseline.h"
+#include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "conformance/programs/findings/source_places.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/report.h"

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/programs/judges/judge_further.h"
+#include "conformance/programs/situations/further_reaction.h"
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"

@@ -36,7 +36,7 @@ SummedParts SumOfParts(const std::vector<RecordedSearch>& shards) {
   return all;
 }
 
-// Takes back the further trials that only shards have (judge_further.h).
+// Takes back the further trials that only shards have (further_reaction.h).
 void DropSurplus(const std::vector<RecordedSearch>& shards, SummedParts& parts,
                  NamedCounts& counts) {
   std::vector<FurtherRun> further;

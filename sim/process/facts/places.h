@@ -3,7 +3,7 @@
 //
 //   place PROGRAM CALL SITE NTH NTH_OF_FIRST NEXT_REQUEST NEXT_CONNECTION
 //
-// conformance/programs/outcome.h explains the fields.
+// conformance/programs/runs/outcome.h explains the fields.
 #pragma once
 
 #include "sim/plan/host_calls.h"

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "conformance/debug/core_file.h"
-#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"

@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/baseline.h"
 #include "conformance/programs/findings/program_report.h"
 #include "conformance/programs/findings/share.h"
 #include "conformance/programs/runner/world_program.h"
+#include "conformance/programs/runs/baseline.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/program/corosync_options.h"

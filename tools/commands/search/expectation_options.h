@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "conformance/programs/judges/expected.h"
-#include "conformance/programs/lines.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/judge_program.h"
+#include "conformance/programs/judges/judge_program.h"
 #include "sim/core/time.h"
 
 namespace cmapsim {

@@ -1,0 +1,513 @@
+#include "conformance/programs/judges/judge_program.h"
+
+#include <algorithm>
+#include <csignal>
+#include <map>
+#include <set>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/library_fault.h"
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/subject.h"
+#include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/trials.h"
+#include "conformance/search/lists.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+constexpr std::string_view kNames[] = {
+#define CMAPSIM_X(enumerator, name, sentence) name,
+    CMAPSIM_PROGRAM_FINDINGS(CMAPSIM_X)
+#undef CMAPSIM_X
+};
+constexpr FindingKind kKinds[] = {
+#define CMAPSIM_X(enumerator, name, sentence) FindingKind::enumerator,
+    CMAPSIM_PROGRAM_FINDINGS(CMAPSIM_X)
+#undef CMAPSIM_X
+};
+constexpr std::string_view kSentences[] = {
+#define CMAPSIM_X(enumerator, name, sentence) sentence,
+    CMAPSIM_PROGRAM_FINDINGS(CMAPSIM_X)
+#undef CMAPSIM_X
+};
+
+class Judge {
+ public:
+  Judge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run)
+      : baseline_(baseline),
+        trial_(trial),
+        run_(run),
+        meaning_(MeaningOf(trial)),
+        output_(baseline.Shown(run)),
+        errors_(CountLines(SaidBy(run), baseline.ignored)) {}
+
+  MaybeFinding Find() {
+    auto finding = FindAny();
+    if (finding && finding->place != kStatusZero) {
+      finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
+    }
+    return finding;
+  }
+
+  bool Reports() { return Told() || ReportsFailure(); }
+
+ private:
+  MaybeFinding FindAny() {
+    if (baseline_.daemon) return FindOfDaemon();
+    // The trace was full before the run ended, so nobody knows what the program did in the end.
+    if (run_.ending.limit == RunLimit::kTrace) return {};
+    if (auto finding = JudgeBetween(baseline_, trial_, run_, Told())) return finding;
+    if (auto finding = JudgeInterrupted(baseline_, trial_, run_)) return finding;
+    if (auto finding = JudgeEnding()) return finding;
+    if (auto finding = JudgeUndone(baseline_, trial_, run_)) return finding;
+    // The program owes nothing after a signal that may end it.
+    if (run_.ending.kind == EndingKind::kCrash && run_.ending != baseline_.run.ending)
+      return JudgeEmptied();
+    if (run_.ending.kind == EndingKind::kExit && run_.ending.status != 0 &&
+        run_.ending != baseline_.run.ending) {
+      if (auto finding = JudgeEmptied()) return finding;
+      return JudgeHandles();  // the program reports an error, which is correct
+    }
+    // It waits patiently, or a signal ended it: what it did until then is not its answer.
+    if (run_.ending.kind != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
+    // A signal has ended it, perhaps after a delay.
+    if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
+    if (!Told()) {
+      if (auto finding = JudgeDropped(baseline_, trial_, run_)) return finding;
+    }
+    if (auto finding = JudgeReactions()) return finding;
+    if (auto finding = JudgeForgotten(baseline_, trial_, run_)) return finding;
+    if (Told()) {
+      if (auto finding = JudgeStatus(baseline_, trial_, run_)) return finding;
+    } else if (!ReportsFailure()) {
+      if (auto finding = JudgeOutput()) return finding;
+      if (auto finding = JudgeMap()) return finding;
+      if (auto finding = JudgeMisread(baseline_, trial_, run_)) return finding;
+    }
+    if (auto finding = JudgeStale()) return finding;
+    if (auto finding = JudgeHandles()) return finding;
+    return JudgeLeft();
+  }
+
+  // daemons/judge_daemon.h has the rest.
+  MaybeFinding FindOfDaemon() {
+    // Its baseline has a minute or so.
+    if (run_.ending.limit == RunLimit::kTrace) {
+      return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
+    }
+    if (run_.trace.find(" reboots=1") != std::string::npos) return {};
+    // One that corosync holds up cannot end, and it is not known what waits for a process that was
+    // killed.
+    const bool waits = !EndsItself(run_);
+    if (waits && (meaning_.signals || LifeIn(run_.trace, INT64_MAX).is_stopped())) return {};
+    if (auto finding = JudgeEnding()) return finding;
+    return JudgeHandles();
+  }
+
+  MaybeFinding JudgeEnding() {
+    // No script can handle it if its interpreter has no memory.
+    const bool crashed = run_.ending.kind == EndingKind::kCrash || run_.crashed != 0;
+    if (crashed && meaning_.exhausts && IsInRuntime(InjectionSite(run_))) return {};
+    const bool child_crashed = run_.crashed != baseline_.run.crashed && run_.crashed != 0;
+    if (child_crashed && run_.ending.kind != EndingKind::kCrash) {
+      if (meaning_.exhausts && GivesUp(run_.crashed)) return {};
+      return ProgramFinding{FindingKind::kCrash,
+                            "one of its processes ends by " + SignalName(run_.crashed) + Where()};
+    }
+    switch (run_.ending.kind) {
+      case EndingKind::kCrash:
+        return JudgeCrash();
+      case EndingKind::kHang:
+        return ProgramFinding{FindingKind::kHang, "it stops making calls" + Where()};
+      case EndingKind::kLivelock:
+        return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + Where()};
+      case EndingKind::kLimit:
+        return ProgramFinding{
+            run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
+            "it ends as " + run_.ending.text};
+      case EndingKind::kDeadlock:
+      case EndingKind::kStall:
+      case EndingKind::kUntil:
+        return JudgeWaiting();
+      default:
+        return {};
+    }
+  }
+
+  MaybeFinding JudgeCrash() {
+    if (run_.ending == baseline_.run.ending) return {};
+    // The program does not handle the signal that the fault sends, which is no defect.
+    for (const Fault& fault : trial_.faults) {
+      if (fault.kind == FaultKind::kHostSignal && run_.ending.signal == fault.number) return {};
+    }
+    // A delay can make the program set its handler too late for a signal of the plan.
+    for (const Step& step : baseline_.plan.steps) {
+      if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
+      if (run_.ending.signal == step.signal) return {};
+    }
+    const bool lacks = std::ranges::any_of(trial_.faults, [](const Fault& fault) {
+      return MeaningOf(Trial{{fault}, {}}).exhausts;
+    });
+    if (lacks && GivesUp(run_.ending.signal)) return {};
+    std::string detail = run_.ending.text + Where();
+    if (FreesLeftovers()) {
+      detail +=
+          ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
+          "already; forget the pointer after an error";
+    }
+    return ProgramFinding{FindingKind::kCrash, std::move(detail)};
+  }
+
+  // A failed cmap_get_string may leave a pointer to freed memory (docs/corosync/findings.md).
+  [[nodiscard]] bool FreesLeftovers() const {
+    if (run_.errors.find("free()") == std::string::npos) return false;
+    const std::vector<Call>& calls = run_.history().calls;
+    const auto last = std::find_if(calls.rbegin(), calls.rend(),
+                                   [](const Call& call) { return call.op == Op::kGetString; });
+    // It allocates after its first reply. A second request need not have reached the service.
+    return last != calls.rend() && !last->result.empty() && !last->IsOk() &&
+           (last->requests > 1 || (last->requests == 1 && last->Failed())) &&
+           !SharedHandleIn(baseline_, trial_, run_);
+  }
+
+  // Finds the first call with a finalized handle.
+  static MaybeFinding MisuseIn(std::string_view trace) {
+    std::map<std::string_view, int64_t> finalized;  // with the line of that call
+    std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // the same, by the call
+    for (int64_t number = 1; !trace.empty(); ++number) {
+      const TraceLine line = TakeLine(trace);
+      if (line.mark != '>' && line.mark != '<') continue;
+      const std::string_view handle = FieldIn(line.rest, "handle");
+      if (line.mark == '>' && !handle.empty()) {
+        if (finalized.contains(handle)) {
+          const std::string function = "cmap_" + std::string(line.Word(1));
+          return ProgramFinding{
+              .kind = FindingKind::kMisuses,
+              .detail = "it calls " + function + " with a handle that it has finalized before",
+              .place = function,
+              .line = number,
+              .earlier_line = finalized[handle]};
+        }
+        if (line.Word(1) == "finalize") open[line.Word(0)] = {handle, number};
+      } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
+        finalized.erase(handle);
+        const auto call = open.find(line.Word(0));
+        if (call != open.end()) finalized.insert(call->second);
+      }
+    }
+    return {};
+  }
+
+  MaybeFinding JudgeHandles() const {
+    const MaybeFinding finding = MisuseIn(run_.trace);
+    return finding && !MisuseIn(baseline_.run.trace) ? finding : std::nullopt;
+  }
+
+  // Tells whether the program aborted with a message, as GLib does when memory runs out.
+  [[nodiscard]] bool GivesUp(std::optional<int> signal) const {
+    if (const int number = signal.value_or(0); number != SIGABRT && number != SIGTRAP) return false;
+    // A daemon's log may be elsewhere.
+    const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
+    return says && !DamagedMemory(baseline_, run_);
+  }
+
+  MaybeFinding JudgeWaiting() {
+    if (meaning_.service_waits || baseline_.waits) return {};
+    const bool signalled = baseline_.signal_ns >= 0 && run_.end_ns >= baseline_.signal_ns;
+    // While the program is late, another client may replace the value that it waits for.
+    if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
+    // A program may ask again and again for what never comes back.
+    const bool lasts =
+        meaning_.service_gone || DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX;
+    if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};
+    return ProgramFinding{
+        signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
+        (signalled ? "it survives SIGTERM: " : "it never ends: ") + run_.ending.text + Where()};
+  }
+
+  MaybeFinding JudgeReactions() {
+    // If the C library had no memory to open a file or to print, the program need not try again.
+    const CallSite injected = InjectionSite(run_);
+    if (meaning_.exhausts && injected.calls_system && !injected.in_library) return {};
+    return JudgeResponses(baseline_, trial_, run_, Told());
+  }
+
+  // Tells whether the program printed anything about an error.
+  bool Told() {
+    if (!Lacking(errors_, baseline_.errors).empty()) return true;
+    if (ShownBy(run_) == ShownBy(baseline_.run)) return false;
+    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
+    // A new line that differs from a usual one only in its numbers is no error message, such as
+    // "token timeout: 1000 ms".
+    std::set<std::string> usual;
+    for (const auto& [line, count] : baseline_.lines) usual.insert(WithoutDigits(line));
+    return std::ranges::any_of(added, [&](const std::string& line) {
+      return baseline_.words.Says(Topic::kError, line) && usual.count(WithoutDigits(line)) == 0;
+    });
+  }
+
+  // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
+  [[nodiscard]] bool ReportsFailure() const {
+    if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only threads took turns
+    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
+    return std::ranges::any_of(added, [this](const std::string& line) {
+      return baseline_.lines.count(line) == 0 &&
+             (!baseline_.statements.IsOfMap(line) ||
+              baseline_.words.Says(Topic::kBadHealth, line) || TurnsOff(line));
+    });
+  }
+
+  // Tells whether the line has 0 in place of the usual 1, and other lines about the map vanish.
+  [[nodiscard]] bool TurnsOff(const std::string& line) const {
+    const LineShape shape = ShapeOf(line);
+    const LineCounts usual = baseline_.Shown(baseline_.run);
+    const auto was_on = [&](std::string_view number) {
+      const auto at = static_cast<size_t>(number.data() - line.data());
+      return number.starts_with('0') && usual.contains(std::string(line).replace(at, 1, "1"));
+    };
+    if (std::ranges::none_of(shape.numbers, was_on)) return false;
+    std::map<std::string, int64_t> vanished;  // by shape
+    for (const auto& [other, count] : usual) {
+      if (baseline_.statements.IsOfMap(other)) vanished[ShapeOf(other).text] += count;
+    }
+    vanished.erase(shape.text);
+    for (const auto& [other, count] : output_) {
+      if (const auto at = vanished.find(ShapeOf(other).text); at != vanished.end())
+        at->second -= baseline_.statements.IsOfMap(other) ? count : 0;
+    }
+    return std::ranges::any_of(vanished, [](const auto& one) { return one.second > 0; });
+  }
+
+  static std::string WithoutDigits(std::string line) {
+    std::erase_if(line, [](char c) { return c >= '0' && c <= '9'; });
+    return line;
+  }
+
+  MaybeFinding JudgeOutput() {
+    // The program may have missed changes that other clients made.
+    if (meaning_.surprises) return {};
+    const bool lives = baseline_.change_ns >= 0;
+    if (lives && !HadTime()) return {};
+    const auto lacking = Lacking(OwedLines(), output_);
+    if (!lacking.empty()) {
+      std::string detail = "it ends as " + run_.ending.text + " and reports no error, but " +
+                           NotDone(baseline_, lacking);
+      const auto added = Lacking(output_, baseline_.lines);
+      if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
+      return WrongAnswer(std::move(detail), {}, added.empty() ? "" : added.front());
+    }
+    if (lives) return {};  // after a new connection it may print everything again
+    for (const auto& [line, count] : baseline_.lines) {
+      const int64_t times = output_[line];
+      if (times <= count || !baseline_.statements.IsOfMap(line)) continue;
+      return WrongAnswer("it reports no error, but prints " + QuotedLine(line) + " " +
+                             std::to_string(times) + " times, not " + std::to_string(count),
+                         {}, line);
+    }
+    return {};
+  }
+
+  // Tells whether a long-running program had time to finish its start before the first change.
+  [[nodiscard]] bool HadTime() const {
+    if (meaning_.takes_time || meaning_.service_goes) return false;
+    if (baseline_.responses.empty()) return true;
+    return baseline_.responses.front().at_ns - DisturbanceEnd(baseline_, trial_, run_) >= kSettle;
+  }
+
+  // Returns the lines that do not depend on changes. JudgeResponses checks the others.
+  [[nodiscard]] LineCounts OwedLines() const {
+    LineCounts owed = baseline_.lines;
+    std::erase_if(owed, [this](const auto& one) {
+      return Responds(baseline_.ignored_in_responses.counters.Masked(one.first));
+    });
+    return owed;
+  }
+
+  // Finds an empty output file. A program that opens the file before it has the new content
+  // destroys the old content, which others may still read.
+  MaybeFinding JudgeEmptied() const {
+    if (meaning_.signals) return {};
+    constexpr std::string_view kEmpty = " is empty";
+    for (const std::string& line : SplitLines(run_.files)) {
+      if (!line.ends_with(kEmpty)) continue;
+      const std::string name = line.substr(0, line.size() - kEmpty.size());
+      if (("\n" + baseline_.run.files).find("\n" + name + ": ") == std::string::npos) continue;
+      return ProgramFinding{FindingKind::kEmptied,
+                            "it ends as " + run_.ending.text + " and leaves " + name +
+                                " empty: it opened the file before it had the new content"};
+    }
+    return {};
+  }
+
+  MaybeFinding JudgeMap() {
+    if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
+    if (run_.keys.empty()) return {};
+    if (const std::string key = StillThere(); !key.empty()) {
+      return ProgramFinding{
+          FindingKind::kLostChange,
+          "it ends as " + run_.ending.text + " and reports no error, but the map still has " + key};
+    }
+    if (run_.keys == baseline_.run.keys) return {};
+    auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
+    std::erase_if(lacking, [this](const std::string& line) {
+      return !IsOwn(line) || SetsLater(line) || IsContested(line);
+    });
+    if (lacking.empty()) return {};
+    return ProgramFinding{FindingKind::kLostChange,
+                          "it ends as " + run_.ending.text +
+                              " and reports no error, but the map lacks: " + QuotedLines(lacking)};
+  }
+
+  // Tells whether another client changes the key of a line of the map while the program is late.
+  // Then either may be the last one.
+  [[nodiscard]] bool IsContested(const std::string& line) const {
+    if (!meaning_.takes_time) return false;
+    const auto key = ParseTraceKey(std::string_view(line).substr(0, line.find(' ')));
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
+    return std::ranges::any_of(baseline_.plan.steps, [&](const Step& step) {
+      return IsChange(step) && step.key == key && TimeOf(step) <= over_ns;
+    });
+  }
+
+  // Tells whether the program itself changes the key of a line of the map.
+  [[nodiscard]] bool IsOwn(const std::string& line) const {
+    const std::string key = " " + line.substr(0, line.find(' ') + 1);
+    const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
+    return std::ranges::any_of(done, [&key](const auto& one) {
+      return one.first.starts_with("cmap_") && one.first.find(key) == one.first.find(' ');
+    });
+  }
+
+  // Finds a key that the program sets from time to time, and does not set again after an error. The
+  // map then keeps an older value of the program's own.
+  MaybeFinding JudgeStale() const {
+    if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
+    if (run_.keys == baseline_.run.keys) return {};
+    if (run_.end_ns - DisturbanceEnd(baseline_, trial_, run_) < kSettle) return {};
+    const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
+    const auto sets = [&](const std::string& line) {
+      return std::ranges::any_of(done, [&](const auto& one) {
+        return one.first.starts_with("cmap_set") && one.first.ends_with(" " + line) &&
+               !Responds(one.first);
+      });
+    };
+    const std::vector<std::string> fresh = SplitLines(baseline_.steady_keys);
+    for (const std::string& line : SplitLines(run_.keys)) {
+      const std::string key = line.substr(0, line.find(' ') + 1);
+      const auto owed = std::ranges::find_if(
+          fresh, [&key](const std::string& one) { return one.starts_with(key); });
+      if (owed == fresh.end() || *owed == line || !sets(line) || !sets(*owed)) continue;
+      if (SetsLater(line)) continue;
+      return ProgramFinding{FindingKind::kLostChange,
+                            "it goes on after the error, but never sets " + *owed +
+                                ": the map still has its older value, " + line.substr(key.size())};
+    }
+    return {};
+  }
+
+  // Tells whether the program has set the key of this line after the disturbance. Then it goes on
+  // as it should, though a counter may lack what it could not count.
+  [[nodiscard]] bool SetsLater(const std::string& line) const {
+    const std::string_view key = std::string_view(line).substr(0, line.find(' '));
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
+    return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
+      return EffectOf(call.op) == OpEffect::kSets && call.name == key && call.begin_ns >= over_ns &&
+             call.IsOk();
+    });
+  }
+
+  // Tells whether the program does this in response to a change by others.
+  [[nodiscard]] bool Responds(const std::string& line) const {
+    return std::ranges::any_of(baseline_.responses,
+                               [&line](const Response& one) { return one.lines.count(line) != 0; });
+  }
+
+  // Returns the first key that the program should have deleted.
+  [[nodiscard]] std::string StillThere() const {
+    std::set<std::string_view> names;
+    for (const Call& call : baseline_.run.history().calls) {
+      if (call.op == Op::kDelete && call.IsOk()) names.insert(call.name);
+    }
+    for (const std::string_view name : names) {
+      if (ValueIn(run_.keys, name).empty() || !ValueIn(baseline_.run.keys, name).empty()) continue;
+      return std::string(name);
+    }
+    return {};
+  }
+
+  // Judges what is left open only if the run ended like the baseline. After an early end the kernel
+  // closes everything.
+  MaybeFinding JudgeLeft() {
+    const std::string_view before = SummaryIn(baseline_.run.trace, "left");
+    const std::string_view after = SummaryIn(run_.trace, "left");
+    if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
+    std::string left;
+    for (const std::string_view name : {"connections", "fds"}) {
+      // A program that gets no eventfd may take a pipe.
+      if (name == "fds" && meaning_.exhausts && left.empty()) continue;
+      const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);
+      if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));
+    }
+    if (left.empty()) return {};
+    return ProgramFinding{FindingKind::kLeftOpen, "leaked at exit: " + left};
+  }
+
+  [[nodiscard]] std::string Where() const {
+    const CallSite site = SiteOf(run_.where);
+    std::string text;
+    if (!site.innermost.empty()) text += " in " + site.innermost;
+    if (!site.program.empty() && site.program != site.innermost) {
+      text += ", called from " + site.program;
+    }
+    return text;
+  }
+
+  const Baseline& baseline_;
+  const Trial& trial_;
+  const ProgramOutcome& run_;
+  const DisturbanceMeaning meaning_;
+  LineCounts output_;
+  LineCounts errors_;
+};
+
+}  // namespace
+
+std::span<const FindingKind> AllFindingKinds() { return kKinds; }
+std::string_view FindingKindName(FindingKind kind) { return kNames[static_cast<size_t>(kind)]; }
+std::string_view FindingKindSentence(FindingKind kind) {
+  return kSentences[static_cast<size_t>(kind)];
+}
+
+ProgramFinding WrongAnswer(std::string detail, std::string place, std::string shown) {
+  ProgramFinding finding = {FindingKind::kWrongAnswer, std::move(detail), std::move(place)};
+  finding.shown = std::move(shown);
+  return finding;
+}
+
+bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  return Judge(baseline, trial, run).Reports();
+}
+
+MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  if (!run.corosync_failed.empty()) {
+    return ProgramFinding{FindingKind::kCrash, "corosync itself ends with " + run.corosync_failed,
+                          "corosync"};
+  }
+  if (std::string report = SanitizerReport(run.errors); !report.empty()) {
+    return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, report};
+  }
+  if (Repetitions(trial) > 0) return JudgeGrowth(baseline, trial, run);
+  if (auto finding = Judge(baseline, trial, run).Find()) return finding;
+  return JudgeExpected(baseline, trial, run);
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,322 @@
+#include "conformance/programs/judges/judge_run.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/programs/judges/judge_daemon.h"
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/situations/bursts.h"
+#include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/further_reaction.h"
+#include "conformance/programs/situations/new_keys.h"
+#include "conformance/programs/situations/service_gone.h"
+#include "conformance/programs/situations/signals.h"
+#include "conformance/programs/situations/silence.h"
+#include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
+#include "sim/core/text.h"
+#include "sim/plan/plan_codec.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+constexpr Nanos kWait = kMillisecond;  // a program that makes no call for so long waits
+
+// Tells whether a finding compares what the program did with the baseline run. To react to one
+// change as if there were several, or to drop an event, is wrong in any order.
+bool Compares(const ProgramFinding& finding) {
+  const FindingKind kind = finding.kind;
+  return finding.place != "repeated" && finding.place != "dropped" &&
+         (kind == FindingKind::kWrongAnswer || kind == FindingKind::kLostChange ||
+          kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery);
+}
+
+bool EndsByItself(const Baseline& baseline) { return baseline.signal_ns < 0 && !baseline.waits; }
+
+// The time around a call during which the program does not wait.
+struct Busy {
+  Nanos begin_ns = 0;
+  Nanos end_ns = INT64_MAX;  // INT64_MAX: until its end
+};
+
+Busy BusyAt(std::string_view trace, Nanos at_ns) {
+  Busy busy;
+  Nanos before_ns = 0;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const auto now_ns = ParseNumber<Nanos>(line.time);
+    if (!now_ns || line.mark == '@') continue;
+    if (*now_ns - before_ns >= kWait) {
+      if (before_ns >= at_ns) {
+        busy.end_ns = before_ns;
+        break;
+      }
+      busy.begin_ns = *now_ns;
+    }
+    before_ns = *now_ns;
+  }
+  return busy;
+}
+
+// The plan of a program that is `late_ns` late from `from_ns` on. Its clock goes on, so the changes
+// come earlier for it. Those that come while it is busy move before or behind that time.
+// Those after `end_ns` come too late in any order.
+Plan Late(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Busy& busy,
+          bool before) {
+  Plan order = plan;
+  for (Step& step : order.steps) {
+    const Nanos at_ns = TimeOf(step);
+    if (at_ns <= from_ns || at_ns > end_ns) continue;
+    step.after_ns = std::max<Nanos>(at_ns - late_ns, 0);
+    if (*step.after_ns > busy.end_ns || *step.after_ns < busy.begin_ns) continue;
+    if (before || busy.end_ns == INT64_MAX) {
+      step.after_ns = std::max<Nanos>(busy.begin_ns - kWait / 2, 0);
+    } else {
+      step.after_ns = busy.end_ns + kWait / 2;
+    }
+  }
+  return order;
+}
+
+// Returns the lines of a map whose keys `others` has, too.
+std::string LikeThese(std::string_view keys, const std::string& others) {
+  std::string lines;
+  for (const std::string& line : SplitLines(keys)) {
+    if (!ValueIn(others, line.substr(0, line.find(' '))).empty()) lines += line + "\n";
+  }
+  return lines;
+}
+
+// Removes the steps that a program need not notice if it looks only at the end of a time: earlier
+// changes of a key, and earlier signals of a number. The signals that stay come after the changes.
+// `each_change`: keeps earlier changes, which a program may get as events.
+void KeepLast(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns, bool each_change) {
+  const auto is_between = [&](const Step& step) {
+    const Nanos at_ns = TimeOf(step);
+    return at_ns > begin_ns && at_ns <= end_ns && (IsChange(step) || IsSignal(step)) &&
+           !(IsSignal(step) && at_ns == last_signal_ns);
+  };
+  std::set<std::string> later;
+  Nanos change_ns = 0;
+  for (size_t i = plan.steps.size(); i-- > 0;) {
+    Step& step = plan.steps[i];
+    if (!is_between(step)) continue;
+    const std::string name = IsSignal(step) ? " " + std::to_string(step.signal)
+                                            : step.key.value_or(" " + std::to_string(step.node));
+    if (!later.insert(name).second && (IsSignal(step) || !each_change)) {
+      plan.steps.erase(plan.steps.begin() + static_cast<std::ptrdiff_t>(i));
+    } else if (IsChange(step)) {
+      change_ns = std::max(change_ns, TimeOf(step));
+    }
+  }
+  for (Step& step : plan.steps) {
+    if (IsSignal(step) && is_between(step) && *step.after_ns <= change_ns) {
+      step.after_ns = change_ns + kSecond;
+    }
+  }
+}
+
+// Tells whether the program tracked a key before this time.
+bool TracksBefore(std::string_view trace, Nanos at_ns) {
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (ParseNumber<Nanos>(line.time).value_or(0) > at_ns || line.mark == '*') return false;
+    if (line.mark == '<' && !FieldIn(line.rest, "track").empty()) return true;
+  }
+  return false;
+}
+
+// Tells whether the program looked at each key that changes in this time after its last change.
+bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_ns, Nanos end_ns) {
+  std::map<std::string, Nanos> unread;  // by key: when it changes
+  for (const Step& step : plan.steps) {
+    const Nanos at_ns = TimeOf(step);
+    if (IsChange(step) && step.key && at_ns > begin_ns && at_ns <= end_ns)
+      unread[*step.key] = at_ns;
+  }
+  for (const Call& call : run.history().calls) {
+    const auto key = unread.find(call.key);
+    if (call.Reads() && key != unread.end() && call.begin_ns >= key->second) unread.erase(key);
+  }
+  return unread.empty();
+}
+
+// Removes the changes that a service loses if it comes back at `over_ns`.
+Plan WithoutLost(Plan plan, Nanos over_ns) {
+  std::erase_if(plan.steps,
+                [&](const Step& step) { return IsChange(step) && TimeOf(step) <= over_ns; });
+  return plan;
+}
+
+// The orders for a program that goes on until a signal. While there is a disturbance it may miss
+// what lasts only for a short time, but not the last change of a key.
+std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
+                                  const ProgramOutcome& run) {
+  const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
+  if (over_ns == INT64_MAX) return {};
+  Nanos begin_ns = DisturbanceBegin(trial, run);
+  const bool tracks = TracksBefore(run.trace, begin_ns);
+  const Busy busy = BusyAt(run.trace, begin_ns);
+  begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
+  std::vector<Plan> orders = {baseline.plan};
+  if (MeaningOf(trial).loses_state) orders.assign(2, WithoutLost(baseline.plan, over_ns));
+  const Plan usual = orders.back();
+  KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
+  // The program may take signals before it looks at the changes.
+  orders.push_back(orders.back());
+  for (Step& step : orders.back().steps) {
+    const Nanos at_ns = TimeOf(step);
+    if (!IsSignal(step) || at_ns <= begin_ns || at_ns == baseline.signal_ns) continue;
+    if (busy.end_ns != INT64_MAX) step.after_ns = busy.end_ns + kWait / 2;
+  }
+  orders.push_back(usual);
+  KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, false);
+  if (tracks && !ReadsAfterChanges(baseline.plan, run, begin_ns, over_ns)) return orders;
+  // The program may begin after the changes.
+  orders.push_back(orders.back());
+  for (Step& step : orders.back().steps) {
+    const Nanos at_ns = TimeOf(step);
+    if (IsChange(step) && at_ns > begin_ns && at_ns <= over_ns) {
+      step.after_ns = std::max<Nanos>(busy.begin_ns - kWait / 2, 0);
+    }
+  }
+  return orders;
+}
+
+// The orders for a program that ends by itself, and is early or late.
+std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
+                                 const ProgramOutcome& run) {
+  std::vector<Plan> orders;
+  const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
+  if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
+    orders.push_back(WithoutLost(baseline.plan, over_ns));
+  }
+  const Nanos injected_ns = run.first_injection();
+  if (injected_ns == INT64_MAX) return orders;
+  std::vector<Nanos> delays = {run.end_ns - baseline.run.end_ns};
+  for (const Fault& fault : trial.faults) {
+    const bool events = MeaningOf(fault.kind) == FaultMeaning::kDelaysEvents;
+    if (fault.delay_ns > 0) delays.push_back(events ? -fault.delay_ns : fault.delay_ns);
+  }
+  const Busy busy = BusyAt(baseline.run.trace, injected_ns);
+  const Nanos end_ns = std::max(run.end_ns, baseline.run.end_ns);
+  for (const Nanos late_ns : delays) {
+    for (const bool before : {true, false}) {
+      orders.push_back(Late(baseline.plan, injected_ns, end_ns, late_ns, busy, before));
+    }
+  }
+  return orders;
+}
+
+// Tells whether the program waits for a change that the service has lost. It does the same without
+// disturbance if nobody makes that change.
+bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
+  return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
+}
+
+// Tells whether the run did what the twin did. What comes again and again may come less often.
+bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
+  constexpr int64_t kOften = 2;
+  LineCounts owed = twin.Done(twin.run);
+  for (auto& [line, count] : owed) count = std::min(count, kOften);
+  return run.ending == twin.run.ending && Lacking(owed, twin.Done(run)).empty();
+}
+
+}  // namespace
+
+MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
+  auto finding = FindAny(trial, run, runner);
+  // After other disturbances the map may differ, or libqb itself may mix up the replies.
+  const DisturbanceMeaning meaning = MeaningOf(trial);
+  if (finding && !meaning.surprises && !meaning.service_goes &&
+      (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
+    BlameSharedHandle(baseline_, trial, run, *finding);
+  }
+  return finding;
+}
+
+MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
+                               ProgramRunner& runner) {
+  if (baseline_.daemon) {
+    auto finding = JudgeProgram(baseline_, trial, run);
+    return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
+  }
+  if (LostSignal(trial) != 0) return JudgeLostSignal(baseline_, trial, run, runner);
+  if (IsSilence(baseline_, trial)) return JudgeSilence(baseline_, trial, run);
+  const TwinRunner twins = [&](Plan plan) {
+    NumberSteps(plan);
+    const auto twin = TwinOf(plan, runner);  // `twins_` keeps it
+    return twin ? &twin->run : nullptr;
+  };
+  if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);
+  auto finding = FindUsual(trial, run, runner);
+  if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
+  if (!finding) finding = JudgeCallback(baseline_, trial, run);
+  if (finding) return finding;
+
+  for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,
+                           JudgeLostValue, JudgeServiceGone}) {
+    if (auto found = judge(baseline_, trial, run, twins)) return found;
+  }
+  return JudgeBurst(baseline_, trial, twins);
+}
+
+MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
+                                 ProgramRunner& runner) {
+  auto finding = JudgeProgram(baseline_, trial, run);
+  if (!finding || !finding->library.empty()) return finding;
+  const bool waits = WaitsForLost(*finding, trial);
+  if (!waits && !Compares(*finding)) return finding;
+  const auto& steps = baseline_.plan.steps;
+  if (MeaningOf(trial).surprises || std::ranges::none_of(steps, IsChange)) {
+    return finding;
+  }
+  const bool ends = EndsByItself(baseline_);
+  for (Plan& order :
+       ends ? OrdersOfEnding(baseline_, trial, run) : OrdersOfLasting(baseline_, trial, run)) {
+    if (order.steps == steps) continue;
+    NumberSteps(order);
+    const auto twin = TwinOf(order, runner);
+    if (!twin) continue;
+    if (waits && twin->run.ending == run.ending) return {};
+    if (waits || twin->run.ending != baseline_.run.ending) continue;
+    if (!ends && DidAs(*twin, run)) return {};
+    if (!ends) continue;
+    auto other = JudgeProgram(*twin, trial, run);
+    if (!other || !Compares(*other)) return other;
+  }
+  return finding;
+}
+
+std::shared_ptr<const Baseline> RunJudge::TwinOf(const Plan& order, ProgramRunner& runner) {
+  std::string bytes;
+  EncodePlan(order, bytes);
+  {
+    const std::lock_guard<std::mutex> lock(mutex_);
+    if (const auto known = twins_.find(bytes); known != twins_.end()) return known->second;
+  }
+  std::shared_ptr<Baseline> twin;
+  if (auto run = runner.Run(order)) {
+    twin = std::make_shared<Baseline>(baseline_);
+    twin->plan = order;
+    twin->run = std::move(*run);
+    twin->lines = twin->Shown(twin->run);
+    twin->errors = CountLines(twin->run.errors, twin->ignored);
+    twin->steady_keys = LikeThese(twin->run.keys, baseline_.steady_keys);
+    twin->responses.clear();
+    twin->change_ns = -1;
+  }
+  const std::lock_guard<std::mutex> lock(mutex_);
+  return twins_.emplace(std::move(bytes), std::move(twin)).first->second;
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,49 @@
+// Judges a run of a program by every answer that is right for it.
+//
+//   RunJudge judge(baseline);
+//   const auto finding = judge.Find(trial, run, runner);
+//
+// A disturbance can change the order of events without any mistake of the program: a delay moves it
+// past a change of a key, and a restarted service has lost earlier changes. Before it blames the
+// program, the judge therefore runs it in the same order without a disturbance: a *twin run*. In a
+// twin run each change comes while the program waits, so that a program that loses a change between
+// two calls still differs from it.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <mutex>
+#include <string>
+
+#include "conformance/programs/judges/judge_program.h"
+#include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/runs/outcome.h"
+#include "conformance/programs/trials/trials.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// Several threads may use it.
+class RunJudge {
+ public:
+  explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}
+
+  // `runner`: runs the twins.
+  [[nodiscard]] MaybeFinding Find(const Trial& trial, const ProgramOutcome& run,
+                                  ProgramRunner& runner);
+
+ private:
+  [[nodiscard]] MaybeFinding FindAny(const Trial& trial, const ProgramOutcome& run,
+                                     ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
+                                       ProgramRunner& runner);
+  // Returns the baseline of a twin run. Null: the program could not be run.
+  [[nodiscard]] std::shared_ptr<const Baseline> TwinOf(const Plan& order, ProgramRunner& runner);
+
+  const Baseline& baseline_;
+  std::mutex mutex_;
+  std::map<std::string, std::shared_ptr<const Baseline>> twins_;  // by plan
+};
+
+}  // namespace programs
+}  // namespace cmapsim

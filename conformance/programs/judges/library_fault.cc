@@ -1,0 +1,270 @@
+#include "conformance/programs/judges/library_fault.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <vector>
+
+#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/subject.h"
+#include "conformance/programs/trials/disturbance.h"
+#include "conformance/sweep/known.h"
+#include "conformance/sweep/points.h"
+#include "sim/trace/line.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+enum class Suffering : uint8_t {
+  kCutOff,  // the program gets nothing from the service any more
+  kLeak,
+  kFalseReply,
+};
+
+// Maps the names of findings in sweeps of libcmap (docs/guides/sweep.md) to their effect on a
+// program.
+struct KindOfSweeps {
+  const char* name;
+  Suffering suffering;
+};
+constexpr std::array kKindsOfSweeps = {
+    KindOfSweeps{"stays broken: ", Suffering::kCutOff},
+    KindOfSweeps{"event lost: ", Suffering::kCutOff},
+    KindOfSweeps{"handle lost: ", Suffering::kCutOff},
+    KindOfSweeps{"left open: connections: ", Suffering::kLeak},
+    KindOfSweeps{"left open: descriptors: ", Suffering::kLeak},
+    KindOfSweeps{"wrong value: ", Suffering::kFalseReply},
+};
+
+// Returns "cmap_get" for "cmap_get_uint32".
+std::string Untyped(const std::string& function) {
+  for (const char* const name : {"cmap_get", "cmap_set"}) {
+    if (function.starts_with(std::string(name) + "_")) return name;
+  }
+  return function;
+}
+
+// Tells whether a cmap_initialize that failed has not closed all that it had opened.
+bool FailedConnectionLeaks(std::string_view trace) {
+  std::set<std::string_view> open;
+  std::string_view call;  // the number of the one that is under way
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const std::string_view word = line.Word(0);
+    if (line.mark == '>' && line.Word(1).starts_with("initialize")) {
+      if (call.empty()) open.clear();
+      call = word;
+    } else if (line.mark == '<' && word == call) {
+      if (line.Word(1) != "CS_OK" && !open.empty()) return true;
+      call = {};
+    } else if (word == "close") {
+      open.erase(line.Word(1));
+    } else if ((word == "socket" || word == "open") && NumberIn(line.rest, "result") >= 0) {
+      open.insert(FieldIn(line.rest, "result"));
+    }
+  }
+  return false;
+}
+
+class LibraryJudge {
+ public:
+  LibraryJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+               FindingKind kind)
+      : baseline_(baseline),
+        trial_(trial),
+        run_(run),
+        kind_(kind),
+        injected_(InjectionSite(run)),
+        ended_(SiteOf(run.where)) {}
+
+  [[nodiscard]] std::string Find() const {
+    if (kind_ == FindingKind::kCrash && CrashesItself()) return "it crashes in " + ended_.innermost;
+    if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && WaitsItself()) {
+      return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not come back";
+    }
+    if (kind_ == FindingKind::kMisuses || KeepsConnections()) return {};
+    // A program that got no handle has nothing to finalize.
+    if (kind_ == FindingKind::kLeftOpen && FailedConnectionLeaks(run_.trace) &&
+        std::ranges::any_of(run_.injected, [](const std::string& place) {
+          return SiteOf(place).function.starts_with("cmap_initialize");
+        })) {
+      return "a connection that could not be made stays open";
+    }
+    if (IsDeafOverSockets()) {
+      return "over sockets the descriptor of a dead connection never becomes ready";
+    }
+    return Known();
+  }
+
+ private:
+  // Tells whether the program has got more handles than it has finalized.
+  [[nodiscard]] bool KeepsConnections() const {
+    const auto left = [](const ProgramOutcome& run) {
+      return NumberIn(SummaryIn(run.trace, "left"), "connections").value_or(0);
+    };
+    const auto fails = [](const Call& call) { return call.op == Op::kFinalize && !call.IsOk(); };
+    return kind_ == FindingKind::kLeftOpen && left(run_) > left(baseline_.run) &&
+           std::ranges::none_of(run_.history().calls, fails);
+  }
+
+  // Tells whether the program has got an error on each connection that the disturbance has broken.
+  [[nodiscard]] bool KnowsOfLoss() const {
+    const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
+    std::set<std::string_view> trusted;
+    bool knows = false;
+    for (const Call& call : run_.history().calls) {
+      if (call.Connected() && call.begin_ns <= over_ns) {
+        trusted.insert(call.handle);
+      }
+      const bool is_broken = call.Failed() && call.result != "CS_ERR_TRY_AGAIN";
+      if (is_broken && trusted.erase(call.handle) > 0) knows = true;
+    }
+    return knows && trusted.empty();
+  }
+
+  // Tells whether the program has made another call on the connection after the one that the fault
+  // was injected, so that libcmap could give it a false reply.
+  [[nodiscard]] bool AsksAgainAfter(const Injection& injection) const {
+    std::set<std::string_view> injected;
+    for (const Call& call : run_.history().calls) {
+      if (call.op != Op::kFinalize && injected.contains(call.handle)) return true;
+      if (call.Failed() && call.end_ns >= injection.at_ns) injected.insert(call.handle);
+    }
+    return injected.empty();
+  }
+
+  // This is a known departure of libqb (cmap_fd_get.poll in docs/corosync/departures.md).
+  [[nodiscard]] bool IsDeafOverSockets() const {
+    return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
+           !KnowsOfLoss() &&
+           (kind_ == FindingKind::kNoRecovery || kind_ == FindingKind::kStopped ||
+            kind_ == FindingKind::kWaits);
+  }
+
+  [[nodiscard]] bool CrashesItself() const {
+    if (Interrupted() || DamagedMemory(baseline_, run_)) return false;
+    // Without a call stack the crash was a call of a null pointer. Pointers of the libraries can be
+    // null after an error.
+    const bool of_host = std::ranges::any_of(
+        trial_.faults, [](const Fault& fault) { return RowOf(fault.kind).OfHost(); });
+    if (ended_.innermost.empty()) return injected_.in_library && of_host;
+    if (!ended_.in_library) return false;
+    // Libcmap uses the program's pointers, which may be null after an error of an earlier call.
+    const bool by_argument = ended_.innermost.starts_with("libcmap.so");
+    return !by_argument || (injected_.in_library && injected_.function == ended_.function &&
+                            injected_.program == ended_.program);
+  }
+
+  [[nodiscard]] bool WaitsItself() const {
+    if (!ended_.in_library || Interrupted()) return false;
+    // A loop of libqb has not returned since the error, so the program does not know of the error.
+    if (ended_.function.empty()) {
+      return injected_.in_library && injected_.function.empty() &&
+             injected_.program == ended_.program &&
+             trial_.faults.front().kind == FaultKind::kHostErrno;
+    }
+    // A run may end at any moment of a program that asks again and again.
+    const std::vector<Call>& calls = run_.history().calls;
+    if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
+      return false;
+    // Only cmap_dispatch may wait for ever.
+    return ended_.function != "cmap_dispatch" && !run_.ending.waits_in.ends_with("nanosleep");
+  }
+
+  // Tells whether a signal handler called the libraries while they were running. No manual page
+  // allows that.
+  [[nodiscard]] bool Interrupted() const {
+    return ended_.from_library && std::ranges::any_of(trial_.faults, [](const Fault& fault) {
+             return fault.kind == FaultKind::kHostSignal;
+           });
+  }
+
+  [[nodiscard]] bool Suffers(Suffering suffering) const {
+    const bool lives = baseline_.change_ns >= 0 || baseline_.signal_ns >= 0;
+    switch (suffering) {
+      case Suffering::kLeak:
+        return kind_ == FindingKind::kLeftOpen;
+      case Suffering::kFalseReply:
+        return kind_ != FindingKind::kLeftOpen;
+      case Suffering::kCutOff:
+        // A program that ends by itself can report that it got nothing.
+        return kind_ != FindingKind::kCrash && kind_ != FindingKind::kLeftOpen &&
+               (lives || (kind_ != FindingKind::kLostChange && kind_ != FindingKind::kWrongAnswer));
+    }
+    return false;
+  }
+
+  [[nodiscard]] std::string Known() const {
+    const std::vector<Injection>& injections = run_.injections();
+    for (size_t i = 0; i < std::min(injections.size(), run_.injected.size()); ++i) {
+      const Fault* const fault = FaultOf(injections[i], baseline_, trial_);
+      std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
+      if (!reason.empty()) return reason;
+    }
+    return {};
+  }
+
+  // Returns what libcmap is known to do after this fault.
+  [[nodiscard]] std::string KnownAfter(const Fault& fault, size_t nth) const {
+    const std::string& injected = run_.injected[nth];
+    // Libqb 2.0.6 allocates its table of handles only once. It does not try again after an error.
+    if (fault.kind == FaultKind::kHostErrno &&
+        injected.find(":qb_hdb_handle_create") != std::string::npos) {
+      return Suffers(Suffering::kCutOff)
+                 ? "after one failed allocation libqb's table of handles is never made"
+                 : "";
+    }
+    // The request is already in the ring, so the service still answers it.
+    const CallSite site = SiteOf(injected);
+    // A static function of libcmap has no name in a call stack.
+    const std::string during(run_.injections()[nth].during);
+    const std::string called = !site.in_library ? site.function
+                               : during.empty() ? ""
+                                                : "cmap_" + during;
+    if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
+        baseline_.plan.transport == Transport::kShm && !called.empty()) {
+      return AsksAgainAfter(run_.injections()[nth])
+                 ? "after a send that failed libqb takes each reply for that of the next request"
+                 : "";
+    }
+    const std::string where =
+        FaultText(fault) + ": " + std::string(TransportName(baseline_.plan.transport));
+    for (const std::string& function : {site.function, site.inner, Untyped(called)}) {
+      for (const KindOfSweeps& kind : kKindsOfSweeps) {
+        if (!Suffers(kind.suffering)) continue;
+        std::string signature = kind.name;
+        signature.append(function).append(": ").append(where);
+        const KnownFinding* const known = CorosyncKnownFindings().Find(signature);
+        if (known != nullptr) return known->reason;
+      }
+    }
+    return {};
+  }
+
+  const Baseline& baseline_;
+  const Trial& trial_;
+  const ProgramOutcome& run_;
+  const FindingKind kind_;
+  const CallSite injected_;
+  const CallSite ended_;
+};
+
+}  // namespace
+
+std::string LibraryFault(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                         FindingKind kind) {
+  return LibraryJudge(baseline, trial, run, kind).Find();
+}
+
+bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
+  const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
+  return std::ranges::any_of(
+      said, [&](const std::string& line) { return baseline.words.Says(Topic::kCorruption, line); });
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,26 @@
+// Separates defects of the client libraries, which affect any program, from defects of the program.
+#pragma once
+
+#include <string>
+
+#include "conformance/programs/judges/judge_program.h"
+#include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/runs/outcome.h"
+#include "conformance/programs/trials/trials.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// Returns why a finding is a defect of libcmap or libqb. Empty: it is the program's.
+//
+// A library that crashes or waits in its own code is at fault, with three exceptions: the program
+// damaged the heap, passed a pointer from a failed allocation, or called the library in a signal
+// handler while it was running.
+[[nodiscard]] std::string LibraryFault(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run, FindingKind kind);
+
+// Tells whether the program ended because the allocator or a sanitizer found damaged memory.
+[[nodiscard]] bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run);
+
+}  // namespace programs
+}  // namespace cmapsim

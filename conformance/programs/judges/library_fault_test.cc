@@ -1,0 +1,133 @@
+#include "conformance/programs/judges/library_fault.h"
+
+#include <gtest/gtest.h>
+
+#include <cerrno>
+#include <csignal>
+#include <string>
+#include <vector>
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+constexpr const char* kInitialize =
+    "libqb.so.0:qb_ipcc_connect libcmap.so.4:cmap_initialize app+0x10";
+constexpr const char* kNewHandle =
+    "libqb.so.0:qb_hdb_handle_create libcmap.so.4:cmap_initialize app+0x10";
+constexpr const char* kOwn = "app+0x20";
+
+Fault NoMemory() {
+  Fault fault;
+  fault.kind = FaultKind::kHostErrno;
+  fault.call = LibcCall::malloc;
+  fault.number = ENOMEM;
+  return fault;
+}
+
+Fault LateLock() {
+  Fault fault;
+  fault.kind = FaultKind::kHostDelay;
+  fault.call = LibcCall::pthread_spin_lock;
+  return fault;
+}
+
+Fault Terminated() {
+  Fault fault;
+  fault.kind = FaultKind::kHostSignal;
+  fault.call = LibcCall::send;
+  fault.number = SIGTERM;
+  return fault;
+}
+
+struct Row {
+  const char* what;
+  FindingKind kind;
+  Fault fault;
+  const char* injected;
+  const char* where;
+  const char* errors;
+  bool of_library;
+};
+
+TEST(LibraryFault, TellsWhoseDefectItIs) {
+  const std::vector<Row> rows = {
+      {"libqb crashes by itself", FindingKind::kCrash, NoMemory(), kInitialize,
+       "libqb.so.0:qb_array_index libcmap.so.4:cmap_initialize app+0x10", "", true},
+      {"the program crashes after an error of libcmap", FindingKind::kCrash, NoMemory(),
+       kInitialize, "libc.so.6:strlen app+0x30", "", false},
+      {"the program freed twice, and libqb allocates", FindingKind::kCrash, NoMemory(), kInitialize,
+       "libc.so.6:abort libqb.so.0:qb_ipcc_connect libcmap.so.4:cmap_initialize app+0x10",
+       "malloc(): unaligned tcache chunk detected\n", false},
+      {"libcmap copies from memory that the program never got", FindingKind::kCrash, NoMemory(),
+       kOwn, "libc.so.6:memcpy libcmap.so.4:cmap_set app+0x30", "", false},
+      {"libcmap copies from memory that it never got", FindingKind::kCrash, NoMemory(),
+       "libcmap.so.4:cmap_get app+0x30", "libc.so.6:memcpy libcmap.so.4:cmap_get app+0x30", "",
+       true},
+      {"libcmap reads the pointer that an earlier call has not set", FindingKind::kCrash,
+       NoMemory(), "libcmap.so.4:cmap_get_string app+0x20",
+       "libc.so.6:strlen libcmap.so.4:cmap_set_string app+0x30", "", false},
+      {"a handler calls libcmap, which is at work", FindingKind::kCrash, Terminated(), kInitialize,
+       "libcmap.so.4:cmap_finalize app+0x40 libqb.so.0:qb_ipcc_send libcmap.so.4:cmap_get app+0x10",
+       "", false},
+      {"libcmap waits for ever", FindingKind::kWaits, NoMemory(), kInitialize,
+       "libqb.so.0:qb_ipcc_recv libcmap.so.4:cmap_get app+0x30", "", true},
+      {"the program waits for ever", FindingKind::kWaits, NoMemory(), kOwn,
+       "libqb.so.0:qb_ipcc_recv libcmap.so.4:cmap_dispatch app+0x30", "", false},
+      {"the loop of libqb lost a signal", FindingKind::kNoEnd, NoMemory(),
+       "libqb.so.0+0x1 libqb.so.0:qb_loop_run app+0x50",
+       "libqb.so.0+0x2 libqb.so.0:qb_loop_run app+0x50", "", true},
+      {"the loop of libqb waits after an error of the program", FindingKind::kNoEnd, NoMemory(),
+       kOwn, "libqb.so.0+0x2 libqb.so.0:qb_loop_run app+0x50", "", false},
+      {"libqb calls a null pointer", FindingKind::kCrash, NoMemory(),
+       "libqb.so.0:qb_loop_create app+0x50", "libc.so.6+0x3c050", "", true},
+      {"the program calls a null pointer", FindingKind::kCrash, NoMemory(), kOwn,
+       "libc.so.6+0x3c050", "", false},
+      {"libqb has no table of handles", FindingKind::kStopped, NoMemory(), kNewHandle, "", "",
+       true},
+      {"libqb is only late with a handle", FindingKind::kStopped, LateLock(), kNewHandle, "", "",
+       false},
+      {"the program leaves a connection", FindingKind::kLeftOpen, NoMemory(), kOwn, "", "", false},
+      {"a wrong answer is never the libraries' for want of memory", FindingKind::kWrongAnswer,
+       NoMemory(), "libcmap.so.4:cmap_get app+0x30", "", "", false}};
+  for (const Row& row : rows) {
+    SCOPED_TRACE(row.what);
+    Trial trial;
+    trial.faults = {row.fault};
+    ProgramOutcome run;
+    run.injected = {row.injected};
+    run.trace = "0 * 0 injected\n";
+    run.where = row.where;
+    run.errors = row.errors;
+    EXPECT_EQ(!LibraryFault(Baseline(), trial, run, row.kind).empty(), row.of_library);
+  }
+}
+
+TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
+  const auto blames_library = [](const std::string& calls, const std::string& left) {
+    ProgramOutcome run;
+    run.injected = {kInitialize};
+    run.trace = "0 > 0 initialize\n0 | socket 1 result=3\n0 * 0 injected\n" + calls +
+                "0 < 0 CS_ERR_NO_MEMORY\n0 | left " + left + "\n0 = exit 0\n";
+    return !LibraryFault(Baseline(), {{NoMemory()}, {}}, run, FindingKind::kLeftOpen).empty();
+  };
+  EXPECT_TRUE(blames_library("", "fds=1 connections=0"));
+  EXPECT_FALSE(blames_library("0 | close 3 result=0\n", "fds=1 connections=0"));
+  EXPECT_FALSE(blames_library("", "fds=2 connections=1"));
+}
+
+TEST(LibraryFault, IsASilentDeadConnectionOnlyOverSockets) {
+  Trial trial;
+  trial.steps.resize(1);
+  trial.steps.front().op = Op::kService;
+  trial.steps.front().action = ServiceAction::kKill;
+  Baseline baseline;
+  EXPECT_EQ(LibraryFault(baseline, trial, {}, FindingKind::kNoRecovery), "");
+  baseline.plan.transport = Transport::kSocket;
+  EXPECT_NE(LibraryFault(baseline, trial, {}, FindingKind::kNoRecovery), "");
+  EXPECT_EQ(LibraryFault(baseline, trial, {}, FindingKind::kLostChange), "");
+}
+
+}  // namespace
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,227 @@
+#include "conformance/programs/program_fuzz.h"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <numeric>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "conformance/programs/findings/reproduce.h"
+#include "conformance/programs/judges/judge_run.h"
+#include "conformance/programs/trials/trial_generator.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// FNV-1a gives the same numbers on every machine. Users share corpora.
+constexpr uint64_t kBasis = 0xcbf29ce484222325;
+constexpr uint64_t kPrime = 0x100000001b3;
+
+uint64_t Hash(std::string_view text, uint64_t from = kBasis) {
+  for (const char c : text) from = (from ^ static_cast<unsigned char>(c)) * kPrime;
+  return from;
+}
+
+uint64_t Mix(uint64_t a, uint64_t b) { return (a ^ std::rotl(b, 29)) * kPrime; }
+
+// Returns an error as it is, and an empty text for every other result.
+std::string_view OutcomeIn(std::string_view rest) {
+  const std::string_view result = FieldIn(rest, "result");
+  return result.starts_with('-') ? result : std::string_view();
+}
+
+// Describes a run by numbers, so that the fuzzer can tell whether the run did something new. Each
+// of these is a feature: two calls in a row with their outcomes, and how often they occurred (1, 2,
+// 4, 8, ...); where a fault was injected; how the run ended; and each edge of the program's code
+// that the run took, if the program was built with coverage.
+std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
+  std::map<uint64_t, uint32_t> pairs;
+  uint64_t before = 0;
+  for (std::string_view trace = run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark != '|') continue;
+    const uint64_t call = Hash(OutcomeIn(line.rest), Hash(line.Word(0)));
+    ++pairs[Mix(before, call)];
+    before = call;
+  }
+  std::vector<uint64_t> features;
+  features.reserve(pairs.size() + run.injected.size() + run.edges.size() + 1);
+  for (const auto& [pair, count] : pairs) {
+    features.push_back(Mix(pair, static_cast<uint64_t>(std::bit_width(count))));
+  }
+  for (const std::string& place : run.injected) features.push_back(Hash(place));
+  for (const std::string& edge : run.edges) features.push_back(Hash(edge));
+  features.push_back(Hash(run.ending.text));
+  return features;
+}
+
+constexpr size_t kRound = 64;
+constexpr uint64_t kFreshOneIn = 4;
+
+// The data of one transport.
+struct Ground {
+  Ground(Baseline made, TrialGenerator of_it)
+      : baseline(std::move(made)), judge(baseline), generator(std::move(of_it)) {}
+
+  const Baseline baseline;
+  RunJudge judge;
+  const TrialGenerator generator;
+};
+
+struct Result {
+  ProgramOutcome run;
+  MaybeFinding finding;
+  std::vector<uint64_t> features;
+  std::string problem;
+};
+
+class Fuzzer {
+ public:
+  Fuzzer(const Plan& plan, const std::vector<ProgramRunner*>& runners,
+         const ProgramFuzzOptions& options, FuzzWatch& watch)
+      : given_(plan), runners_(runners), options_(options), watch_(watch), random_(options.seed) {}
+
+  ErrorOr<ProgramFuzzReport> Run() {
+    for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
+      if (TransportFor(transport) != transport) continue;
+      if (auto made = MakeGround(transport); !made) return Error(made.error());
+    }
+    report_.baseline = grounds_.at(given_.transport).baseline;
+    std::vector<FuzzCase> round = GenerateRound();
+    do {
+      RunRound(round);
+      round = GenerateRound();
+    } while (!round.empty() && report_.problem.empty() && !watch_.Enough(report_.state));
+    static_cast<SortedCauses&>(report_) = SortOut(report_.share.causes);
+    return std::move(report_);
+  }
+
+ private:
+  // A real corosync has only one.
+  [[nodiscard]] Transport TransportFor(Transport wanted) const {
+    return options_.baseline.real_corosync ? given_.transport : wanted;
+  }
+
+  ErrorOr<void> MakeGround(Transport transport) {
+    Plan plan = given_;
+    plan.transport = transport;
+    auto baseline = MakeBaseline(plan, *runners_.front(), options_.baseline);
+    if (!baseline) return Error(baseline.error());
+    const auto counts = CountOccurrences(*baseline, *runners_.front());
+    if (!counts) return Error(counts.error());
+    const QuietRun quiet = {
+        .end_ns = baseline->run.end_ns,
+        .calls = std::accumulate(counts->calls.begin(), counts->calls.end(), int64_t{0}),
+        .threads = 1 + counts->calls[static_cast<size_t>(LibcCall::pthread_create)]};
+    TrialGenerator generator(TrialsOf(*baseline, *counts, options_.unfair), quiet);
+    grounds_.try_emplace(transport, std::move(*baseline), std::move(generator));
+    return {};
+  }
+
+  std::vector<FuzzCase> GenerateRound() {
+    std::vector<FuzzCase> round;
+    const int64_t left = options_.runs == 0 ? kRound : options_.runs - report_.state.runs;
+    // The given corpus comes first. It comes in rounds too, so that the bounds hold for it.
+    for (auto i = static_cast<size_t>(report_.state.runs);
+         i < options_.corpus.size() && std::cmp_less(round.size(), std::min<int64_t>(kRound, left));
+         ++i) {
+      round.push_back({options_.corpus[i].trial, TransportFor(options_.corpus[i].transport)});
+    }
+    if (!round.empty()) return round;
+    for (int64_t i = 0; i < std::min<int64_t>(kRound, left); ++i) {
+      if (corpus_.empty() || random_.Below(kFreshOneIn) == 0) {
+        const Transport transport =
+            TransportFor(random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm);
+        round.push_back({grounds_.at(transport).generator.Fresh(random_), transport});
+        continue;
+      }
+      FuzzCase next = corpus_[random_.Below(corpus_.size())];
+      next.trial = grounds_.at(next.transport).generator.Mutated(std::move(next.trial), random_);
+      round.push_back(std::move(next));
+    }
+    return round;
+  }
+
+  void RunRound(const std::vector<FuzzCase>& round) {
+    std::vector<Result> results(round.size());
+    InThreads(round.size(), runners_.size(),
+              [&](size_t job, size_t i) { results[i] = RunCase(round[i], *runners_[job]); });
+    for (size_t i = 0; i < round.size() && report_.problem.empty(); ++i) Take(round[i], results[i]);
+  }
+
+  Result RunCase(const FuzzCase& one, ProgramRunner& runner) {
+    Ground& ground = grounds_.at(one.transport);
+    Result result;
+    auto run = runner.Run(PlanOf(ground.baseline, one.trial));
+    if (!run) {
+      result.problem = run.error();
+      return result;
+    }
+    result.finding = ground.judge.Find(one.trial, *run, runner);
+    result.features = FeaturesOf(*run);
+    if (result.finding) result.run = std::move(*run);
+    return result;
+  }
+
+  void Take(const FuzzCase& one, Result& result) {
+    report_.problem = result.problem;
+    if (!report_.problem.empty()) return;
+    FuzzState& state = report_.state;
+    ++state.runs;
+    features_.insert(result.features.begin(), result.features.end());
+    if (features_.size() > state.features) {
+      state.last_new = state.runs;
+      state.corpus = corpus_.size() + 1;
+      state.features = features_.size();
+      corpus_.push_back(one);
+      watch_.Keep(one);
+    }
+    if (result.finding) TakeFinding(one, result);
+  }
+
+  void TakeFinding(const FuzzCase& one, Result& result) {
+    // This check comes before shrinking, because most findings come again and again.
+    if (!met_.insert(CauseKey(*result.finding, result.run, one.trial)).second) return;
+    ProgramCause cause;
+    cause.SetExample(std::move(*result.finding), std::move(result.run), one.trial);
+    Plan given = given_;
+    given.transport = one.transport;
+    Confirm(cause, grounds_.at(one.transport).baseline,
+            {*runners_.front(), options_.baseline, given});
+    if (cause.finding.library.empty() && !cause.repeated) {
+      report_.baseline.told.push_back(NotRepeated(cause));
+      return;
+    }
+    cause.key = CauseKey(cause.finding, cause.run, cause.trial);
+    if (!causes_.insert(cause.key).second) return;
+    cause.AddRun(static_cast<size_t>(report_.state.runs), cause.trial);
+    if (cause.finding.library.empty()) ++report_.state.findings[cause.finding.kind];
+    report_.share.causes.push_back(std::move(cause));
+  }
+
+  const Plan& given_;
+  std::vector<ProgramRunner*> runners_;
+  const ProgramFuzzOptions& options_;
+  FuzzWatch& watch_;
+  Random random_;
+  std::map<Transport, Ground> grounds_;
+  std::vector<FuzzCase> corpus_;
+  std::set<uint64_t> features_;
+  std::set<std::string> met_;     // keys of findings before shrinking
+  std::set<std::string> causes_;  // keys of findings after shrinking
+  ProgramFuzzReport report_;
+};
+
+}  // namespace
+
+ErrorOr<ProgramFuzzReport> FuzzProgram(const Plan& plan, const std::vector<ProgramRunner*>& runners,
+                                       const ProgramFuzzOptions& options, FuzzWatch& watch) {
+  return Fuzzer(plan, runners, options, watch).Run();
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,70 @@
+// Finds combinations of faults, steps and switches that break a program. They are generated from a
+// seed, and changed if a run did something new.
+//
+//   const auto report = FuzzProgram(plan, runners, options, watch);
+//   report->causes;          // like those of a sweep
+//
+// Trials are generated in rounds, and what a round found guides the next one. So the same seed and
+// the same corpus give the same runs, whatever the number of runners.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "conformance/programs/findings/share.h"
+#include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/trials/trials.h"
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// A trial over one of libqb's transports.
+struct FuzzCase {
+  Trial trial;
+  Transport transport = Transport::kShm;
+};
+
+struct ProgramFuzzOptions {
+  BaselineOptions baseline;
+  bool unfair = false;
+  uint64_t seed = 1;
+  int64_t runs = 0;              // 0: no limit, only the watch ends the search
+  std::vector<FuzzCase> corpus;  // cases that run first
+};
+
+struct FuzzState {
+  int64_t runs = 0;
+  size_t corpus = 0;    // cases that did something new
+  size_t features = 0;  // the features of these cases
+  std::map<FindingKind, int64_t> findings;
+  int64_t last_new = 0;  // the last run that did something new
+};
+
+// The caller implements this to follow the search and to end it.
+class FuzzWatch {
+ public:
+  virtual ~FuzzWatch() = default;
+  // Called for a case that did something new.
+  virtual void Keep(const FuzzCase& fresh) = 0;
+  // Called after each round. True: end the search.
+  virtual bool Enough(const FuzzState& state) = 0;
+};
+
+struct ProgramFuzzReport : SortedCauses {
+  Baseline baseline;
+  FuzzState state;
+  ProgramShare share;
+  std::string problem;  // why it ended early
+};
+
+// The error says why there is no baseline.
+[[nodiscard]] ErrorOr<ProgramFuzzReport> FuzzProgram(const Plan& plan,
+                                                     const std::vector<ProgramRunner*>& runners,
+                                                     const ProgramFuzzOptions& options,
+                                                     FuzzWatch& watch);
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,461 @@
+#include "conformance/programs/runs/baseline.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/statements.h"
+#include "conformance/programs/runs/subject.h"
+#include "conformance/programs/trials/daemon_trials.h"
+#include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
+#include "sim/core/text.h"
+#include "sim/core/value.h"
+#include "sim/plan/fault.h"
+#include "sim/plan/operations.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// If a program waits for ever, the changes come this long after the last step, and the signal this
+// long after the changes.
+constexpr Nanos kQuiet = kHour;
+// A program that is never quiet gets less time: this many lines of its trace are enough.
+constexpr Nanos kQuietLeast = 720 * kSecond;
+constexpr int64_t kLinesEnough = 2000;
+constexpr size_t kChangesMax = 8;
+constexpr Nanos kHarmlessDelay = 50 * kMillisecond;
+constexpr Nanos kHarmlessWait = 1100 * kMillisecond;  // long enough to change printed seconds
+// A difference that changes each field of a date.
+constexpr Nanos kOtherTime = (400 * 24 + 11) * kHour + 17 * 60 * kSecond + 23 * kSecond;
+
+void GiveHorizon(Plan& plan) {
+  if (plan.horizon_ns == 0) plan.horizon_ns = LastStep(plan.steps) + kQuiet;
+  if (!plan.clock_reading_ns) plan.clock_reading_ns = kMicrosecond;  // the default of `run`
+}
+
+// Returns another value of the same type. A text keeps its length, and differs from what OtherMaps
+// makes of it.
+Value Changed(const Value& value) {
+  if (value.type == ValueType::kString || value.type == ValueType::kBinary) {
+    Value changed = OtherValue(OtherValue(value));
+    if (changed == value) changed.bytes += 'x';
+    return changed;
+  }
+  Value changed = value;
+  if (changed.bytes.empty()) return Value::Integer(ValueType::kUInt32, 7);
+  changed.bytes[0] = static_cast<char>(changed.bytes[0] ^ 1);
+  return changed;
+}
+
+// Returns the first key of the map that the tracker covers, with another value. If there is none,
+// returns a new key.
+std::optional<FirstKey> ChangeFor(const TrackedKey& tracked, const std::vector<FirstKey>& keys) {
+  const bool prefix = (tracked.mask & kTrackPrefix) != 0;
+  for (const FirstKey& one : keys) {
+    const bool covers = prefix ? one.key.starts_with(tracked.key) : one.key == tracked.key;
+    if (covers && (tracked.mask & kTrackModify) != 0) return FirstKey{one.key, Changed(one.value)};
+  }
+  if ((tracked.mask & kTrackAdd) == 0) return std::nullopt;
+  return FirstKey{prefix ? tracked.key + "cmapsim" : tracked.key,
+                  Value::Integer(ValueType::kUInt32, 7)};
+}
+
+// Returns the program's trackers, and the keys that it reads or lists again and again, as if it
+// tracked them.
+std::vector<TrackedKey> WatchedKeys(const ProgramOutcome& run, Nanos settled_ns) {
+  std::vector<TrackedKey> watched = run.tracked;
+  std::set<std::pair<std::string, int32_t>> met;
+  for (const Call& call : run.history().calls) {
+    const bool reads = call.Reads() && call.name != kTraceNull;
+    if (call.begin_ns < settled_ns || (!reads && call.op != Op::kIterInit)) continue;
+    const int32_t mask = kTrackAdd | (reads ? kTrackModify : kTrackPrefix);
+    if (met.emplace(call.key, mask).second) watched.push_back({call.key, mask});
+  }
+  return watched;
+}
+
+void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
+  const int64_t lines = std::count(waiting.trace.begin(), waiting.trace.end(), '\n');
+  const Nanos quiet_ns =
+      std::clamp(kQuiet / std::max<int64_t>(lines / kLinesEnough, 1), kQuietLeast, kQuiet);
+  const Nanos begin_ns = LastStep(plan.steps) + quiet_ns;
+  const std::vector<FirstKey> keys = KeysAtEnd(waiting);
+  std::set<std::string> changed;
+  for (const TrackedKey& tracked : WatchedKeys(waiting, LastStep(plan.steps) + quiet_ns / 2)) {
+    const auto change = ChangeFor(tracked, keys);
+    if (!change || changed.size() == kChangesMax || !changed.insert(change->key).second) continue;
+    plan.steps.push_back(
+        ChangeAt(change->key, change->value, begin_ns + std::ssize(changed) * kSecond));
+  }
+  plan.steps.push_back(SignalAt(SIGTERM, begin_ns + quiet_ns));
+  plan.horizon_ns = begin_ns + 2 * quiet_ns;
+  NumberSteps(plan);
+}
+
+// Corosync acts on these keys, or refuses to change them.
+bool IsCorosyncs(std::string_view key) {
+  constexpr std::array kSections = {"config",  "internal_configuration",
+                                    "logging", "nodelist",
+                                    "quorum",  "resources",
+                                    "runtime", "stats",
+                                    "system",  "totem",
+                                    "uidgid"};
+  return std::ranges::count(kSections, TakeTo(key, ".")) > 0;
+}
+
+void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
+  const Nanos signal_ns = LastStep(plan.steps) + kDaemonsTime;
+  const std::vector<FirstKey> keys = KeysAtEnd(waiting);
+  std::set<std::string> changed;
+  for (const TrackedKey& tracked : waiting.tracked) {
+    const auto change = ChangeFor(tracked, keys);
+    if (!change || IsCorosyncs(change->key) || changed.size() == kChangesMax) continue;
+    if (!changed.insert(change->key).second) continue;
+    plan.steps.push_back(ChangeAt(change->key, change->value, signal_ns - kLastChanges));
+    plan.steps.back().by = Actor::kPeer;
+  }
+  plan.steps.push_back(SignalAt(SIGTERM, signal_ns));
+  plan.horizon_ns = signal_ns + kSettle;
+  NumberSteps(plan);
+}
+
+std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
+                    const IgnoredLines& ignored) {
+  if (one.ending != other.ending)
+    return "it ended once as " + one.ending.text + ", once as " + other.ending.text;
+  const std::string output = FirstDifference(ShownBy(one), ShownBy(other), ignored);
+  if (!output.empty()) return "it printed once " + output + " the other time";
+  const std::string errors = FirstDifference(one.errors, other.errors, ignored);
+  if (!errors.empty()) return "on standard error it printed once " + errors + " the other time";
+  return {};
+}
+
+// Adds this delay to every reply.
+Plan Late(Plan plan, Nanos delay_ns) {
+  plan.faults.push_back({.kind = FaultKind::kServiceReplyDelay, .from = 1, .delay_ns = delay_ns});
+  return plan;
+}
+
+// Returns the lines that both maps have.
+std::string CommonLines(std::string_view keys, std::string_view steady) {
+  if (keys == steady) return std::string(keys);
+  const std::vector<std::string> others = SplitLines(steady);
+  const std::set<std::string_view> there(others.begin(), others.end());
+  std::string common;
+  for (const std::string& line : SplitLines(keys)) {
+    if (there.count(line) != 0) common += line + "\n";
+  }
+  return common;
+}
+
+// Returns what the program has read or heard of the keys that its plan changes, in order.
+std::vector<std::string> ValuesSeen(const Plan& plan, const ProgramOutcome& run) {
+  std::set<std::string, std::less<>> changed;
+  bool all = false;
+  for (const Step& step : plan.steps) {
+    if (!IsChange(step)) continue;
+    all = all || !step.key;
+    if (step.key) changed.insert(NameInTrace(*step.key));
+  }
+  std::vector<std::string> seen;
+  for (const Callback& one : run.history().callbacks) seen.emplace_back(one.value);
+  for (const Call& call : run.history().calls) {
+    if (call.op == Op::kIterNext) seen.push_back(call.key);
+    if (!call.Reads() || (!all && !changed.contains(call.name))) continue;
+    seen.push_back(call.value ? FormatValue(*call.value) : std::string(call.result));
+  }
+  return seen;
+}
+
+// Tells whether a delay has moved the program past a change of its plan.
+bool SeesOtherValues(const Baseline& baseline, const ProgramOutcome& run) {
+  if (std::ranges::none_of(baseline.plan.steps, IsChange)) return false;
+  return ValuesSeen(baseline.plan, baseline.run) != ValuesSeen(baseline.plan, run);
+}
+
+// The same plan with late replies, another time of day and another seed.
+Plan AtOtherTime(const Plan& plan) {
+  Plan other = Late(plan, kHarmlessWait);
+  other.seed ^= 1;
+  other.faults.push_back({.kind = FaultKind::kHostClockJump, .nth = 1, .delay_ns = kOtherTime});
+  return other;
+}
+
+// Two runs of a plan without changes, which differ only in time.
+struct StillRuns {
+  ProgramOutcome usual;
+  ProgramOutcome late;
+  VaryingNumbers values;  // numbers that the map changes, and time does not
+};
+
+class Maker {
+ public:
+  Maker(ProgramRunner& runner, const BaselineOptions& options)
+      : runner_(runner), options_(options) {}
+
+  ErrorOr<Baseline> Make(const Plan& plan) {
+    Baseline baseline;
+    baseline.ignored = options_.ignored;
+    baseline.plan = plan;
+    if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
+      return Error(error_);
+    }
+    const std::vector<int>& exits = options_.expected.exits;
+    if (const std::string why = WhyUnfit(baseline.run, exits.empty() ? std::vector<int>{0} : exits);
+        !why.empty()) {
+      return Error(why);
+    }
+    baseline.told = NotesAbout(baseline.run);
+    for (const std::string& word : options_.command) baseline.words.AddName(word);
+    for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
+    for (const Callback& one : baseline.run.history().callbacks) baseline.words.AddName(one.name);
+    baseline.words.AddUsual(AllTextOf(baseline.run));
+    baseline.expected = options_.expected;
+    if (const std::string why = NotAsExpected(options_.expected, baseline.run); !why.empty()) {
+      return Error("without any fault it is not as expected: " + why);
+    }
+    baseline.waits = !EndsItself(baseline.run);
+    // The second of these runs can meet what the first has left.
+    for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
+      ProgramOutcome again;
+      if (!Run(baseline.plan, again)) return Error(error_);
+      const std::string differs = Differs(baseline.run, again, options_.ignored);
+      // Something that the runs before have left may be the reason.
+      if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
+      if (!differs.empty()) {
+        return Error("it differs from run to run by itself: " + differs +
+                     "; --ignore=RE leaves out lines that match");
+      }
+    }
+    if (const std::string why = WhyUnused(baseline.run); options_.needs_service && !why.empty()) {
+      return Error(why);
+    }
+    if (baseline.daemon) return Daemon(std::move(baseline));
+    if (!FindSteady(baseline) || !FindStatements(baseline) || !FindReaction(baseline)) {
+      return Error(error_);
+    }
+    auto between =
+        FindBetween(baseline.run, {&baseline.plan, baseline.change_ns, baseline.signal_ns}, runner_,
+                    baseline.ignored);
+    if (!between) return Error(between.error());
+    baseline.between = std::move(*between);
+    auto survived = FindSurvived(baseline.run, baseline.plan, runner_);
+    if (!survived) return Error(survived.error());
+    baseline.survived = std::move(*survived);
+    return baseline;
+  }
+
+ private:
+  bool Run(const Plan& plan, ProgramOutcome& outcome) { return Take(runner_.Run(plan), outcome); }
+  bool RunAfresh(const Plan& plan, ProgramOutcome& outcome) {
+    return Take(runner_.RunAfresh(plan), outcome);
+  }
+  template <typename T>
+  bool Take(ErrorOr<T> result, T& value) {
+    if (!result) {
+      error_ = result.error();
+      return false;
+    }
+    value = std::move(*result);
+    return true;
+  }
+
+  bool RunToEnd(Baseline& baseline) {
+    GiveHorizon(baseline.plan);
+    if (!RunAfresh(baseline.plan, baseline.run)) return false;
+    if (EndsItself(baseline.run) || !HangIn(baseline.run).empty()) return true;
+    AddChangesAndSignal(baseline.run, baseline.plan);
+    return RunAfresh(baseline.plan, baseline.run);
+  }
+
+  bool RunBesideCorosync(Baseline& baseline) {
+    Plan& plan = baseline.plan;
+    const bool has_signal = EndSignalOf(plan) >= 0;
+    const Nanos given_ns = plan.horizon_ns;
+    if (given_ns == 0)
+      plan.horizon_ns = LastStep(plan.steps) + (has_signal ? kSettle : kDaemonsTime);
+    GiveHorizon(plan);
+    if (!RunAfresh(plan, baseline.run)) return false;
+    if (!HangIn(baseline.run).empty()) return true;
+    const bool ends = EndsItself(baseline.run);
+    // It may have gone into the background.
+    const bool leaves = baseline.run.ending.status == 0 &&
+                        !LifeIn(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
+    Baseline daemon = baseline;
+    if (!has_signal && (!ends || leaves)) {
+      AddDaemonsEnd(baseline.run, daemon.plan);
+      if (!RunAfresh(daemon.plan, daemon.run)) return false;
+    }
+    daemon.signal_ns = EndSignalOf(daemon.plan);
+    const Life life = LifeIn(daemon.run.trace, daemon.signal_ns);
+    const Census census = life.CensusAt(daemon.signal_ns);
+    const auto stays = [&](const auto& one) { return census.alive.contains(one.first.program); };
+    if (daemon.signal_ns > 0 && census.at_ns >= daemon.signal_ns &&
+        (census.has_first || std::ranges::any_of(life.asked, stays))) {
+      daemon.daemon = life;
+      baseline = std::move(daemon);
+    } else if (given_ns == 0) {
+      plan.horizon_ns = LastStep(plan.steps) + kDaemonsTime + kSettle;
+    }
+    return true;
+  }
+
+  // Its output only tells whether it says anything new.
+  ErrorOr<Baseline> Daemon(Baseline baseline) {
+    ProgramOutcome other;
+    if (!LearnNumbers(baseline, other)) return Error(error_);
+    baseline.errors = CountLines(baseline.run.errors, baseline.ignored);
+    baseline.told = NotesAbout(baseline.run);
+    baseline.told.push_back("it is a daemon, and gets SIGTERM after " +
+                            FormatDuration(baseline.signal_ns) +
+                            ", later after an outage: what it does is judged, not what it prints");
+    return baseline;
+  }
+
+  // Learns which numbers change with late replies, another time of day and another seed. Such
+  // differences are no defects.
+  bool LearnNumbers(Baseline& baseline, ProgramOutcome& run) {
+    return Run(AtOtherTime(baseline.plan), run) && Learn(baseline, run);
+  }
+
+  bool MakeStill(const Baseline& baseline) {
+    if (still_) return true;
+    StillRuns& still = still_.emplace();
+    const Plan plan = WithoutChangesFrom(baseline.plan, 1);
+    ProgramOutcome other;
+    if (!Run(plan, still.usual) || !Run(AtOtherTime(plan), still.late) ||
+        !Run(OtherMaps(baseline.plan, baseline.run).front(), other)) {
+      return false;
+    }
+    VaryingNumbers times;
+    times.Learn(AllTextOf(still.usual), AllTextOf(still.late));
+    still.values.Learn(AllTextOf(baseline.run), AllTextOf(other), &times);
+    return true;
+  }
+
+  bool Learn(Baseline& baseline, const ProgramOutcome& run) {
+    if (run.ending != baseline.run.ending) return true;
+    const bool moved = !baseline.daemon && SeesOtherValues(baseline, run);
+    if (moved && !MakeStill(baseline)) return false;
+    const VaryingNumbers* const values = moved ? &still_->values : nullptr;
+    VaryingNumbers& numbers = baseline.ignored.numbers;
+    std::vector<std::string> learned = numbers.Learn(ShownBy(baseline.run), ShownBy(run), values);
+    const std::vector<std::string> more = numbers.Learn(baseline.run.errors, run.errors, values);
+    learned.insert(learned.end(), more.begin(), more.end());
+    baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
+    if (learned.empty() || learned_) return true;
+    learned_ = true;
+    baseline.told.push_back(
+        "numbers that the time or the delay of a reply changes are not "
+        "compared: \"" +
+        learned.front() + "\"");
+    return true;
+  }
+
+  // Does not compare lines that a harmless change of the plan changes.
+  void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) const {
+    auto lines = Lacking(baseline.lines, baseline.Shown(run));
+    if (still_ && SeesOtherValues(baseline, run)) {
+      const LineCounts usual = baseline.Shown(still_->usual);
+      const LineCounts late = baseline.Shown(still_->late);
+      // A line with a value in it is missing because the program has read another one.
+      std::erase_if(lines, [&](const std::string& line) {
+        return still_->values.Masked(line) != line && CountOf(usual, line) <= CountOf(late, line);
+      });
+    }
+    for (const std::string& line : lines) baseline.lines.erase(line);
+    if (lines.empty()) return;
+    baseline.told.push_back("not compared, because " + why + ": \"" + lines.front() + "\"");
+  }
+
+  bool FindSteady(Baseline& baseline) {
+    ProgramOutcome other;
+    ProgramOutcome run;
+    baseline.steady_keys = baseline.run.keys;
+    if (!LearnNumbers(baseline, other) || !Run(Late(baseline.plan, kHarmlessDelay), run)) {
+      return false;
+    }
+    if (!Learn(baseline, run)) return false;
+    const auto count = [&](const std::string& text) { return CountLines(text, baseline.ignored); };
+    baseline.lines = count(ShownBy(baseline.run));
+    baseline.errors = count(baseline.run.errors);
+    baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
+    if (run.ending != baseline.run.ending) {
+      baseline.told.push_back("with each reply late by 50ms it ends as " + run.ending.text);
+      return true;
+    }
+    LeaveOut(baseline, run, "late replies change it");
+    if (other.ending == baseline.run.ending) {
+      LeaveOut(baseline, other, "other random numbers or another time change it");
+    }
+    return true;
+  }
+
+  bool FindStatements(Baseline& baseline) {
+    baseline.statements = Statements(baseline.Shown(baseline.run));
+    for (const Plan& plan : OtherMaps(baseline.plan, baseline.run)) {
+      ProgramOutcome run;
+      if (!Run(plan, run)) return false;
+      baseline.statements.Compare(baseline.Shown(run));
+    }
+    baseline.ignored_in_responses = baseline.ignored;
+    baseline.ignored_in_responses.counters = baseline.statements.Counters();
+    return true;
+  }
+
+  bool FindReaction(Baseline& baseline) {
+    baseline.change_ns = LastTime(baseline.plan.steps, IsChange);
+    baseline.signal_ns = std::max(baseline.signal_ns, LastSignal(baseline.plan));
+    if (baseline.change_ns <= 0 || baseline.change_ns > baseline.run.end_ns) {
+      baseline.change_ns = -1;
+    }
+    auto responses =
+        FindResponses(baseline.plan, baseline.run, runner_, baseline.ignored_in_responses);
+    if (!Take(std::move(responses), baseline.responses)) return false;
+    if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
+      baseline.told.push_back("its answers are not judged: " + HowToAsk());
+    } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
+      baseline.told.emplace_back(
+          "it prints and logs nothing, writes no file and sets no key when a key changes, so that "
+          "it is not "
+          "judged whether "
+          "it still reacts");
+    }
+    return true;
+  }
+
+  ProgramRunner& runner_;
+  const BaselineOptions& options_;
+  std::string error_;
+  std::optional<StillRuns> still_;
+  bool learned_ = false;  // and told so
+};
+
+}  // namespace
+
+std::string NotDone(const Baseline& baseline, const std::vector<std::string>& lacking) {
+  const std::string& line = lacking.front();
+  if (line.starts_with("cmap_")) return "does not call " + line;
+  if (line.starts_with("syslog: ")) return "does not log " + QuotedLines(lacking);
+  const std::vector<std::string> files = SplitLines(baseline.run.files + baseline.run.removed);
+  const bool written = std::ranges::any_of(files, [&](const std::string& one) {
+    return baseline.ignored.Masked(one) == line ||
+           baseline.ignored_in_responses.Masked(one) == line;
+  });
+  return (written ? "does not write " : "does not print ") + QuotedLines(lacking);
+}
+
+ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
+                               const BaselineOptions& options) {
+  return Maker(runner, options).Make(plan);
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,91 @@
+// Makes the baseline: a run of the program without faults, with which all others are compared.
+//
+//   const auto baseline = MakeBaseline(plan, runner, {});
+//   if (!baseline) ...                        // "it differs from run to run: first in ..."
+//   baseline->plan                            // with additions for a program that waits for ever
+//
+// A program that does not end by itself gets three things that its plan does not have: changes of
+// the keys that it tracks or reads again and again, SIGTERM an hour later, and a horizon.
+//
+// Beside the real corosync it is a daemon, and has less time (daemons/daemon_trials.h).
+//
+// Output that changes if all replies are late is not compared, unless the program has read other
+// values because of that.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/programs/judges/expected.h"
+#include "conformance/programs/runs/daemon_life.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/outcome.h"
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/statements.h"
+#include "conformance/programs/runs/vocabulary.h"
+#include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/points_worth.h"
+#include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+struct BaselineOptions {
+  std::vector<std::string> command;  // the program and its arguments
+  IgnoredLines ignored;
+  ProgramExpectations expected;  // of this run and of all others
+  bool needs_service = true;     // a program that never asks corosync is not fit
+  bool real_corosync = false;    // serves the runs, with the transport of the plan
+};
+
+struct Baseline {
+  Plan plan;
+  ProgramOutcome run;
+  IgnoredLines ignored;
+  ProgramExpectations expected;
+  // For the program's responses. Numbers that the program counts by itself, such as its
+  // connections, are ignored, too.
+  IgnoredLines ignored_in_responses;
+  Vocabulary words;
+  Statements statements;            // which lines are about the map
+  LineCounts lines;                 // of standard output, which every correct run prints
+  LineCounts errors;                // of standard error
+  std::vector<Between> between;     // moments at which a change by others can mislead it
+  std::vector<int> survived;        // signals after which it goes on
+  std::vector<Response> responses;  // what the program does for changes of keys
+  std::string steady_keys;          // the map at the end, without keys that differ from run to run
+  Nanos change_ns = -1;             // when the last change comes; -1: none does
+  Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
+  bool waits = false;               // not even the signal ends it
+  std::optional<Life> daemon;       // of a daemon, until the signal
+  std::vector<FirstCallAtSite> places;           // of its calls; only a sweep finds them
+  Likeness likeness = Likeness::kLoopsOverKeys;  // of the points that get no faults
+  std::vector<std::string> told;                 // notes for the user
+
+  // Returns the lines of a run's standard output and files, without what is ignored.
+  [[nodiscard]] LineCounts Shown(const ProgramOutcome& one) const {
+    return CountLines(ShownBy(one), ignored);
+  }
+  // Tells whether a run has said more on standard error than the baseline run.
+  [[nodiscard]] bool SaysMore(const ProgramOutcome& one) const {
+    return !Lacking(CountLines(SaidBy(one), ignored), errors).empty();
+  }
+  // Returns what a run did, without what is ignored in responses.
+  [[nodiscard]] LineCounts Done(const ProgramOutcome& one) const {
+    return DoneIn(one, ignored_in_responses);
+  }
+};
+
+// The error says why nothing can be compared with such a run.
+[[nodiscard]] ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
+                                             const BaselineOptions& options);
+
+// Says what a program does not do if these lines are missing: "does not print \"a\"". The lines are
+// those of DoneIn (responses.h).
+[[nodiscard]] std::string NotDone(const Baseline& baseline,
+                                  const std::vector<std::string>& lacking);
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,144 @@
+#include "conformance/programs/runs/history.h"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/core/text.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// Takes the next line about libcmap, or about a step of others, without its number. At the end the
+// mark is 0.
+TraceLine TakeCourse(std::string_view& trace) {
+  constexpr std::string_view kMarks = "><!@";
+  while (!trace.empty()) {
+    TraceLine line = TakeLine(trace);
+    if (kMarks.find(line.mark) == kMarks.npos) continue;
+    TakeWord(line.rest);
+    return line;
+  }
+  return {};
+}
+
+void ReadBegin(const TraceLine& line, Call& call) {
+  call.name = FieldIn(line.rest, "key");
+  call.key = ParseTraceKey(call.name).value_or(std::string());
+  call.mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
+  call.given = FieldIn(line.rest, "value");
+  call.handle = FieldIn(line.rest, "handle");
+  call.thread = FieldIn(line.rest, "task");
+}
+
+void ReadEnd(const TraceLine& line, Call& call) {
+  call.result = line.Word(1);
+  if (call.handle.empty()) call.handle = FieldIn(line.rest, "handle");
+  call.value = ParseValue(FieldIn(line.rest, "value"));
+  if (call.op == Op::kIterNext) {
+    call.key = ParseTraceKey(FieldIn(line.rest, "key")).value_or(std::string());
+  }
+}
+
+// Returns the call that has made a request. With several threads it need not be the last one.
+Call& CallerOf(std::string_view request, const std::map<std::string_view, size_t>& begun,
+               std::vector<Call>& calls) {
+  Call* caller = nullptr;
+  for (const auto& [number, index] : begun) {
+    Call& call = calls[index];
+    if (!OpName(call.op).starts_with(request)) continue;
+    if (caller == nullptr || call.request < caller->request) caller = &call;
+  }
+  return caller == nullptr ? calls.back() : *caller;
+}
+
+}  // namespace
+
+std::string TextOfCall(const Call& call) {
+  return FunctionOf(call.op) + (call.key.empty() ? "" : " of " + NameInTrace(call.key));
+}
+
+History HistoryIn(std::string_view trace) {
+  History history;
+  std::vector<Call>& calls = history.calls;
+  std::map<std::string_view, size_t> begun;  // by the call's number
+  for (int64_t number = 1; !trace.empty(); ++number) {
+    const TraceLine line = TakeLine(trace);
+    const std::string_view first = line.Word(0);
+    if (line.mark == '|' && first != "service") continue;
+    const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
+    if (line.mark == '>') {
+      const auto op = ParseOp(line.Word(1));
+      if (!op) continue;
+      begun[first] = calls.size();
+      calls.emplace_back().op = *op;
+      calls.back().begin_ns = now_ns;
+      calls.back().line = number;
+      ReadBegin(line, calls.back());
+    } else if (line.mark == '<') {
+      const auto call = begun.find(first);
+      if (call == begun.end()) continue;
+      calls[call->second].end_ns = now_ns;
+      calls[call->second].end_line = number;
+      ReadEnd(line, calls[call->second]);
+      begun.erase(call);
+    } else if (line.mark == '|' && !calls.empty()) {
+      Call& caller = CallerOf(FieldIn(line.rest, "request"), begun, calls);
+      caller.request = NumberIn(line.rest, "nth").value_or(0);
+      caller.at_ns = now_ns;
+      ++caller.requests;
+    } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
+      history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
+                                   FieldIn(line.rest, "track")});
+    } else if (line.mark == '@') {
+      if (!calls.empty()) calls.back().changes = true;
+      if (line.rest.find("CS_ERR_") != line.rest.npos) history.failed_steps.push_back(now_ns);
+    }
+  }
+  return history;
+}
+
+std::vector<Injection> InjectionsIn(std::string_view trace) {
+  std::vector<Injection> injections;
+  TraceLine call;  // the last line of one
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' || line.mark == '<') call = line;
+    if (line.mark != '*') continue;
+    injections.push_back({ParseNumber<Nanos>(line.time).value_or(0),
+                          ParseNumber<size_t>(line.Word(0)).value_or(SIZE_MAX),
+                          call.mark == '>' ? call.Word(1) : std::string_view()});
+  }
+  return injections;
+}
+
+int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const {
+  const std::string name = NameInTrace(key);
+  return std::ranges::count_if(callbacks, [&](const Callback& one) {
+    return one.at_ns >= begin_ns && one.at_ns < end_ns && (key.empty() || one.name == name);
+  });
+}
+
+std::string NameInTrace(std::string_view key) {
+  std::string name;
+  AppendTraceKey(key, name);
+  return name;
+}
+
+Course CompareCourse(std::string_view trace, std::string_view usual) {
+  Course course = Course::kSame;
+  for (;;) {
+    const TraceLine line = TakeCourse(trace);
+    TraceLine other = TakeCourse(usual);
+    while (line.mark != other.mark || line.rest != other.rest) {
+      if (other.mark != '>' && other.mark != '<') return Course::kOther;
+      course = Course::kLess;
+      other = TakeCourse(usual);
+    }
+    if (line.mark == 0) return course;
+  }
+}
+
+}  // namespace programs
+}  // namespace cmapsim

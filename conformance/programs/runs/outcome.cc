@@ -1,0 +1,147 @@
+#include "conformance/programs/runs/outcome.h"
+
+#include <csignal>
+#include <map>
+#include <utility>
+
+#include "sim/core/text.h"
+#include "sim/plan/host_calls.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+namespace {
+
+void ReadPlace(std::string_view line, std::vector<FirstCallAtSite>& places) {
+  FirstCallAtSite place;
+  place.program = TakeWord(line);
+  place.call = ParseLibcCall(TakeWord(line)).value_or(LibcCall::kCount);
+  for (int64_t* const number : {&place.site, &place.nth, &place.nth_of_first, &place.next_request,
+                                &place.next_connection}) {
+    *number = ParseNumber<int64_t>(TakeWord(line)).value_or(0);
+  }
+  if (place.call != LibcCall::kCount) places.push_back(std::move(place));
+}
+
+// Reads "<30>Nov 14 22:13:20 app[102]: text" without the date and the process, which differ.
+void ReadLogged(std::string_view line, ProgramOutcome& outcome) {
+  constexpr int kInfo = 6;
+  constexpr int kWarning = 4;
+  constexpr std::string_view kDate = "Nov 14 22:13:20 ";
+  int priority = kInfo;
+  if (line.starts_with('<')) {
+    priority = ParseNumber<int>(TakeTo(line, ">").substr(1)).value_or(kInfo) % 8;
+  }
+  if (line.size() > kDate.size() && line[9] == ':' && line[12] == ':') {
+    line.remove_prefix(kDate.size());
+  }
+  if (const size_t end = line.find("]: "); end != line.npos && end < line.find(' ')) {
+    line.remove_prefix(end + 3);
+  }
+  std::string& text = priority <= kWarning ? outcome.errors : outcome.log;
+  if (!text.empty() && !text.ends_with('\n')) text += '\n';
+  text.append("syslog: ").append(line) += '\n';
+}
+
+}  // namespace
+
+std::string LinesOfRunFile(const std::string& name, std::string_view content) {
+  const bool of_process = name.ends_with("pid") || name.ends_with("lock") ||
+                          name.starts_with("/run/lock/") || name.starts_with("/run/corosync");
+  return of_process ? "" : LinesOfFile(name, content);
+}
+
+std::string LinesOfFile(const std::string& name, std::string_view content) {
+  if (content.find('\0') != content.npos) return {};
+  std::string lines = content.empty() ? name + " is empty\n" : "";
+  while (!content.empty()) lines.append(name).append(": ").append(TakeTo(content, "\n")) += '\n';
+  return lines;
+}
+
+std::string ShownBy(const ProgramOutcome& run) {
+  const std::string more = run.files + run.removed + run.log;
+  if (more.empty()) return run.output;
+  const bool open = !run.output.empty() && !run.output.ends_with('\n');
+  return run.output + (open ? "\n" : "") + more;
+}
+
+std::string AllTextOf(const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; }
+
+std::string SaidBy(const ProgramOutcome& run) {
+  std::string said;
+  bool ignored = false;  // the lines up to that with the exception's name
+  for (std::string_view errors = run.errors; !errors.empty();) {
+    const std::string_view line = TakeTo(errors, "\n");
+    if (line.starts_with("Exception ignored ")) {
+      ignored = true;
+    } else if (!ignored) {
+      said.append(line).append("\n");
+    } else if (!line.starts_with(' ') && !line.starts_with("Traceback ")) {
+      ignored = false;
+    }
+  }
+  return said;
+}
+
+std::string_view ValueIn(std::string_view keys, std::string_view name) {
+  while (!keys.empty()) {
+    std::string_view line = TakeLine(keys).text;
+    if (TakeWord(line) == name) return line;
+  }
+  return {};
+}
+
+std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run) {
+  std::vector<FirstKey> all;
+  for (std::string_view keys = run.keys; !keys.empty();) {
+    std::string_view line = TakeLine(keys).text;
+    auto key = ParseTraceKey(TakeWord(line));
+    auto value = ParseValue(line);
+    if (key && value) all.push_back({std::move(*key), std::move(*value)});
+  }
+  return all;
+}
+
+void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
+  std::map<std::string, std::string> removed;
+  bool has_crashed = false;
+  while (!notes.empty()) {
+    std::string_view line = TakeTo(notes, "\n");
+    const std::string_view word = TakeWord(line);
+    if (word == "blocks") {
+      outcome.blocks = ParseNumber<int64_t>(line).value_or(0);
+    } else if (word == "refused") {
+      if (outcome.refused.empty()) outcome.refused = line;
+    } else if (word == "corosync-failed") {
+      outcome.corosync_failed = line;
+    } else if (word == "logged") {
+      ReadLogged(line, outcome);
+    } else if (word == "listens") {
+      outcome.listens = true;
+    } else if (word == "place") {
+      ReadPlace(line, outcome.places);
+    } else if (word == "removed") {
+      const Nanos at_ns = ParseNumber<Nanos>(TakeWord(line)).value_or(0);
+      const std::string name = ParseTraceKey(TakeWord(line)).value_or("");
+      if (end_ns >= 0 && at_ns >= end_ns) removed[name] = ParseTraceKey(line).value_or("");
+    } else if (word == "struck") {
+      outcome.injected.emplace_back(line);
+    } else if (word == "crashed" || word == "ended") {
+      // A child that has crashed says more than where the first process waits in the end.
+      if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
+    } else if (word == "wrote") {
+      if (auto path = ParseTraceKey(line)) outcome.wrote.push_back(std::move(*path));
+    } else if (word == "edges") {
+      while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
+    } else if (word == "handler") {
+      // Runtimes handle the signals of defects only to report them.
+      const auto signal = ParseSignal(line);
+      if (signal && !IsSignalOfDefect(*signal)) outcome.handled.push_back(*signal);
+    }
+  }
+  for (const auto& [name, content] : removed) outcome.removed += LinesOfRunFile(name, content);
+}
+
+}  // namespace programs
+}  // namespace cmapsim

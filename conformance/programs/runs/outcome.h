@@ -1,0 +1,157 @@
+// The result of one run of a program with a plan.
+//
+//   struct Runner : ProgramRunner { ... };              // runner/world_program.h
+//   const auto outcome = runner.Run(plan);
+//   outcome->ending.status == 0 && outcome->output == "totem.token (u32) = 3000\n";
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/programs/runs/history.h"
+#include "conformance/search/findings/call_frames.h"
+#include "sim/core/error_or.h"
+#include "sim/core/time.h"
+#include "sim/plan/ending/run_ending.h"
+#include "sim/plan/host_calls.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+struct TrackedKey {
+  std::string key;  // empty: all keys
+  int32_t mask = 0;
+};
+
+// The first call of a function of the C library that comes from one place in a program's own code.
+struct FirstCallAtSite {
+  std::string program;  // the name of the process's program
+  int64_t site = 0;     // is equal for all calls from this place
+  LibcCall call = {};
+  int64_t nth = 0;           // among the calls of this program
+  int64_t nth_of_first = 0;  // among those of the first process; 0: it is another process
+  int64_t next_request = 0;  // that the service gets
+  int64_t next_connection = 0;
+};
+
+struct ProgramOutcome {
+  RunEnding ending;
+  Nanos end_ns = 0;
+  std::string output;  // standard output
+  std::string errors;  // standard error
+  std::string trace;   // the complete trace with the host level
+
+  // Notes of the run that a trace does not have. They are empty after a hang. call_stack.h has the
+  // form of call stacks.
+  std::vector<std::string> injected;  // where the first faults were injected
+  std::string where;                  // where the program crashed, or where its world ended it
+  std::vector<int> handled;           // signals for which the program had a handler
+  std::vector<TrackedKey> tracked;    // at the end
+  int64_t blocks = 0;                 // blocks of memory that the program has at the end
+  std::string keys;                   // the service's map at the end: a line "KEY VALUE" for each
+  std::vector<std::string> wrote;     // files that the program created or rewrote
+  std::string files;                  // their content at the end: "NAME: LINE" for each line
+  std::string checked;                // what --check finds wrong
+  std::string removed;   // the same of files below /run that it removed when told to end
+  std::string log;       // "syslog: MESSAGE" for each; warnings and errors are in `errors`
+  bool listens = false;  // it has opened a socket for requests
+  std::vector<FirstCallAtSite> places;  // only of ProgramRunner::FindPlaces
+  std::string refused;                  // the first service of corosync that is not simulated
+  std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
+  int crashed = 0;  // in a world: the signal by which a process has crashed first
+  // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
+  // Empty: the program was built without coverage.
+  std::vector<std::string> edges;
+
+  ReadOnce<&HistoryIn> read_history;
+  ReadOnce<&InjectionsIn> read_injections;
+  [[nodiscard]] const History& history() const { return read_history.Of(trace); }
+  [[nodiscard]] const std::vector<Injection>& injections() const {
+    return read_injections.Of(trace);
+  }
+  // INT64_MAX: no fault was injected.
+  [[nodiscard]] Nanos first_injection() const {
+    return injections().empty() ? INT64_MAX : injections()[0].at_ns;
+  }
+};
+
+// Returns the program's standard output, followed by the content of its files and by its log.
+[[nodiscard]] std::string ShownBy(const ProgramOutcome& run);
+// Returns the same, followed by its standard error.
+[[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
+
+// Returns the program's standard error without exceptions that Python has printed and ignored, as
+// in a callback of ctypes. The program does not know of them.
+[[nodiscard]] std::string SaidBy(const ProgramOutcome& run);
+
+// Returns the value of a key in lines such as `keys`, as traces show both. Empty: there is none.
+[[nodiscard]] std::string_view ValueIn(std::string_view keys, std::string_view name);
+// Returns the service's map at the end, in its order.
+[[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
+
+// Reads the run's notes (sim/kernel/shared/program_state.h) into `outcome`. `end_ns`: when the plan
+// tells the program to end; -1: it does not.
+void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
+
+// Returns the lines of ProgramOutcome::files for a file. A binary file has none.
+[[nodiscard]] std::string LinesOfFile(const std::string& name, std::string_view content);
+// The same for a file below /run. A file with a process id or a lock has none.
+[[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
+
+// Where a process was at some moment of a run.
+struct ProcessStack {
+  CallStack stack;
+  Nanos at = 0;
+  int process = 0;
+  std::string command = {};  // for a shell; only of a process that the program has started
+};
+
+struct RunStacks {
+  std::vector<ProcessStack> faults;  // the first ones
+  std::optional<ProcessStack> line;  // of the trace
+  std::optional<ProcessStack> crash;
+  std::optional<ProcessStack> spin;  // the first thread that makes many calls without a wait
+  // Where the world has ended the run, or else where the process with the fault has ended.
+  std::optional<ProcessStack> end;
+  std::optional<ProcessStack> next;    // the next call of the thread with the fault, from elsewhere
+  std::optional<ProcessStack> call;    // that the finding is about
+  std::optional<ProcessStack> output;  // where it writes the wrong text
+};
+
+// The lines are those of the trace, from 1; 0: none.
+struct WantedStacks {
+  int64_t line = 0;
+  int64_t next_from = 0;    // the call with the fault has returned here
+  std::string output = {};  // to find this, the run has other buffering
+};
+
+class ProgramRunner {
+ public:
+  virtual ~ProgramRunner() = default;
+  // The error says why the program could not be run.
+  [[nodiscard]] virtual ErrorOr<ProgramOutcome> Run(const Plan& plan) = 0;
+  // Starts the program anew for this run. So nothing that earlier runs have left can change it.
+  [[nodiscard]] virtual ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) { return Run(plan); }
+  // Runs the plan, and returns the places from which the program makes calls.
+  [[nodiscard]] virtual ErrorOr<std::vector<FirstCallAtSite>> FindPlaces(const Plan& /*plan*/) {
+    return {};
+  }
+  // Runs the plan, and reads call stacks.
+  [[nodiscard]] virtual RunStacks Locate(const Plan& /*plan*/, const WantedStacks& /*wanted*/) {
+    return {};
+  }
+  // From now on, Run is like RunAfresh. Returns false if it has done so before.
+  [[nodiscard]] virtual bool StartAfresh() { return false; }
+};
+
+// Returns the run of a plan without the disturbance of a trial, or with a part of it. Null: the
+// program could not be run.
+using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
+
+}  // namespace programs
+}  // namespace cmapsim

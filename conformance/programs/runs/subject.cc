@@ -1,0 +1,119 @@
+#include "conformance/programs/runs/subject.h"
+
+#include <csignal>
+#include <string_view>
+
+#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/judges/expected.h"
+#include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/vocabulary.h"
+#include "conformance/search/findings/finding.h"
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+#include "sim/trace/line.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+std::string LastLine(std::string_view text) {
+  const auto lines = SplitLines(text);
+  return lines.empty() ? std::string() : ": " + lines.back();
+}
+
+bool AsksService(std::string_view trace) {
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
+  }
+  return false;
+}
+
+std::string Refused(const ProgramOutcome& run) {
+  return "it was refused corosync's " + run.refused +
+         ": only cmap is simulated; --corosync gives it all services";
+}
+
+}  // namespace
+
+bool EndsItself(const ProgramOutcome& run) {
+  const auto kind = run.ending.kind;
+  return kind != EndingKind::kDeadlock && kind != EndingKind::kStall && kind != EndingKind::kUntil;
+}
+
+std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
+  if (!run.corosync_failed.empty()) {
+    constexpr size_t kMostShown = 8000;
+    return "corosync itself fails without any fault:\n" + WithoutMiddle(run.errors, kMostShown);
+  }
+  if (const std::string function = HangIn(run); !function.empty()) {
+    return "it hangs without any fault: " + function +
+           " does not return; `cmapsim run --trace=FILE` shows what it waits for";
+  }
+  if (IsListed(run.ending.status, exits)) return {};
+  const std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
+  if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
+  if (run.ending.kind == EndingKind::kExit) {
+    if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
+      return fails +
+             "; it needs a terminal, and has none here: give it options for scripts, and "
+             "its input as steps of a --plan";
+    }
+    if (run.errors.empty() && run.output.empty()) {
+      return fails +
+             " without a message; it may need arguments, a terminal, which is not there, or a "
+             "--plan with its keys; if this is right, say --expect-exit=N";
+    }
+    return fails + "; expected " + ExitsText(exits) +
+           ". Give it a --plan with the keys that it needs, or say --expect-exit=N";
+  }
+  if (run.ending.signal == SIGTERM) return {};  // the program has no handler
+  return EndsItself(run) ? fails : "";
+}
+
+std::string HangIn(const ProgramOutcome& run) {
+  constexpr Nanos kLong = 30 * kSecond;
+  // A program that ends by itself has given the request up.
+  if (run.ending.kind == EndingKind::kExit) return {};
+  const bool is_deadlock = run.ending.kind == EndingKind::kDeadlock;
+  for (const Call& call : run.history().calls) {
+    if (call.end_ns != INT64_MAX || call.op == Op::kDispatch) continue;
+    if (is_deadlock || run.end_ns - call.begin_ns >= kLong) {
+      return FunctionOf(call.op);
+    }
+  }
+  // Of the calls of other services a trace has only the requests.
+  const std::string function = SiteOf(run.where).function;
+  if (EndsItself(run) || function.empty() || function.ends_with("_dispatch")) return {};
+  Nanos asked_ns = 0;
+  for (std::string_view trace = run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    if (line.Word(0) == "service" || line.Word(0) == "connect") {
+      asked_ns = ParseNumber<Nanos>(line.time).value_or(0);
+    }
+  }
+  return is_deadlock || run.end_ns - asked_ns >= kLong ? function : "";
+}
+
+std::string HowToAsk() {
+  return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
+         "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
+         "localhost:PORT/metrics'; docs/guides/programs.md has a recipe under \"Servers\"";
+}
+
+std::string WhyUnused(const ProgramOutcome& run) {
+  if (AsksService(run.trace)) return {};
+  if (!run.refused.empty()) return Refused(run);
+  if (run.listens) return "it never calls libcmap: " + HowToAsk();
+  return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
+         "the --plan with which it does, and keep a daemon in the foreground";
+}
+
+std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
+  if (!run.refused.empty()) return {Refused(run)};
+  if (AsksService(run.trace)) return {};
+  return {WhyUnused(run)};
+}
+
+}  // namespace programs
+}  // namespace cmapsim

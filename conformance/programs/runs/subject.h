@@ -1,0 +1,30 @@
+// Says what a program's first run means for a search: that there can be none, or that it shows
+// little. Each text also says what to do.
+//
+//   WhyUnfit(run, {0})     // "it fails without any fault: exit 1: no key; expected exit 0. ..."
+//   NotesAbout(run)        // {"it never calls libcmap, ..."}
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/programs/runs/outcome.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// `exits`: the expected exit statuses. Empty: the program is fit.
+[[nodiscard]] std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits);
+// Says why no fault of CMAP can reach the program. Empty: it asks the service.
+[[nodiscard]] std::string WhyUnused(const ProgramOutcome& run);
+// Returns the function whose request got no answer until the end of the run. Empty: there is none.
+[[nodiscard]] std::string HangIn(const ProgramOutcome& run);
+// Says how to sweep a program that only answers requests.
+[[nodiscard]] std::string HowToAsk();
+[[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
+
+// Whether the program ended, and does not wait for something that may still come.
+[[nodiscard]] bool EndsItself(const ProgramOutcome& run);
+
+}  // namespace programs
+}  // namespace cmapsim

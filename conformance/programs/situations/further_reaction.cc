@@ -1,0 +1,192 @@
+#include "conformance/programs/situations/further_reaction.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+
+#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/library_fault.h"
+#include "conformance/programs/runs/history.h"
+#include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/statements.h"
+#include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/trials.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+constexpr size_t kKeysMost = 2;
+constexpr size_t kTrialsMost = 64;
+constexpr size_t kResults = 8;  // after the disturbance: they tell how the program went on
+
+// Others first set all keys again that a restart has lost. Then they change one key, and change it
+// back.
+Nanos RestoredAt(const Baseline& baseline) { return baseline.signal_ns + kSettle; }
+
+// Returns the last value that others give each key.
+std::map<std::string, Value> LastValues(const Plan& plan) {
+  std::map<std::string, Value> values;
+  std::map<std::string, Nanos> times;
+  for (const Step& step : plan.steps) {
+    if (!IsChange(step) || !step.key || TimeOf(step) < times[*step.key]) continue;
+    times[*step.key] = TimeOf(step);
+    values.erase(*step.key);
+    if (step.op == Op::kSet && step.value) values.emplace(*step.key, *step.value);
+  }
+  return values;
+}
+
+// Returns a value that the key had in the plan, because the program understands that. If it had
+// only one, returns another value of the same type.
+Value EarlierValue(const Plan& plan, const std::string& key, const Value& last) {
+  for (const FirstKey& first : plan.added_keys) {
+    if (first.key == key && first.value != last) return first.value;
+  }
+  for (const Step& step : plan.steps) {
+    if (step.op == Op::kSet && step.key == key && step.value && *step.value != last) {
+      return *step.value;
+    }
+  }
+  return OtherValue(last);
+}
+
+std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key) {
+  const Nanos begin_ns = RestoredAt(baseline);
+  const std::map<std::string, Value> values = LastValues(baseline.plan);
+  std::vector<Step> steps;
+  steps.reserve(values.size() + 2);
+  for (const auto& [name, value] : values) steps.push_back(ChangeAt(name, value, begin_ns));
+  const Value& last = values.at(key);
+  steps.push_back(ChangeAt(key, EarlierValue(baseline.plan, key, last), begin_ns + kSettle));
+  steps.push_back(ChangeAt(key, last, begin_ns + 2 * kSettle));
+  return steps;
+}
+
+// Returns the disturbance alone.
+Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
+  std::erase_if(trial.steps,
+                [&](const Step& step) { return TimeOf(step) >= RestoredAt(baseline); });
+  return trial;
+}
+
+// Describes how the program went on: where it had the disturbance, and what its next calls
+// returned.
+std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
+  if (trial.faults.empty())
+    return DisturbanceText(trial) + std::to_string(TimeOf(trial.steps.front()));
+  const CallSite site = InjectionSite(run);
+  std::string way = site.function + " " + site.program;
+  const Nanos injected_ns = run.first_injection();
+  size_t results = 0;
+  for (const Call& call : run.history().calls) {
+    if (call.end_ns < injected_ns) continue;
+    way += " " + std::string(OpName(call.op)) + " " + std::string(call.result);
+    if (++results == kResults) break;
+  }
+  return way;
+}
+
+}  // namespace
+
+FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
+  if (baseline.signal_ns < 0 || baseline.waits) return;
+  const auto values = LastValues(baseline.plan);
+  for (const Response& response : baseline.responses) {
+    if (values.count(response.key) == 0 || keys_.size() == kKeysMost) continue;
+    AddIfNew(response.key, keys_);
+  }
+}
+
+void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& run) {
+  if (keys_.empty() || Repetitions(trial) > 0 || run.ending != baseline_.run.ending) return;
+  const DisturbanceMeaning meaning = MeaningOf(trial);
+  if (meaning.service_gone || meaning.service_waits || meaning.takes_time || meaning.signals ||
+      meaning.surprises || DisturbanceEnd(baseline_, trial, run) == INT64_MAX) {
+    return;
+  }
+  const LineCounts done = baseline_.Done(baseline_.run);
+  if (CompareCourse(run.trace, baseline_.run.trace) == Course::kSame &&
+      Lacking(done, baseline_.Done(run)).empty()) {
+    return;
+  }
+  // Where libcmap does nothing any more, the program need not react.
+  if (!LibraryFault(baseline_, trial, run, FindingKind::kStopped).empty()) return;
+  const std::string way = WayOn(trial, run);
+  const std::lock_guard<std::mutex> lock(mutex_);
+  const auto [at, fresh] = survived_.try_emplace(way, index, trial);
+  if (!fresh && index < at->second.first) at->second = {index, trial};
+}
+
+std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
+  std::vector<std::pair<FurtherRun, Trial>> all;
+  for (const auto& [way, survived] : std::exchange(survived_, {})) {
+    for (size_t i = 0; i < keys_.size(); ++i) {
+      Trial trial = survived.second;
+      const std::vector<Step> steps = FurtherSteps(baseline_, keys_[i]);
+      trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
+      const auto order = static_cast<int64_t>(survived.first * kKeysMost + i);
+      all.emplace_back(
+          FurtherRun{way + " " + keys_[i], order, DisturbanceText(trial), trial.faults.empty()},
+          trial);
+    }
+  }
+  std::ranges::sort(all, {}, [](const auto& one) { return one.first.order; });
+  all.resize(std::min(all.size(), kTrialsMost));
+  return all;
+}
+
+std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards) {
+  std::ranges::sort(of_all_shards, {}, &FurtherRun::order);
+  std::set<std::string> ways;
+  std::vector<FurtherRun> surplus;
+  for (FurtherRun& run : of_all_shards) {
+    if (ways.size() == kTrialsMost || !ways.insert(run.way).second)
+      surplus.push_back(std::move(run));
+  }
+  return surplus;
+}
+
+bool IsFurther(const Baseline& baseline, const Trial& trial) {
+  return baseline.signal_ns >= 0 && std::ranges::any_of(trial.steps, [&](const Step& step) {
+           return IsChange(step) && TimeOf(step) > RestoredAt(baseline);
+         });
+}
+
+MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                          const TwinRunner& twins) {
+  Trial change = {{}, trial.steps};
+  std::erase_if(change.steps,
+                [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
+  const auto without_change = [&](const Plan& plan) {
+    return twins(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
+  };
+  // The usual runs have no disturbance.
+  const Plan usual_plan = PlanOf(baseline.plan, change);
+  const ProgramOutcome* const unchanged = without_change(PlanOf(baseline.plan, trial));
+  const ProgramOutcome* const usual = twins(usual_plan);
+  const ProgramOutcome* const usual_unchanged = without_change(usual_plan);
+  for (const ProgramOutcome* const one : {&run, unchanged, usual, usual_unchanged}) {
+    if (one == nullptr || one->ending != baseline.run.ending) return {};
+  }
+  const Trial disturbance = DisturbanceOf(baseline, trial);
+  if (auto forgotten = JudgeForgotten(baseline, disturbance, run)) return forgotten;
+  const std::vector<std::string> owed =
+      Lacking(baseline.Done(*usual), baseline.Done(*usual_unchanged));
+  if (owed.empty() || baseline.Done(run) != baseline.Done(*unchanged)) return {};
+  ProgramFinding finding = {
+      FindingKind::kStopped,
+      std::string(ExitsEarly(baseline, trial, run) ? "it ends as " + run.ending.text + ", and so "
+                                                   : "it goes on, but long after the fault it ") +
+          NotDone(baseline, owed) + " when " + trial.steps.back().key.value_or(std::string()) +
+          " changes",
+      "deaf"};
+  finding.library = LibraryFault(baseline, disturbance, run, finding.kind);
+  return finding;
+}
+
+}  // namespace programs
+}  // namespace cmapsim
