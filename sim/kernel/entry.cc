@@ -251,7 +251,7 @@ void BeginWorld(int pid) {
   Thread& thread = ThreadAt(NewThread());
   thread.pid = thread.tid = pid;
   thread.process = thread.number = TheProcesses().last_number = kFirstNumber;
-  thread.state = State::kRuns;
+  ChangeState(thread, State::kRuns);
   thread.runs_init = true;
   NameProcess(thread, 0);
 }

@@ -10,8 +10,12 @@ namespace {
 
 class RunQueueTest : public ::testing::Test {
  protected:
+  void Put(size_t index, State state) {
+    threads_[index].state = {};
+    ASSERT_TRUE(threads_[index].state.ChangeTo(state));
+  }
   Thread& Waiting(size_t index, Nanos deadline) {
-    threads_[index].state = State::kWaits;
+    Put(index, State::kWaits);
     threads_[index].deadline = deadline;
     return threads_[index];
   }
@@ -56,7 +60,7 @@ TEST_F(RunQueueTest, AStoppedThreadIsNeverDue) {
 }
 
 TEST_F(RunQueueTest, TheNextThreadIsFoundRoundRobin) {
-  for (const size_t index : {3, 31, 32, 99}) threads_[index].state = State::kReady;
+  for (const size_t index : {3, 31, 32, 99}) Put(index, State::kReady);
   EXPECT_EQ(At(0).NextAfter(3), 31);
   EXPECT_EQ(At(0).NextAfter(31), 32);
   EXPECT_EQ(At(0).NextAfter(32), 99);
@@ -92,7 +96,7 @@ TEST_F(RunQueueTest, EachInvariantIsNamed) {
   EXPECT_EQ(At(7).BrokenBySwitch(0, 7), "");
   EXPECT_EQ(At(6).BrokenBySwitch(0, 7), "time has gone back");
   EXPECT_EQ(At(7).BrokenBySwitch(1, 7), "the next thread cannot run");
-  threads_[3].state = State::kRuns;
+  Put(3, State::kRuns);
   EXPECT_EQ(At(7).BrokenBySwitch(0, 7), "two threads would run");
 }
 

@@ -75,7 +75,7 @@ void BeginToWait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
   me.awaits = awaits;
   me.deadline = deadline;
-  me.state = State::kWaits;
+  ChangeState(me, State::kWaits);
   WaitOn(me);
   WaitIndex& waits = TheScheduler().waits;
   if ((awaits & (kData | kRoom)) != 0) waits.NoteNode(Own().index, me.node);
@@ -83,7 +83,7 @@ void BeginToWait(uint32_t awaits, Nanos deadline) {
 }
 
 void BeginToRun() {
-  Me().state = State::kRuns;
+  ChangeState(Me(), State::kRuns);
   TheScheduler().waits.Remove(Own().index);
 }
 
@@ -226,14 +226,16 @@ int Next(int from) {
   }
 }
 
+[[noreturn]] void GiveUpOnDefect(std::string_view what) {
+  GiveUp((Text<128>("a defect of cmapsim's scheduler, which you should report: ") << what).view());
+}
+
 void GiveTurn(int to) {
   BlockSignalsNow();
   ShowRegisters();  // the next one may stop at once
   const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
-  if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty()) {
-    GiveUp(
-        (Text<128>("a defect of cmapsim's scheduler, which you should report: ") << broken).view());
-  }
+  if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty())
+    GiveUpOnDefect(broken);
   TheScheduler().running = to;
   std::atomic<uint32_t>& go = ThreadAt(to).go;
   go = kHasTurn;
@@ -353,7 +355,7 @@ void BecomeThread(int index) {
 int NewThread() {
   for (int i = 0; i < MostThreadsFor(TheNodes().count); ++i) {
     Thread& thread = ThreadAt(i);
-    if (thread.state != State::kFree || thread.saved || thread.parked) continue;
+    if (thread.state != State::kFree || thread.saved || thread.is_parked()) continue;
     std::destroy_at(&thread);
     std::construct_at(&thread);
     TheScheduler().waits.Remove(i);
@@ -363,6 +365,11 @@ int NewThread() {
     return i;
   }
   EndWorld(WorldEnd::kProcesses, Own().index);
+}
+
+void ChangeState(Thread& thread, State next) {
+  if (!thread.state.ChangeTo(next))
+    GiveUpOnDefect("a thread would enter a state that it cannot reach");
 }
 
 void MarkForPoll(Thread& thread) {
@@ -431,7 +438,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
 }
 
 void SwitchTo(int index) {
-  Me().state = State::kReady;
+  ChangeState(Me(), State::kReady);
   GiveTurn(index);
   AwaitTurn();
 }
@@ -447,7 +454,9 @@ void AwaitService() {
 
 void ReturnMemory(Thread& borrower) {
   if (!std::exchange(borrower.borrows, false)) return;
-  ThreadAt(borrower.lender).state = State::kReady;
+  // The lender may have been killed meanwhile.
+  Thread& lender = ThreadAt(borrower.lender);
+  if (lender.state == State::kLends) ChangeState(lender, State::kReady);
 }
 
 void Forget(int pid) {
@@ -456,7 +465,7 @@ void Forget(int pid) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
-    thread.state = State::kFree;
+    ChangeState(thread, State::kFree);
     ReturnMemory(thread);
     NoteClosedDescriptors(thread.node);
   }
@@ -469,7 +478,7 @@ void Leave(bool process, int status) {
   Thread& me = Me();
   if (process) StopBeforeExit(status);
   const bool parked = process ? Park(status) : ParkThread();
-  me.state = State::kFree;
+  ChangeState(me, State::kFree);
   ReturnMemory(me);
   const auto is_of_mine = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == me.pid;
@@ -519,7 +528,7 @@ void StopHere(int signal) {
     thread.stopped = true;
     thread.stop_signal = signal;
   }
-  me.state = State::kReady;
+  ChangeState(me, State::kReady);
   TheScheduler().leaving = Leaving::kProcessStops;
   TheScheduler().leaving_pid = me.pid;
   ++TheScheduler().signals;

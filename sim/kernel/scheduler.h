@@ -105,6 +105,9 @@ void BecomeThread(int index);
 // The index of a free thread. If there is none, this ends the world and does not return.
 [[nodiscard]] int NewThread();
 
+// Ends the run without a verdict if the thread cannot make this transition (shared/thread.h).
+void ChangeState(Thread& thread, State next);
+
 // Whether its process is stopped, or its node frozen.
 [[nodiscard]] bool IsHeld(const Thread& thread);
 

@@ -50,7 +50,8 @@ void SpinGuard::TakeTurnFrom(Thread& busy) {
   for (Thread& thread : scheduler_.threads) {
     if (thread.state != State::kFree && thread.pid == busy.pid) thread.stopped = true;
   }
-  busy.state = State::kReady;
+  // It has the turn, and a thread that runs can always become ready.
+  static_cast<void>(busy.state.ChangeTo(State::kReady));
   scheduler_.running = 0;
   scheduler_.threads[0].go = kHasTurn;
   syscall(SYS_futex, &scheduler_.threads[0].go, FUTEX_WAKE, 1);

@@ -149,17 +149,8 @@ long Begin(const Call& call, Wanted wanted) {
   const bool borrows = (wanted.flags & CLONE_VFORK) != 0;
   const int number = child.number = ++TheProcesses().last_number;
   child.process = is_thread ? me.process : number;
-  child.program = me.program;
-  child.node = me.node;
-  child.of_init = me.of_init;
-  child.runs_init = me.runs_init;
-  child.gets_io_signals = me.gets_io_signals;
-  child.of_program = me.of_program;
-  child.exit_handler = me.exit_handler;
-  child.command = me.command;
-  child.user = me.user;
-  child.group = me.group;
-  child.state = State::kReady;
+  static_cast<ThreadInheritance&>(child) = me;
+  ChangeState(child, State::kReady);
   if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
   const uint64_t flags = wanted.flags;
   // Linux would write its own numbers.
@@ -167,8 +158,8 @@ long Begin(const Call& call, Wanted wanted) {
   if (borrows) {  // Linux holds this thread until the child has a program of its own
     child.borrows = true;
     child.lender = Own().index;
-    child.state = State::kRuns;
-    me.state = State::kLends;
+    ChangeState(child, State::kRuns);
+    ChangeState(me, State::kLends);
     TheScheduler().running = index;
   }
   const long tid = wanted.stack == 0 ? Fork(wanted, index) : BeginOnStack(call, wanted, index);
@@ -179,8 +170,8 @@ long Begin(const Call& call, Wanted wanted) {
   if (tid < 0) {
     if (tid == -EAGAIN) GiveUpIfShortOfProcesses();
     if (tid == -ENOMEM) GiveUpIfShortOfMemory(0);
-    child.state = State::kFree;
-    me.state = State::kRuns;
+    ChangeState(child, State::kFree);
+    ChangeState(me, State::kRuns);
     TheScheduler().running = Own().index;
     return tid;
   }
@@ -350,7 +341,7 @@ long ExecuteProgram(Call& call) {
   for (size_t i = 0; i < UsedThreads().size(); ++i) {
     Thread& thread = TheScheduler().threads[i];
     states[i] = thread.state;
-    if (&thread != &me && thread.pid == me.pid) thread.state = State::kFree;
+    if (&thread != &me && thread.pid == me.pid) ChangeState(thread, State::kFree);
   }
   const char* const kernel = TheConfig().kernel.c_str();
   const int tid = me.tid;
@@ -359,7 +350,9 @@ long ExecuteProgram(Call& call) {
   const long error = Syscall(SYS_execve, kernel, words, call.arguments[2]);
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
   me.tid = tid;
-  for (size_t i = 0; i < UsedThreads().size(); ++i) TheScheduler().threads[i].state = states[i];
+  for (size_t i = 0; i < UsedThreads().size(); ++i) {
+    if (UsedThreads()[i].state != states[i]) ChangeState(UsedThreads()[i], states[i]);
+  }
   return error;
 }
 

@@ -52,8 +52,9 @@ bool Exists(ProcessName& name) {
   if (name.is_gone) return false;
   if (IsLiving(name) || IsZombieOfProgram(name)) return true;
   // A snapshot brings a parked process back, but does not restore this table.
-  name.is_gone = std::ranges::none_of(
-      UsedThreads(), [&](const Thread& thread) { return thread.parked && HasName(thread, name); });
+  name.is_gone = std::ranges::none_of(UsedThreads(), [&](const Thread& thread) {
+    return thread.is_parked() && HasName(thread, name);
+  });
   return false;
 }
 

@@ -43,7 +43,7 @@ Saved& OwnSaved() { return *reinterpret_cast<Saved*>(kSavedAddress); }
 SnapshotState& Snapshot() { return TheSnapshot(); }
 bool IsSavedProcess() { return saved_pid != 0 && saved_pid == Me().pid; }
 
-bool IsAlive(const Thread& thread) { return thread.state != State::kFree || thread.parked; }
+bool IsAlive(const Thread& thread) { return thread.state != State::kFree || thread.is_parked(); }
 bool HasSavedThread(int pid) {
   return std::ranges::any_of(UsedThreads(),
                              [&](const Thread& each) { return each.saved && each.pid == pid; });
@@ -327,8 +327,10 @@ bool Park(int status) {
   }
   if (Snapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;
   OwnSaved().descriptors.CloseNew();
-  for (Thread& thread : UsedThreads()) thread.parked |= IsAlive(thread) && thread.pid == me.pid;
-  me.is_awaited = true;
+  for (Thread& thread : UsedThreads()) {
+    if (IsAlive(thread) && thread.pid == me.pid) thread.parking = Parking::kParked;
+  }
+  me.parking = Parking::kUnreaped;
   me.status = status;
   return true;
 }
@@ -342,21 +344,23 @@ bool ParkThread() {
   if (is_first(me)) {
     // The process must end with its last thread.
     for (Thread& thread : UsedThreads()) {
-      if (thread.pid == me.pid && std::exchange(thread.parked, false))
+      if (thread.pid == me.pid && std::exchange(thread.parking, Parking::kNone) != Parking::kNone)
         SendRequest(thread, kEndThread);
     }
     return false;
   }
   if (!me.saved || std::ranges::none_of(UsedThreads(), is_first)) return false;
   if (me.clear_tid != 0) *reinterpret_cast<int*>(me.clear_tid) = 0;
-  return me.parked = true;
+  me.parking = Parking::kParked;
+  return true;
 }
 
 int WaitForParked(int number, int* status) {
   if (Me().process != kFirstNumber) return 0;
   for (Thread& thread : UsedThreads()) {
-    if (!thread.is_awaited || (number != -1 && number != thread.process)) continue;
-    thread.is_awaited = false;
+    if (thread.parking != Parking::kUnreaped || (number != -1 && number != thread.process))
+      continue;
+    thread.parking = Parking::kParked;
     if (status != nullptr) *status = thread.status;
     return thread.process;
   }

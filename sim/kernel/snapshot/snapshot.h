@@ -6,6 +6,17 @@
 // their memory (pages.h), their descriptors (descriptors.h), and what else Linux knows of them.
 // Newer processes and threads end. The outside restores the shared memory and the files.
 //
+// The stages, of which the outside learns by SnapshotState::news:
+// 1. A thread reaches the wanted point. It sends kSave to all threads, and the first thread of each
+//    process forks a twin that keeps the memory. Then it tells kTaken, and sleeps. If there is an
+//    Obstacle, it goes on without a snapshot.
+// 2. The outside writes a plan and gives the turn back. During the run, NoteCall records what has
+// to
+//    be undone, and sets `lost` for what cannot be.
+// 3. The first process of the world ends. It ends all newer threads and passes kGoBack through the
+//    saved ones, children before parents. Then it tells kBack, and stage 2 follows; or kLost, and
+//    the world ends.
+//
 // A thread that sleeps has its registers on its stack (scheduler.h), so it goes back with its
 // memory. A saved thread does not really end, and neither does a saved process that the first
 // process waits for: they are parked. A run that does what cannot be undone loses the snapshot, but

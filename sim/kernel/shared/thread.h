@@ -1,0 +1,180 @@
+// A thread of a world. Its fields are grouped by the part of the kernel that owns them.
+//
+// Its state changes only along these arrows, and from each state to kFree when the thread ends:
+//
+//   kFree ──> kReady <──> kRuns <──> kWaits
+//               ^           ↕
+//               └──────── kLends
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/kernel/shared/program_state.h"
+#include "sim/trace/command_effects.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+enum class State : uint8_t {
+  kFree,   // the entry has no thread
+  kReady,  // it can run, but another thread has the turn
+  kRuns,
+  kWaits,
+  kLends,  // Linux holds it until the child that borrows its memory executes a program (vfork)
+};
+
+class CheckedState {
+ public:
+  // Returns false, and keeps the state, if no thread can make this transition.
+  [[nodiscard]] bool ChangeTo(State next) {
+    if (!Allows(next)) return false;
+    state_ = next;
+    return true;
+  }
+  operator State() const { return state_; }  // NOLINT(google-explicit-constructor)
+
+ private:
+  [[nodiscard]] bool Allows(State next) const {
+    using enum State;
+    // If execve fails, the threads that it was to end get their states back. A thread that takes a
+    // snapshot or a checkpoint goes on as if it had been given the turn.
+    if (state_ == kFree || state_ == kRuns) return true;
+    return next == kFree || next == kRuns || (state_ == kLends && next == kReady);
+  }
+
+  State state_ = State::kFree;
+};
+
+// What a waiting thread waits for, beside its deadline. What others do marks the threads that have
+// to poll again.
+enum Awaited : uint32_t {
+  kNothing = 0,
+  kData = 1,   // in a descriptor
+  kRoom = 2,   // in a descriptor
+  kChild = 4,  // a process that ends or stops
+  kFutex = 8,
+  kSignal = 16,   // nothing but a signal, or the deadline
+  kOutside = 32,  // data from outside the world
+  kBusy = 64,     // it has not asked to wait: it has had the turn for too long
+  kGate = 128,
+  kAnything = ~0U,
+};
+
+inline constexpr uint32_t kHasTurn = 1;
+
+// The command of a plan from which a process descends (sim/kernel/nodes/command_events.h).
+struct PlannedCommand {
+  bool exists;
+  int source;
+  int index;
+
+  [[nodiscard]] bool is_step() const { return exists && source == static_cast<int>(Source::kStep); }
+  bool operator==(const PlannedCommand&) const = default;
+};
+
+// Of a user or a group (nodes/users.h).
+struct CredentialIds {
+  uint32_t real;
+  uint32_t effective;
+};
+
+// What Linux has said about the descriptors that a thread waits for (descriptors/wakeups.h).
+enum class Wakeup : uint8_t { kNotAsked, kNoneYet, kHasCome };
+
+// Which thread of which process it is (calls/processes.cc, proc/process_table.h).
+struct ThreadIdentity {
+  int pid;  // Linux's numbers
+  int tid;
+  int process;  // the numbers that programs see
+  int number;
+  int task;            // its number in traces and schedules, in the first process of the program
+  bool borrows;        // a child that runs in its parent's memory until it executes a program
+  int lender;          // whose memory a child borrows: an index
+  uint64_t clear_tid;  // Linux clears this word when the thread ends
+};
+
+// What a new thread or process has from the thread that begins it.
+struct ThreadInheritance {
+  int node;  // the machine that it runs on: an index
+  std::array<char, 16> program;
+  bool of_init;           // it runs the program of the first process, whose calls are free
+  bool runs_init;         // the same, also where its calls are not free
+  bool gets_io_signals;   // its process is the owner of a descriptor (descriptors/owners.h)
+  bool of_program;        // and not of the service
+  uint64_t exit_handler;  // a handler for a crash and for kCloseSignal, or 0
+  PlannedCommand command;
+  CredentialIds user;
+  CredentialIds group;
+};
+
+// Whether it can run (scheduler.h), and what its calls have cost (work.h).
+struct ThreadScheduling {
+  std::atomic<uint32_t> go;  // kHasTurn, or a request (snapshot/snapshot.h)
+  CheckedState state;
+  bool needs_poll;  // something that it waits for may have come; MarkForPoll sets it
+  bool stopped;     // its process got `stop_signal`
+  bool keeps_turn;  // for example while it writes a line of the trace
+  bool closes;      // its wait ends, because the world does (closing.h)
+  int stop_signal;
+  int call;       // the system call that it is in
+  int libc_call;  // a LibcCall that has not returned, plus 1
+  Work work;
+  uint64_t slice;  // of a thread of the service: calls since it waited
+};
+
+// What it waits for in State::kWaits. The call that waits fills this in.
+struct ThreadWait {
+  uint32_t awaits;
+  Nanos deadline;
+  Nanos waited;       // when it last waited for something
+  bool waits_really;  // only data from outside can help: it waits in real time
+  bool aside;         // its descriptors lead only to threads that have this too (`Aside`)
+  bool unconnected;   // what the program sends cannot reach it, so it need not poll then
+  int raises;         // a fault's signal, which comes when it waits next
+  Wakeup wakeup;
+  int epoll;         // the instance in which it waits, plus 1
+  uint64_t signals;  // SchedulerState::signals when it began to wait there
+  uint64_t futex;
+  uint64_t futex_order;
+  bool woken;         // its futex
+  bool shares_futex;  // the futex is one between processes
+  uint64_t pipe;      // the named pipe that it opens, until somebody opens the other end
+  bool writes_pipe;   // its own end
+  int lock_holder;    // the pid for whose lock on a file it waits
+};
+
+// Where a debugger finds its registers while it sleeps (stops.h).
+struct ThreadDebugging {
+  uint64_t registers;  // the address of the program's gregset_t in its process
+  uint64_t own_data;   // the register FS
+};
+
+// A saved thread that ends for the world stays alive for Linux, so that it can go back.
+enum class Parking : uint8_t {
+  kNone,
+  kParked,
+  kUnreaped,  // it is parked, and the parent has not asked for the status of its process yet
+};
+
+// snapshot/snapshot.h
+struct ThreadSnapshot {
+  bool sleeps;  // it does not use its stack
+  bool saved;   // it was there at the snapshot
+  Parking parking;
+  int status;  // of a parked process, as from wait(2)
+
+  [[nodiscard]] bool is_parked() const { return parking != Parking::kNone; }
+};
+
+struct Thread : ThreadScheduling,
+                ThreadWait,
+                ThreadIdentity,
+                ThreadInheritance,
+                ThreadDebugging,
+                ThreadSnapshot {};
+
+}  // namespace kernel
+}  // namespace cmapsim
