@@ -17,6 +17,7 @@
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/signals.h"
 #include "sim/kernel/syscall.h"
+#include "sim/kernel/timer_times.h"
 #include "sim/kernel/work.h"
 
 namespace cmapsim {
@@ -50,17 +51,6 @@ Nanos StartOf(int clock) {
   // The world's own processes take this clock for TheClock().now.
   if (!IsRealTime(clock)) return IsOwn(Me()) ? 0 : UptimeOf(Me().node) - TheClock().now;
   return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
-}
-
-// Returns how often it has been due again since.
-Nanos GoOn(Timer& timer) {
-  if (timer.interval == 0) {
-    FreeTimer(timer);
-    return 0;
-  }
-  const Nanos missed = (TheClock().now - timer.due) / timer.interval;
-  timer.due += (missed + 1) * timer.interval;
-  return missed;
 }
 
 // Whether a process has not yet taken a signal.
@@ -180,13 +170,7 @@ Nanos AtTime(int clock, const timespec& time) {
   return NanosOf(time) - StartOf(clock);
 }
 
-Nanos NextTimer() {
-  Nanos next = kNever;
-  for (const Timer& timer : UsedTimers()) {
-    if (timer.pid != 0) next = std::min(next, timer.due);
-  }
-  return next;
-}
+Nanos NextTimer() { return FirstDueOf(UsedTimers()); }
 
 void FireTimers() {
   for (Timer& timer : UsedTimers()) {
@@ -202,8 +186,7 @@ void FireTimers() {
     const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
     timer.rang = true;
     if (!pending && timer.signal > 0) Send(timer);
-    const Nanos overruns = (pending ? Nanos{timer.overruns} + 1 : 0) + GoOn(timer);
-    timer.overruns = static_cast<int>(std::min<Nanos>(overruns, INT32_MAX));
+    timer.interval == 0 ? FreeTimer(timer) : BeginNextPeriod(timer, TheClock().now, pending);
   }
 }
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <span>
 #include <utility>
 
 #include "sim/kernel/clock.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/network/arrivals.h"
 #include "sim/kernel/network/bytes.h"
 #include "sim/kernel/network/options.h"
 #include "sim/kernel/shared/link_faults.h"
@@ -33,22 +33,13 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-std::span<Datagram> UnderWay() {
-  return std::span(TheNetwork().datagrams).first(static_cast<size_t>(TheNetwork().under_way));
-}
-
-bool ArrivesLater(const Datagram& one, const Datagram& other) {
-  return one.due != other.due ? one.due > other.due : one.order > other.order;
-}
+Arrivals UnderWay() { return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order}; }
 
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
-  if (TheNetwork().under_way == kMostDatagrams) return;  // lost, as on a network that is full
-  datagram.order = ++TheNetwork().order;
+  if (UnderWay().is_full()) return;  // lost, as on a network that is full
   datagram.bytes = std::exchange(bytes, {});
-  ++TheNetwork().under_way;
-  UnderWay().back() = datagram;
-  std::ranges::push_heap(UnderWay(), &ArrivesLater);
+  UnderWay().Add(datagram);
 }
 
 }  // namespace
@@ -121,24 +112,12 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 
-Nanos NextArrival() { return UnderWay().empty() ? kNever : UnderWay().front().due; }
+Nanos NextArrival() { return UnderWay().next_due(); }
 
-Datagram TakeArrival() {
-  std::ranges::pop_heap(UnderWay(), &ArrivesLater);
-  return TheNetwork().datagrams[static_cast<size_t>(--TheNetwork().under_way)];
-}
+Datagram TakeArrival() { return UnderWay().Take(); }
 
 void LoseDatagramsTo(int node) {
-  size_t kept = 0;
-  for (Datagram& datagram : UnderWay()) {
-    if (datagram.node == node) {
-      Clear(datagram.bytes);
-    } else {
-      TheNetwork().datagrams[kept++] = datagram;
-    }
-  }
-  TheNetwork().under_way = static_cast<int>(kept);
-  std::ranges::make_heap(UnderWay(), &ArrivesLater);
+  UnderWay().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
 }
 
 }  // namespace kernel

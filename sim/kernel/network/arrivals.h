@@ -1,0 +1,59 @@
+// The datagrams that are under way, in the order in which they arrive. It makes no system call, so
+// tests need no process.
+//
+//   Arrivals arrivals(TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order);
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <span>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// A heap in memory that belongs to the caller. Of datagrams that are due at the same instant, the
+// one that was sent first arrives first.
+class Arrivals {
+ public:
+  Arrivals(std::span<Datagram> room, int& count, uint64_t& sent)
+      : room_(room), count_(count), sent_(sent) {}
+
+  [[nodiscard]] bool is_full() const { return all().size() == room_.size(); }
+  // kNever: nothing is under way.
+  [[nodiscard]] Nanos next_due() const { return count_ == 0 ? kNever : room_.front().due; }
+
+  void Add(Datagram datagram) {
+    datagram.order = ++sent_;
+    ++count_;
+    all().back() = datagram;
+    std::ranges::push_heap(all(), &ArrivesLater);
+  }
+  [[nodiscard]] Datagram Take() {
+    std::ranges::pop_heap(all(), &ArrivesLater);
+    return room_[static_cast<size_t>(--count_)];
+  }
+  // Removes those for the node, and calls `lose` with each.
+  void RemoveTo(int node, const auto& lose) {
+    size_t kept = 0;
+    for (Datagram& datagram : all()) {
+      datagram.node == node ? lose(datagram) : void(room_[kept++] = datagram);
+    }
+    count_ = static_cast<int>(kept);
+    std::ranges::make_heap(all(), &ArrivesLater);
+  }
+
+ private:
+  static bool ArrivesLater(const Datagram& one, const Datagram& other) {
+    return one.due != other.due ? one.due > other.due : one.order > other.order;
+  }
+  [[nodiscard]] std::span<Datagram> all() const { return room_.first(static_cast<size_t>(count_)); }
+
+  std::span<Datagram> room_;
+  int& count_;
+  uint64_t& sent_;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim
