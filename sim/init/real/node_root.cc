@@ -67,6 +67,17 @@ void Mirror(const fs::path& directory, bool copies = false) {
   }
 }
 
+// Whether it is on the tmpfs of this node, or on the one that the nodes share. It does not ask for
+// the permission to write, so that it holds even if a mount of the machine were writable.
+bool IsOnOwnTmpfs(const fs::path& path) {
+  const auto device_of = [](const char* name) {
+    struct stat status = {};
+    return stat(name, &status) == 0 ? status.st_dev : 0;
+  };
+  const dev_t device = device_of(path.c_str());
+  return device == device_of("/") || device == device_of(kSharedRoot);
+}
+
 // No other device exists on a node, and so no watchdog and no disk.
 bool MakeDevices() {
   if (mkdir("/dev", 0755) != 0) return false;
@@ -141,7 +152,7 @@ void MakeOwnDirectories(const fs::path& directory) {
   fs::path path = "/";
   for (const fs::path& name : fs::weakly_canonical(directory, error).relative_path()) {
     path /= name;
-    if (mkdir(path.c_str(), 0755) == 0 || access(path.c_str(), W_OK) == 0) continue;
+    if (mkdir(path.c_str(), 0755) == 0 || IsOnOwnTmpfs(path)) continue;
     if (umount2(path.c_str(), MNT_DETACH) == 0) Mirror(path);
   }
 }
