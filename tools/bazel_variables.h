@@ -2,7 +2,7 @@
 //
 //   auto bazel = ReadBazelTest(&std::getenv);         // the error names a malformed variable
 //   options.seed = bazel->seed.value_or(1);           // --runs_per_test: each run has its own
-//   options.directory = FindingsDirectory(&std::getenv);    // for a command, which may run in a test
+//   options.directory = FindingsDirectory(&std::getenv);    // a command may run in a test
 //
 // No other code of cmapsim reads these variables, except tests. If the program is run by hand, all
 // are absent. tools/bazel_check.h says how a check uses them.

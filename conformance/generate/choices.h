@@ -1,7 +1,7 @@
 // The numbers that decide a case. A property generates them one by one while it writes its plan.
 //
 //   Choices generated(rc::Random(seed), size);
-//   generated.Repeat(1, 20, [&] { Use(generated.Below(5), "x"); });   // 1 to 20 times, a number below 5
+//   generated.Repeat(1, 20, [&] { Use(generated.Below(5), "x"); });   // 1 to 20 numbers below 5
 //   for (const Numbers& smaller : generated.Shrinks()) {
 //     Choices again(smaller, size);                            // the same code reads these now
 //   }

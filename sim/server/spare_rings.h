@@ -2,7 +2,7 @@
 // that is before the snapshot, so its runs share these files and mappings.
 //
 //   SpareRings spare("/sys/cmapsim/rings", "cmap");
-//   if (const RingFiles* const files = spare.Lend(options)) ...   // they are in options.directory now
+//   if (const RingFiles* const files = spare.Lend(options)) ...   // now in options.directory
 //   if (!spare.TakeBack(options.directory)) ...                      // it is another directory
 #pragma once
 

@@ -4,7 +4,7 @@
 //   const auto outcome = programs->front()->Run(plan);
 //
 // | snapshot        | its runs                                                               |
-// | at a function   | have the plan that comes most often, with faults that are injected later     |
+// | at a function   | have the plan that comes most often, with later faults             |
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //

@@ -3,7 +3,7 @@
 //
 //   FurtherTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
-//   for (const auto& [run, trial] : further.Take()) ...  // the disturbance, and a change long after
+//   for (const auto& [run, trial] : further.Take()) ...  // with a change long after
 //
 // Such a trial is judged by four runs: with and without the change, after the disturbance and
 // without disturbance.

@@ -2,7 +2,7 @@
 //
 //   const DisturbanceMeaning meaning = MeaningOf(trial);
 //   if (meaning.service_gone) ...                // the program cannot react to a change any more
-//   DisturbanceEnd(baseline, trial, run);            // after this time there is no more disturbance
+//   DisturbanceEnd(baseline, trial, run);            // when the disturbance is over
 #pragma once
 
 #include "conformance/programs/runs/baseline.h"

@@ -4,7 +4,7 @@
 //   WriteRunSummary(host);
 //
 //   0 | counts malloc=12 poll=3 recv=2         every interposed call of client code, by name
-//   0 | reached service.reply.delay=4  where faults of the service could be injected, if there are any
+//   0 | reached service.reply.delay=4  the service's fault points, if it has faults
 //   0 | struck-at malloc=7 poll=1              both of these when a fault was injected last
 //   0 | left fds=0 maps=0 files=0 heap_blocks=0 connections=0
 //

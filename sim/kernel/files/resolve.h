@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 struct FileEntry {
-  enum Place : uint8_t {
+  enum Origin : uint8_t {
     kAbsent,
     kMachine,
     kWorld,    // in an own directory or a layer
@@ -24,7 +24,7 @@ struct FileEntry {
 
   Path path;                     // as programs see it, without symbolic links; the root is empty
   const Mount* mount = nullptr;  // null: the name is no path, and Linux says why
-  Place place = kAbsent;
+  Origin place = kAbsent;
   const char* name = nullptr;  // for Linux: the given one if that means the same, or else `room`
   Path room;
   bool ends_with_dot = false;

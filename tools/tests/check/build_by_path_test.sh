@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests checks of a build of corosync that is not installed: libraries in a directory of their own,
-# with their own libqb, and a daemon. cmapsim must use the directory's files, and must interpose their
-# calls too.
+# with their own libqb, and a daemon. cmapsim must use the directory's files, and must interpose
+# their calls too.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests directories in the virtual /dev/shm: a program that uses them in every way gets the same results
-# as from the kernel.
+# Tests directories in the virtual /dev/shm: a program that uses them in every way gets the same
+# results as from the kernel.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

@@ -85,8 +85,8 @@ prints 'timerfd_settime(timer, 0, &ticking, nullptr): ECANCELED'
 for injected in host.epoll_wait.errno host.eventfd.errno host.timerfd_settime.errno; do
   grep -q " \* . $injected " "$work/trace" || fail "$last" "$injected was not injected"
 done
-# Each call of the program fails once. The fault must be injected, the run must have an ending, and two
-# runs must be the same.
+# Each call of the program fails once. The fault must be injected, the run must have an ending, and
+# two runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')
 (($(wc -w <<<"$calls") >= 39)) || fail "$waiting" "makes too few calls:" "$calls"
 for call in $calls; do
