@@ -88,32 +88,31 @@ class LinkJudge : public EventJudge {
   }
 
   void JudgeTraffic(TimeAndNode at, const LinkedNode& node, int peer) {
-    std::map<int, int64_t> sent;  // on each connected link
+    std::map<int, int64_t> uses;  // of each connected link
     int64_t total = 0;
     for (const ev::Link& link : node.links) {
       if (Has(link.changed, peer)) return;
       if (Has(link.connected, peer))
-        total += sent[link.number] = link.sent.at(static_cast<size_t>(peer));
+        total += uses[link.number] = link.uses.at(static_cast<size_t>(peer));
     }
-    // The counters of the links are read one after the other, while packets are sent.
-    if (total == 0 || (node.mode != "passive" && total < 3 * std::ssize(sent))) return;
+    // The links are read one after the other, so the first and the last use may lack their partners.
+    if (total == 0 || (node.mode != "passive" && total < std::ssize(uses) + 2)) return;
     has_traffic_ = true;
     const auto priority = [&](const auto& link) {
       const std::string key = fmt::format("totem.interface.{}.knet_link_priority", link.first);
       // corosync takes 0 for the default.
       return std::max(ParseNumber<int>(SettingIn(node.file, key, "")).value_or(0), 1);
     };
-    const int best = std::ranges::max_element(sent, {}, priority)->first;
-    for (const auto& [number, packets] : sent) {
+    const int best = std::ranges::max_element(uses, {}, priority)->first;
+    for (const auto& [number, count] : uses) {
       const bool is_chosen = node.mode != "passive" || number == best;
-      if (is_chosen == (packets > 0)) continue;
-      verdicts_.Find(
-          at, "links.traffic/" + node.mode,
-          fmt::format(
-              "sends {} of {} packets to {} on link {}, but link_mode {} chooses {}", packets,
-              total, plan_.NameOf(peer), number, node.mode,
-              node.mode == "passive" ? fmt::format("link {}", best) : "each connected link"),
-          Only(peer));
+      if (is_chosen == (count > 0)) continue;
+      verdicts_.Find(at, "links.traffic/" + node.mode,
+                     fmt::format("sends {} data to {} on link {}, but link_mode {} chooses {}",
+                                 is_chosen ? "no" : "its", plan_.NameOf(peer), number, node.mode,
+                                 node.mode == "passive" ? fmt::format("link {}", best)
+                                                        : "each connected link"),
+                     Only(peer));
     }
   }
 

@@ -60,9 +60,10 @@ EVENT(Cmap, "cmap", NUMBER(NodeSet, members))
 EVENT(Answers, "answers", NUMBER(int, quorate) NUMBER(bool, has_quorate_flag) NUMBER(NodeSet, voters)
       NUMBER(int64_t, votes) NUMBER(int64_t, expected_votes))
 // A link of knet during a look: the nodes that it connects, those to which it has gone up or down
-// meanwhile, and the data packets sent to each. Then what corosync_cfg_ring_status_get says of it.
+// meanwhile, and for each node in how many intervals it has carried data there. Then what
+// corosync_cfg_ring_status_get says of it.
 EVENT(Link, "link", NUMBER(int, number) NUMBER(NodeSet, connected) NUMBER(NodeSet, changed)
-      NUMBERS(sent) NAME(states, "\t") NAME(name, ""))
+      NUMBERS(uses) NAME(states, "\t") NAME(name, ""))
 
 // Of the processes of `join` and `leave`. Each records a call before it, and again with its result.
 #define IN_GROUP NUMBER(int64_t, process) NAME(group, "")

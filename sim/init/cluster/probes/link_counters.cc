@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "sim/init/corosync_library.h"
 #include "sim/kernel/shared/memory.h"
@@ -21,7 +22,7 @@ constexpr Nanos kBetweenMessages = 5 * kMillisecond;
 struct Counters {
   uint64_t connected = 0;
   uint64_t changes = 0;  // how often the link has gone up or down
-  uint64_t sent = 0;
+  uint64_t packets = 0;
 };
 using AllCounters = std::map<int, std::map<int, Counters>>;  // by link and peer
 
@@ -38,22 +39,23 @@ class Statistics {
     AllCounters all;
     for (int peer = 0; peer < TheNodes().count; ++peer) {
       for (int link = 0; link < kMostLinks && peer != node_; ++link) {
-        const std::string prefix = "stats.knet.node" + std::to_string(MachineAt(peer).id) +
-                                   ".link" + std::to_string(link) + ".";
-        const auto connected = Get(prefix + "connected");
-        if (!connected) continue;
-        all[link][peer] = {
-            *connected,
-            Get(prefix + "up_count").value_or(0) + Get(prefix + "down_count").value_or(0),
-            Get(prefix + "tx_data_packets").value_or(0)};
+        if (const auto connected = Get(link, peer, "connected")) {
+          all[link][peer] = {*connected, Get(link, peer, "up_count").value_or(0) +
+                                             Get(link, peer, "down_count").value_or(0)};
+        }
       }
     }
     return all;
   }
+  [[nodiscard]] uint64_t PacketsTo(int link, int peer) const {
+    return Get(link, peer, "tx_data_packets").value_or(0);
+  }
 
  private:
   // An unsigned number of any size.
-  [[nodiscard]] std::optional<uint64_t> Get(const std::string& key) const {
+  [[nodiscard]] std::optional<uint64_t> Get(int link, int peer, const char* name) const {
+    const std::string key = "stats.knet.node" + std::to_string(MachineAt(peer).id) + ".link" +
+                            std::to_string(link) + "." + name;
     uint64_t value = 0;
     size_t size = sizeof value;
     if (cmap_.Insist("cmap_get", handle_, key.c_str(), &value, &size, nullptr) != CS_OK) return {};
@@ -89,25 +91,30 @@ std::vector<ev::Link> WatchLinks(int node, const std::function<void()>& send) {
   const Statistics statistics(node);
   AllCounters first = statistics.Read();
   std::vector<ev::Link> links;
-  for (const auto& [number, peers] : first) links.push_back({.number = number});
+  for (const auto& [number, peers] : first)
+    links.push_back(
+        {.number = number, .uses = std::vector<int64_t>(static_cast<size_t>(TheNodes().count))});
   AddRingStatus(links);
-  // Another thread of knet chooses the links, a moment after one has gone up or down.
-  Sleep(kBetweenMessages);
-  AllCounters before = statistics.Read();
-  for (size_t i = 0; i < 3 * links.size(); ++i) {
-    send();
+  // One message may be many packets on one link, so this counts the intervals with packets. The
+  // first one does not count: knet chooses the links a moment after one has gone up or down.
+  for (size_t interval = 0; interval <= 3 * links.size(); ++interval) {
+    if (interval > 0) send();
     Sleep(kBetweenMessages);
+    for (ev::Link& link : links) {
+      for (auto& [peer, counters] : first[link.number]) {
+        const uint64_t before =
+            std::exchange(counters.packets, statistics.PacketsTo(link.number, peer));
+        if (interval > 0 && counters.packets > before) ++link.uses[static_cast<size_t>(peer)];
+      }
+    }
   }
-  AllCounters after = statistics.Read();
+  AllCounters last = statistics.Read();
   for (ev::Link& link : links) {
-    link.sent.resize(static_cast<size_t>(TheNodes().count));
     for (const auto& [peer, begin] : first[link.number]) {
-      const Counters end = after[link.number][peer];
-      const auto sent = static_cast<int64_t>(end.sent - before[link.number][peer].sent);
+      const Counters end = last[link.number][peer];
       if (end.connected != 0) link.connected |= Only(peer);
-      if (end.connected != begin.connected || end.changes != begin.changes || sent < 0)
+      if (end.connected != begin.connected || end.changes != begin.changes)
         link.changed |= Only(peer);
-      link.sent[static_cast<size_t>(peer)] = sent;
     }
   }
   return links;
