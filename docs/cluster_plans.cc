@@ -123,12 +123,12 @@ A plan begins with `cmapsim: 1`, and has a [schema](../schemas/cluster.schema.js
 | field | meaning |
 |---|---|
 {}
-The guides explain [settings](../guides/cluster.md#settings), [files](../guides/cluster.md#files), [resources](../guides/pacemaker.md#a-plan) and [sbd](../guides/pacemaker.md#sbd).
+Other pages explain [settings](clusters.md#settings), [files](../guides/cluster.md#files), [resources](../guides/pacemaker.md#a-plan) and [sbd](pacemaker.md#sbd).
 A `corosync.conf` has at most 1 MiB, and at most 16 levels of sections.
 
 ## Steps
 
-Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](../guides/cluster.md#when-a-step-runs).
+Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](clusters.md#when-a-step-runs).
 
 | step | meaning |
 |---|---|
@@ -137,11 +137,11 @@ NODES is a name, a list of names, or `all`; `on` is all by default.
 `and` selects the links between the two sets of nodes, `from` only the direction from the second set to the first, and `ring` a single ring.
 NAME is a resource, a fence device, or the path of a disk, and its fault survives a reboot.
 OPERATION is one of its agent's, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
-[CALLS](../guides/cluster.md#calls) and [SECTIONS](../guides/cluster.md#settings) have several forms.
+[CALLS](clusters.md#calls) and [SECTIONS](clusters.md#settings) have several forms.
 
 ## Clauses
 
-"In the end" means after the cluster has had [time to recover](../guides/cluster.md#what-is-judged).
+"In the end" means after the cluster has had [time to recover](clusters.md#what-is-judged).
 
 | clause | judged | promise |
 |---|---|---|
