@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr size_t kKeysMost = 2;
+constexpr size_t kChangedKeysMost = 2;
 constexpr size_t kTrialsMost = 64;
 constexpr size_t kResults = 8;  // after the disturbance: they tell how the program went on
 
@@ -96,7 +96,7 @@ FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
   if (baseline.signal_ns < 0 || baseline.waits) return;
   const auto values = LastValues(baseline.plan);
   for (const Response& response : baseline.responses) {
-    if (values.count(response.key) == 0 || keys_.size() == kKeysMost) continue;
+    if (values.count(response.key) == 0 || keys_.size() == kChangedKeysMost) continue;
     AddIfNew(response.key, keys_);
   }
 }
@@ -128,7 +128,7 @@ std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
       Trial trial = survived.second;
       const std::vector<Step> steps = FurtherSteps(baseline_, keys_[i]);
       trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
-      const auto order = static_cast<int64_t>(survived.first * kKeysMost + i);
+      const auto order = static_cast<int64_t>(survived.first * kChangedKeysMost + i);
       all.emplace_back(
           FurtherRun{way + " " + keys_[i], order, DisturbanceText(trial), trial.faults.empty()},
           trial);
