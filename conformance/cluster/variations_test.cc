@@ -63,6 +63,8 @@ steps:
   - {add: "null"}
   - {call: ["cpg_join g -> CS_OK", sleep 1s], on: b}
   - {rejoin: b, by: cpg_leave}
+  - {leave: "g:1", process: 8, by: cpg_finalize}
+  - {reload: {totem.token: ~}}
   - {run: "~", prints: "null", status: 3}
 until: 9s)");
   EXPECT_EQ(odd.loss, 2500);
@@ -165,6 +167,9 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{call: cpg_join}]", "expected cpg_join GROUP"},
       {"steps: [{call: votequorum_getinfo beta}]", R"("beta" is no NODEID; expected a number)"},
       {"steps: [{call: cpg_finalize ->}]", "nothing follows ->"},
+      {"steps: [{join: cmapsim}]", "3:16: expected another group than that of `talk`"},
+      {"steps:\n- reload:\n    totem.token:", R"(a value for "token", or null to remove it)"},
+      {"corosync: {totem.token: null}", R"(a value for "token")"},
       {"loss: 0.5", "a share from 0% to 100%"},
       {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
@@ -194,14 +199,17 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
     EXPECT_TRUE(rules.must_merge);
     const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
     const std::string text = FormatClusterPlan(plan);
-    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists) << text;
+    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists ||
+                text.find("expected_votes") != text.npos)
+        << text;
     settings += text;
     for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
     ordered += plan.ordered ? 1 : 0;
   }
   for (const char* const setting :
        {"crypto_cipher: aes256", "quorum_votes: 3", "model: cmapsim", "by: cpg_leave",
-        "corosync_cfg_kill_node", "votequorum_setvotes"}) {
+        "corosync_cfg_kill_node", "votequorum_setvotes", "token: null", "by: cpg_finalize",
+        "process: 2", "link_mode: rr", "knet_link_priority: 10"}) {
     EXPECT_NE(settings.find(setting), std::string::npos) << setting;
   }
   EXPECT_GT(ordered, 300);

@@ -20,7 +20,7 @@ inline namespace cluster {
 // Nodes are the letters from "a" on, and times are seconds.
 class MadeUpCluster {
  public:
-  // `settings`: as in the map of a plan's `corosync`. `more`: other fields of the plan.
+  // `settings`: as in the map of a plan's `corosync`. `more`: other fields of the plan, `talk` first.
   MadeUpCluster(int nodes, const std::string& settings, const std::string& more = "") {
     std::string names;
     for (int i = 0; i < nodes; ++i) {
@@ -28,7 +28,8 @@ class MadeUpCluster {
       names.append(i == 0 ? "" : ", ").push_back(all_.back());
       file_ += "node {\nnodeid: " + std::to_string(i + 1) + "\n}\n";
     }
-    plan_ = "cmapsim: 1\ntalk: none\nnodes: [" + names + "]\n" + more +
+    plan_ = "cmapsim: 1\nnodes: [" + names + "]\n" +
+            (more.starts_with("talk:") ? "" : "talk: none\n") + more +
             (settings.empty() ? "" : "\ncorosync: {" + settings + "}") + "\nsteps:\n";
     Reach(0, all_).Event(0, all_, ev::Start()).Ring(0, all_, true);
     Event(0, "a", ev::Coordinator{true}).OfAll(0, ev::Formed());

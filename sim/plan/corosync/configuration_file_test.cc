@@ -41,6 +41,21 @@ TEST(ConfigurationFile, KeepsThePlacesOfNodesWhileItIsEdited) {
   EXPECT_EQ(nodes[1].settings, (Settings{{"name", "c"}}));
 }
 
+TEST(WithSections, RemovesEachLineOfASettingAndKeepsTheOthersInPlace) {
+  const std::string link = "totem {\ninterface {\nlinknumber: 1\nttl: ";
+  const std::string file =
+      WithSections("# a\ntotem {\ntoken: 1\njoin: 2\ninterface {\nlinknumber: 0\nttl: 3\n}\n}\n",
+                   "totem {\ntoken: 4\n}\n" + link + "5\n}\n}\n");
+  const std::string fewer = WithSections(file, "totem {\ntoken: null\n}\n" + link + "null\n}\n}\n");
+  EXPECT_EQ(ConfigurationFile(file).Keys().at("totem.token"), "4");
+  EXPECT_EQ(ConfigurationFile(fewer).Keys(),
+            (std::map<std::string, std::string>{{"totem.join", "2"},
+                                                {"totem.interface.0.linknumber", "0"},
+                                                {"totem.interface.0.ttl", "3"},
+                                                {"totem.interface.1.linknumber", "1"}}));
+  EXPECT_TRUE(fewer.starts_with("# a\ntotem {\n\njoin: 2\n"));
+}
+
 TEST(ConfigurationFile, KeepsLineNumbers) {
   const ConfigurationFile file(kFile);
   EXPECT_EQ(file.settings().at(2).key, "totem.interface.mcastport");

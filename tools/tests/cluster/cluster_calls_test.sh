@@ -24,6 +24,21 @@ $quick
 steps: [{after: 1s, rejoin: b, by: cpg_leave}]" -v
 in_order 'rejoin: b, by: cpg_leave' 'a group: a/' 'b group: a/'
 
+# A process leaves one of its groups, and stays in the other.
+cluster 0 "nodes: [a, b]
+$quick
+steps: [{join: app}, {join: db}, {after: 1s, leave: app, on: a, by: cpg_finalize}]" -v
+in_order 'leave: app' 'b group app, for '
+[[ $(grep -c '^1\.[0-9]* . group ' <<<"$out") == 1 ]] || fail "$last" 'expected one change' "$out"
+
+# A reload removes a priority, and the data goes back to the first link.
+cluster 0 'nodes: 2
+rings: 2
+corosync: {totem.token: 1000, totem.interface.1.knet_link_priority: 5}
+steps: [{after: 1s, reload: {totem.interface.1.knet_link_priority: null}}]' --clause='links.*' --trace="$work/links"
+says 'links.traffic, links.status: held'
+grep -q ' 0 link 1 2 0 0 0 :' "$work/links" || fail "$last" 'expected no data on link 1' "$(grep ' link ' "$work/links")"
+
 pair 0 'steps: [{call: sleep 9s; corosync_cfg_kill_node 2}]'
 says_last 'a part of "sleep 9s" is not judged'
 pair 2 'steps: [{reload: {totem.cluster_name: other}}]' --clause=reload.keys

@@ -1,0 +1,74 @@
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// A link of the node a that connects it to b.
+ev::Link LinkToB(int number, int64_t uses) {
+  return {number, Only(1), 0, {0, uses}, "n3", std::to_string(number) + " 10.0.0.1"};
+}
+
+std::string Judged(MadeUpCluster cluster, const ev::Link& first, const ev::Link& second) {
+  return cluster.OfAll(9, ev::Look())
+      .Event(9, "a", first)
+      .Event(9, "a", second)
+      .OfAll(10, ev::Calm())
+      .Ids("links.");
+}
+std::string Judged(const std::string& settings, int64_t on_first, int64_t on_second) {
+  return Judged(MadeUpCluster(2, settings), LinkToB(0, on_first), LinkToB(1, on_second));
+}
+
+constexpr char kSecondIsBetter[] = "totem.interface.1.knet_link_priority: 5";
+
+TEST(LinkJudge, PassiveModeTakesTheHighestPriorityAndThenTheLowestNumber) {
+  EXPECT_EQ(Judged("", 6, 0), "");
+  EXPECT_EQ(Judged("", 0, 6), "links.traffic/passive");
+  EXPECT_EQ(Judged(kSecondIsBetter, 0, 6), "");
+  EXPECT_EQ(Judged(kSecondIsBetter, 6, 0), "links.traffic/passive");
+  EXPECT_EQ(Judged(kSecondIsBetter, 1, 6), "links.traffic/passive");
+}
+
+TEST(LinkJudge, OtherModesTakeEachLinkOnceEnoughIsSent) {
+  EXPECT_EQ(Judged("totem.link_mode: active", 6, 6), "");
+  EXPECT_EQ(Judged("totem.link_mode: active", 6, 0), "links.traffic/active");
+  EXPECT_EQ(Judged("totem.link_mode: rr", 0, 4), "links.traffic/rr");
+  EXPECT_EQ(Judged("totem.link_mode: rr", 0, 3), "");
+}
+
+TEST(LinkJudge, LeavesOutALinkThatIsDownOrHasChanged) {
+  ev::Link down = LinkToB(1, 0);
+  down.connected = 0;
+  down.states = "n1";
+  EXPECT_EQ(Judged(MadeUpCluster(2, kSecondIsBetter), LinkToB(0, 6), down), "");
+  ev::Link changed = LinkToB(1, 0);
+  changed.changed = Only(1);
+  EXPECT_EQ(Judged(MadeUpCluster(2, kSecondIsBetter), LinkToB(0, 6), changed), "");
+}
+
+TEST(LinkJudge, FollowsAReloadOnceTheDaemonHasReadIt) {
+  MadeUpCluster cluster(2, kSecondIsBetter);
+  cluster.Step(1, "reload: {totem.interface.1.knet_link_priority: null}");
+  EXPECT_EQ(Judged(cluster, LinkToB(0, 0), LinkToB(1, 6)), "");
+  cluster.Event(2, "a", ev::Says{LogMeaning::kReloads});
+  EXPECT_EQ(Judged(cluster, LinkToB(0, 0), LinkToB(1, 6)), "links.traffic/passive");
+}
+
+TEST(LinkJudge, WantsTheStatusToAgreeWithTheStatistics) {
+  for (const auto& [states, name] :
+       {std::pair("n1", "1 10.0.1.1"), {"d3", "1 10.0.1.1"}, {"n3", "0 10.0.1.1"}}) {
+    ev::Link link = LinkToB(1, 0);
+    link.states = states;
+    link.name = name;
+    EXPECT_EQ(Judged(MadeUpCluster(2, ""), LinkToB(0, 6), link), "links.status") << states << name;
+  }
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim
