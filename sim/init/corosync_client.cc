@@ -83,7 +83,7 @@ void CorosyncClient::Disconnect() {
   connected_ = false;
 }
 
-// A daemon that synchronises says CS_ERR_TRY_AGAIN.
+// Retries while a synchronising daemon says CS_ERR_TRY_AGAIN, and reopens a stale connection.
 template <typename Operation>
 cs_error_t CorosyncClient::Request(Operation operation) {
   constexpr int kTries = 1000;

@@ -1,4 +1,4 @@
-// A client of the world's corosync, by the libraries that belong to it.
+// A client of the world's corosync, through the libraries of the daemon's own build.
 //
 //   CorosyncClient client;
 //   if (auto loaded = client.Load(); !loaded) ...          // what is missing
@@ -24,7 +24,7 @@ class CorosyncClient {
   [[nodiscard]] tl::expected<void, std::string> Load();
   // Whether the daemon takes clients and has quorum.
   [[nodiscard]] bool IsQuorate();
-  // Nothing: the daemon has not listed them all.
+  // The keys with this prefix, or nothing if the iteration fails.
   [[nodiscard]] std::optional<std::vector<std::string>> Keys(const std::string& prefix);
   // The ids of the nodes that `runtime.members` calls joined.
   [[nodiscard]] std::vector<uint32_t> Members();
@@ -34,13 +34,13 @@ class CorosyncClient {
   }
   [[nodiscard]] std::string CarryOut(Op op, const std::optional<std::string>& name,
                                      const std::optional<Value>& value = {});
-  // The result, and after CS_OK the value as a plan has it.
+  // The name of the result, and after CS_OK the value in the syntax of a plan.
   [[nodiscard]] std::string Get(const std::string& key);
   // Asks the daemons of all nodes to read corosync.conf again.
   [[nodiscard]] static cs_error_t Reload();
   // Waits for some seconds until a daemon that has just been started takes clients.
   void AwaitDaemon();
-  // Uses another daemon from now on.
+  // The next request connects again, to the daemon of the node that the caller is on then.
   void Disconnect();
 
  private:
@@ -57,7 +57,7 @@ class CorosyncClient {
   decltype(&cmap_iter_init) iter_init_ = nullptr;
   decltype(&cmap_iter_next) iter_next_ = nullptr;
   decltype(&cmap_iter_finalize) iter_finalize_ = nullptr;
-  // corosync/quorum.h is in a package of its own.
+  // Declared by hand, because corosync/quorum.h needs a further package.
   cs_error_t (*quorum_initialize_)(uint64_t*, void*, uint32_t*) = nullptr;
   cs_error_t (*quorum_getquorate_)(uint64_t, int*) = nullptr;
   cs_error_t (*quorum_finalize_)(uint64_t) = nullptr;

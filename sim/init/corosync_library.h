@@ -1,4 +1,4 @@
-// A library of the daemon's own version, whose functions have C's types.
+// Calls a library of the daemon's own version by name. Arguments must have the exact C types.
 //
 //   const CorosyncLibrary quorum("libquorum.so.5");
 //   quorum.Call("quorum_finalize", handle);
@@ -18,7 +18,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// Between two tries of what the daemon does not take at present.
+// The pause before a call that the daemon has refused for now is tried again.
 inline constexpr Nanos kReconnect = 20 * kMillisecond;
 
 class CorosyncLibrary {
@@ -34,7 +34,7 @@ class CorosyncLibrary {
     const auto function = reinterpret_cast<cs_error_t (*)(Arguments...)>(Find(name));
     return function == nullptr ? CS_ERR_LIBRARY : function(arguments...);
   }
-  // A daemon that synchronises says CS_ERR_TRY_AGAIN.
+  // Like Call, but retries while the daemon says CS_ERR_TRY_AGAIN, as it does when it synchronises.
   template <typename... Arguments>
   cs_error_t Insist(const char* name, Arguments... arguments) const {
     cs_error_t result = CS_OK;
@@ -43,7 +43,7 @@ class CorosyncLibrary {
   }
 
  private:
-  // Names are literals, so their addresses tell them apart.
+  // The cache compares addresses, so a name must stay unchanged for as long as it is cached.
   void* Find(const char* name) const {
     for (const auto& [known, function] : functions_) {
       if (known == name) return function;

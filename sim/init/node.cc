@@ -31,12 +31,12 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
       "LD_LIBRARY_PATH=" + start.libraries};
   if (!start.shim.empty()) {
-    // A build with AddressSanitizer wants its library to be the first.
+    // ASan aborts unless its library is loaded first, so that check is off for the preloaded shim.
     variables.insert(variables.end(), {"LD_PRELOAD=" + start.shim, std::string(kServesWorld) + "=1",
                                        "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"});
     return variables;
   }
-  // Every corosync leaks when it exits, so only the caller can ask for a report of that.
+  // Every corosync leaks at exit, so leak detection is off unless the user's options turn it on.
   const auto options = [](const std::string& name, const std::string& usual) {
     const char* const given = std::getenv(name.c_str());
     return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
@@ -55,7 +55,7 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  // Linux schedules each session as a group, and a switch between two groups is dearer.
+  // A cluster's daemons share a session: with autogroups, Linux switches slowly between sessions.
   TheNodes().count > 1 ? setpgid(0, 0) : setsid();
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   dup2(start.log, STDOUT_FILENO);
@@ -66,7 +66,7 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   _exit(127);
 }
 
-// Mounts in it stay, and are emptied by themselves.
+// Skips the mount points inside `mount`: the caller handles each mount separately.
 void EmptyMount(const Mount& mount) {
   namespace fs = std::filesystem;
   std::error_code error;

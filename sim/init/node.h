@@ -35,9 +35,9 @@ class OnNode {
 struct CorosyncStart {
   std::string daemon;
   std::string libraries;
-  int log;                // a descriptor for its standard output and error
-  std::string shim = {};  // the library that serves the world's program in it; empty: none
-  // For a build with --coverage (sim/init/coverage). Empty: it is none.
+  int log;                // a descriptor for the daemon's standard output and error
+  std::string shim = {};  // the library to preload for the world's program; empty: none
+  // Both are empty unless the daemon is built with --coverage (sim/init/coverage).
   std::string coverage_library = {};
   std::string coverage_directory = {};
 };
@@ -46,22 +46,22 @@ class Node {
  public:
   explicit Node(int index) : index_(index) {}
 
-  // Its uptime begins again, if it has lost its power.
+  // Switches on a node that is off, and restarts its uptime.
   void PowerOn();
-  // Returns 0 in a new process on this node, which is then powered on.
+  // Like fork(2), but the child runs on this node, which is powered on if necessary.
   [[nodiscard]] pid_t Fork();
   void StartCorosync(const CorosyncStart& start);
   // Ends all its processes at once, and removes what a machine has in memory only. It then answers
   // nothing, and its peers do not hear that its sockets close.
   void PowerOff(bool loses_unsynced = false);
-  // Its disk gets all that its files have.
+  // Writes the node's unsynced data to its disk, like sync(2).
   void WriteBack() const;
   // None of its threads runs before this instant.
   void FreezeUntil(Nanos instant) const;
 
   [[nodiscard]] std::string Configuration() const;
   void Configure(const std::string& text) const;
-  // With the directories that lead to it. Returns false, and errno says why.
+  // Writes a file and its parent directories. On failure, returns false with errno set.
   [[nodiscard]] bool Put(const PlannedFile& file) const;
   [[nodiscard]] bool HasFile(const std::string& path) const;
   [[nodiscard]] std::vector<NodeProcess> Processes() const { return Backend().Processes(index_); }
@@ -77,14 +77,14 @@ class Node {
 
   const int index_;
   bool has_power_ = true;
-  bool has_started_ = false;  // corosync, at any time
+  bool has_started_ = false;  // corosync has been started here before
   bool has_coverage_ = false;
   DaemonProcess corosync_;
 };
 
 // One for each machine of the world. None runs anything yet.
 [[nodiscard]] std::deque<Node> AllNodes();
-// Gives the status of a child, as from wait, to the node whose corosync it is. Null: it is another.
+// Gives a child's wait status to the node whose corosync it is. Returns that node, or null.
 Node* NodeOfCorosync(std::deque<Node>& nodes, pid_t child, int status);
 
 }  // namespace init

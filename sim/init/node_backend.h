@@ -20,7 +20,7 @@ inline namespace init {
 
 struct NodeProcess {
   pid_t pid;
-  PlannedCommand command;  // from which it descends
+  PlannedCommand command;  // the plan's command from which the process descends
   std::array<char, 16> program;
 };
 
@@ -31,7 +31,7 @@ class NodeBackend {
   NodeBackend(const NodeBackend&) = delete;
   NodeBackend& operator=(const NodeBackend&) = delete;
 
-  // For each process of cmapsim in the world.
+  // Any process of cmapsim in the world may call these.
   [[nodiscard]] virtual Nanos Now() const = 0;
   virtual void Record(std::string_view line) = 0;
   [[nodiscard]] virtual int OwnNode() const = 0;
@@ -42,17 +42,17 @@ class NodeBackend {
   // The number of the newest process.
   [[nodiscard]] virtual pid_t LastPid() const = 0;
 
-  // Only for the first process. From Enter on, names of files are that node's.
+  // Only the first process may call the rest. After Enter, file names are those of that node.
   virtual void Enter(int node) = 0;
   [[nodiscard]] virtual pid_t Fork(int node) = 0;
-  // Without those of cmapsim itself. A process with several threads may be listed for each.
+  // Omits cmapsim's own processes. A process with several threads may be listed once for each.
   [[nodiscard]] virtual std::vector<NodeProcess> Processes(int node) const = 0;
-  // A child records nothing after this.
+  // Kills a child, which records no event after this returns.
   virtual void Kill(pid_t process) = 0;
   virtual void KillAll(int node) = 0;
   // Whether a child may have ended since the last call.
   [[nodiscard]] virtual bool TakeNewsOfChildren() = 0;
-  // For how long the daemon has not waited, if its last `idle_calls` had no data.
+  // How long the daemon has run without waiting, if its last `idle_calls` calls moved no data.
   [[nodiscard]] virtual Nanos Spinning(int node, pid_t daemon, uint64_t idle_calls) = 0;
   // These two are about the node that was entered.
   virtual void MakeDirectories(const std::string& path) = 0;
@@ -63,19 +63,19 @@ class NodeBackend {
   // cmapsim's kernel reads Machine::frozen_until and Machine::down by itself. Real nodes follow
   // them at this call, which returns whether stopped processes have been continued.
   virtual bool FollowMachine(int /*node*/) { return false; }
-  // When that call is next needed.
+  // When FollowMachine must next be called, to end a freeze.
   [[nodiscard]] virtual Nanos next_due() const { return kNever; }
-  // Real processes run beside the first one. This stops them until FollowMachine or KillAll.
+  // Stops a real node until FollowMachine or KillAll. Simulated nodes never run beside the caller.
   virtual void Halt(int /*node*/) {}
   // At each tick, and when the first process ends.
   virtual void Tick() {}
 };
 
-// The simulated one, unless UseBackend has chosen another.
+// The simulated backend, unless UseBackend has chosen another.
 [[nodiscard]] NodeBackend& Backend();
 void UseBackend(NodeBackend& backend);
 
-// Since the world began.
+// The time since the world began.
 [[nodiscard]] inline Nanos WorldTime() { return Backend().Now(); }
 
 // Appends an event to the trace. From the first one that does not fit, none is written: a gap would

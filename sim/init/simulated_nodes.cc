@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// Reading the clock and recording take no system call, and so neither time nor the turn.
+// Now and Record make no system call, so they cost no virtual time and cause no thread switch.
 class SimulatedNodes final : public NodeBackend {
  public:
   [[nodiscard]] Nanos Now() const override { return TheClock().now; }
@@ -44,12 +44,12 @@ class SimulatedNodes final : public NodeBackend {
     return processes;
   }
   void Kill(pid_t process) override { kill(process, SIGKILL); }
-  // A process may start another one between two signals.
+  // Loops, because a process may fork between two kills.
   void KillAll(int node) override {
     for (auto left = ThreadsOn(node); !left.empty(); left = ThreadsOn(node))
       kill(left.front()->process, SIGKILL);
   }
-  // The scheduler counts ends among its signals.
+  // The scheduler's count of signals also grows when a process ends.
   [[nodiscard]] bool TakeNewsOfChildren() override {
     return std::exchange(signals_, TheScheduler().signals) != TheScheduler().signals;
   }

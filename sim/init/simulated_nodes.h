@@ -10,7 +10,7 @@ inline namespace init {
 
 [[nodiscard]] NodeBackend& SimulatedBackend();
 
-// Those of other processes than the caller's. The table is empty for a real node.
+// The node's threads, except those of the calling process. Empty for a real node.
 [[nodiscard]] std::vector<const Thread*> ThreadsOn(int node);
 // The daemon's thread that has not waited for the longest time, or null.
 [[nodiscard]] const Thread* SpinningThread(int node, pid_t daemon, uint64_t idle_calls);

@@ -1,4 +1,4 @@
-// Time for the first process and its helpers. They ask and wait as every program does.
+// Time for the first process and its helpers, by ordinary calls, which a world makes virtual.
 #pragma once
 
 #include "sim/core/real_machine.h"

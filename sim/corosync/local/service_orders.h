@@ -30,13 +30,14 @@ struct ServiceOrders {
   static constexpr size_t kFaultsMax = 256;
   static constexpr size_t kLinesMax = size_t{1} << 20;
 
-  // The shim sets no longer timer. So a delay ends in time although the machine was suspended.
+  // The shim splits a longer delay into timers of this length. A timer does not count time that is
+  // skipped as a suspend, so a single long one would fire late.
   static constexpr Nanos kLongestTimer = 250 * kMillisecond;
 
   // Written by the worker.
   std::atomic<uint32_t> round = 0;      // a new number for each case; 0: there are no orders
   std::atomic<int32_t> client_pid = 0;  // as the daemon sees it
-  uint32_t rounds = 0;                  // the rounds that were given so far
+  uint32_t rounds = 0;
   uint32_t fault_count = 0;
   uint64_t seed = 0;
   std::array<Fault, kFaultsMax> faults;
@@ -55,7 +56,7 @@ struct ServiceOrders {
   std::atomic<uint64_t> lines_size = 0;  // whole lines only
   std::array<char, kLinesMax> lines;
 
-  // The plan has no more than kFaultsMax faults.
+  // Starts a new round. `plan` must have at most kFaultsMax faults.
   void Give(const Plan& plan) {
     counts = {};
     signal = client_pid = 0;

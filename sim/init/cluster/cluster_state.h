@@ -1,5 +1,5 @@
 // What the first process of a cluster shares with the agents and with the readers of the system
-// logs. It stands behind the CorosyncState, and is all zeros at first.
+// logs. It follows the CorosyncState in the world's memory, and is all zeros at first.
 #pragma once
 
 #include <array>
@@ -12,7 +12,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// A fence device has taken it, and carries it out even if the node that has asked is gone by then.
+// A request that a fence device has accepted. It is carried out even if the asking node dies.
 struct PowerRequest {
   std::atomic<Nanos> due;  // 0: free; kNever: an agent fills it in
   int by;
@@ -21,16 +21,16 @@ struct PowerRequest {
 };
 
 struct NodeStatus {
-  Nanos boots_at;       // 0: it does not by itself
-  Nanos fed_at;         // when the client of its watchdog last did; 0: not since the boot
-  bool has_crashed;     // that has ended its last life
-  bool is_killed;       // and not started since, though a command may run there
-  bool lacks_storage;   // a fence device has taken it away
+  Nanos boots_at;       // when the node boots by itself; 0: no boot is due
+  Nanos fed_at;         // when its watchdog's client last fed it; 0: not since the boot
+  bool has_crashed;     // its last reset was a crash, so the fence method kdump sees a dump
+  bool is_killed;       // killed and not started since, though a command may have powered it on
+  bool lacks_storage;   // a fence device has cut it off from the shared storage
   bool is_coordinator;  // pacemaker's DC
   bool is_busy;         // its pacemaker runs, and has not joined or has something to do
 };
 
-// Of one SAP HANA system (agents/hana.h).
+// The roles of the nodes in one SAP HANA system (agents/hana.h).
 struct Replication {
   NodeSet primary;
   NodeSet outdated;
@@ -38,10 +38,10 @@ struct Replication {
 };
 
 struct ClusterState {
-  Nanos real_start;  // of a cluster in real time, by CLOCK_MONOTONIC
+  Nanos real_start;  // when a run in real time began, on CLOCK_MONOTONIC
   size_t steps_taken;
-  Nanos changed_at;       // the power of a node, or the state of its pacemaker
-  int failed_operations;  // that pacemaker has logged
+  Nanos changed_at;       // the last change of a node's power or of its pacemaker's state
+  int failed_operations;  // how many failures of operations pacemaker has logged
   std::atomic<int> open_requests;
   std::array<PowerRequest, 256> requests;
   std::array<NodeStatus, kMostNodes> nodes;

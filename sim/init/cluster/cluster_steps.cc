@@ -30,19 +30,20 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// Linux writes data to the disk when it is so old (dirty_expire_centisecs).
+// How often unsynced data reaches a node's disk, after Linux's dirty_expire_centisecs.
 constexpr Nanos kWriteBack = 30 * kSecond;
-// Datagrams of a node in one second. A busy cluster has a tenth of it.
+// More datagrams per node and second are a storm. A busy cluster sends a tenth as many.
 constexpr uint64_t kStorm = 20'000;
-// For so long nothing must happen to power and resources. It outlasts the `dampen` of attributes,
-// and in the end also the time that sbd and a quorum device take to notice a failure.
+// How long power and resources must stay unchanged to be at rest. Both outlast the `dampen` of
+// attributes; the second also the time that sbd and a quorum device take to notice a failure.
 constexpr Nanos kQuietAtStart = 6 * kSecond;
 constexpr Nanos kQuietAtEnd = 12 * kSecond;
-// Of the nodes in `first`. They also report it as processor time, by which pacemaker elects its DC.
+// The nodes in `first` start this much earlier, and report it as processor time, by which pacemaker
+// elects its DC.
 constexpr Nanos kHeadStart = 100 * kMillisecond;
-// pacemaker is usually idle after 35 s.
+// A longer start is recorded as NotIdle. pacemaker is usually idle after 35 s.
 constexpr Nanos kLongStart = 120 * kSecond;
-// pacemaker tries to fence a node ten times, each for a minute by default.
+// The longest wait for rest: pacemaker tries to fence ten times, each for a minute by default.
 constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
 void Close() {
@@ -91,8 +92,8 @@ class ClusterSteps {
   NodeSteps& At(int node) { return nodes_[static_cast<size_t>(node)]; }
   const ClusterStep& StepAt(int number) { return plan_.steps[static_cast<size_t>(number)]; }
 
-  // A world that goes on from a checkpoint here has another plan, which is the same up to here
-  // (conformance/cluster/runner/common_start.h).
+  // A world restored from this checkpoint has another plan with the same beginning, so the rest of
+  // the plan is read again (conformance/cluster/runner/common_start.h).
   void ReachCheckpoint(int place) {
     if (TheCheckpoint().wanted != place + 1) return;
     CallKernel(kTakeCheckpoint);
@@ -133,7 +134,7 @@ class ClusterSteps {
     return plan_.Where([&](int i) { return At(i).runs() && !holds(i); }) == 0;
   }
 
-  // Returns whether it came true in time.
+  // Returns false if the deadline passes first.
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
       if (WorldTime() >= deadline) return false;
@@ -149,7 +150,7 @@ class ClusterSteps {
           WorldTime() + timing_.patience);
   }
 
-  // Waits for a daemon's log, and does what is due.
+  // One turn of the event loop: waits for a daemon's log or a deadline, and does what is due.
   void Attend(Nanos deadline) {
     std::vector<pollfd> logs;
     deadline = std::min({deadline, next_tick_, power_.next_due(), Backend().next_due()});
@@ -183,7 +184,7 @@ class ClusterSteps {
     }
   }
 
-  // `index`: in the plan's `once`.
+  // Records when the file `plan_.once[index]` exists on several nodes at the same time.
   void LookForFile(size_t index) {
     const auto look = [&] {
       return plan_.Where([&](int node) {
@@ -192,7 +193,7 @@ class ClusterSteps {
     };
     NodeSet with = look();
     if (with != with_file_[index] && std::popcount(with) > 1) {
-      // Real nodes may hand the file over while they are looked at, unless they stand still.
+      // Real nodes may hand the file over between two looks, so look again with all of them halted.
       for (int node = 0; node < plan_.size(); ++node) Backend().Halt(node);
       with = look();
       for (NodeSteps& node : nodes_) node.GoOn();
@@ -221,7 +222,7 @@ class ClusterSteps {
       second_ = WorldTime() / kSecond;
       carried_ = TheNetwork().carried;
     }
-    // The token alone takes as many turns as the links allow.
+    // The token is no storm, though it may make one hop per latency of a link.
     const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
     const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
@@ -230,7 +231,7 @@ class ClusterSteps {
     _exit(0);
   }
 
-  // Returns the nodes that run then.
+  // Starts those of `nodes` that run from the beginning. Returns all nodes that now run.
   NodeSet StartAtOnce(NodeSet nodes) {
     for (int i = 0; i < plan_.size(); ++i) {
       const PlannedNode& node = plan_.nodes[static_cast<size_t>(i)];
@@ -303,7 +304,7 @@ class ClusterSteps {
     }
   }
 
-  // Until corosync, or the next monitor, must have seen what the step has done.
+  // The time within which corosync, or a resource's next monitor, must notice the step.
   [[nodiscard]] Nanos TimeToNotice(const ClusterStep& step) const {
     Nanos longest = timing_.detect;
     for (const PlannedResource& resource : plan_.resources) {
@@ -323,7 +324,7 @@ class ClusterSteps {
     }
   }
 
-  // In the order of `pcs cluster node add` and `remove`.
+  // Stops, edits, reloads and starts in the same order as `pcs cluster node add` and `remove`.
   void ChangeNodelist(const ClusterStep& step, int number) {
     if (step.verb == Verb::kRemove) {
       TakeOn(step.nodes, {.verb = Verb::kStop}, number);
@@ -344,7 +345,7 @@ class ClusterSteps {
   }
 
   bool IsCalm(Nanos since) {
-    // A token that was lost before shows only when its timeout is over.
+    // A lost token shows only after the token timeout, so wait a little longer than that.
     if (WorldTime() < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
     const NodeSet running = Running();
     return ForAllRunning([&](int i) {
@@ -359,7 +360,7 @@ class ClusterSteps {
            (plan_.talk == Talk::kNone || probe_state.heard == probe_state.members);
   }
 
-  // Waits for as long as the group gets messages, and then as long as patience lasts.
+  // Waits for `comes_true`, but gives up when no probe has got a message for `timing_.patience`.
   void AwaitGroup(const std::function<bool()>& comes_true) {
     const auto count = [&] {
       int64_t got = 0;
@@ -371,14 +372,14 @@ class ClusterSteps {
     }
   }
 
-  // Gives the cluster time to come back, and asks each node what it sees. `since`: no token can
-  // have been lost later.
+  // Waits until the cluster is calm, and asks each probe what it sees. Returns false if no look is
+  // undisturbed in time. `since`: the latest moment at which a token can have been lost.
   bool ComesBack(Nanos since) {
     const Nanos begin = WorldTime();
     while (Await([&] { return IsCalm(since); }, begin + timing_.patience)) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
-      // A process that is still joining would miss the last words of the others.
+      // A probe that is still joining the group would miss the others' last messages.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
             WorldTime() + timing_.patience);
@@ -401,7 +402,7 @@ class ClusterSteps {
     return WorldTime() >= since + quiet && !power_.is_busy() && plan_.Where(is_busy) == 0;
   }
 
-  // Until no node is going to be reset or to boot, and pacemaker has nothing to do.
+  // Waits until no node is going to be reset or to boot, and pacemaker has nothing to do.
   Rest AwaitRest(Nanos quiet, bool outlasts_watchdogs = false) {
     const Nanos boots = kResetsOfLoop * 2 * std::max<Nanos>(plan_.boot, 0);
     Nanos calm_at = WorldTime();  // when corosync was last calm, or the power of a node changed
@@ -421,8 +422,8 @@ class ClusterSteps {
     return !is_over ? Rest::kBusy : is_at_rest() ? Rest::kAtRest : Rest::kUnstable;
   }
 
-  // If the only step has ended one instance of a resource, a monitor may see that long before its
-  // interval and its timeout are over.
+  // Shortens the wait after a plan whose only step crashes one instance of a resource: once a
+  // monitor has failed, the rest of its interval and timeout need not pass.
   void AwaitMonitor() {
     if (plan_.steps.size() != 1) return;
     const ClusterStep& step = StepAt(0);
@@ -437,7 +438,7 @@ class ClusterSteps {
 
   Rest LookAtResources() {
     AwaitMonitor();
-    // A node that has stood still has just gone on.
+    // A frozen or paused node notices nothing before it resumes, so the quiet time starts then.
     for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
     const Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
     for (int i = 0; i < plan_.size() && rest != Rest::kResetLoop; ++i) {
@@ -465,7 +466,7 @@ class ClusterSteps {
     }
     const bool comes_back =
         ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());
-    if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
+    if (!awaits_rest && power_.is_in_use()) return End();  // a command has just used the power
     for (const NodeSteps& node : nodes_) node.ShowIfHanging();
     constexpr char kReordered[] =
         "the cluster has not come back, but jitter without `ordered: true` reorders";
@@ -485,8 +486,8 @@ class ClusterSteps {
     AwaitCommands();
   }
 
-  // The end of the world would do it, but without the daemons' coverage, and without the keys with
-  // which those of a reload are compared.
+  // The end of the world kills all daemons anyway. Powering off first saves their coverage, and
+  // lets those that have reloaded start again, so that their keys can be compared.
   void SwitchOff() {
     constexpr int kMostRestarts = 8;
     NodeSet reloaded = plan_.Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
@@ -506,19 +507,19 @@ class ClusterSteps {
   PowerControl power_{plan_, nodes_};
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
   NodeSet unlisted_ = plan_.unlisted();
-  int relisting_step_ = 0;  // the last one that has changed the nodelist
+  int relisting_step_ = 0;  // the last step that has changed the nodelist
   Nanos formed_ = 0;
   Nanos next_tick_ = 0;
   Nanos next_write_back_ = kWriteBack;
   Nanos last_phase_ = 0;
-  Nanos noticed_by_ = 0;                  // each step so far
-  const ClusterStep* awaited_ = nullptr;  // waits for its phase
-  bool is_overdue_ = false;               // time 0
+  Nanos noticed_by_ = 0;                  // when all steps so far must have been noticed
+  const ClusterStep* awaited_ = nullptr;  // the step that waits for its `when` phase
+  bool is_overdue_ = false;               // NotIdle has been recorded
   int seen_ = 0;
   int looks_ = 0;
   int failed_before_ = 0;  // ClusterState::failed_operations at the last step
   Nanos second_ = 0;
-  uint64_t carried_ = 0;  // when this second began
+  uint64_t carried_ = 0;  // the network's count of datagrams when `second_` began
   uint64_t asked_ = 0;    // datagrams that steps have asked for
 };
 
@@ -530,7 +531,7 @@ int RunClusterSteps() {
   void* const probe_states = mmap(nullptr, sizeof(ProbeState) * kMostNodes, PROT_READ | PROT_WRITE,
                                   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (probe_states == MAP_FAILED) return 1;
-  // Once here, and not in each probe.
+  // Load the libraries before any fork, so that each probe need not load them again.
   for (const char* const name : {"libquorum.so.5", "libcpg.so.4", "libcmap.so.4"}) {
     static_cast<void>(CorosyncLibrary(name));
   }

@@ -25,7 +25,7 @@ class RunningCommand {
   RunningCommand(int node, Source source, int index)
       : node_(node), source_(source), index_(index) {}
 
-  // Records the lines that are there. Returns false at the end of the output.
+  // Records the complete lines that can be read now. Returns false at the end of the output.
   bool Read(int output) {
     constexpr size_t kLongestLine = 4095;
     std::array<char, 4096> bytes;
@@ -40,7 +40,7 @@ class RunningCommand {
     return size != 0;
   }
 
-  // `status`: as from wait. Only the first one counts.
+  // Records the exit status, given as from wait(2). Later calls do nothing.
   void End(int status) {
     if (code_) return;
     code_ = WIFEXITED(status) ? WEXITSTATUS(status) : kBySignal + WTERMSIG(status);
@@ -58,11 +58,11 @@ class RunningCommand {
   std::optional<int> code_;
 };
 
-// A program is its shell. If that ends with 0, the program is what the shell has left running,
-// behind `&` or as a daemon, and so on. This process inherits those.
+// Finds out when a plan's program has ended. At first the program is its shell. If that exits with
+// 0, it is what the shell left running (by `&` or as a daemon), which this subreaper inherits.
 class ProgramProcesses {
  public:
-  // The shell is the first child whose number is above this one.
+  // `before`: the newest pid before the shell started, so the shell is the first child above it.
   explicit ProgramProcesses(pid_t before) : before_(before), own_(Children()) { own_.resize(1); }
 
   // Returns the status, as from wait, once the program has ended or a process of it has failed.
@@ -134,7 +134,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   std::optional<ProgramProcesses> program;
   if (is_program) program.emplace(before_shell);
   for (;;) {
-    // What other commands must print may come from a child, after their shell has ended.
+    // Only a program ends before its output: a child of another command's shell may still print.
     const std::optional<int> status = program ? program->Reap() : std::nullopt;
     if (output.fd >= 0 && !running.Read(output.fd)) output.fd = -1;
     if (status) running.End(*status);

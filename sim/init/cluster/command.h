@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// Ends with the command's status.
+// Exits with the command's status.
 [[noreturn]] void BecomeCommand(int node, const std::string& command, Source source, int index);
 
 }  // namespace init

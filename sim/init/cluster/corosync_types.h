@@ -1,4 +1,4 @@
-// Types of corosync/cpg.h, quorum.h and votequorum.h, which are in packages of their own.
+// Copies of types in corosync/cpg.h, quorum.h and votequorum.h, which need further packages.
 #pragma once
 
 #include <corosync/corotypes.h>
@@ -46,7 +46,7 @@ struct VoteInfo {
 
 inline constexpr uint32_t kByOwnCall = 1;    // CPG_REASON_JOIN
 inline constexpr uint32_t kNodeDown = 3;     // CPG_REASON_NODEDOWN
-inline constexpr int kAgreed = 2;            // one order for all
+inline constexpr int kAgreed = 2;            // CPG_TYPE_AGREED
 inline constexpr int kMostInGroup = 128;     // CPG_MEMBERS_MAX
 inline constexpr uint32_t kQuorumFree = 0;   // QUORUM_FREE
 inline constexpr uint32_t kMemberState = 1;  // VOTEQUORUM_NODESTATE_MEMBER

@@ -29,7 +29,7 @@ void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Li
   if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.mtu_bytes);
   if (step.verb == Verb::kRate) link.rate = step.bits_per_second;
   if (step.verb != Verb::kHeal) return;
-  const Nanos last_due = link.last_due;  // what is under way stays so
+  const Nanos last_due = link.last_due;  // kept for the datagrams that are still in flight
   link = {};
   link.last_due = last_due;
   link.ordered = plan.ordered;

@@ -6,14 +6,14 @@
 namespace cmapsim {
 inline namespace init {
 
-// For the steps that change the network. Records whom each node reaches then.
+// Applies a step that changes the network, and records which nodes each node then reaches.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
-// Why corosync need not form lasting memberships of these nodes. nullptr: it must.
+// Why the links excuse corosync from forming stable memberships of `nodes`. nullptr: they do not.
 [[nodiscard]] const char* ProblemOfLinks(NodeSet nodes);
-// Whether a link between them reorders datagrams. Most clusters come back then, but none has to.
+// Whether a link between `nodes` reorders datagrams, in which case a cluster need not recover.
 [[nodiscard]] bool Reorders(NodeSet nodes);
 
 }  // namespace init

@@ -158,7 +158,7 @@ void NodeSteps::Call(const ClusterStep& step, int number) {
 
 void NodeSteps::Configure(const std::string& sections) {
   NoteEdits();
-  // The sections count the nodes of the whole nodelist.
+  // `sections` refers to nodes by their position in the full nodelist, so restore that first.
   const std::string text =
       WithUnlisted(WithSections(WithUnlisted(node_.Configuration(), 0), sections), unlisted_);
   node_.Configure(text);
@@ -256,7 +256,7 @@ void NodeSteps::StartPrograms() {
   StartDuePrograms();
 }
 
-// No supervisor starts a second copy, so one that has outlived its corosync has to end first.
+// Like a supervisor, starts no second copy: a program that outlived its corosync must end first.
 void NodeSteps::StartDuePrograms() {
   std::erase_if(due_programs_, [this](int index) {
     if (ProcessOfProgram(index)) return false;
@@ -278,7 +278,7 @@ std::optional<NodeProcess> NodeSteps::ProcessOfProgram(int index) const {
 
 void NodeSteps::KillProgram(int index) {
   due_programs_.erase(index);
-  // A process may start another one between two signals.
+  // Loop, because a process may fork between two kills.
   while (const auto left = ProcessOfProgram(index)) {
     killed_programs_.insert(index);
     Note(index_, ev::Signal{Source::kProgram, index, SIGKILL, left->program.data()});
@@ -426,10 +426,10 @@ void NodeSteps::GoOn() {
 }
 
 void NodeSteps::LookForSpinning() {
-  // A daemon that has much to do does not wait either, but it reads or writes every few calls.
+  // A busy daemon does not wait either, but unlike a spinning one it moves data every few calls.
   constexpr uint64_t kIdleCalls = 50;
   if (held_until() > WorldTime() || Spinning() < kClusterTick) spinning_ = 0;
-  // A real daemon may have waited for a processor during a tick.
+  // Count a tick only if the daemon spun throughout: a real one may have waited for a processor.
   if (held_until() > WorldTime() || Spinning(kIdleCalls) < std::max(kClusterTick, spinning_))
     return;
   spinning_ += kClusterTick;

@@ -3,7 +3,7 @@
 //   NodeSteps node(scenario, nodes[2], probe_state);
 //   node.Take(step);                       // kill, stop, start, freeze, ...
 //   node.ReadLog(on_phase);                // when node.log() is readable
-//   node.NoteChild(pid, status);                 // for each child that has ended
+//   node.NoteChild(pid, status);           // for each child that has ended
 #pragma once
 
 #include <sys/types.h>
@@ -33,11 +33,11 @@ class NodeSteps {
 
   // `number`: the step's index in the plan.
   void Take(const ClusterStep& step, int number);
-  // Lets its daemon read corosync.conf again, and so all daemons of its membership.
+  // Asks this node's daemon to reload corosync.conf, which makes its whole membership reload.
   void Reload(int number);
-  // Its corosync.conf lacks these nodes from now on. If it lacks this one, no corosync starts here.
+  // Leaves `nodes` out of this node's corosync.conf. A node that is left out starts no corosync.
   void Unlist(NodeSet nodes);
-  // Whether its daemon has not read that file, and can be asked to now.
+  // Whether the daemon still has the old nodelist, and can be asked to reload now.
   [[nodiscard]] bool NeedsReload() const;
   void SetKeys();
   // `awaited`: the run does not end before the command does.
@@ -46,7 +46,7 @@ class NodeSteps {
   // Asks the probe what it sees at the end.
   void Look(int look);
 
-  // As `kill`, but no command switches the node on again.
+  // Like the step `kill`, but a later command does not switch the node on again.
   void Reset();
 
   void ReadLog(const std::function<void(Phase)>& on_phase);
@@ -54,12 +54,12 @@ class NodeSteps {
   void NoteEndOfCorosync();
   // Ends a pause or a freeze that is over.
   void GoOn();
-  // At each tick.
+  // At each tick: advances the start, shutdown and restarts of the node's services.
   void AttendToServices();
   // At each tick: records a daemon that has not waited for a second.
   void LookForSpinning();
   void NoteSpin(Nanos duration, Spin spin) const;
-  // After the last look: lets the outside see where its daemon is, if that is blocked.
+  // After the last look: if the daemon is blocked, offers the outside a stop to see where.
   void ShowIfHanging() const;
 
   [[nodiscard]] int log() const { return log_; }
@@ -76,33 +76,34 @@ class NodeSteps {
   }
   [[nodiscard]] Nanos paused_until() const { return paused_until_; }
   [[nodiscard]] Nanos held_until() const;
-  // For how long a thread of the daemon has not waited, whose last `idle_calls` had no data.
+  // How long a thread of the daemon has run without waiting. A thread counts only if its last
+  // `idle_calls` calls moved no data.
   [[nodiscard]] Nanos Spinning(uint64_t idle_calls = 0) const;
   // Whether a command has started a corosync here, which is not the node's own.
   [[nodiscard]] bool HasForeignDaemon() const;
 
  private:
   void Start(const ClusterStep& step);
-  // corosync, the programs, and only the services that are wanted.
+  // Starts corosync and the programs, but unlike Start only the services that are already wanted.
   void StartWanted(const ClusterStep& step);
   void Stop();
   void StopCorosync();
   void InjectIntoParts(const ClusterStep& step);
   [[nodiscard]] CorosyncStart StartOfCorosync(int log) const;
-  // Whether a client may wait for the daemon to take a request.
+  // Whether a client may be waiting for the daemon to take a request.
   [[nodiscard]] bool MayOweClient() const;
   void StartProbe();
   void EndProbe();
   void StartPrograms();
   void StartDuePrograms();
-  // Nothing: the program does not run.
+  // Any process of the program with this index, or nothing if it does not run.
   [[nodiscard]] std::optional<NodeProcess> ProcessOfProgram(int index) const;
   void KillProgram(int index);
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
   // Writes corosync.conf again, with the present nodelist and these sections at its end.
   void Configure(const std::string& sections);
-  // Records the settings that commands have changed in that file.
+  // Records the settings that commands have changed in corosync.conf.
   void NoteEdits();
   void TakeLine(const ev::Says& says);
 
@@ -115,7 +116,7 @@ class NodeSteps {
   GroupMembers group_members_{node_};
   NodeServices services_{scenario_.plan, node_,
                          [this](Service service) { return RunService(service, false); }};
-  // Of corosync.conf at the last look. Nothing: no command can have changed the file.
+  // The keys of corosync.conf when last read. Nothing: no command has run that could edit it.
   std::optional<std::map<std::string, std::string>> settings_;
   bool has_agents_ = false;
   bool is_reset_ = false;
@@ -123,20 +124,20 @@ class NodeSteps {
   int build_ = planned_.build;
   NodeSet unlisted_ = 0;
   int log_ = -1;
-  std::string unread_;  // the beginning of a line
+  std::string unread_;  // an incomplete last line of the log
   pid_t probe_ = -1;
   pid_t reloader_ = -1;
-  bool has_old_nodelist_ = false;  // the daemon, until it is asked to reload
+  bool has_old_nodelist_ = false;  // the daemon has not reloaded since the nodelist changed
   std::vector<pid_t> awaited_;
   std::set<int> killed_programs_;
   std::set<int> due_programs_;  // each starts when its earlier processes have ended
   Phase phase_ = Phase::kNone;
-  bool served_ = false;  // this daemon has been ready
+  bool served_ = false;  // the running daemon has been ready at least once
   bool stops_ = false;
-  std::optional<ClusterStep> next_start_;  // waits for the end of a daemon that stops
+  std::optional<ClusterStep> next_start_;  // a start that waits for a shutdown to end
   Nanos paused_until_ = 0;
-  Nanos spinning_ = 0;         // the ticks at which it has spun since its last wait
-  bool has_commands_ = false;  // one has run on this node
+  Nanos spinning_ = 0;         // how long the daemon has spun, in whole ticks
+  bool has_commands_ = false;  // a command, or a client that the plan asks for, has run here
 };
 
 }  // namespace init

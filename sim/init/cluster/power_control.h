@@ -19,17 +19,17 @@ class PowerControl {
   PowerControl(const ClusterPlan& plan, std::deque<NodeSteps>& nodes)
       : plan_(plan), nodes_(nodes) {}
 
-  // Each step, before the nodes take it.
+  // Must get each step before the nodes take it.
   void Take(const ClusterStep& step);
   void GoOn();
 
   [[nodiscard]] Nanos next_due() const;
-  // Whether a node has been reset, or may be by itself.
+  // Whether a node has been reset, or a watchdog, fence request or boot is pending.
   [[nodiscard]] bool is_in_use() const;
   // Whether a node is going to be switched off, or to boot.
   [[nodiscard]] bool is_busy() const;
   [[nodiscard]] bool has_loop() const;
-  // Of the watchdogs that run, with that of their clients.
+  // The longest timeout of a running watchdog, plus the plan's `watchdog`. 0: none runs.
   [[nodiscard]] Nanos longest_timeout() const;
 
  private:
@@ -40,7 +40,7 @@ class PowerControl {
 
   const ClusterPlan& plan_;
   std::deque<NodeSteps>& nodes_;
-  NodeSet dead_ = 0;  // a step has killed them, so no fence device can switch them on
+  NodeSet dead_ = 0;  // nodes that a step has killed; no fence device can switch them on
   std::vector<int> resets_ = std::vector<int>(plan_.nodes.size());  // since the last step
   bool has_reset_ = false;
 };

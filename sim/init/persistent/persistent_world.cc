@@ -151,7 +151,7 @@ void OfferStopAtCall() { OfferStop(StopReason::kCall); }
 std::string NameOfPreload() { return "/proc/self/fd/" + std::to_string(kPreloadFd); }
 
 void OfferCheckpoint() {
-  // It needs a world at rest, without a pending signal.
+  // A checkpoint needs a world at rest, so let the others finish and take a pending SIGCHLD.
   LetOthersFinish();
   sigset_t of_children;
   sigemptyset(&of_children);
@@ -164,7 +164,7 @@ void OfferCheckpoint() {
 
 bool IsWorn() {
   constexpr Nanos kTenYears = 3650 * kDay;
-  constexpr uint32_t kMostProcesses = 5'000;  // each is looked through to find the daemon
+  constexpr uint32_t kMostProcesses = 5'000;  // all are searched to find the daemon
   return TheClock().now > kTenYears || TheProcesses().named > kMostProcesses;
 }
 

@@ -63,24 +63,24 @@ void NameNewTask(int task);
 // Gives the turn to this task if it can run. -1: `random_number` chooses one of those that can.
 void GiveTurnToTask(int task, uint64_t random_number);
 
-// Costs no system call.
+// Reads the kernel's table of threads, and so needs no system call.
 [[nodiscard]] bool HasEnded(pid_t process);
 
 // What a process group waits for.
 struct GroupLook {
   Nanos left_ns = -1;    // until one of its threads wakes by itself; -1: none does
   bool busy = false;     // a thread makes calls and does not wait
-  bool stopped = false;  // by a signal, or for computing too long
+  bool stopped = false;  // the group's leader is stopped, by a signal or for computing too long
 };
 [[nodiscard]] GroupLook LookAtGroup(pid_t group);
 
 // Moves time at once. For the process `suspended` it is as if its machine had slept meanwhile: only
 // CLOCK_BOOTTIME and the date show it. So a day costs nothing, however often its timers are due.
 void SkipTime(Nanos duration_ns, pid_t suspended);
-// Takes time that has passed already from its clocks.
+// Like SkipTime, but for time that has already passed: hides it from the clocks of `suspended`.
 void HideTime(Nanos duration_ns, pid_t suspended);
 
-// From here on random numbers are those of this seed, and it is a whole millisecond.
+// Reseeds the scheduler, advances the clock to a whole millisecond, and lets the others finish.
 void BeginAnew(uint64_t seed);
 // Saves the world if the outside wants a checkpoint, and returns in each world that is restored.
 void OfferCheckpoint();
@@ -88,7 +88,7 @@ void OfferCheckpoint();
 void OfferStopAtCall();
 // The name that WorldFiles::preload has in each process of the world, and in its debugger.
 [[nodiscard]] std::string NameOfPreload();
-// Whether time or process numbers are nearly used up.
+// Whether the world has used so much time, or so many processes, that it should be replaced.
 [[nodiscard]] bool IsWorn();
 
 }  // namespace init

@@ -28,7 +28,7 @@ namespace {
 constexpr char kLog[] = "/var/log/corosync/corosync.log";
 constexpr size_t kMostLines = 12;
 constexpr Nanos kPatience = 5 * 60 * kSecond;
-// Each look costs new connections, with megabytes of shared memory.
+// Between two checks for readiness. Each opens connections, with megabytes of shared memory.
 constexpr Nanos kPause = 100 * kMillisecond;
 
 std::string EndOf(int status) {
@@ -36,7 +36,7 @@ std::string EndOf(int status) {
                              : "exit status " + std::to_string(WEXITSTATUS(status));
 }
 
-// The daemon's own words.
+// Prints the last lines of the daemon's log.
 void ShowLog(int node) {
   const OnNode there(node);
   std::ifstream file(kLog);
@@ -46,7 +46,7 @@ void ShowLog(int node) {
   for (size_t i = first; i < lines.size(); ++i) std::fprintf(stderr, "  %s\n", lines[i].c_str());
 }
 
-// Tells of the first daemon that has ended.
+// Reaps children, and reports the first daemon that has ended.
 bool OneHasEnded(std::deque<Node>& nodes) {
   int status = 0;
   for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
@@ -58,7 +58,7 @@ bool OneHasEnded(std::deque<Node>& nodes) {
   return false;
 }
 
-// Its vote may come from the program.
+// With a quorum device, quorum is not awaited: the device's vote may come from the program.
 bool HasDevice(CorosyncClient& client) {
   return client.CarryOut(Op::kGet, "quorum.device.model") == "CS_OK";
 }
@@ -72,7 +72,7 @@ DaemonStatus StatusOf(const Node& node, CorosyncClient& client) {
   return status;
 }
 
-// Runs as a handler, since a daemon may take a request and never answer. The process is waiting.
+// The timeout is a signal, because a daemon may take a request and never answer.
 void OnAlarm(int /*signal*/) {
   Say("corosync is not quorate after " + std::to_string(kPatience / kSecond) +
       " s of virtual time; its last lines:");
@@ -136,7 +136,7 @@ int ServeCorosync(int ready, int input) {
   steps.Begin();
   CallKernel(kPassGate);
   steps.Run();
-  _exit(0);  // the peers' thread may wait
+  _exit(0);  // the peers' thread may still be blocked in a request
 }
 
 }  // namespace init

@@ -11,13 +11,13 @@
 namespace cmapsim {
 inline namespace init {
 
-// With the shim, and a log in a file of the node.
+// Starts the node's corosync with the shim preloaded, logging to a file of the node.
 void StartDaemon(Node& node);
 // Says how the daemon of a node has ended, and perhaps the last lines of its log.
 void TellEnd(const Node& node, bool with_log);
 
-// Returns the exit status if the daemons do not get ready. It has then said why. `input` is as for
-// ServiceTrace.
+// Returns an exit status only if the daemons do not get ready, after printing why. `input` is as
+// for ServiceTrace.
 [[nodiscard]] int ServeCorosync(int ready, int input);
 
 }  // namespace init

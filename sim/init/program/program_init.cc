@@ -28,7 +28,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
 [[noreturn]] void Serve(int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
-  RunningThread().of_init = false;  // it is the service
+  RunningThread().of_init = false;  // from here on this process is the service
   const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
   const bool adopts = TheAdopted().expected;
@@ -51,7 +51,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   _exit(0);
 }
 
-// A program of its own, because it loads the libraries that belong to the daemon.
+// Executes this program anew, so that LD_LIBRARY_PATH selects the libraries of the daemon's build.
 [[noreturn]] void ExecuteCorosync(int ready, int input) {
   setsid();
   fcntl(ready, F_SETFD, 0);
@@ -66,7 +66,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   _exit(1);
 }
 
-// Returns when clients can connect: the service's process, or -1.
+// Returns the service's pid once clients can connect, or -1 on failure.
 pid_t StartService(const Pipe& input) {
   Pipe ready;
   if (pipe2(ready.data(), O_CLOEXEC) != 0) return -1;

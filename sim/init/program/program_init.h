@@ -1,11 +1,11 @@
 // The first process of a world with a program. It starts the simulated CMAP service or the real
-// corosync, and then the program. It takes orphans in, and ends when the program has ended.
+// corosync, and then the program. It reaps orphans, and ends when the program has ended.
 #pragma once
 
 namespace cmapsim {
 inline namespace init {
 
-// As its first word, it makes the first process's own program serve the real corosync.
+// With this argv[0], the executable of the first process runs ServeCorosync.
 inline constexpr char kCorosyncRole[] = "cmapsim-corosync";
 
 // `words`: the program's file, and its arguments from argv[0] on. A world that adopts its program

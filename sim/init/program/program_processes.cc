@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// Their names, by number.
+// The names of the program's living processes, by pid.
 std::map<int, std::string> Alive() {
   std::map<int, std::string> alive;
   for (const Thread& thread : UsedThreads()) {

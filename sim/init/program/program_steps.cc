@@ -129,7 +129,7 @@ void ProgramSteps::Act(ServiceAction action, Node& node) {
   if (node.corosync().running() == starts) return;
   starts ? StartDaemon(node) : node.corosync().Apply(action);
   if (&node != &first_) return;
-  // LookAtDaemons tells of a stop.
+  // A stop is traced by LookAtDaemons, when waitpid reports it.
   if (action == ServiceAction::kKill) Tell("dies");
   if (action == ServiceAction::kContinue) Tell("continues");
   if (!starts) return;
@@ -160,7 +160,7 @@ void ProgramSteps::LookAtDaemons() {
   }
 }
 
-// The program may have asked for the end, or sent the signal. It cannot ask for a crash.
+// Only a crash is noted as a failure: the program itself may have caused a clean exit or a SIGKILL.
 void ProgramSteps::NoteEnd(const Node& node) {
   const int status = node.corosync().status();
   const bool crashed = WIFSIGNALED(status) ? WTERMSIG(status) != SIGKILL : WEXITSTATUS(status) != 0;
@@ -185,7 +185,7 @@ void ProgramSteps::AskPeers(int64_t step) {
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link_.data()) != 0) return;
     std::thread([this] { ServePeers(); }).detach();
   }
-  // Without room the daemon has been stopped for hundreds of steps.
+  // The send fails only if the socket is full, after hundreds of steps with a stopped daemon.
   AwaitPeers(1);
   if (send(link_[0], &step, sizeof step, MSG_DONTWAIT) == sizeof step) {
     ++asked_;

@@ -48,7 +48,7 @@ class ProgramSteps {
   void ReadRequest();
   [[nodiscard]] std::string Handle(const Step& step);
 
-  // Requests wait while the daemon is stopped. So the peers are a thread of their own.
+  // The peers run in a thread of their own, because their requests block on a stopped daemon.
   void AskPeers(int64_t step);
   void AwaitPeers(int timeout_ms);
   void ServePeers();
@@ -57,7 +57,7 @@ class ProgramSteps {
   CorosyncState& state_;
   const Plan& plan_;
   std::deque<Node>& nodes_;
-  Node& first_ = nodes_.front();  // the program's
+  Node& first_ = nodes_.front();  // the node on which the program runs
   const CorosyncClient& unconnected_;
   ServiceTrace trace_;
   Scheduler scheduler_;
@@ -65,8 +65,8 @@ class ProgramSteps {
   int requests_ = -1;
   CorosyncClient of_adopted_ = unconnected_;
   std::map<int32_t, CorosyncClient> peers_;
-  std::array<int, 2> link_ = {-1, -1};  // to the peers: this end, and theirs
-  int asked_ = 0;                       // steps that they have not taken yet
+  std::array<int, 2> link_ = {-1, -1};  // a socket pair: this thread's end, and the peers'
+  int asked_ = 0;                       // steps sent to the peers and not yet done
 };
 
 }  // namespace init

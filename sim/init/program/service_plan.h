@@ -14,7 +14,7 @@ inline namespace init {
 
 inline constexpr char kServiceReady = '!';
 
-// Writes kServiceReady to `ready`, and closes it: the program starts. Returns when it is at main.
+// Writes kServiceReady to `ready`, which starts the program. Returns the plan once that is at main.
 [[nodiscard]] Plan AwaitPlan(int ready);
 // Writes a line of cmapsim to standard error.
 void Say(const std::string& line);

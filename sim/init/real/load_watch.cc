@@ -24,7 +24,7 @@ std::pair<Nanos, Nanos> TimesOf(const std::string& thread) {
 Nanos LoadWatch::Delay(const std::vector<pid_t>& processes, Nanos now) {
   const Nanos elapsed = last_tick_ == 0 ? 0 : now - last_tick_;
   last_tick_ = now;
-  // This also shows that the whole machine has stood still.
+  // A late tick is a delay too, and reveals a pause of the whole machine.
   Nanos longest = elapsed - kClusterTick;
   std::map<std::string, Waits> waits;
   for (const pid_t process : processes) {

@@ -24,8 +24,8 @@ class LoadWatch {
 
  private:
   struct Waits {
-    Nanos total = 0;  // for a processor
-    Nanos sum = 0;    // of the recent ones
+    Nanos total = 0;  // the thread's whole time of waiting for a processor
+    Nanos sum = 0;    // its recent short waits, added up
   };
   struct Sleeps {
     std::string count;

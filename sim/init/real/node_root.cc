@@ -18,10 +18,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// In the sandbox.
+// Paths in the sandbox.
 constexpr char kNewRoot[] = "/run/node";
 constexpr char kSharedInSandbox[] = "/run/shared";
-// On a node.
+// Paths on a node.
 constexpr char kMachineRoot[] = "/.machine";
 constexpr char kSharedRoot[] = "/.shared";
 
@@ -30,7 +30,7 @@ constexpr uint64_t kReadOnly = 1;
 constexpr uint64_t kNoSetuid = 2;
 constexpr uint64_t kNoDevices = 4;
 
-// With all mounts below it.
+// Sets the attributes on the mount at `path` and on all mounts below it.
 bool Restrict(const std::string& path, uint64_t attributes) {
   std::array<uint64_t, 4> change = {attributes};
   return syscall(SYS_mount_setattr, AT_FDCWD, path.c_str(), AT_RECURSIVE, change.data(),
@@ -67,8 +67,8 @@ void Mirror(const fs::path& directory, bool copies = false) {
   }
 }
 
-// Whether it is on the tmpfs of this node, or on the one that the nodes share. It does not ask for
-// the permission to write, so that it holds even if a mount of the machine were writable.
+// Whether `path` is on this node's tmpfs or on the shared one. Compares devices and not write
+// permissions, so that a writable mount of the machine could not pass for the node's own.
 bool IsOnOwnTmpfs(const fs::path& path) {
   const auto device_of = [](const char* name) {
     struct stat status = {};
@@ -137,7 +137,7 @@ ErrorOr<void> EnterNodeRoot() {
       !MountEmpty(machine + "/run") || !Restrict(machine, kReadOnly | kNoDevices))
     return SystemError("hiding the machine's devices");
   Mirror("/");
-  // The table has each directory before its parent.
+  // Backwards, because the table lists each directory before its parent.
   for (size_t left = kMostMounts; left > 0; --left) {
     const Mount& row = TheConfig().mounts[left - 1];
     if (!Follow(row)) return SystemError("making " + std::string(row.path.view()));

@@ -16,9 +16,9 @@ inline namespace init {
 
 // Makes all mounts of this namespace read-only, and prepares what the nodes share.
 [[nodiscard]] ErrorOr<void> SealMachine();
-// Follows the world's table of mounts. The caller has new namespaces of mounts and of processes.
+// Builds the root from the world's table of mounts. Needs new mount and pid namespaces.
 [[nodiscard]] ErrorOr<void> EnterNodeRoot();
-// The directory, and all that lead to it. A failure shows when the caller writes there.
+// Makes the directory and its parents writable on the node. A failure shows at the first write.
 void MakeOwnDirectories(const std::filesystem::path& directory);
 
 }  // namespace init

@@ -52,7 +52,7 @@ std::vector<PlannedFile> FilesOfSystem() {
           {"/etc/hosts", HostsOfCluster()}};
 }
 
-// The outside reports it, and judges nothing.
+// Ends the run with a reason, which the outside reports instead of a verdict.
 [[noreturn]] void GiveUp(const std::string& why) {
   if (TheEnd().reason[0] == '\0')
     ("--real-time: " + why).copy(TheEnd().reason.data(), TheEnd().reason.size() - 1);
@@ -92,8 +92,8 @@ bool DropCapabilities() {
   return syscall(SYS_capset, &header, sets.data()) == 0;
 }
 
-// Closes `ready` when the node can be used. Agents find the memory and the inbox among its
-// descriptors.
+// The node's pid 1. It closes `ready` when the node can be used, and keeps the world's memory and
+// the inbox open, so that agents can open them through /proc/1/fd.
 [[noreturn]] void BecomeProcessOne(int node, int ready) {
   const char* const name = MachineAt(node).name.data();
   Demand(sethostname(name, std::strlen(name)) == 0, "sethostname");
@@ -222,7 +222,7 @@ class RealNodes final : public NodeBackend {
       AppendToTrace(FormatEvent({{last_event_}, ev::Delayed{delay}}));
     unread_ += events;
     const size_t whole = unread_.rfind('\n') + 1;
-    // A process can be overtaken between reading the clock and writing.
+    // Keep times in order: a process can be overtaken between reading the clock and writing.
     for (std::string_view lines(unread_.data(), whole); !lines.empty();) {
       std::string_view line = TakeTo(lines, "\n");
       last_event_ = std::max(last_event_, ParseNumber<Nanos>(TakeTo(line, " ")).value_or(0));
@@ -233,8 +233,8 @@ class RealNodes final : public NodeBackend {
 
  private:
   struct RealNode {
-    int handle;        // of its process 1
-    fs::path network;  // the name of its namespace
+    int handle;        // a pidfd of its process 1
+    fs::path network;  // the name of its network namespace
     pid_t daemon = 0;
     bool is_stopped = false;
     bool is_down = false;
@@ -283,7 +283,7 @@ class RealNodes final : public NodeBackend {
     return 0;
   }
 
-  // From inside the node, -1 is all its processes but process 1 and the sender, at one instant.
+  // A kill(-1) inside the node signals all its processes at once, except pid 1 and the sender.
   void SignalAll(int node, int number) {
     const pid_t sender = ForkInto(node);
     if (sender == 0) _exit(kill(-1, number));
@@ -303,7 +303,7 @@ class RealNodes final : public NodeBackend {
   std::vector<RealNode> nodes_;
   pid_t router_ = 0;
   LoadWatch load_;
-  std::string unread_;  // the beginning of a line
+  std::string unread_;  // an incomplete last line of the inbox
   Nanos last_event_ = 0;
 };
 

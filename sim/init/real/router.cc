@@ -71,7 +71,7 @@ class Router {
     std::string bytes;
   };
 
-  // Only some, so that a flood does not hold up those that are due.
+  // Reads a limited batch, so that a flood does not delay the frames that are due.
   void Receive() {
     for (int left = 64; left > 0; --left) {
       sockaddr_ll from = {};
@@ -144,7 +144,7 @@ std::string CommandsOfInterface(int node, bool is_down) {
   for (const Ip& ip : own)
     commands +=
         "address replace " + TextOf(ip) + (IsIpv4(ip) ? "/24" : "/64 nodad") + " dev eth0\n";
-  // A peer may be in another subnet, and two rings may be in one.
+  // Each address gets a route, because a peer may be in another subnet, or two rings in the same.
   for (int other = 0; other < TheNodes().count; ++other) {
     for (size_t ring = 0; other != node && ring < AddressesOf(other).size(); ++ring) {
       const Ip& ip = AddressesOf(other)[ring];

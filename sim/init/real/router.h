@@ -12,17 +12,17 @@
 namespace cmapsim {
 inline namespace init {
 
-// Commands of ip(8). For the sandbox: gives eth0 to the node in whose namespace `process` is.
+// Commands of ip(8), run in the sandbox, that create eth0 in the namespace of `process`.
 [[nodiscard]] std::string CommandsToConnect(int node, pid_t process);
-// For the node: its addresses and routes come or go.
+// Commands of ip(8), run on the node, that add or remove its addresses and routes.
 [[nodiscard]] std::string CommandsOfInterface(int node, bool is_down);
-// In the caller's namespace.
+// Runs `ip -batch` in the caller's network namespace.
 [[nodiscard]] ErrorOr<void> RunIp(const std::string& commands);
 
 // The lines of /etc/hosts.
 [[nodiscard]] std::string HostsOfCluster();
 
-// Returns its process, which ends with the sandbox.
+// Returns the pid of the router, which ends with the sandbox.
 [[nodiscard]] ErrorOr<pid_t> StartRouter();
 
 }  // namespace init

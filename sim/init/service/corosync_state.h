@@ -28,11 +28,11 @@ struct CorosyncState {
   bool wants_keys;  // the program has ended: the shim stores the keys at the next request
   Nanos sync_begin;
   Nanos sync_end;
-  Nanos last_signal;  // of the plan; 0: it has none
+  Nanos last_signal;  // when the plan sends its last signal; 0: it sends none
 
   // Set by the shim.
-  bool attached;  // it stands between the daemon and libqb
-  bool raised;    // a fault has killed or stopped it, and the first process has not seen that yet
+  bool attached;  // the shim intercepts the daemon's calls of libqb
+  bool raised;    // a fault has killed or stopped the daemon, unseen by the first process so far
   server::LastingState lasting;
 };
 static_assert(sizeof(CorosyncState) <= sizeof(WorldMemory::service));

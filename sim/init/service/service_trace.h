@@ -1,5 +1,5 @@
-// What the service of a world does, in the trace of the world, and steps of others that reach the
-// program.
+// Writes what the service of a world does into the world's trace. It also delivers the steps that
+// act on the program itself: signals and input.
 //
 //   ServiceTrace trace(plan, input);         // `input`: the writing end of the program's standard
 //                                            // input, or -1
@@ -42,14 +42,14 @@ class ServiceTrace : public server::Surroundings {
  private:
   [[nodiscard]] TraceWriter& Line(char mark);
 
-  uint64_t plans_;  // of the scenario, as last seen
+  uint64_t plans_;  // TheScenario().plans when last seen, to detect a new plan
   std::vector<Fault> faults_;
   TraceWriter trace_;
   int input_;
-  int64_t inputs_left_ = 0;  // steps
+  int64_t inputs_left_ = 0;  // the steps `input` still to come; the last one closes `input_`
 };
 
-// The keys that the service has at the end, for the command.
+// Stores the service's final keys in the world's memory, where the command reads them.
 void StoreKeys(std::optional<std::vector<FirstKey>> keys);
 
 }  // namespace init

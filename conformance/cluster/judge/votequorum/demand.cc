@@ -8,7 +8,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The verdict of the votes, with the rule that has set the expected ones.
+// A demand by the count of votes, named after the rule that explains the value of `expected`.
 Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
   std::string rule = quorate ? "majority" : "minority";
   const auto differs_with = [&](int64_t other) { return (2 * votes > other) != quorate; };
@@ -20,7 +20,7 @@ Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expect
   return {quorate, rule, fmt::format("it has {} of {} expected votes", votes, expected)};
 }
 
-// The part has at most half of the votes, and so many that it may be a tie.
+// The demand of auto_tie_breaker on a partition that has about half of the votes, but no majority.
 std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
   if (standing.before == 0 || 2 * voting.VotesOf(standing.before) <= standing.most) {
     return std::nullopt;
@@ -30,12 +30,12 @@ std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
   if (!Has(standing.members, *breaker)) {
     return Demand{false, "tie_loser", "it has no majority, and lacks the tie breaker"};
   }
-  // With `lowest` and `highest`, the page does not say who decides in place of a missing node.
+  // With `lowest` and `highest`, votequorum(5) does not say who replaces a missing tie breaker.
   const bool is_list = !voting.features.tie_breaker_node.ends_with("est");
   const bool decides = is_list || breaker == voting.TieBreakerOf(~NodeSet{0});
   const bool is_half =
       standing.least == standing.most && 2 * voting.VotesOf(standing.members) == standing.most;
-  // An odd number of nodes needs wait_for_all, of which only corosync's log knows.
+  // With an odd number of nodes the tie breaker needs wait_for_all, as only corosync's log says.
   const bool works = voting.listed() % 2 == 0 || voting.waits_for_all();
   if (!decides || !is_half || !works || !standing.was_quorate) return std::nullopt;
   return Demand{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
@@ -50,7 +50,7 @@ std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
   if (voting.waits_for_all() && standing.is_fresh) {
     return Demand{false, "wait_for_all", "none of these nodes has seen all since its start"};
   }
-  // The page speaks of the first time. It leaves open whether a part waits again after a loss.
+  // votequorum(5) defines wait_for_all for the first quorum only, not for one after a loss.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
   if (2 * votes > standing.most) {
     return may_wait ? std::nullopt : std::optional(ByVotes(voting, true, votes, standing.most));

@@ -16,7 +16,7 @@ inline namespace cluster {
 // A membership, and what is known of its past.
 struct Standing {
   NodeSet members = 0;
-  // The bounds of the votes that it may expect.
+  // The lower and upper bound of the members' expected votes.
   int64_t least = 0;
   int64_t most = 0;
   // None of the members can have seen all nodes, or have heard from a node that had.
@@ -24,7 +24,7 @@ struct Standing {
   // The membership from which all members have come in one change. 0: there is none.
   NodeSet before = 0;
   bool was_quorate = false;
-  std::optional<bool> has_device = {};  // its vote. Nothing: that is its own affair.
+  std::optional<bool> has_device = {};  // whether the quorum device votes for it; nothing: unknown
 };
 
 struct Demand {

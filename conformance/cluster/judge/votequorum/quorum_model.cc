@@ -48,7 +48,7 @@ void QuorumModel::Start(int node) {
 
 void QuorumModel::Leave(int node) {
   leaving_ |= Only(node);
-  // The page calls this feature incomplete.
+  // votequorum(5) calls allow_downscale incomplete, so nothing is judged until all nodes are back.
   if (voting_.features.downscale) downscales_ = true;
 }
 
@@ -80,7 +80,7 @@ void QuorumModel::Tell(int node, NodeSet members, bool quorate) {
   Touch(node);
   At(node).members = members;
   At(node).quorate = quorate;
-  // A command may have started a daemon.
+  // A member that the model has not seen start, such as the daemon of a command, is not judged.
   if (members == 0 || (members & ~counted_) != 0) return;
   if ((members & ~fresh_) != 0) fresh_ &= ~members;
   Judge(now_, node, DemandOn(voting_, LooseStanding(members)));
@@ -111,7 +111,7 @@ void QuorumModel::Touch(int node) {
   At(node).changed_at = now_;
 }
 
-// Each reload sets the expected votes to those of the file.
+// A reload resets the expected votes to those of the file, so the settled bounds no longer hold.
 void QuorumModel::Unsettle() {
   for (const int node : Each(running_)) {
     At(node).settled.reset();

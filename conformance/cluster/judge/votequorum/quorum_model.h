@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// A node is quorate against the demand, or is not.
+// A node whose quorum contradicts the demand on its membership.
 struct Breach {
   Nanos at = 0;
   int node = 0;
@@ -38,14 +38,14 @@ class QuorumModel {
   void Form();
 
   void Start(int node);
-  // Its daemon begins to end in good order.
+  // The node's daemon begins a clean shutdown.
   void Leave(int node);
   void End(int node);
   void Reach(int node, NodeSet reach);
   void Enter(int node, Phase phase);
-  // What its clients hear. Without members, they hear nothing any more.
+  // The quorum that the node reports to its clients. `members` is 0 when they lose the daemon.
   void Tell(int node, NodeSet members, bool quorate);
-  // All files now say this, and the daemons are asked to read them. It has the same features.
+  // The daemons are asked to reload these settings, whose `features` must be unchanged.
   void Reload(const Voting& voting);
   void Reread(int node);
   // The device has had time to vote for the membership that has this node, and for no other.
@@ -54,7 +54,7 @@ class QuorumModel {
   [[nodiscard]] std::vector<Breach> TakeBreaches() { return std::exchange(breaches_, {}); }
 
  private:
-  // All its members have synchronised, and tell the same members.
+  // A membership whose nodes have all synchronised, and all report the same members.
   struct Settled {
     Standing standing;
     std::optional<Demand> demand;
@@ -68,9 +68,9 @@ class QuorumModel {
     NodeSet members = 0;
     bool quorate = false;
     Nanos changed_at = 0;
-    std::optional<Nanos> untold_since = {};  // it has had a membership since it last told one
+    std::optional<Nanos> untold_since = {};  // start of its first unreported membership
     std::shared_ptr<Settled> settled = {};
-    int rings = 0;  // since then
+    int rings = 0;  // memberships entered since `settled`
   };
 
   Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
@@ -93,15 +93,15 @@ class QuorumModel {
   NodeSet running_ = 0;
   NodeSet leaving_ = 0;
   NodeSet fresh_ = 0;
-  NodeSet touched_ = 0;  // since they were last judged as settled
+  NodeSet touched_ = 0;  // nodes that have changed since they were last judged as settled
   NodeSet counted_ = 0;  // nodes whose votes somebody may expect
-  // The bounds of what any node expects.
+  // The lower and upper bound of the expected votes of all nodes.
   int64_t floor_;
   int64_t ceiling_;
   // When a window of last_man_standing may have begun.
   std::optional<Nanos> window_begin_;
   bool downscales_ = false;
-  std::optional<Voting> next_;  // of a reload that is under way
+  std::optional<Voting> next_;  // the settings of a reload that is under way
   NodeSet unread_ = 0;
   std::vector<Breach> breaches_;
 };

@@ -20,7 +20,7 @@ class VotesJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     if (verdicts_.IsSuspended(kClause)) return;
-    // The page does not say what becomes of their settings when nodes come or go.
+    // votequorum(5) does not say how a tie breaker or a device follows a change of the nodelist.
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
       return Suspend(event, "the nodelist changes with a tie breaker or a device");
     }
@@ -54,7 +54,7 @@ class VotesJudge : public EventJudge {
     const auto voting = VotingOf(0);
     if (!voting || plan_.Where([&](int i) { return i < nodes_ && VotingOf(i) != voting; }) != 0)
       return Suspend(event, kDiffer);
-    // The features stay as they are. If a daemon starts with the new ones, the nodes differ.
+    // A reload leaves the features unchanged: only a daemon that starts later gets the new ones.
     const VotingFeatures features = voting_->features;
     voting_ = voting;
     voting_->features = features;

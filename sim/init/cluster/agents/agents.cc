@@ -36,7 +36,7 @@ constexpr std::string_view kResourceMetadata = R"(<?xml version="1.0"?>
 </actions>
 </resource-agent>)";
 
-// pacemaker asks for the metadata as a user who may not reach the installation of cmapsim.
+// pacemaker asks for metadata as a user who may be unable to run the agent, so the script has it.
 std::string FenceScript(bool of_storage) {
   const std::string agent = Backend().agent_program();
   return "#!/bin/sh\n[ -x " + agent + " ] && exec " + agent +
@@ -88,7 +88,7 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   Backend().MakeDirectories(std::filesystem::path(agent).parent_path());
   std::filesystem::create_symlink(TheConfig().init.view(), agent, error);
   put("/usr/sbin/fence_cmapsim", FenceScript(/*of_storage=*/false));
-  // Heuristics of a quorum device use it, and so does crm.
+  // crm and the heuristics of a quorum device run ping.
   constexpr char kPing[] = "/usr/bin/ping";
   const auto has_own = [&](const std::vector<PlannedFile>& files) {
     return std::ranges::any_of(files,

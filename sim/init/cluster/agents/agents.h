@@ -18,7 +18,7 @@ inline namespace init {
 
 inline constexpr char kAgentProgram[] = "/usr/libexec/cmapsim-agent";
 
-// Writes the scripts. With a CIB they also hide each fence agent that the plan does not keep.
+// Writes the agents' scripts. With a CIB, they also replace each fence agent that is not kept real.
 void InstallAgents(const ClusterPlan& plan, const Node& node);
 // For a step `fail`. The next monitor finds that the resource does not run.
 void CrashResource(const Node& node, const std::string& id);
@@ -28,9 +28,8 @@ void CrashResource(const Node& node, const std::string& id);
 [[nodiscard]] int RunResourceAgent(const ClusterPlan& plan, const std::string& action);
 [[nodiscard]] int RunFenceAgent(const ClusterPlan& plan, std::span<char* const> words);
 
-// What both need.
 [[nodiscard]] std::string FenceMetadata(bool of_storage);
-// Returns when the operation no longer hangs.
+// Returns the plan's fault for this operation of `id`, after waiting for as long as it hangs.
 [[nodiscard]] PartFault AwaitFault(const ClusterPlan& plan, std::string_view id,
                                    std::string_view operation);
 // The machine with this name or address. -1: the world has none.
@@ -39,7 +38,7 @@ void CrashResource(const Node& node, const std::string& id);
 [[nodiscard]] bool Reaches(int machine);
 // How many of these names and addresses, with spaces or commas between them, would answer a ping.
 [[nodiscard]] int CountAnswering(std::string_view hosts);
-// With the agent's own input and output. Returns its exit status.
+// Runs a program on the agent's standard input and output, and returns its exit status.
 [[nodiscard]] int RunTool(const std::vector<std::string>& words);
 
 }  // namespace init

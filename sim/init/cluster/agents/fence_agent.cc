@@ -37,7 +37,7 @@ constexpr FenceParameter kFenceParameters[] = {
     {"timeout", "60", "Seconds for which the method kdump waits"},
     {"resource", "", "Its id in the CIB, for the steps of a plan"}};
 
-// As the `login_timeout` of real agents.
+// How long an unreachable device is awaited, like the `login_timeout` of real agents.
 constexpr Nanos kLoginTimeout = 5 * kSecond;
 
 class FenceAgent {
@@ -153,7 +153,7 @@ class FenceAgent {
                                                  : FenceEffect::kReboot;
     const bool switches_on = effect == FenceEffect::kOn;
     if (method == "storage") {
-      // As with the reservations of SCSI.
+      // As with SCSI reservations, a node that has lost the storage cannot fence another one.
       if (!switches_on && StatusOfNode(Backend().OwnNode()).lacks_storage)
         return FailToFence("its own key is gone");
       StatusOfNode(target_).lacks_storage = !switches_on;
@@ -178,7 +178,7 @@ class FenceAgent {
 
   int SwitchPower(FenceEffect effect) {
     auto& requests = TheCluster().requests;
-    // In real time, the agents of a fence race run at once.
+    // The slot is claimed atomically, because in real time the agents of a fence race run at once.
     auto* const request = std::ranges::find_if(requests, [](PowerRequest& one) {
       Nanos free = 0;
       return one.due.compare_exchange_strong(free, kNever);
@@ -232,7 +232,7 @@ std::string FenceMetadata(bool of_storage) {
     text.append("</shortdesc></parameter>\n");
   }
   text += "</parameters>\n<actions>\n";
-  // A node gets its storage back before it starts resources.
+  // `automatic` makes pacemaker unfence a node before it starts resources there.
   text += of_storage ? R"(<action name="on" on_target="1" automatic="1"/>)"
                      : R"(<action name="on" automatic="0"/><action name="reboot"/>)";
   for (const char* const name : {"off", "status", "list", "monitor", "metadata", "validate-all"})

@@ -7,7 +7,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// Of one instance, for one operation.
+// One instance's view of the replication, for the length of one operation of the agent.
 struct HanaInstance {
   // The score of a primary that has failed and asks for a takeover.
   static constexpr int kAsksForTakeover = -9000;
@@ -18,12 +18,12 @@ struct HanaInstance {
   bool registers;         // AUTOMATED_REGISTER
 
   [[nodiscard]] bool is_primary() const { return all.primary == Only(node); }
-  // Another one has taken over, so this one must become its secondary before it can run.
+  // Another instance has taken over, so this one must register as its secondary before it can run.
   [[nodiscard]] bool is_outdated() const { return Has(all.outdated, node); }
 
   [[nodiscard]] bool can_run() const { return registers || !is_outdated(); }
 
-  // Returns whether it has become a secondary just now. That needs the new primary.
+  // Makes an outdated instance a secondary, which needs a primary. Returns whether it did.
   bool Register() {
     if (!registers || !is_outdated() || all.primary == 0) return false;
     all.outdated &= ~Only(node);
@@ -38,7 +38,7 @@ struct HanaInstance {
     all.outdated |= all.primary & ~Only(node);
     all.primary = Only(node);
   }
-  // After a failure. Returns whether a secondary is to take over.
+  // Gives up the primary role after a failure, if a secondary can take over. Returns true if so.
   bool GiveUp() {
     NodeSet others = 0;
     for (int other = 0; other < TheNodes().count; ++other)

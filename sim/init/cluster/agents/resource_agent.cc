@@ -1,5 +1,5 @@
-// The resource agent: a stand-in that only keeps a state, or a frame around the real agent. Both
-// take the faults of the plan, and record each change.
+// The resource agent: a stand-in that only keeps a state, or a wrapper of the real agent. Both
+// inject the plan's faults, and record each change.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -23,7 +23,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// It has a file for each instance that has been started, with one of the three states.
+// Holds a file for each started instance, which contains one of the three states below.
 constexpr char kStateDirectory[] = "/run/cmapsim-resources/";
 constexpr std::string_view kRunning = "running";
 constexpr std::string_view kPromotedState = "promoted";
@@ -49,7 +49,7 @@ int NumberInVariable(const std::string& name, int otherwise) {
   return ParseNumber<int>(Variable(name)).value_or(otherwise);
 }
 
-// "db", or "db:1" of a clone with `globally-unique`.
+// The number of an instance: 0 for "db", 1 for "db:1" of a clone with `globally-unique`.
 int InstanceIn(std::string_view name) {
   static_cast<void>(TakeTo(name, ":"));
   return ParseNumber<int>(name).value_or(0);
@@ -184,7 +184,7 @@ class ResourceAgent {
     return kOcfSuccess;
   }
 
-  // Empty: it has none.
+  // Sets the promotion score of this instance. An empty `score` deletes it.
   void SetScore(const std::string& score) const {
     static_cast<void>(RunTool({"crm_attribute", "--lifetime=reboot", "--name=master-" + instance_,
                                score.empty() ? "--delete" : "--update=" + score}));
@@ -204,7 +204,7 @@ class ResourceAgent {
                         IsTrueInCib(Parameter("AUTOMATED_REGISTER"))};
   }
 
-  // Returns false if the agent fails because of the value.
+  // Updates the stand-in's node attribute. Returns false if a ping is below its `failure_score`.
   [[nodiscard]] bool SetAttribute(bool runs) const {
     const std::string name = row_.attribute == nullptr ? "" : row_.attribute(&Parameter, instance_);
     if (name.empty()) return true;
@@ -237,7 +237,7 @@ class ResourceAgent {
 
 int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
   const std::string instance = Variable("OCF_RESOURCE_INSTANCE");
-  const PlannedResource added = {instance.substr(0, instance.find(':'))};  // by a command
+  const PlannedResource added = {instance.substr(0, instance.find(':'))};  // added by a command
   const PlannedResource* const known = plan.FindResource(added.id);
   return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);
 }
@@ -245,7 +245,7 @@ int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
 void CrashResource(const Node& node, const std::string& id) {
   const OnNode here(node.index());
   std::error_code error;
-  std::set<std::string> files;  // in an order that each machine has
+  std::set<std::string> files;  // sorted, because the order of a directory differs between machines
   for (const auto& entry : std::filesystem::directory_iterator(kStateDirectory, error))
     files.insert(entry.path().filename());
   for (const std::string& file : files) {

@@ -44,7 +44,7 @@ void BecomeClient() {
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
 }
 
-// Of the words of a callback: "nodelist members=1,2".
+// Whether a callback's line, such as "nodelist members=1,2", lists the plan's first node.
 bool HasFirstNode(std::string_view words) {
   static_cast<void>(TakeTo(words, "="));
   while (!words.empty()) {
@@ -69,7 +69,7 @@ bool HasFirstNode(std::string_view words) {
 
 void BecomeCaller(int node, const std::string& calls, int step) {
   BecomeClient();
-  const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary keeps their names
+  const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary points into these
   for (const ClientCall& call : all) {
     if (const std::string_view key = call.changed_key(); IsKeyOfDaemon(key))
       Note(node, ev::Effect{CommandEffect::kSetsKey, 0, std::string(key)});

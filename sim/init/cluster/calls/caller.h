@@ -15,8 +15,8 @@ inline namespace init {
 // `is_calling` is true while it waits for an answer of the daemon.
 [[noreturn]] void BecomeDevice(Nanos interval, bool& is_calling);
 
-// Feeds the node's watchdog six times in `timeout`, as long as the node is quorate and a message of
-// its own comes back. It starts the watchdog when that first holds.
+// Feeds the node's watchdog six times per `timeout`, as long as the node is quorate and gets its
+// own CPG messages back. The first feeding starts the watchdog.
 [[noreturn]] void BecomeWatchdogFeeder(int node, Nanos timeout);
 
 }  // namespace init

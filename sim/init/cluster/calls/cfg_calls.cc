@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// As corosync/cfg.h.
+// Copies of the types in corosync/cfg.h.
 constexpr size_t kMostLinks = 8;
 struct LinkStatus {
   uint8_t enabled;

@@ -21,13 +21,13 @@
 namespace cmapsim {
 inline namespace init {
 
-// The callbacks of all connections of this process put their words here.
+// The text of the latest callback, of any connection of this process.
 inline std::string& LastCallback() {
   static std::string words;
   return words;
 }
 
-// `more` follows only CS_OK.
+// The name of `result`, followed by `more` if it is CS_OK.
 inline std::string AnswerOf(cs_error_t result, const std::string& more = {}) {
   return CsErrorName(result) + (result == CS_OK ? more : "");
 }
@@ -47,7 +47,7 @@ class Connection {
   using Opener = std::function<cs_error_t(const CorosyncLibrary&, uint64_t*)>;
   Connection(const char* library, Opener open) : library_(library), open_(std::move(open)) {}
 
-  // The handle is the first argument. A daemon that synchronises says CS_ERR_TRY_AGAIN.
+  // Calls `name` with the handle and `arguments`. Retries while the daemon says CS_ERR_TRY_AGAIN.
   template <typename... Arguments>
   cs_error_t Call(const char* name, Arguments... arguments) {
     for (;; Sleep(kReconnect)) {
@@ -57,7 +57,7 @@ class Connection {
       if (result != CS_ERR_TRY_AGAIN) return result;
     }
   }
-  // The words of the next callback that has any, or "nothing" if none comes in time.
+  // The text of the next callback that writes one, or "nothing" if none comes within `duration`.
   std::string Dispatch(const char* fd_get, const char* dispatch, Nanos duration) {
     const Nanos end = Now() + duration;
     pollfd polled = {-1, POLLIN, 0};
@@ -71,7 +71,7 @@ class Connection {
     }
     return result == CS_OK ? LastCallback() : AnswerOf(result);
   }
-  // The next call opens another one.
+  // A later Call opens a new connection.
   cs_error_t Close(const char* finalize) {
     const cs_error_t result = Call(finalize);
     is_open_ = false;

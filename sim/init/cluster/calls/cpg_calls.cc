@@ -67,7 +67,7 @@ cs_error_t GetMembers(Connection& cpg, const GroupName& group, std::vector<Addre
   return result;
 }
 
-// Each process as "group/node", but for those of `talk`, which come and go.
+// Lists each process as "group/node", except the probes of `talk`, which come and go.
 std::string Iterate(Connection& cpg, uint32_t type, const GroupName& group) {
   constexpr uint32_t kOneGroup = 2;
   uint64_t iterator = 0;
@@ -123,7 +123,7 @@ std::string CallCpg(const ClientCall& call) {
     const cs_error_t result = GetMembers(cpg, group, members);
     return AnswerOf(result, Field("members", NodesOfProcesses(members, false)));
   }
-  // libcpg would repeat a leave without any pause until the join has been delivered.
+  // Wait until the join is delivered: before that, libcpg would retry a leave in a busy loop.
   const auto is_own = [](const Address& one) {
     return one.node == MachineAt(Backend().OwnNode()).id && std::cmp_equal(one.pid, getpid());
   };

@@ -16,7 +16,7 @@ struct Voter {
   uint32_t state;
 };
 
-// Of the last callback about the nodelist. A poll of the device names it.
+// The ring of the last nodelist callback, which votequorum_qdevice_poll must pass back.
 RingId last_ring = {};
 
 std::vector<std::string> IdWords(std::span<const uint32_t> ids) {

@@ -37,26 +37,26 @@ struct Pace {
 };
 constexpr std::array<Pace, 3> kPaces = {{{kHour, 0}, {2 * kSecond, 3}, {kSecond, 20}}};
 constexpr int kBetweenDispatches = 50;
-// Each pass of the token brings each probe a few messages. In a large cluster it reads those of
-// several passes at once, because so many turns would cost nearly as much as the daemons do.
+// Each pass of the token brings a probe a few messages. In a larger cluster, a probe pauses to read
+// several passes at once, because waking it for each would cost nearly as much as the daemons do.
 constexpr int kMostNodesWithoutPause = 16;
 constexpr Nanos kBetweenReads = 10 * kMillisecond;
-// Long enough that some messages take several datagrams.
+// The limit of a message's default size: large enough that some take several datagrams.
 constexpr size_t kLongest = 4000;
 
-// libcpg sends a longer message in parts.
+// The longest message that libcpg sends in one piece.
 constexpr size_t kLongestWhole = (1 << 20) - 2048;
 
 struct Head {
   uint32_t number;  // among those of its sender, from 1
   uint32_t size;
-  int32_t look;  // the one that it answers, or 0
+  int32_t look;  // the look that this message answers, or 0
 };
 
-// Each byte depends on sender, number and place: parts of two messages never make a whole one.
+// Each byte depends on sender, number and offset, so a mix of two messages is seen as damaged.
 std::string MessageOf(const Head& head, uint32_t pid) {
-  // The bytes are the highest of a linear congruential generator. Its states are computed a row at
-  // a time, because those of a row do not wait for each other.
+  // Each byte is the top of a state of a linear congruential generator. For speed, a row of states
+  // advances at once, since those of a row do not depend on each other.
   constexpr uint32_t kFactor = 1664525;
   constexpr uint32_t kAddend = 1013904223;
   constexpr size_t kRow = 32;
@@ -83,14 +83,14 @@ std::string MessageOf(const Head& head, uint32_t pid) {
   return message;
 }
 
-// The callbacks have no context.
+// Global, because corosync's callbacks get no context pointer.
 struct {
   int node = 0;
   ProbeState* probe_state = nullptr;
   bool has_news = false;        // the group has changed
-  bool lacks_provider = false;  // of quorum, so only CMAP and CPG name the members
+  bool lacks_provider = false;  // no quorum provider, so only CMAP and CPG name the members
   uint32_t pid = 0;
-  uint32_t last_said = 0;  // the number of that message
+  uint32_t last_said = 0;  // the number of the last message sent
 } own;
 
 NodeSet NodesOfIds(std::span<const uint32_t> ids) {
@@ -229,11 +229,11 @@ class Probe {
     state_.answered = look;
   }
 
-  // Nothing: the daemon has no votequorum.
+  // Returns nothing if the daemon has no votequorum.
   [[nodiscard]] std::optional<ev::Answers> AskForQuorum() const {
     const CorosyncLibrary votes("libvotequorum.so.8");
     uint64_t handle = 0;
-    std::array<void*, 3> callbacks = {};  // later libraries crash without any
+    std::array<void*, 3> callbacks = {};  // later libraries crash if this pointer is null
     if (votes.Insist("votequorum_initialize", &handle, callbacks.data()) != CS_OK) return {};
     int quorate = 0;
     Insist(quorum_, "quorum_getquorate", quorum_handle_, &quorate);
@@ -265,7 +265,7 @@ class Probe {
     return true;
   }
 
-  // Returns when it has more to say.
+  // Sends the messages that are due, and returns the time at which to call it again.
   Nanos Speak() {
     const Nanos now = WorldTime();
     if (!Has(state_.group, own.node)) return now + kHour;
@@ -313,7 +313,7 @@ class Probe {
   std::array<pollfd, 2> polled_ = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   uint32_t number_ = 1;
   int64_t owed_ = 0;
-  int64_t got_ = 0;  // messages, at the last wait
+  int64_t got_ = 0;  // `state_.got` at the last wait
   Nanos next_ = 0;
   int said_look_ = 0;
 };

@@ -21,10 +21,10 @@ class ReloadedKeys {
   explicit ReloadedKeys(Node& node) : node_(node) {}
 
   void Expect() { is_expected_ = true; }
-  // `start`: how the daemon was started. Does nothing for the reload of a command.
+  // `start`: how the daemon was started. Ignores a reload without Expect, such as a command's.
   void RecordReloaded(const CorosyncStart& start);
   void NoteChild(pid_t pid);
-  // For the last reload. The node is off again afterwards.
+  // Starts a daemon with the file of the last reload, records its keys, and powers the node off.
   void RecordRestarted();
 
   [[nodiscard]] bool has_reloaded() const { return reloads_ > 0; }
@@ -37,7 +37,7 @@ class ReloadedKeys {
   bool is_expected_ = false;
   int64_t reloads_ = 0;
   pid_t reader_ = -1;
-  // Of the last reload.
+  // The file, and the daemon's start, at the last reload.
   std::string file_;
   CorosyncStart start_ = {};
 };

@@ -34,7 +34,7 @@ void NodeServices::StartOne(const SystemdUnit& unit) {
     unlink(kSbdHasStarted);
     const auto seconds = ParseNumber<uint32_t>(plan_.OfSbd(kSbdStartTimeout));
     sbd_timeout_ = seconds ? *seconds * kSecond : unit.start_timeout;
-    // A plan is about a cluster that runs, however it came to.
+    // The start timeout applies only after the first step: a plan presumes a running cluster.
     if (TheCluster().steps_taken == 0) sbd_timeout_ = 0;
     sbd_started_ = now;
   }

@@ -27,27 +27,27 @@ class NodeServices {
   NodeServices(const ClusterPlan& plan, Node& node, Runner run)
       : plan_(plan), node_(node), run_(std::move(run)) {}
 
-  // As `systemctl start` for all of them, which Start then carries out.
+  // Marks all services of the node as wanted, like `systemctl start`. Start then starts them.
   void WantAll();
-  // Those that are wanted and do not run.
+  // Starts the services that are wanted and do not run.
   void Start();
-  // After `systemctl stop`, none starts again by itself.
+  // Like `systemctl stop`, keeps each service from restarting by itself.
   void CancelRestarts();
-  // StartSystemLog, unless the node has one.
+  // Calls StartSystemLog, unless the node's log already runs.
   void StartLog(bool follows_controller);
-  // Ends them and the plan's programs, one after the other.
+  // Stops the services and the plan's programs, in the order of Stage.
   void BeginShutdown();
   void GoOn();
   void NoteChild(pid_t pid, int status);
   void NotePowerOff();
 
-  // Each is true once.
+  // Returns true once for each shutdown that has ended.
   [[nodiscard]] bool TakeEndOfShutdown();
   // The unit of a service that has failed, and is now wanted again. Null: there is none.
   [[nodiscard]] const SystemdUnit* TakeRestart();
 
   [[nodiscard]] bool shuts_down() const { return stage_ != Stage::kUp; }
-  // Whether one is still to start.
+  // Whether a service still waits for sbd or for its restart.
   [[nodiscard]] bool is_starting() const;
 
  private:
@@ -58,14 +58,14 @@ class NodeServices {
     pid_t process = 0;  // 0: it does not run
     bool is_wanted = false;
     Nanos restart_at = 0;
-    Nanos counted_since = 0;  // `starts`
+    Nanos counted_since = 0;  // when the interval began in which `starts` are counted
     int starts = 0;
   };
 
   [[nodiscard]] State& StateOf(Service service) { return states_.at(static_cast<size_t>(service)); }
   void StartOne(const SystemdUnit& unit);
   void AwaitSbd();
-  // With the oldest first. Nothing: those of the plan's programs.
+  // The processes of a service, oldest first. Without a service, those of the plan's programs.
   [[nodiscard]] std::vector<pid_t> ProcessesOf(std::optional<Service> service) const;
   [[nodiscard]] std::optional<Service> ServiceOfStage() const;
   void EnterNextStage();
@@ -78,7 +78,7 @@ class NodeServices {
   bool is_stopped_ = false;
   bool awaits_sbd_ = false;
   Nanos sbd_started_ = 0;
-  Nanos sbd_timeout_ = 0;  // 0: its start has none
+  Nanos sbd_timeout_ = 0;  // 0: sbd may take any time to start
   Stage stage_ = Stage::kUp;
   Nanos stage_ends_ = 0;
 };

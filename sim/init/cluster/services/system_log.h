@@ -6,7 +6,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// It works when this returns, and until the node loses its power.
+// /dev/log accepts lines from the return of this call until the node loses power.
 // `follows_controller`: the run waits while pacemaker is busy.
 void StartSystemLog(Node& node, bool follows_controller);
 // The node's pacemaker has started, or has ended.

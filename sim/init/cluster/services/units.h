@@ -15,7 +15,7 @@ inline namespace init {
 
 struct SystemdUnit {
   enum Restart : uint8_t { kOnFailure, kOnAbnormal, kOnAbort };
-  // corosync.service has `Restart=no`, so only one of these brings a dead corosync back.
+  // How a unit depends on corosync, which has `Restart=no` and so comes back only through this.
   enum Corosync : uint8_t {
     kIndependent,
     kRequiresIt,    // a start of the unit starts corosync
