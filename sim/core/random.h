@@ -3,8 +3,9 @@
 //   Random r(seed);
 //   uint64_t n = r.Below(10);        // 0..9, unbiased
 //
-// Random choices are generated into a plan before the run. During a run the virtual host generates
-// numbers only if client code asks for random ones. Nothing else in the project may generate any.
+// Whatever can reach a trace takes its random numbers from a seed: the generators of plans, faults
+// with a chance, and client code that asks for random bytes. The kernel has the same generator of
+// its own (sim/kernel/clock.h), because it links no library.
 #pragma once
 
 #include <cstdint>

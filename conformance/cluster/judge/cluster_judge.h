@@ -1,4 +1,4 @@
-// Judges one run of a cluster by the clauses of docs/guides/cluster.md, while it happens.
+// Judges one run of a cluster by its clauses (conformance/cluster/clauses.h), while it happens.
 //
 //   ClusterJudge judge({plan, RulesOf(plan, configuration)});
 //   judge.Read(lines_of_the_world);        // as often as there are new ones

@@ -1,4 +1,4 @@
-// The shim in the corosync that serves the program of a world (sim/world/service).
+// The shim in the corosync of a program's world (sim/init/program/corosync_service.h).
 //
 // Its clients are all processes of the program, at all services. It takes the faults from the
 // world when the first of them connects, and writes into the world's trace.

@@ -12,8 +12,6 @@ namespace {
 // corosync's default for `max_network_delay`.
 constexpr Nanos kLongestDelay = 50 * kMillisecond;
 
-Machine& NodeAt(int node) { return MachineAt(node); }
-
 Link& LinkAt(int from, int to, int ring) {
   return TheNetwork()
       .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
@@ -39,21 +37,23 @@ void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Li
 }
 
 bool IsOpen(int from, int to, int ring) {
-  return !NodeAt(from).down && !NodeAt(to).down && !LinkAt(from, to, ring).cut;
+  return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
 }
 
-int RingsOf(int one, int other) { return std::min(NodeAt(one).addresses, NodeAt(other).addresses); }
+int RingsOf(int one, int other) {
+  return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
+}
 
 }  // namespace
 
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   for (int from = 0; from < plan.size(); ++from) {
     if (step.is_on(from)) {
-      if (step.verb == Verb::kDown) NodeAt(from).down = true;
-      if (step.verb == Verb::kHeal) NodeAt(from).down = false;
+      if (step.verb == Verb::kDown) MachineAt(from).down = true;
+      if (step.verb == Verb::kHeal) MachineAt(from).down = false;
     }
     for (int to = 0; to < plan.size(); ++to) {
-      for (int ring = 0; ring < NodeAt(to).addresses; ++ring) {
+      for (int ring = 0; ring < MachineAt(to).addresses; ++ring) {
         if (step.ring >= 0 && step.ring != ring) continue;
         Change(plan, step, step.Concerns(from, to), LinkAt(from, to, ring));
       }
