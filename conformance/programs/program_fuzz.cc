@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// FNV-1a gives the same numbers on every machine. Users share corpora.
+// FNV-1a gives the same numbers on every machine, which matters because users share corpora.
 constexpr uint64_t kBasis = 0xcbf29ce484222325;
 constexpr uint64_t kPrime = 0x100000001b3;
 
@@ -101,7 +101,7 @@ class Fuzzer {
   }
 
  private:
-  // A real corosync has only one.
+  // A real corosync serves only the plan's transport.
   [[nodiscard]] Transport TransportFor(Transport wanted) const {
     return options_.baseline.real_corosync ? given_.transport : wanted;
   }

@@ -57,7 +57,7 @@ struct ProgramFuzzReport : SortedCauses {
   Baseline baseline;
   FuzzState state;
   ProgramShare share;
-  std::string problem;  // why it ended early
+  std::string problem;  // why the search ended early
 };
 
 // The error says why there is no baseline.

@@ -51,7 +51,7 @@ class ProgramSubject : public SweepSubject {
     if (!chosen) return Error(chosen.error());
     if (is_first_shard()) JudgeBaseline();
     Sweeper sweeper(*this, runners_.size(), options_.most_hangs);
-    std::vector<Trial> trials;  // of each cause, the first run in this order is told
+    std::vector<Trial> trials;  // a cause's example is its first run in this order
     size_t rank = 0;
     for (const std::vector<size_t>& group : sweeper.GroupsOf(*chosen)) {
       for (const size_t i : group) {
@@ -175,7 +175,7 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
-  // Only then it matters from which places the calls come.
+  // FindPlaces costs a run, and call sites matter only if points may be left out.
   [[nodiscard]] bool MayLeavePointsOut(const Occurrences& counts) const {
     return baseline_.daemon || !ClientsIn(baseline_.run.trace).empty() ||
            AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count() > 0;
@@ -210,7 +210,6 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
-  // A program can be wrong without any fault.
   void JudgeBaseline() {
     if (baseline_.waits) {
       of_singles_.Add(0, {FindingKind::kNoEnd, "it survives SIGTERM, without any fault"},
@@ -289,7 +288,7 @@ class ProgramSubject : public SweepSubject {
   const SweepProgress& progress_;
   int64_t not_in_sample_ = 0;
   int64_t points_of_whole_ = 0;
-  std::vector<size_t> ranks_;  // of the single trials, among those of all shards
+  std::vector<size_t> ranks_;  // the rank of each single trial among those of all shards
   RunJudge judge_{baseline_};
   FurtherTrials further_{baseline_};
   std::mutex mutex_;  // guards all below
@@ -309,7 +308,7 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
   if (options.every_point) baseline->likeness = Likeness::kNone;
-  // A daemon's sample thins out its loops over keys, and all turns of its main loop are too many.
+  // KeepSample thins a daemon's loops over keys. Its main loop is too long even for every_point.
   if (baseline->daemon) baseline->likeness = Likeness::kSameKeys;
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }

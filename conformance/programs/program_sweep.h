@@ -36,7 +36,7 @@ struct ProgramSweepOptions {
   // Hangs, and runs that reach a bound, cost CPU time. After this many with one fault, its other
   // points are left out, and the report says so.
   int64_t most_hangs = 3;
-  // Of a daemon beside the real corosync it makes only as many runs as take a few minutes.
+  // A daemon beside the real corosync gets only as many runs as take a few minutes.
   bool bounded = true;
   // Also tries the points that are like others (trials/points_worth.h).
   bool every_point = false;
@@ -59,8 +59,8 @@ struct SweepState {
 
 struct ProgramSweepReport : Swept, SortedCauses {
   Baseline baseline;
-  ProgramShare share = {};  // only of a shard
-  // Of the single faults of all shards.
+  ProgramShare share = {};  // used only if the sweep is sharded
+  // These count the single faults of all shards.
   int64_t not_in_sample = 0;
   int64_t points_of_whole = 0;
 };

@@ -50,7 +50,7 @@ bool IsRace(const ProgramCause& cause) {
          RowOf(trial.faults.front().kind).OfHost();
 }
 
-// Of a race: how well its text names the mistake. The best one stands for the others.
+// Rates how well a race's text names the mistake. The clearest race stands for the others.
 int Clarity(const ProgramCause& cause) {
   const std::string& place = cause.finding.place;
   return place == kLostWakeUp ? 2 : place.empty() ? 0 : 1;
@@ -61,7 +61,7 @@ bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
   if (one.finding.kind == other.finding.kind) {
     if (one.detail == other.detail) return true;
     if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
-    // An outage breaks a connection as these faults do, but in no call.
+    // An outage breaks a connection as the faults of has_loss do, but has no call site to compare.
     const auto is_outage = [](const ProgramCause& cause) {
       return cause.finding.place.empty() && cause.disturbance_kind == "service";
     };
@@ -171,7 +171,7 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
   }
   // A defect of the libraries is one cause, wherever the program called them.
   if (!finding.library.empty()) return key + "|" + finding.library;
-  // A script only sees that its command has failed, and not where.
+  // The fault hit a command of a script, which only sees that the command failed, and not where.
   if (!trial.faults.empty() && trial.faults.front().process[0] != '\0') {
     return key + "|" + DisturbanceKind(trial) + "||";
   }

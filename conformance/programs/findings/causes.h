@@ -19,25 +19,25 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Findings that come from one defect. It gets its id when it is told (program_report.h).
+// Findings that come from one defect. NameCauses (program_report.h) gives the cause its id.
 struct ProgramCause : Finding {
   ProgramFinding finding;
   CallSite site;                          // where the fault was injected
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
   std::string named_after;                // the fault in its id; empty: the first of `faults`
   Trial trial;                            // of the first run that shows the defect
-  std::map<std::string, std::pair<size_t, Trial>> first_trials;  // for each of `faults`, numbered
+  std::map<std::string, std::pair<size_t, Trial>> first_trials;  // by fault: its first run
   Plan plan;  // the baseline's plan with the trial
   ProgramOutcome run;
   ProgramOutcome baseline;  // of the plan without the trial
   RunStacks places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
-  // These decide which causes are one defect. With them, that needs no run.
+  // SortOut decides by these fields which causes are one defect, so it needs no run.
   std::string key;                  // CauseKey of its runs
-  std::string shrunk_key;           // only of a pair: that of its smallest trial
+  std::string shrunk_key;           // only for a pair: CauseKey of its smallest trial
   std::string disturbance_kind;     // "error", "late", "signal", "service" or "peer"
   bool is_race = false;             // only the moment of a change matters
-  std::vector<std::string> joined;  // the keys of the causes that it stands for, too
+  std::vector<std::string> joined;  // the keys of the causes that were joined into this one
   std::string function_in_id;       // what a crash adds to its id: "-in-print_key"
 
   [[nodiscard]] const std::string& fault_in_id() const {

@@ -33,7 +33,7 @@ std::string Called(const ProgramCause& cause) {
   std::string text = site.function;
   // A call through libffi comes from a script. A call stack does not show the place in the script.
   const std::string known = TextOfPlace(WhereInjected(cause));
-  // Without a function it has only the offset, as the site has.
+  // A place without a function's name is only an offset, and says no more than site.program.
   const bool says_more = !known.empty() && (site.function.empty() || known.find(' ') != known.npos);
   const std::string place = says_more ? known : site.program;
   if (!place.empty() && place.find("libffi.so") == place.npos)
@@ -62,7 +62,7 @@ std::string FunctionInId(const ProgramCause& cause) {
   return function.empty() ? "" : "-in-" + FileNameOf(function).substr(0, kLongest);
 }
 
-// The id without its number, and without that function.
+// The id without its number and without FunctionInId.
 std::string PlainId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
   if (!cause.site.function.empty()) id += "-" + cause.site.function;
@@ -138,7 +138,7 @@ void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& ca
 
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& directory) {
-  // With these, the directory stays below 5 MB.
+  // These limits keep a finding's directory below 5 MB.
   constexpr size_t kMostTrace = 3'000'000;
   constexpr size_t kMostOutput = 500'000;
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
@@ -165,7 +165,7 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
   return {};
 }
 
-// The program that has connected to the service last for the first time.
+// Returns the last program that the trace lists as a client of the service.
 std::optional<std::string> LastClientIn(std::string_view trace) {
   std::optional<std::string> name;
   while (!trace.empty()) {
@@ -205,7 +205,7 @@ std::string ProgramCommand::Name(std::string_view trace) const {
     const std::string& word = arguments[i];
     const bool interprets = is_one_of(name, kInterpreters);
     if (!interprets && !is_one_of(name, kStarters)) break;
-    // The script is the next word itself.
+    // With -c or -e the script is in the command line, and has no name.
     if (interprets && word.starts_with('-') && !word.starts_with("--") &&
         (word.ends_with('c') || (word == "-e" && !name.ends_with("sh")))) {
       return LastClientIn(trace).value_or(name);

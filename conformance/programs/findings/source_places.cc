@@ -79,7 +79,7 @@ int64_t EndOfCallAt(std::string_view trace, int64_t number) {
 // The line of the trace in which the program makes its mistake. 0: there is no single one.
 int64_t LineOfWrongCall(const ProgramCause& cause) {
   if (cause.finding.kind != FindingKind::kNoEnd) return cause.finding.line;
-  // It has slept through its signal.
+  // The program has slept through its signal: take the first line a second after the injection.
   std::string_view trace = cause.run.trace;
   for (int64_t number = 1; !trace.empty(); ++number) {
     if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond >
@@ -127,7 +127,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   const std::string& output = cause.finding.shown;
   if (!output.empty() && IsListed(output, SplitLines(cause.run.output + "\n" + cause.run.errors)))
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
-  // The judge knows only files and offsets.
+  // The judge wrote only a file and an offset into the detail. Replace them by the source place.
   const std::string raw = SiteOf(cause.run.where).program;
   const ProcessStack* const wrong =
       EndsWhereWrong(cause.finding.kind) ? WhereWrong(cause) : PointerTo(cause.places.end);
@@ -156,7 +156,7 @@ std::string SentenceOnInjection(const ProgramCause& cause) {
     return call == LibcCall::kCount ? "" : begin + std::string(LibcCallName(call));
   }
   std::string_view trace = cause.run.trace;
-  std::string_view call;  // its number
+  std::string_view call;  // the number of the call that gets the fault
   for (bool is_injected = false; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
     is_injected = is_injected || line.mark == '*';

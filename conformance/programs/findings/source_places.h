@@ -12,7 +12,7 @@ inline namespace programs {
 // Runs the cause's plan again, and fills `places`.
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
-// Null: it is not known.
+// These return null if the place is not known.
 [[nodiscard]] const ProcessStack* WhereInjected(const ProgramCause& cause);
 [[nodiscard]] const ProcessStack* WhereWrong(const ProgramCause& cause);
 // As PlaceOf. Empty for null.
@@ -27,7 +27,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.
 [[nodiscard]] std::string FormatPlaces(const ProgramCause& cause);
-// The bounds with which `run` ends as the run of the search has, each after a blank.
+// The options that make `run` end as the search's run did, each after a blank.
 [[nodiscard]] std::string BoundOptionsFor(const ProgramCause& cause);
 // The options of `run` that open gdb, each after a blank.
 [[nodiscard]] std::string DebugOptionsFor(const ProgramCause& cause);

@@ -68,7 +68,7 @@ MaybeFinding JudgeTracked(const Baseline& baseline, const Between& moment,
                           const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
   if (CouldLearn(run, moment.change())) return {};
-  // The finding is the same as after a call of cmap_track_add that begins late.
+  // kReadsBeforeTracks joins this finding with that of a delayed cmap_track_add.
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
       "it reads the map before it calls cmap_track_add, so that a change between the two is "

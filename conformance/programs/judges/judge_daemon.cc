@@ -53,7 +53,7 @@ class DaemonJudge {
 
   MaybeFinding Find() {
     if (auto finding = JudgeSpin()) return finding;
-    // On a machine nothing comes after that.
+    // A real machine would have rebooted, so the rest of the run is not judged.
     if (life_.CensusAt(INT64_MAX).reboots) return {};
     if (auto finding = JudgeRetries()) return finding;
     if (meaning_.signals) return {};
@@ -66,10 +66,10 @@ class DaemonJudge {
   }
 
  private:
-  // A loop that reads a clock, as main loops do, lets time pass and reaches no bound of calls.
+  // Uses processor time: a busy loop that reads a clock lets time pass, and hits no call limit.
   [[nodiscard]] MaybeFinding JudgeSpin() const {
     constexpr Nanos kLong = 3 * kSecond;
-    constexpr Nanos kTimesAsLong = 10;  // no run is, beside the baseline
+    constexpr Nanos kTimesAsLong = 10;  // as the baseline run's processor time
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
     return ProgramFinding{FindingKind::kSpins,
@@ -92,7 +92,7 @@ class DaemonJudge {
           forks > kMany + 2 * usual_forks) {
         return found("it starts " + std::to_string(forks) + " processes within a second", "forks");
       }
-      // Three parts, so that a program is not blamed that only begins late.
+      // Growth over three parts is needed, so that a program that only begins late is not blamed.
       const Nanos part_ns = (outage.end_ns - outage.begin_ns) / 3;
       std::vector<Outage> parts;
       for (Nanos i = 0; i < 3; ++i) {
@@ -109,7 +109,7 @@ class DaemonJudge {
     return {};
   }
 
-  // "20, 40, 80" if the tries grow in three times of one length, up to `least` or more.
+  // Returns "20, 40 and 80" if the tries grow over three equal periods, to `least` or more.
   [[nodiscard]] std::string Growth(const std::vector<Outage>& times, int64_t least) const {
     if (times.size() != 3) return {};
     std::vector<int64_t> tries;
@@ -124,7 +124,7 @@ class DaemonJudge {
            std::to_string(tries[2]);
   }
 
-  // What a daemon asks for when it ends is not worth another try.
+  // Only subscriptions that the baseline run holds count: a request at shutdown needs no retry.
   [[nodiscard]] MaybeFinding JudgeGivingUp() const {
     if (!life_.unasked || !usual_.held.contains(*life_.unasked) || life_.is_away) return {};
     const Use& use = *life_.unasked;
@@ -135,7 +135,7 @@ class DaemonJudge {
         use.program + " " + use.request};
   }
 
-  // A script that is no client does not know of corosync, and its children do not belong together.
+  // Finds children left running after corosync was lost. A script that is no client is exempt.
   [[nodiscard]] MaybeFinding JudgeChildren() const {
     const Census end = life_.CensusAt(INT64_MAX);
     if (!stays_ || !usual_.first_is_client || life_.lost_ns < 0 || end.has_first) return {};
@@ -152,7 +152,7 @@ class DaemonJudge {
         "children"};
   }
 
-  // After a short one, a daemon may have new connections before it notices the loss of the old.
+  // After a short outage a daemon may have new connections before it notices the loss of the old.
   [[nodiscard]] bool OutageWasLong() const {
     return trial_.faults.empty() &&
            life_.deaths.back().end_ns - life_.deaths.back().begin_ns >= kLastChanges;
@@ -196,8 +196,8 @@ class DaemonJudge {
     return asked == life.asked.end() ? -1 : asked->second;
   }
 
-  // What it does for good without a disturbance, and not any more since `over_ns`. The second part
-  // tells one such finding from another.
+  // Describes what the daemon keeps doing in the baseline run, but not since `over_ns` in this one.
+  // The second string is the finding's `place`.
   [[nodiscard]] std::pair<std::string, std::string> Lack(Nanos over_ns) const {
     const Nanos calm_ns = baseline_.signal_ns / 2;
     // The plan's changes are lost with corosync, and so is what they have led to.
@@ -206,7 +206,7 @@ class DaemonJudge {
     });
     for (const auto& [use, since_ns] : usual_.held) {
       if (since_ns > calm_ns || life_.held.contains(use) || !IsOwed(use)) continue;
-      // It may ask from time to time instead.
+      // The daemon may poll in place of the subscription.
       const bool polls =
           AskedLast(life_, use) > (over_ns + signal_ns_) / 2 && AskedLast(usual_, use) < calm_ns;
       if (polls || (forgets && use.service == "cmap")) continue;
@@ -244,7 +244,7 @@ class DaemonJudge {
 
   MaybeFinding JudgeReturn() {
     const bool lost = life_.lost_ns >= 0;
-    // After an error it may go on with less, if it says so. Its log may be elsewhere.
+    // A daemon may do less after an error if it says so. A silent one may log elsewhere.
     if (!lost && (SaysMore() || (run_.output.empty() && run_.errors.empty()))) return {};
     const Nanos over_ns = std::max(DisturbanceEnd(baseline_, trial_, run_), life_.back_ns);
     if (life_.is_away || over_ns >= signal_ns_) return {};
@@ -277,7 +277,7 @@ class DaemonJudge {
   // corosync works.
   MaybeFinding JudgeStandstill() {
     constexpr Nanos kLeast = 30 * kSecond;
-    constexpr Nanos kSlowest = 10 * kSecond;  // from one sign to the next
+    constexpr Nanos kSlowest = 10 * kSecond;  // the longest gap between two heartbeats
     if (life_.stops.size() != 1 || !trial_.faults.empty() || trial_.steps.size() != 2) return {};
     const Outage stop = life_.stops.front();
     const Nanos stands_ns = stop.end_ns - stop.begin_ns;
@@ -333,8 +333,8 @@ class DaemonJudge {
   const DisturbanceMeaning meaning_;
   const Nanos signal_ns_;
   const Life life_;
-  const Census census_;  // at the signal
-  const bool stays_;     // in the foreground
+  const Census census_;  // taken at the signal that ends the daemon
+  const bool stays_;     // the daemon stays in the foreground
   bool is_longer_ = false;
 };
 

@@ -1,5 +1,5 @@
-// Judges a run of a daemon (daemon_trials.h) by what it does at corosync and with its processes.
-// Real daemons log to other places, and say other things in each run.
+// Judges a run of a daemon (trials/daemon_trials.h) by what it does at corosync and with its
+// processes. Real daemons log to other places, and say other things in each run.
 //
 //   const auto finding = JudgeDaemon(baseline, trial, run, runner);
 //

@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr int64_t kOften = 2;  // a line that comes more often may come less often
+constexpr int64_t kOften = 2;  // at most this many repetitions of a line are owed
 
 // Tells whether the program prints this line if a change does not come.
 bool IsAsWithoutChange(const Baseline& baseline, const std::string& line) {

@@ -69,7 +69,7 @@ std::optional<Value> AsInPlan(std::optional<Value> value) {
   return value;
 }
 
-// Tells whether a value says that something is off, as no key does.
+// Tells whether a value means "off", as a missing key would.
 bool IsOff(const Value& value) {
   if (value.type != ValueType::kString) {
     return std::ranges::all_of(value.bytes, [](char c) { return c == '\0'; });
@@ -79,8 +79,8 @@ bool IsOff(const Value& value) {
 
 struct SetKey {
   std::optional<Value> before;      // as the program or the plan knows it
-  std::vector<std::string> values;  // that it had for a while, as in the trace
-  bool back = false;                // it is as before, or off
+  std::vector<std::string> values;  // the temporary values, as in the trace
+  bool back = false;                // the key is restored, deleted or off
 };
 
 // Returns the keys that the program sets for a while, and takes back before a signal asks it to
@@ -128,7 +128,7 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
   if (again == calls.end() || run.end_ns - again->end_ns < kSettle) return {};
   const Nanos lost_ns = LostAt(trial, run);
   for (const std::string& key : keys) {
-    // Even if it fails: at its end the program may still try to delete the key.
+    // A set counts even if it fails. A delete does not: the program may try that at its end.
     const bool sets = std::ranges::any_of(calls, [&](const Call& call) {
       return EffectOf(call.op) == OpEffect::kSets && call.key == key && call.begin_ns >= lost_ns;
     });

@@ -76,9 +76,9 @@ class Judge {
       if (auto finding = JudgeEmptied()) return finding;
       return JudgeHandles();  // the program reports an error, which is correct
     }
-    // It waits patiently, or a signal ended it: what it did until then is not its answer.
+    // The program still waits, or a signal ended it, so its output so far is not its answer.
     if (run_.ending.kind != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
-    // A signal has ended it, perhaps after a delay.
+    // The trial's signal may have ended the program before it finished its work.
     if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
     if (!Told()) {
       if (auto finding = JudgeDropped(baseline_, trial_, run_)) return finding;
@@ -97,15 +97,15 @@ class Judge {
     return JudgeLeft();
   }
 
-  // daemons/judge_daemon.h has the rest.
+  // Judges a daemon's ending and handles. judge_daemon.h has the other rules.
   MaybeFinding FindOfDaemon() {
-    // Its baseline has a minute or so.
+    // A daemon's run lasts only minutes, so a full trace means that it spins.
     if (run_.ending.limit == RunLimit::kTrace) {
       return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
     }
     if (run_.trace.find(" reboots=1") != std::string::npos) return {};
-    // One that corosync holds up cannot end, and it is not known what waits for a process that was
-    // killed.
+    // Waiting is no finding if a stopped corosync holds the daemon up, or after a signal, because
+    // it is not known who waits for a killed process.
     const bool waits = !EndsItself(run_);
     if (waits && (meaning_.signals || LifeIn(run_.trace, INT64_MAX).is_stopped())) return {};
     if (auto finding = JudgeEnding()) return finding;
@@ -113,7 +113,7 @@ class Judge {
   }
 
   MaybeFinding JudgeEnding() {
-    // No script can handle it if its interpreter has no memory.
+    // A script is not to blame if its interpreter crashes for lack of memory.
     const bool crashed = run_.ending.kind == EndingKind::kCrash || run_.crashed != 0;
     if (crashed && meaning_.exhausts && IsInRuntime(InjectionSite(run_))) return {};
     const bool child_crashed = run_.crashed != baseline_.run.crashed && run_.crashed != 0;
@@ -172,7 +172,7 @@ class Judge {
     const std::vector<Call>& calls = run_.history().calls;
     const auto last = std::find_if(calls.rbegin(), calls.rend(),
                                    [](const Call& call) { return call.op == Op::kGetString; });
-    // It allocates after its first reply. A second request need not have reached the service.
+    // The pointer is allocated after the first reply. A second request need not reach the service.
     return last != calls.rend() && !last->result.empty() && !last->IsOk() &&
            (last->requests > 1 || (last->requests == 1 && last->Failed())) &&
            !SharedHandleIn(baseline_, trial_, run_);
@@ -180,8 +180,8 @@ class Judge {
 
   // Finds the first call with a finalized handle.
   static MaybeFinding MisuseIn(std::string_view trace) {
-    std::map<std::string_view, int64_t> finalized;  // with the line of that call
-    std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // the same, by the call
+    std::map<std::string_view, int64_t> finalized;  // handles, with the line of their finalize
+    std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // pending finalizes
     for (int64_t number = 1; !trace.empty(); ++number) {
       const TraceLine line = TakeLine(trace);
       if (line.mark != '>' && line.mark != '<') continue;
@@ -214,7 +214,7 @@ class Judge {
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
   [[nodiscard]] bool GivesUp(std::optional<int> signal) const {
     if (const int number = signal.value_or(0); number != SIGABRT && number != SIGTRAP) return false;
-    // A daemon's log may be elsewhere.
+    // A daemon need not print the message, because its log may be elsewhere.
     const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
     return says && !DamagedMemory(baseline_, run_);
   }
@@ -256,7 +256,7 @@ class Judge {
 
   // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
   [[nodiscard]] bool ReportsFailure() const {
-    if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only threads took turns
+    if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only thread switches
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
@@ -451,7 +451,7 @@ class Judge {
     if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
     std::string left;
     for (const std::string_view name : {"connections", "fds"}) {
-      // A program that gets no eventfd may take a pipe.
+      // More descriptors alone are no leak: a program that gets no eventfd may take a pipe.
       if (name == "fds" && meaning_.exhausts && left.empty()) continue;
       const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);
       if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));

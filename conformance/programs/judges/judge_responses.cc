@@ -15,7 +15,7 @@ namespace {
 
 // The call that a program has left out, so that it does not react to a change any more.
 struct Omission {
-  std::string place = {};  // of the finding
+  std::string place = {};  // ProgramFinding::place
   std::string text = {};   // empty: it is not known
   bool connected_again = false;
 };
@@ -84,8 +84,8 @@ class ResponseJudge {
     return ProgramFinding{kind, omission.text + ". It" + detail.substr(2), omission.place};
   }
 
-  // There is no explanation for a program with several connections, because it may use each for
-  // another purpose.
+  // Finds the omitted call that explains a missing response. Gives up on a program with several
+  // connections, because it may use each for another purpose.
   [[nodiscard]] Omission OmissionFor(const Response& response) const {
     const std::string& key = response.key;
     const std::vector<Call>& quiet = baseline_.run.history().calls;
@@ -97,7 +97,7 @@ class ResponseJudge {
     const auto found = std::find_if(calls.rbegin(), calls.rend(), [](const Call& call) {
       return Connects(call) && Succeeds(call);
     });
-    const auto last = found == calls.rend() ? calls.end() : found.base() - 1;  // connection
+    const auto last = found == calls.rend() ? calls.end() : found.base() - 1;
     const auto tracked = std::find_if(
         last, calls.end(), [&](const Call& call) { return tracks(call) && Succeeds(call); });
     const auto read = std::find_if(last, calls.end(), [&](const Call& call) {

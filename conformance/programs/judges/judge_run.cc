@@ -234,7 +234,7 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
   auto finding = FindAny(trial, run, runner);
-  // After other disturbances the map may differ, or libqb itself may mix up the replies.
+  // A false reply proves a shared handle only if the map is as usual, and libqb is not at fault.
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (finding && !meaning.surprises && !meaning.service_goes &&
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
@@ -253,7 +253,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   if (IsSilence(baseline_, trial)) return JudgeSilence(baseline_, trial, run);
   const TwinRunner twins = [&](Plan plan) {
     NumberSteps(plan);
-    const auto twin = TwinOf(plan, runner);  // `twins_` keeps it
+    const auto twin = TwinOf(plan, runner);  // `twins_` keeps the run alive
     return twin ? &twin->run : nullptr;
   };
   if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);

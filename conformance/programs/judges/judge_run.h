@@ -1,4 +1,4 @@
-// Judges a run of a program by every answer that is right for it.
+// Judges a run of a program, and accepts every answer that is right for it.
 //
 //   RunJudge judge(baseline);
 //   const auto finding = judge.Find(trial, run, runner);
@@ -23,7 +23,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Several threads may use it.
+// Thread-safe.
 class RunJudge {
  public:
   explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}

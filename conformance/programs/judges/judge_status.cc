@@ -14,7 +14,7 @@ namespace {
 
 // Counts how often the program turns to the map, with a pause before each time.
 int RoundsOf(const ProgramOutcome& run) {
-  // A trace does not show the calls of some programs.
+  // The trace lacks the calls of some programs, so the length of the run decides.
   if (run.history().calls.empty()) return run.end_ns < kSecond ? 1 : INT_MAX;
   int rounds = 0;
   Nanos last_ns = -kHour;

@@ -10,8 +10,8 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// An error that the fault has caused says nothing about threads, and neither does a value that a
-// later change has given the key.
+// Tells whether a call got a reply that it never gets in the baseline run. An error that the fault
+// has caused does not count, nor does a value that a later change has given the key.
 bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& trial,
                    const ProgramOutcome& run) {
   if (call.result.empty()) return run.ending.kind == EndingKind::kCrash;
@@ -28,7 +28,7 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
   return std::ranges::any_of(usual, is_like) && std::ranges::none_of(usual, agrees) && !is_current;
 }
 
-// This also shows if the baseline run has swapped the replies, too.
+// Tells whether `call` got the value of the key of `other`. Works even if the baseline run did too.
 bool HasValueOf(const Call& other, const Call& call, const ProgramOutcome& run) {
   if (!call.Reads() || !other.Reads() || !call.value) return false;
   const std::string value = FormatValue(*call.value);

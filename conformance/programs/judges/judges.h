@@ -1,6 +1,5 @@
 // The rules by which JudgeProgram and RunJudge judge a run of a program with a trial. Each returns
-// nothing if the program keeps it. `told`: the program said something about an error, or its status
-// did.
+// nothing if the program keeps it. `told`: the program printed something about an error.
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@ inline namespace programs {
 inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
 inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
 inline constexpr const char* kLostWakeUp = "lost wake-up";
-inline constexpr const char* kOtherState = "state";  // than after a new start
+inline constexpr const char* kOtherState = "state";  // differs from that after a new start
 inline constexpr const char* kValueNotRead = "value without a read";
 inline constexpr const char* kStatusZero = "status 0 after an error";
 
@@ -97,7 +96,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 [[nodiscard]] std::optional<std::string> SharedHandleIn(const Baseline& baseline,
                                                         const Trial& trial,
                                                         const ProgramOutcome& run);
-// Gives the finding that cause, in place of any other, if the run shows it.
+// If SharedHandleIn finds an overlap, makes that the finding's cause in place of any other.
 void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                        ProgramFinding& finding);
 

@@ -51,7 +51,7 @@ std::string Untyped(const std::string& function) {
 // Tells whether a cmap_initialize that failed has not closed all that it had opened.
 bool FailedConnectionLeaks(std::string_view trace) {
   std::set<std::string_view> open;
-  std::string_view call;  // the number of the one that is under way
+  std::string_view call;  // the number of the cmap_initialize that is under way
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     const std::string_view word = line.Word(0);
@@ -126,8 +126,8 @@ class LibraryJudge {
     return knows && trusted.empty();
   }
 
-  // Tells whether the program has made another call on the connection after the one that the fault
-  // was injected, so that libcmap could give it a false reply.
+  // Tells whether the program has used a connection again after a call on it failed by the
+  // injection, so that libcmap could give it a false reply.
   [[nodiscard]] bool AsksAgainAfter(const Injection& injection) const {
     std::set<std::string_view> injected;
     for (const Call& call : run_.history().calls) {
@@ -167,7 +167,7 @@ class LibraryJudge {
              injected_.program == ended_.program &&
              trial_.faults.front().kind == FaultKind::kHostErrno;
     }
-    // A run may end at any moment of a program that asks again and again.
+    // A run may end by chance inside a call of a program that polls, so the call must have hung.
     const std::vector<Call>& calls = run_.history().calls;
     if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
       return false;
@@ -218,13 +218,13 @@ class LibraryJudge {
                  ? "after one failed allocation libqb's table of handles is never made"
                  : "";
     }
-    // The request is already in the ring, so the service still answers it.
     const CallSite site = SiteOf(injected);
     // A static function of libcmap has no name in a call stack.
     const std::string during(run_.injections()[nth].during);
     const std::string called = !site.in_library ? site.function
                                : during.empty() ? ""
                                                 : "cmap_" + during;
+    // When the send fails, the request is already in the ring, so the service still answers it.
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
       return AsksAgainAfter(run_.injections()[nth])

@@ -9,14 +9,14 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Returns pairs of a descriptor of /dev/null and the number at which each run of a search gets it.
-// A regular file that is open for reading is paired with itself. Whatever else is open for reading
-// stays, but a pipe only if an argument names it: "/dev/fd/63".
+// Returns pairs (descriptor to pass, its number in each run of a search). A regular file that is
+// open for reading is paired with itself. Other read-only descriptors get no pair, but a pipe needs
+// an argument that names it ("/dev/fd/63") for that. All others are replaced by /dev/null.
 [[nodiscard]] std::vector<std::pair<int, int>> StandInsForInherited(
     const std::vector<std::string>& arguments);
 
-// Those pairs for one world: each regular file is opened anew, at the same offset. So a run moves
-// no offset of the user's.
+// Opens the regular files among those pairs anew for one world, at the same offset, so that a run
+// does not move the offset of the user's descriptor.
 class ReopenedFiles {
  public:
   explicit ReopenedFiles(std::vector<std::pair<int, int>> stand_ins);

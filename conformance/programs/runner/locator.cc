@@ -47,7 +47,8 @@ StopRequest Locator::Request() {
   return request;
 }
 
-// With a line that has passed, the world stops at each call.
+// Records the stack at the wanted line, then steps on to the thread's next call from another place.
+// Once the requested line has passed, kLine stops the world at each call.
 void Locator::OnLine(WorldStop& stop) {
   constexpr int kMostSteps = 2000;
   constexpr int kMostOwnSteps = 12;
@@ -83,7 +84,7 @@ void Locator::OnStop(WorldStop& stop) {
     case StopReason::kLine:
       return OnLine(stop);
     case StopReason::kOutput:
-      // Until the run differs from the baseline run, the same text is right.
+      // The same text is still correct output before the run differs from the baseline run.
       if (wanted_.line > 0 && !places_.line && places_.faults.empty()) return;
       places_.output = PlaceAt(stop);
       return stop.request().Remove(StopReason::kOutput);

@@ -23,8 +23,8 @@ class Locator : public WorldWatcher {
   const WantedStacks wanted_;
   RunStacks places_;
   CrashKeeper<ProcessStack> crash_;
-  int thread_ = 0;  // that has got the fault: its number
-  int steps_ = 0;   // in the search for its next call
+  int thread_ = 0;  // the number of the thread that got the fault
+  int steps_ = 0;   // stops so far in the search for that thread's next call
   int own_steps_ = 0;
   bool has_closed_ = false;
 };

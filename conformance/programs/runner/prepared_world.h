@@ -24,7 +24,7 @@ struct WorldOptions {
 
 struct PreparedWorld {
   WorldSpec spec;
-  std::vector<std::string> told;  // what the program cannot have there
+  std::vector<std::string> told;  // notes for the user on what will not work
   bool has_sanitizer = false;
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 // Enough bytes for the headers of a program, or the first line of a script.
 constexpr size_t kHead = 4096;
-// Scripts may name scripts (execve(2)).
+// The interpreter of a script may itself be a script (execve(2)).
 constexpr int kMostScripts = 5;
 
 std::string HeadOf(const std::string& path) {

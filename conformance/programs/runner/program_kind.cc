@@ -10,8 +10,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// The tables of strings of an ELF file, each string between NULs. Those that the file lacks are
-// empty.
+// The string tables of an ELF file, each string between NULs. A missing table is empty.
 class StringTables {
  public:
   explicit StringTables(const std::string& path) : fd_(open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
@@ -38,9 +37,9 @@ class StringTables {
   StringTables(const StringTables&) = delete;
   StringTables& operator=(const StringTables&) = delete;
 
-  std::string_view names;    // of all sections
-  std::string_view strings;  // of dynamic linking: symbols and libraries
-  std::string_view symbols;  // of all symbols, where the file is not stripped
+  std::string_view names;    // the names of all sections
+  std::string_view strings;  // the names of dynamic symbols and libraries
+  std::string_view symbols;  // the names of all symbols, unless the file is stripped
 
  private:
   const int fd_;

@@ -10,14 +10,13 @@ namespace cmapsim {
 inline namespace programs {
 
 struct ProgramKind {
-  // Libraries that the dynamic linker must load before ours, each with a space behind
-  // it.
+  // Libraries that the dynamic linker must load before ours, each followed by a space.
   std::string preload_first;
-  // It is in Go, or has the thread or memory sanitizer: no call of it can be interposed.
+  // The program is in Go, or has the thread or memory sanitizer: its calls cannot be interposed.
   bool is_uncounted = false;
   // The program consists of tests, and each has a world of its own (cmapsim/test.h).
   bool has_tests = false;
-  bool seeks_leaks = false;  // it has LeakSanitizer
+  bool seeks_leaks = false;  // the program has LeakSanitizer
 };
 
 // For a file that is not ELF, such as a script, nothing is set.

@@ -17,7 +17,7 @@ namespace {
 constexpr int kCheckSeconds = 60;
 constexpr char kNoMemoryForCheck[] = "there is no memory for the files of the check";
 constexpr char kCheckHangs[] = "the check did not end within 60 s";
-// A command that loses so many, such as by exec, gets a new world for each run.
+// After the command has lost this many snapshots, such as by exec, each run gets a new world.
 constexpr int kMostSnapshots = 3;
 
 // `how`: "status 1"
@@ -46,8 +46,8 @@ RunCheck::RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host
   }
   spec_.variables = OwnVariables({"CMAPSIM_OUTPUT=" + paths[0], "CMAPSIM_ERRORS=" + paths[1],
                                   "CMAPSIM_KEYS=" + paths[2], "CMAPSIM_TRACE=" + paths[3]});
-  // The environment is older than the snapshot. Without `exit` the shell would become its last
-  // command, which cannot be undone.
+  // The snapshot fixes the environment, so the ending is read from a file. Without `exit` the shell
+  // would exec its last command, which a snapshot cannot undo.
   const std::string script =
       "read -r CMAPSIM_ENDING <" + paths[4] + "; export CMAPSIM_ENDING; " + command + "\nexit";
   spec_.entry = ExecEntry{"/bin/sh", {"sh", "-c", script}, /*own_input=*/true};

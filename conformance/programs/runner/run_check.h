@@ -28,8 +28,8 @@ class RunCheck {
  public:
   RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host);
 
-  // Call it right after the run. The command sees the files in `directory`, which is that of the
-  // run's world; empty: it has none. Returns what is wrong; empty: the status is 0.
+  // Call this right after the run. The command sees the files that the run left in its world's
+  // `directory` (empty: none). Returns what is wrong; empty: the command's status is 0.
   [[nodiscard]] std::string Of(const ProgramOutcome& run, const std::string& directory);
 
  private:
@@ -44,7 +44,7 @@ class RunCheck {
   WorldSpec spec_;
   std::shared_ptr<SandboxHost> host_;
   std::unique_ptr<World> world_;
-  int snapshots_ = 0;  // that were tried
+  int snapshots_ = 0;  // attempts to take a snapshot
 };
 
 }  // namespace programs

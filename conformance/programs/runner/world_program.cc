@@ -80,7 +80,7 @@ bool KillsService(const Plan& plan) {
   return std::ranges::any_of(plan.faults, by_fault) || std::ranges::any_of(plan.steps, by_step);
 }
 
-// Plans that are equal in this lose a snapshot, or do not.
+// Returns the kinds of a plan's faults and steps, which predict whether its run loses a snapshot.
 std::string RiskOf(const Plan& plan) {
   std::set<std::string> parts;
   for (const Fault& fault : plan.faults) parts.insert(FaultName(fault));
@@ -91,9 +91,9 @@ std::string RiskOf(const Plan& plan) {
   return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
-constexpr int64_t kEarlySample = 32;  // the number of a run from one snapshot
+constexpr int64_t kEarlySample = 32;  // the first run from a snapshot that is compared
 
-// This thread and the world take turns. On one processor they wake each other more cheaply.
+// Pins this thread to its world's processor: the two take turns, and wake each other faster there.
 void StayOn(int processor) {
   thread_local int t_processor = -1;
   if (std::exchange(t_processor, processor) == processor && sched_getcpu() == processor) return;
@@ -166,14 +166,14 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
     spec.bounds.real_limit_ns = bounds.real_seconds * kSecond;
     spec.bounds.output_limit = static_cast<uint64_t>(bounds.output_bytes);
     spec.bounds.idle_limit = kMostIdleCalls;
-    // The sanitizers reserve terabytes.
+    // The sanitizers reserve terabytes of address space, so they get no memory limit.
     if (!prepared.has_sanitizer)
       spec.bounds.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
     for (size_t i = 0; i < program.begins_.size(); ++i) {
       WorldProgram::Begin& begin = program.begins_[i];
       begin.place = static_cast<SnapshotPoint>(i);
       if (begin.place == SnapshotPoint::kFunction && snapshot == "main") continue;
-      // A host costs as much as several runs. These two seldom take turns.
+      // A host costs several runs, so kService shares that of kNone: they seldom alternate.
       if (begin.place == SnapshotPoint::kService) {
         begin.host = program.begins_.front().host;
         continue;
@@ -195,11 +195,11 @@ bool WorldProgram::IsSample(const Begin& begin) {
 }
 
 bool WorldProgram::FitsFunction(const Plan& plan) {
-  // A new snapshot costs as much as several runs.
+  // A new snapshot costs several runs, so a plan needs this lead over the current one.
   constexpr int64_t kWorthwhile = 3;
-  // Fuzzing generates many plans that come only once.
+  // Bounds asked_, because fuzzing generates many plans that come only once.
   constexpr size_t kMostAsked = 1000;
-  // Corosync reads its faults once.
+  // The real corosync reads its faults only once, so this snapshot cannot give it others.
   const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
   if (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service)) return false;
   Plan without = plan;
@@ -209,10 +209,10 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   EncodePlan(without, common);
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
-  // Without any fault the service does not count its points.
+  // A run without faults counts no fault points, unlike the snapshot, which has NoFault().
   if (plan.faults.empty()) return false;
   if (common == common_) return true;
-  // The later jobs begin when the baseline is made, and so may need no snapshot at main.
+  // The other jobs start after the baseline, so they begin here, and may need no snapshot at main.
   const bool begins =
       common_.empty() && &begins_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
   if (!begins && asked < asked_[common_] + kWorthwhile) return false;
@@ -251,7 +251,8 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   if (!ended) return Error(ended.error());
   if (ended->paused && begin.place == SnapshotPoint::kMain) jobs_->reaches_main = true;
   if (ended->paused) return {};
-  // Corosync has started at main. And what runs do to that snapshot, they would do to this one.
+  // The program never calls libcmap, so try kAtStart. That is of no use with the real corosync,
+  // which already runs at main, nor if no snapshot could be taken at main.
   if (begin.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
       ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync && jobs_->reaches_main &&
       !std::exchange(at_start_, true)) {
@@ -266,7 +267,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
   if (!begin.host || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
     return std::nullopt;
   }
-  // The simulated service starts when the program is at main.
+  // No run may kill a service that the snapshot contains. The simulated one starts after main.
   const bool has_service = prepared_.spec.corosync || begin.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);
@@ -296,7 +297,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
 }
 
 WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPoint place, SharedLock& lock) {
-  // A new world costs a job as much as to wait so often, or so long, for the runs of others.
+  // Beyond this many shared runs, or this wait for the lock, a job's own snapshot is cheaper.
   constexpr int64_t kMostShared = 8;
   constexpr std::chrono::milliseconds kLongestWait(20);
   Begin* const own = &begins_[static_cast<size_t>(place)];
@@ -310,7 +311,7 @@ WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPoint place, SharedLock& lock
 }
 
 bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
-  // The calls of corosync are counted from its spec.
+  // Corosync's own calls are counted from its start, so a fault in them needs a new world.
   return jobs_->afresh || std::ranges::any_of(plan.faults, &HitsCorosync);
 }
 
@@ -325,11 +326,11 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!ended) return Error(ended.error());
     if (!*ended) continue;
     ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begin);
-    // A bound of real time ends a run anywhere.
+    // A run that a limit has ended may stop anywhere, so its trace cannot be compared.
     if (!IsSample(begin) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
       return outcome;
     }
-    // The baseline has just compared a run from main with one in a new world.
+    // A run from main will do: the baseline has just compared one with a new world.
     const bool with_main =
         begin.place > SnapshotPoint::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
     return Compared(std::move(outcome), plan, with_main);
@@ -373,7 +374,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
     if (*ended.keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = std::move(*ended.keys));
     outcome.keys = last_lines_;
   }
-  // A file that the program usually writes counts also where it does not.
+  // The files of the first run are read in each run, even in one that has not written them.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
@@ -385,7 +386,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
 }
 
 ErrorOr<std::vector<FirstCallAtSite>> WorldProgram::FindPlaces(const Plan& plan) {
-  // A call stack for each call takes time.
+  // Taking a call stack at each call slows the run, so it gets more processor time.
   constexpr int kSlower = 4;
   WorldSpec& spec = prepared_.spec;
   const RunBounds bounds = spec.bounds;
@@ -429,12 +430,12 @@ std::string WorldProgram::WhySlow() const {
   if (is_unused(SnapshotPoint::kMain) &&
       (is_unused(SnapshotPoint::kFunction) || !begins_.back().host)) {
     const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
-    // Another sentence says that cmapsim has no code in such a program.
+    // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
     if (obstacle == Obstacle::kNeverThere) return {};
     return "no run began at main, so it was started for each run, which takes longer: " +
            TextOf(obstacle, snapshot_);
   }
-  // A script never connects itself.
+  // A script never calls libcmap itself, which needs no note.
   const Obstacle obstacle = begins_.back().obstacle;
   const bool never_calls =
       at_start_ || (obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall);

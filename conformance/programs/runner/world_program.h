@@ -4,11 +4,11 @@
 //   const auto outcome = programs->front()->Run(plan);
 //
 // | snapshot        | its runs                                                               |
-// | at a function   | have the plan that comes most often, with later faults             |
+// | at a function   | have the plan that comes most often, with later faults                 |
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //
-// A script calls no function of libcmap. In its place is main, after the start of the service.
+// A script never calls libcmap itself, so its latest snapshot is at main, with the service started.
 //
 // Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
 // earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
@@ -41,7 +41,7 @@ inline namespace programs {
 
 inline constexpr char kFirstCmapCall[] = "first-cmap-call";
 
-// Of one run.
+// The limits of one run.
 struct ServedBounds {
   int64_t cpu_seconds = 2;
   int64_t real_seconds = 60;
@@ -55,10 +55,10 @@ class WorldProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
   [[nodiscard]] ErrorOr<std::vector<FirstCallAtSite>> FindPlaces(const Plan& plan) override;
   [[nodiscard]] RunStacks Locate(const Plan& plan, const WantedStacks& wanted) override;
-  // Also concerns the programs that were made together with this one.
+  // Affects the programs of all jobs.
   [[nodiscard]] bool StartAfresh() override { return !jobs_->afresh.exchange(true); }
 
-  // How many runs began there. kNone: in a new world.
+  // How many runs began at the snapshot at `place`. kNone: in a new world.
   [[nodiscard]] int64_t RunsFrom(SnapshotPoint place) const;
   // Why runs took longer than they could, as a sentence for the user. Empty: they did not.
   [[nodiscard]] std::string WhySlow() const;
@@ -77,7 +77,7 @@ class WorldProgram : public ProgramRunner {
     Obstacle obstacle = {};
     int64_t runs = 0;
     int64_t losses = 0;
-    std::map<std::string, int64_t> risks;  // losses less other runs, by what plans do
+    std::map<std::string, int64_t> risks;  // by RiskOf; above 0: such plans lose the snapshot
 
     [[nodiscard]] const WorldSnapshot* snapshot() const {
       return world ? world->snapshot() : nullptr;
@@ -87,7 +87,7 @@ class WorldProgram : public ProgramRunner {
 
   // What the programs of all jobs share.
   struct Jobs {
-    // Threads stay with their worlds. The command's gets its processors back in the end.
+    // Runs pin their thread to a processor (StayOn), so the command's affinity is restored here.
     Jobs() { sched_getaffinity(0, sizeof processors, &processors); }
     ~Jobs() { sched_setaffinity(0, sizeof processors, &processors); }
 
@@ -97,14 +97,14 @@ class WorldProgram : public ProgramRunner {
     // Most jobs have only a few runs from main, and the first job's snapshot serves for those.
     Begin* first_main = nullptr;
     std::timed_mutex first_main_mutex;
-    std::atomic<bool> reaches_main = false;  // a job has taken a snapshot there
+    std::atomic<bool> reaches_main = false;  // a job has taken a snapshot at main
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
   };
 
-  // Whether the latest run from there is compared with one that begins earlier.
+  // Whether the latest run from `begin` is to be compared with one that begins earlier.
   [[nodiscard]] bool IsSample(const Begin& begin);
-  // `with_main`: a run from there will do.
+  // Repeats the sample's plan in a new world, unless `with_main` and a run from main agrees.
   [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
                                                  bool with_main);
   [[nodiscard]] bool NeedsNewWorld(const Plan& plan) const;
@@ -112,26 +112,26 @@ class WorldProgram : public ProgramRunner {
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
-  // Nothing: the run cannot begin there.
+  // Nothing: the plan cannot run from the snapshot of `begin`.
   [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin,
                                                           WorldWatcher* watcher = nullptr);
-  // `lock` gets what guards it, if it is shared. Null: another job has a long run there.
+  // BeginAt locks a Begin that jobs share. It returns null if another job holds that too long.
   using SharedLock = std::unique_lock<std::timed_mutex>;
   [[nodiscard]] Begin* BeginAt(SnapshotPoint place, SharedLock& lock);
   [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
 
   PreparedWorld prepared_;
   std::string snapshot_;         // as the user has named it
-  bool at_start_ = false;        // it never connects itself, and kAtStart stands for that function
+  bool at_start_ = false;        // the program never calls libcmap: kAtStart is used
   std::array<Begin, 4> begins_;  // by SnapshotPoint
   std::shared_ptr<Jobs> jobs_;
   std::vector<std::pair<int, int>> stand_ins_;  // inherited.h
   std::string common_;                    // the plan of the snapshot at a function, without faults
-  std::map<std::string, int64_t> asked_;  // how often such plans came
-  std::vector<FirstKey> last_keys_;       // most runs end with the same
-  std::string last_lines_;                // of those keys
-  int64_t shared_runs_ = 0;               // that were tried from Jobs::first_main
-  std::unique_ptr<RunCheck> check_;       // null: there is none
+  std::map<std::string, int64_t> asked_;  // how often each plan came, faults aside
+  std::vector<FirstKey> last_keys_;       // a cache: most runs end with the same map
+  std::string last_lines_;                // last_keys_ as text
+  int64_t shared_runs_ = 0;               // attempts to run from Jobs::first_main
+  std::unique_ptr<RunCheck> check_;       // null: no --check
 };
 
 // One for each job. Call this while the command has one thread. `snapshot` is the latest place:

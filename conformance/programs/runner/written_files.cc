@@ -42,7 +42,7 @@ std::string LinesOfFiles(const std::string& directory, const std::set<std::strin
 
 std::string LinesBelowRun(const std::string& directory) {
   namespace fs = std::filesystem;
-  const std::string root = directory + "/0";  // of the program's node
+  const std::string root = directory + "/0";  // the files of node 0, on which the program runs
   std::set<std::string> paths;
   std::error_code error;
   for (fs::recursive_directory_iterator

@@ -26,7 +26,7 @@ namespace {
 // If a program waits for ever, the changes come this long after the last step, and the signal this
 // long after the changes.
 constexpr Nanos kQuiet = kHour;
-// A program that is never quiet gets less time: this many lines of its trace are enough.
+// The quiet time shrinks for a trace of more than kLinesEnough lines, down to kQuietLeast.
 constexpr Nanos kQuietLeast = 720 * kSecond;
 constexpr int64_t kLinesEnough = 2000;
 constexpr size_t kChangesMax = 8;
@@ -222,12 +222,12 @@ class Maker {
       return Error("without any fault it is not as expected: " + why);
     }
     baseline.waits = !EndsItself(baseline.run);
-    // The second of these runs can meet what the first has left.
+    // Check that the run repeats. A second repetition can meet what the first has left behind.
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
       const std::string differs = Differs(baseline.run, again, options_.ignored);
-      // Something that the runs before have left may be the reason.
+      // What earlier runs have left may cause the difference, so start over without snapshots.
       if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
       if (!differs.empty()) {
         return Error("it differs from run to run by itself: " + differs +
@@ -285,7 +285,7 @@ class Maker {
     if (!RunAfresh(plan, baseline.run)) return false;
     if (!HangIn(baseline.run).empty()) return true;
     const bool ends = EndsItself(baseline.run);
-    // It may have gone into the background.
+    // A program that exits with 0 and leaves processes may have gone into the background.
     const bool leaves = baseline.run.ending.status == 0 &&
                         !LifeIn(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
     Baseline daemon = baseline;
@@ -307,7 +307,7 @@ class Maker {
     return true;
   }
 
-  // Its output only tells whether it says anything new.
+  // Completes a daemon's baseline. Its output serves only to tell whether a run says anything new.
   ErrorOr<Baseline> Daemon(Baseline baseline) {
     ProgramOutcome other;
     if (!LearnNumbers(baseline, other)) return Error(error_);
@@ -365,7 +365,7 @@ class Maker {
     if (still_ && SeesOtherValues(baseline, run)) {
       const LineCounts usual = baseline.Shown(still_->usual);
       const LineCounts late = baseline.Shown(still_->late);
-      // A line with a value in it is missing because the program has read another one.
+      // Keep a line that is missing only because the late program has read another value.
       std::erase_if(lines, [&](const std::string& line) {
         return still_->values.Masked(line) != line && CountOf(usual, line) <= CountOf(late, line);
       });
@@ -435,7 +435,7 @@ class Maker {
   const BaselineOptions& options_;
   std::string error_;
   std::optional<StillRuns> still_;
-  bool learned_ = false;  // and told so
+  bool learned_ = false;  // the user has the note about varying numbers
 };
 
 }  // namespace

@@ -7,7 +7,7 @@
 // A program that does not end by itself gets three things that its plan does not have: changes of
 // the keys that it tracks or reads again and again, SIGTERM an hour later, and a horizon.
 //
-// Beside the real corosync it is a daemon, and has less time (daemons/daemon_trials.h).
+// Beside the real corosync such a program is a daemon, and has less time (trials/daemon_trials.h).
 //
 // Output that changes if all replies are late is not compared, unless the program has read other
 // values because of that.
@@ -35,9 +35,9 @@ inline namespace programs {
 struct BaselineOptions {
   std::vector<std::string> command;  // the program and its arguments
   IgnoredLines ignored;
-  ProgramExpectations expected;  // of this run and of all others
-  bool needs_service = true;     // a program that never asks corosync is not fit
-  bool real_corosync = false;    // serves the runs, with the transport of the plan
+  ProgramExpectations expected;  // applies to the baseline run and all others
+  bool needs_service = true;     // reject a program that never asks corosync
+  bool real_corosync = false;    // the runs use it, with the plan's transport
 };
 
 struct Baseline {
@@ -45,23 +45,22 @@ struct Baseline {
   ProgramOutcome run;
   IgnoredLines ignored;
   ProgramExpectations expected;
-  // For the program's responses. Numbers that the program counts by itself, such as its
-  // connections, are ignored, too.
+  // Like `ignored`, plus numbers that the program counts by itself, such as its connections.
   IgnoredLines ignored_in_responses;
   Vocabulary words;
   Statements statements;            // which lines are about the map
   LineCounts lines;                 // of standard output, which every correct run prints
   LineCounts errors;                // of standard error
-  std::vector<Between> between;     // moments at which a change by others can mislead it
-  std::vector<int> survived;        // signals after which it goes on
+  std::vector<Between> between;     // moments at which a change can mislead the program
+  std::vector<int> survived;        // signals after which the program goes on
   std::vector<Response> responses;  // what the program does for changes of keys
   std::string steady_keys;          // the map at the end, without keys that differ from run to run
   Nanos change_ns = -1;             // when the last change comes; -1: none does
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
-  bool waits = false;               // not even the signal ends it
-  std::optional<Life> daemon;       // of a daemon, until the signal
-  std::vector<FirstCallAtSite> places;           // of its calls; only a sweep finds them
-  Likeness likeness = Likeness::kLoopsOverKeys;  // of the points that get no faults
+  bool waits = false;               // not even the signal ends the program
+  std::optional<Life> daemon;       // only for a daemon: its life until the signal
+  std::vector<FirstCallAtSite> places;           // call sites; only a sweep finds them
+  Likeness likeness = Likeness::kLoopsOverKeys;  // which points are skipped as alike
   std::vector<std::string> told;                 // notes for the user
 
   // Returns the lines of a run's standard output and files, without what is ignored.

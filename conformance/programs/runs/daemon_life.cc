@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// Keys have the numbers of nodes, processes and connections.
+// Masks the numbers of nodes, processes and connections in a key, so that runs can be compared.
 std::string WithoutNumbers(std::string_view key) {
   std::string plain;
   while (!key.empty()) {
@@ -61,7 +61,7 @@ class LifeReader {
 
  private:
   struct Connection {
-    Use last;  // request
+    Use last;  // the last request
     bool needs_ring = false;
     bool was_new = false;  // the last request has added to `held`, or to the keys that are set
     std::map<Use, Nanos> held;

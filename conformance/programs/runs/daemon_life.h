@@ -30,9 +30,9 @@ struct Use {
 struct Census {
   Nanos at_ns = 0;
   bool has_first = false;
-  bool reboots = false;  // one has asked the kernel to restart the machine
-  int64_t signs = 0;     // signals that they have sent to other processes until then
-  Nanos worked_ns = 0;   // their processor time until then
+  bool reboots = false;  // a process has asked to reboot the machine
+  int64_t signs = 0;     // signals sent to other processes so far
+  Nanos worked_ns = 0;   // processor time of all processes so far
   std::multiset<std::string> alive;
 };
 
@@ -42,9 +42,9 @@ struct Outage {
 };
 
 struct Life {
-  // Until the instant that was asked for.
+  // These fields cover the trace up to `until_ns` of LifeIn.
   std::map<Use, Nanos> held;   // subscriptions on open connections, and since when
-  std::set<Use> set;           // keys, since corosync has started last
+  std::set<Use> set;           // keys set since corosync's last start
   std::map<Use, Nanos> asked;  // the last request to each service; `request` is empty
   std::optional<Use>
       unasked;  // a request that a synchronisation refused, and that never came again
@@ -54,18 +54,18 @@ struct Life {
   Nanos lost_ns = -1;    // when a connection was lost last; -1: never
   Nanos back_ns = 0;     // when corosync has started or gone on last
   bool first_is_client = false;
-  int64_t connections = 0;      // that are open
-  std::vector<Nanos> connects;  // each try, to whatever
+  int64_t connections = 0;      // open connections
+  std::vector<Nanos> connects;  // each call of connect, to any address
   std::vector<Nanos> forks;
   std::map<Nanos, int64_t> events;  // callbacks of libcmap, by instant
 
-  // Of the whole run: at each step of the service, at each signal, and at the end.
+  // Covers the whole run: one at each step of the service, at each signal, and at the end.
   std::vector<Census> censuses;
 
   [[nodiscard]] bool is_stopped() const {
     return !stops.empty() && stops.back().end_ns == INT64_MAX;
   }
-  // The first one from this instant on, or else the last.
+  // Returns the first census from this instant on, or else the last.
   [[nodiscard]] Census CensusAt(Nanos at_ns) const;
 };
 

@@ -101,7 +101,7 @@ History HistoryIn(std::string_view trace) {
 
 std::vector<Injection> InjectionsIn(std::string_view trace) {
   std::vector<Injection> injections;
-  TraceLine call;  // the last line of one
+  TraceLine call;  // the latest line that begins or ends a call
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     if (line.mark == '>' || line.mark == '<') call = line;

@@ -23,19 +23,19 @@ inline namespace programs {
 
 struct Call {
   Op op;
-  std::string key;          // of a tracker or an iterator: perhaps a prefix
+  std::string key;          // for a tracker or an iterator it may be a prefix
   std::string_view name;    // the key that it passed, as in the trace
   std::string_view handle;  // of its connection, as in the trace
-  std::string_view thread;  // that has made it; empty: the first
+  std::string_view thread;  // the calling thread; empty: the first
   int32_t mask = 0;         // of a tracker
-  bool changes = false;     // by others, until the next call
+  bool changes = false;     // others take a step before the next call begins
   Nanos begin_ns = 0;
   Nanos end_ns = INT64_MAX;  // INT64_MAX: it never returned
   int64_t line = 0;          // of the trace, from 1
   int64_t end_line = INT64_MAX;
   int requests = 0;
   int64_t request = 0;         // the last request that it made; 0: none
-  Nanos at_ns = 0;             // when the service got that
+  Nanos at_ns = 0;             // when the service got that request
   std::string_view result;     // a part of the trace
   std::string_view given;      // the value that it set, as in the trace
   std::optional<Value> value;  // what it returned
@@ -60,7 +60,7 @@ struct Call {
 // "cmap_get of app.limit"
 [[nodiscard]] std::string TextOfCall(const Call& call);
 
-// Of a tracker.
+// An event that a tracker's callback got.
 struct Callback {
   Nanos at_ns = 0;
   std::string_view name;   // the key, as in the trace
@@ -77,14 +77,14 @@ struct Injection {
 struct History {
   std::vector<Call> calls;  // in the order in which they began
   std::vector<Callback> callbacks;
-  std::vector<Nanos> failed_steps;  // of others, who may delete a key that a restart has lost
+  std::vector<Nanos> failed_steps;  // times of others' steps that returned an error
 
   // Counts the callbacks about this key from `begin_ns` until `end_ns`. Empty: about all keys.
   [[nodiscard]] int64_t Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
 };
 
 [[nodiscard]] History HistoryIn(std::string_view trace);
-// Much quicker. A run that makes calls without end is judged by its injections alone.
+// Much quicker than HistoryIn. A run that makes calls without end is judged by these alone.
 [[nodiscard]] std::vector<Injection> InjectionsIn(std::string_view trace);
 
 // Reads a trace when the first judge asks for it. A copy reads again, because what it has read

@@ -56,7 +56,7 @@ class VaryingNumbers {
 struct IgnoredLines {
   std::vector<Pattern> patterns;  // lines in which one of these is found do not count
   VaryingNumbers numbers;         // these do not count either
-  VaryingNumbers counters;        // nor do these, of the lines without `numbers`
+  VaryingNumbers counters;        // nor do these, which are masked after `numbers`
 
   [[nodiscard]] std::string Masked(const std::string& line) const {
     return counters.Masked(numbers.Masked(line));
@@ -70,7 +70,6 @@ struct IgnoredLines {
 // Returns the lines that neither of the others has at all, each once.
 [[nodiscard]] std::vector<std::string> LinesNotIn(const LineCounts& lines, const LineCounts& one,
                                                   const LineCounts& other = {});
-// Returns how often the line occurs.
 [[nodiscard]] inline int64_t CountOf(const LineCounts& lines, std::string_view line) {
   const auto at = lines.find(line);
   return at == lines.end() ? 0 : at->second;

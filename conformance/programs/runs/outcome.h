@@ -31,11 +31,11 @@ struct TrackedKey {
 // The first call of a function of the C library that comes from one place in a program's own code.
 struct FirstCallAtSite {
   std::string program;  // the name of the process's program
-  int64_t site = 0;     // is equal for all calls from this place
+  int64_t site = 0;     // equal for all calls from this place
   LibcCall call = {};
   int64_t nth = 0;           // among the calls of this program
   int64_t nth_of_first = 0;  // among those of the first process; 0: it is another process
-  int64_t next_request = 0;  // that the service gets
+  int64_t next_request = 0;  // the number of the service's next request
   int64_t next_connection = 0;
 };
 
@@ -57,10 +57,10 @@ struct ProgramOutcome {
   std::vector<std::string> wrote;     // files that the program created or rewrote
   std::string files;                  // their content at the end: "NAME: LINE" for each line
   std::string checked;                // what --check finds wrong
-  std::string removed;   // the same of files below /run that it removed when told to end
+  std::string removed;   // like `files`, for files below /run that it removed when told to end
   std::string log;       // "syslog: MESSAGE" for each; warnings and errors are in `errors`
-  bool listens = false;  // it has opened a socket for requests
-  std::vector<FirstCallAtSite> places;  // only of ProgramRunner::FindPlaces
+  bool listens = false;  // the program has opened a socket for requests
+  std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
   std::string refused;                  // the first service of corosync that is not simulated
   std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
   int crashed = 0;  // in a world: the signal by which a process has crashed first
@@ -108,26 +108,26 @@ struct ProcessStack {
   CallStack stack;
   Nanos at = 0;
   int process = 0;
-  std::string command = {};  // for a shell; only of a process that the program has started
+  std::string command = {};  // shell-quoted; empty for the first process
 };
 
 struct RunStacks {
-  std::vector<ProcessStack> faults;  // the first ones
-  std::optional<ProcessStack> line;  // of the trace
+  std::vector<ProcessStack> faults;  // at the first few injections
+  std::optional<ProcessStack> line;  // at WantedStacks::line
   std::optional<ProcessStack> crash;
   std::optional<ProcessStack> spin;  // the first thread that makes many calls without a wait
   // Where the world has ended the run, or else where the process with the fault has ended.
   std::optional<ProcessStack> end;
   std::optional<ProcessStack> next;    // the next call of the thread with the fault, from elsewhere
-  std::optional<ProcessStack> call;    // that the finding is about
+  std::optional<ProcessStack> call;    // at the call that the finding is about
   std::optional<ProcessStack> output;  // where it writes the wrong text
 };
 
 // The lines are those of the trace, from 1; 0: none.
 struct WantedStacks {
   int64_t line = 0;
-  int64_t next_from = 0;    // the call with the fault has returned here
-  std::string output = {};  // to find this, the run has other buffering
+  int64_t next_from = 0;    // where the call with the fault has returned
+  std::string output = {};  // text whose write is wanted; changes the run's buffering
 };
 
 class ProgramRunner {
@@ -145,7 +145,7 @@ class ProgramRunner {
   [[nodiscard]] virtual RunStacks Locate(const Plan& /*plan*/, const WantedStacks& /*wanted*/) {
     return {};
   }
-  // From now on, Run is like RunAfresh. Returns false if it has done so before.
+  // Makes Run behave like RunAfresh from now on. Returns false if it already does.
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };
 

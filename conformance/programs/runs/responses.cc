@@ -18,7 +18,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr size_t kResponsesMax = 12;  // each response costs two runs
+constexpr size_t kResponsesMax = 12;  // a limit, because each response costs several runs
 constexpr Nanos kAfterAll = 60 * kSecond;
 
 std::string KeyOf(const Step& step) {

@@ -25,7 +25,7 @@ struct Response {
   Nanos at_ns = 0;     // when the key changes
   Nanos until_ns = 0;  // when it changes next; INT64_MAX: this is the last change
   int64_t heard = 0;   // callbacks with this change
-  LineCounts lines;    // what the program does only because of it
+  LineCounts lines;    // what the program does only because of this change
   // What the program does for this change if it starts after all changes. Empty: it only prints
   // events, and does not read the map.
   LineCounts late;

@@ -121,8 +121,8 @@ class MapMaker {
   const Plan& plan_;
   const std::set<std::string> keys_;
   std::map<std::string, Value> values_;  // at the end of the run
-  std::set<std::string> changed_;        // by steps of the plan
-  std::set<std::string> given_;          // first keys of the plan
+  std::set<std::string> changed_;        // keys that steps of the plan change
+  std::set<std::string> given_;          // the plan's initial keys
 };
 
 }  // namespace
@@ -137,7 +137,7 @@ void Statements::Compare(const LineCounts& other) {
   of_map_.insert(gone.begin(), gone.end());
   of_map_.insert(come.begin(), come.end());
   for (const std::string& line : come) shapes_[ShapeOf(line).text].push_back(line);
-  // Lines of one shape belong together. Of the others, a text has changed.
+  // Pair each vanished line with a new one of the same shape. In the rest, a text has changed.
   std::vector<std::string> texts;
   for (const std::string& line : gone) {
     const std::string shape = ShapeOf(line).text;

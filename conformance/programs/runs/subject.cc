@@ -82,7 +82,7 @@ std::string HangIn(const ProgramOutcome& run) {
       return FunctionOf(call.op);
     }
   }
-  // Of the calls of other services a trace has only the requests.
+  // For services other than CMAP a trace shows only requests, so the call stack names the function.
   const std::string function = SiteOf(run.where).function;
   if (EndsItself(run) || function.empty() || function.ends_with("_dispatch")) return {};
   Nanos asked_ns = 0;

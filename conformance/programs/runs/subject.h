@@ -1,5 +1,5 @@
-// Says what a program's first run means for a search: that there can be none, or that it shows
-// little. Each text also says what to do.
+// Says whether a program's first run rules out a search, or limits what a search can show. Each
+// text also tells the user what to do.
 //
 //   WhyUnfit(run, {0})     // "it fails without any fault: exit 1: no key; expected exit 0. ..."
 //   NotesAbout(run)        // {"it never calls libcmap, ..."}

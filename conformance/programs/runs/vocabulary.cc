@@ -12,7 +12,7 @@ namespace {
 
 struct TopicWords {
   const char* expression;
-  bool is_state = false;  // a run without a fault has the same words, so they are no names
+  bool is_state = false;  // the usual output has these words too, and not as names
   Pattern::Case letters = Pattern::Case::kIgnored;
   Pattern pattern = *Pattern::Parse(expression, letters);
 };
@@ -76,7 +76,7 @@ void Vocabulary::AddUsual(std::string_view text) {
 }
 
 std::string Vocabulary::WithoutPrefix(std::string line) const {
-  // Before a single value it is a label: "corosync-up: 0".
+  // A prefix needs two more words: before a single value, a name is a label ("corosync-up: 0").
   static const auto* const compound =
       new Pattern(*Pattern::Parse("^\\[?[A-Za-z][a-z0-9]*[-_.][-_.A-Za-z0-9]+[]:[][^ ]* [^ ]+ "));
   constexpr std::string_view kLog = "syslog: ";

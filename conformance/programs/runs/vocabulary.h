@@ -18,11 +18,11 @@ enum class Topic : uint8_t {
   kMessage,     // an error message for people, and not an answer that a program reads
   kGap,         // the program does not know a value
   kAbsence,     // a key has no value
-  kCorruption,  // of memory
+  kCorruption,  // damaged memory
   kBadHealth,   // "corosync_up 0", which a missing key may cause, too
   kGoodHealth,  // the program has current data, or it leads
   kLead,
-  kOff,  // of a key's value
+  kOff,  // a key's value that means "off"
   kTerminal,
   kCount,
 };

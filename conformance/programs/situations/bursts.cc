@@ -14,14 +14,14 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// Each is shorter than the work of some programs, and longer than the wait before that of others.
+// Gaps between the two changes, so that for any program one may fall into its work on the first.
 constexpr std::array<Nanos, 4> kGaps = {2 * kMillisecond, 50 * kMillisecond, 700 * kMillisecond,
                                         6 * kSecond};
 constexpr size_t kBurstKeys = 2;
 
 struct BurstTimes {
-  Nanos apart_ns;   // of the first change, in the twin run
-  Nanos second_ns;  // of the second change
+  Nanos apart_ns;   // when the first change comes in the twin run
+  Nanos second_ns;  // when the second change comes
   Nanos cut_ns;
 };
 
@@ -116,7 +116,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const Twin
   const LineCounts quiet = done_with({}, times->cut_ns);
   const LineCounts apart = done_with({early, second}, times->cut_ns);
   const LineCounts of_first = done_with({early}, times->cut_ns);
-  // A program that reacts in a third of the time has enough of it for both changes.
+  // The reaction to one change must come in a third of the time, which leaves room for two.
   const LineCounts of_second =
       done_with({second}, times->second_ns + (times->cut_ns - times->second_ns) / 3);
   if (!all_go_on) return {};

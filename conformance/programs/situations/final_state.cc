@@ -25,7 +25,7 @@ namespace {
 
 constexpr size_t kKeysMost = 3;
 constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
-constexpr size_t kLong = 300;               // more than buffers for one line of text have
+constexpr size_t kLong = 300;               // longer than usual buffers for a line
 
 std::vector<std::string> Masked(std::string_view text, const IgnoredLines& ignored) {
   std::vector<std::string> lines = SplitLines(text);
@@ -86,7 +86,7 @@ Value LongText() {
   return Value::String(text);
 }
 
-// Changes the first keys of the plan as this step would. Returns false if it cannot.
+// Changes the plan's initial keys as this step would. Returns false if it cannot.
 bool MakeFirst(const Step& step, Plan& plan) {
   if ((step.op != Op::kSet && step.op != Op::kDelete) || !step.key) return false;
   const auto is_it = [&step](const FirstKey& first) { return first.key == *step.key; };
@@ -120,8 +120,8 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   return before;
 }
 
-// Returns the trial that deletes the key, if the trial gives it a longer text. A name or an address
-// may be too long to be right, but not a text with several words. Nothing: it is none.
+// For a trial that sets LongText, returns one that deletes the key instead. Only if the key has had
+// several words: a name or an address may rightly be rejected as too long.
 std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
   const Step& change = trial.steps.back();
   if (!change.value || *change.value != LongText()) return std::nullopt;
@@ -185,7 +185,7 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   };
   const auto shown = lines_of(run.output);
   const auto right = lines_of(fresh_last->output);
-  // It shows a state if its last lines depend on the map alone, and not on earlier changes.
+  // The program shows a state if its last lines depend on the map alone, not on earlier changes.
   const auto usual = lines_of(fresh_usual->output);
   const size_t state = SameEnd(usual, lines_of(baseline.run.output));
   const size_t head = usual.size() - state;

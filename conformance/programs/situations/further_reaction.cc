@@ -21,10 +21,10 @@ namespace {
 
 constexpr size_t kChangedKeysMost = 2;
 constexpr size_t kTrialsMost = 64;
-constexpr size_t kResults = 8;  // after the disturbance: they tell how the program went on
+constexpr size_t kResults = 8;  // calls after the disturbance that WayOn describes
 
-// Others first set all keys again that a restart has lost. Then they change one key, and change it
-// back.
+// Returns when others set all keys again that a restart has lost. Later they change one key, and
+// change it back.
 Nanos RestoredAt(const Baseline& baseline) { return baseline.signal_ns + kSettle; }
 
 // Returns the last value that others give each key.
@@ -113,7 +113,7 @@ void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& 
       Lacking(done, baseline_.Done(run)).empty()) {
     return;
   }
-  // Where libcmap does nothing any more, the program need not react.
+  // If a defect of the libraries has cut the program off, it need not react.
   if (!LibraryFault(baseline_, trial, run, FindingKind::kStopped).empty()) return;
   const std::string way = WayOn(trial, run);
   const std::lock_guard<std::mutex> lock(mutex_);

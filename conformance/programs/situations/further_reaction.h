@@ -30,25 +30,25 @@ struct FurtherRun {
   std::string way;            // how the program went on, and the key that changes
   int64_t order = 0;          // in the whole sweep
   std::string fault;          // DisturbanceText
-  bool is_own_point = false;  // it has no fault, whose point an earlier run would have
+  bool is_own_point = false;  // no fault, so no earlier run has this point
   std::string cause = {};     // the key of its finding; empty: it has none
 };
 
-// Each shard knows only the ways of its own runs. Returns the runs that the whole sweep lacks.
+// Returns the runs that an unsharded sweep would not make: a shard knows only its own ways.
 [[nodiscard]] std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards);
 
 class FurtherTrials {
  public:
   explicit FurtherTrials(const Baseline& baseline);
 
-  // Several threads may call it.
+  // Thread-safe.
   void Add(size_t index, const Trial& trial, const ProgramOutcome& run);
   // Returns one trial for each way in which the program went on.
   [[nodiscard]] std::vector<std::pair<FurtherRun, Trial>> Take();
 
  private:
   const Baseline& baseline_;
-  std::vector<std::string> keys_;  // to which the program reacts
+  std::vector<std::string> keys_;  // keys to which the program reacts
   std::mutex mutex_;
   std::map<std::string, std::pair<size_t, Trial>> survived_;  // by how the program went on
 };

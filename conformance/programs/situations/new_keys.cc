@@ -73,7 +73,7 @@ bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vec
   return knew;
 }
 
-// Each with the response that it is made from.
+// Returns the trials, each with the response that it is made from.
 std::vector<std::pair<Trial, const Response*>> NewKeysOf(const Baseline& baseline) {
   std::vector<std::pair<Trial, const Response*>> all;
   if (baseline.change_ns < 0 || baseline.signal_ns < 0 || baseline.waits) return all;
@@ -106,7 +106,7 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
     return std::ranges::equal(one.first.steps, trial.steps, {}, &Step::key, &Step::key);
   });
   if (own == all.end() || !ShowsState(baseline, *own->second, twins)) return {};
-  // Both run as long as the trial does.
+  // Both twins are made from the trial's plan, so that they run as long as the trial does.
   Plan without = PlanOf(baseline, trial);
   Plan from_start = without;
   const auto usual_steps = static_cast<ptrdiff_t>(baseline.plan.steps.size());

@@ -24,7 +24,7 @@ Trial ServiceGone(const Baseline& baseline) {
   const Nanos life_ns = EndsAlone(baseline) ? baseline.run.end_ns : baseline.signal_ns;
   const std::vector<Call>& calls = baseline.run.history().calls;
   if (baseline.waits || calls.empty() || life_ns - calls.front().begin_ns < 4 * kSecond) return {};
-  // Programs work at whole seconds.
+  // The service dies a third after a whole second, because programs tend to work at whole seconds.
   const Nanos begin_ns = calls.front().begin_ns;
   const Nanos at_ns = (begin_ns + (life_ns - begin_ns) / 4) / kSecond * kSecond + kSecond / 3;
   return {{}, {ServiceAt(ServiceAction::kKill, at_ns)}};
@@ -168,7 +168,7 @@ class GoneJudge {
     // A line that a later change would replace is one that the program prints after that time.
     const LineCounts fresh = baseline_.Done(*changed);
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
-    // With a running number no line comes twice. Then the first ones stay, and the others change.
+    // A running number makes each line unique. Then the early lines stay, and later ones change.
     std::map<std::string, std::pair<int, int>> stay_and_change;  // by shape
     for (const auto& [line, count] : CountLines(run_.output + "\n" + run_.log, ignored)) {
       const int64_t earlier = CountOf(fresh, line);
@@ -205,7 +205,7 @@ class GoneJudge {
            CountLines(now, baseline_.ignored) == CountLines(later, baseline_.ignored);
   }
 
-  // Returns the key that the program reads, and then changes so often. Empty: none.
+  // Returns a key that the program reads, and then changes `times` times. Empty: none.
   [[nodiscard]] std::string Claim(int times) const {
     std::set<std::string> read;
     std::map<std::string, int> changes;
@@ -219,9 +219,9 @@ class GoneJudge {
   }
 
   struct Rival {
-    Plan plan;         // is cut off
+    Plan plan;         // ends early, by CutAt
     std::string own;   // the program's value of the key
-    std::string name;  // the rival's
+    std::string name;  // the rival's value of the key
   };
 
   // The rival has the key from this time on. It does what the program would, a moment before it.
@@ -302,11 +302,11 @@ class GoneJudge {
   }
 
   [[nodiscard]] MaybeFinding JudgeLeader() const {
-    // A leader renews its key or gives it back. Who sets it once may only supply a default.
+    // A leader renews its key or gives it back. A program that sets it once may only set a default.
     const std::string renewed = Claim(2);
     const std::string key = renewed.empty() ? Claim(1) : renewed;
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
-    // With a time, the line may be a lease that runs out.
+    // A line with a varying number ('#') may be a lease that runs out, so it does not count.
     const auto tells_lead = [this](const std::string& line) {
       return baseline_.words.Says(Topic::kLead, line) && line.find('#') == line.npos;
     };

@@ -48,8 +48,8 @@ std::vector<std::string> OnlyIn(const ProgramOutcome& run, const ProgramOutcome&
   return LinesNotIn(baseline.Done(run), baseline.Done(one), baseline.Done(other));
 }
 
-// Tells whether the program waits as long each time, and does nothing else that takes time. Then it
-// does something from time to time, which may as well come sooner.
+// Tells whether this wait is one of several equal ones in a row. The program then does periodic
+// work, which may as well come sooner.
 bool IsPeriodic(const std::vector<Wait>& waits, std::vector<Wait>::const_iterator one) {
   constexpr ptrdiff_t kOften = 3;
   const auto differs = [&one](const Wait& wait) {
@@ -92,7 +92,7 @@ bool IsEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcome& ru
 }  // namespace
 
 void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
-  // An interpreter calls its handlers itself, when the wait is over.
+  // Skip interpreters: they run a script's handlers themselves, when the wait is over.
   if (baseline.signal_ns < 0 || baseline.waits || EarlyCallsIn(baseline.run.trace)) return;
   if (baseline.run.end_ns - baseline.signal_ns > kSecond) return;
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);

@@ -31,7 +31,7 @@ std::vector<Wait> WaitsIn(std::string_view trace) {
   Nanos before_ns = 0;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    // Others take their steps while the program waits.
+    // Steps of others and injections come during a wait, so they must not end it.
     if (line.mark == '@' || line.mark == '*') continue;
     const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
     const Nanos begin_ns = std::exchange(before_ns, now_ns);
@@ -83,7 +83,7 @@ Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos q
 }
 
 MetWaits::MetWaits(std::string_view trace) {
-  std::vector<Nanos>* answers = nullptr;  // the last of these is awaited
+  std::vector<Nanos>* answers = nullptr;  // the list whose last answer the program awaits
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     if (line.mark != '|') answers = nullptr;

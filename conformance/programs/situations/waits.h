@@ -20,7 +20,7 @@ inline namespace programs {
 // A call that lasted for a second or longer.
 struct Wait {
   LibcCall call;
-  int64_t nth = 0;  // of these calls, from 1
+  int64_t nth = 0;  // among the calls of this function, from 1
   Nanos begin_ns = 0;
   Nanos end_ns = 0;
   Nanos timeout_ns = -1;  // -1: none, or the trace does not have it
@@ -34,11 +34,11 @@ struct Wait {
 [[nodiscard]] bool EndsAlone(const Baseline& baseline);
 
 // Returns a trial in which the signal comes when the program has decided to wait, and has not begun
-// to: it loses the processor for `late_ns` just then. Without faults: the call cannot be late.
+// to: it loses the processor for `late_ns` just then. Empty: the call cannot be late.
 [[nodiscard]] Trial JustBefore(const Wait& wait, int signal, Nanos late_ns);
 
 // Returns a trial in which the signal comes during the last request to the service before the wait.
-// Then nothing happens for `quiet_ns`. Without faults: there is no request.
+// Then nothing happens for `quiet_ns`. Empty: there is no request.
 [[nodiscard]] Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal,
                                  Nanos quiet_ns);
 

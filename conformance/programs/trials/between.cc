@@ -22,10 +22,10 @@ inline namespace programs {
 namespace {
 
 constexpr Nanos kLate = 20 * kMillisecond;  // less than any program waits for a reply
-constexpr int kAlikeMoments = 2;            // moments that are alike
-constexpr size_t kMost = 18;                // each costs two runs
-constexpr ptrdiff_t kNear = 1000;           // calls; between others much else happens
-constexpr size_t kKeysMost = 4;             // that change while it waits or is away
+constexpr int kAlikeMoments = 2;            // how many moments of one sort are tried
+constexpr size_t kMost = 18;                // moments in all; each costs two runs
+constexpr ptrdiff_t kNear = 1000;           // two calls that are further apart are no pair
+constexpr size_t kKeysMost = 4;             // keys that each search for moments changes
 constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
 
 bool IsText(const std::optional<Value>& value) {
@@ -194,7 +194,7 @@ class Finder {
       const Nanos at_ns = from_ns + std::min(kAfterLast, (until_ns_ - from_ns) / 4);
       AddFollowed(key, at_ns, reads);
       if (!at->IsPrefix()) AddRemade(*at, at_ns);
-      // The prefix is the whole name of a key, so that the program may take another one for it.
+      // The prefix is itself a key, so the program may mistake a longer key for that one.
       if (!reads && at->IsPrefix() && ValueAtEnd(at->key)) {
         found_.back().old_text = at->key;
         found_.back().steps.back().value = Other(ValueAtEnd(at->key));
@@ -288,7 +288,7 @@ class Finder {
     const size_t size = TextOf(value).size();
     if (first.op == Op::kIterNext) {
       Add(BetweenCalls::kListed, first, std::nullopt, value);
-      // The list has the length of each value, too.
+      // The listing gives the length of each value too, so a shorter value can mislead.
       if (size > 1 && second.op == Op::kGet) {
         Add(BetweenCalls::kListed, first, TextOfSize(size / 2, value), value);
       }
@@ -306,7 +306,7 @@ class Finder {
            const std::optional<Value>& before) {
     const size_t sort = now ? (now->bytes.size() < TextOf(before).size() ? 2 : 1) : 0;
     if (++met_[{calls, call.op, sort}] > kAlikeMoments) return;
-    // Whether an earlier change of the plan came before or after this moment would be unclear.
+    // Skip a key that the plan changes by then: the order of the two changes would be unclear.
     for (const Step& step : plan_.steps) {
       if (step.key == call.key && TimeOf(step) <= call.at_ns + kLate) return;
     }
@@ -320,7 +320,7 @@ class Finder {
   const std::vector<Call>& calls_;
   const Nanos until_ns_ = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
   std::set<std::string> owned_;   // keys that the program itself changes
-  std::set<std::string> listed_;  // by cmap_iter_next
+  std::set<std::string> listed_;  // keys that cmap_iter_next has returned
   std::map<std::tuple<BetweenCalls, Op, size_t>, int> met_;
   std::vector<Between> found_;
 };

@@ -5,7 +5,7 @@
 //   moments->front().change()   // the value gets shorter before it asks for the value
 //
 // A program may ask for the length of a value and then for the value, list keys and then read
-// them, or read a key and then track it. In between another client can change the key. So it can
+// them, or read a key and then track it. Another client can change the key in between, or
 // while the program has no connection.
 #pragma once
 
@@ -36,7 +36,7 @@ struct Between {
   BetweenCalls calls;
   std::vector<Fault> faults;  // makes the reply to the first call late, or the second call
   std::vector<Step> steps;    // the last one changes the key
-  std::string old_text;       // the value before the change, if it is a string
+  std::string old_text;       // the old value if a text; kWaits: the key tracked as a prefix
   LineCounts from_start;      // what the program prints if the key is so from the start
 
   [[nodiscard]] const Step& change() const { return steps.back(); }

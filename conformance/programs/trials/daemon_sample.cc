@@ -31,8 +31,8 @@ std::set<int64_t> RequestsOfRing(std::string_view trace) {
   return numbers;
 }
 
-// Marks `most` of the trials: of each fault about as many, and of its points the middle ones of
-// equal parts. Returns how many it has marked.
+// Marks up to `most` trials, about equally many of each fault, evenly spaced over its points.
+// Returns how many it has marked.
 size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
               std::vector<bool>& kept) {
   std::vector<const std::vector<size_t>*> all;
@@ -113,7 +113,7 @@ class Shares {
   std::map<std::string, std::vector<size_t>> host_;
 };
 
-// Delays and signals have a text for each call, and would crowd out the errors.
+// Delays and signals are one kind at all calls: with a kind for each they would crowd out errors.
 std::string KindOfFault(const Trial& trial) {
   const Fault& fault = trial.faults.front();
   if (!RowOf(fault.kind).OfHost() || fault.kind == FaultKind::kHostErrno)
@@ -124,11 +124,11 @@ std::string KindOfFault(const Trial& trial) {
 }  // namespace
 
 Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
-  // In lines of a trace: what all runs may cost, and what corosync's minute does.
+  // Costs in lines of a trace: the budget for all runs, and what corosync adds to each run.
   constexpr size_t kAll = 4'000'000;
   constexpr size_t kOfCorosync = 8'000;
   constexpr size_t kLeast = 30;
-  constexpr size_t kForPlaces = 3;  // times as many runs may be made, to meet all places
+  constexpr size_t kForPlaces = 3;  // the budget may grow this much to meet all places
   const auto lines = static_cast<size_t>(std::ranges::count(baseline.run.trace, '\n'));
   const size_t most = std::max(kAll / (kOfCorosync + lines), kLeast);
   if (trials.size() <= most) return {};
@@ -149,7 +149,7 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
     (site != 0 && places.emplace(kind, site).second ? firsts : others).Add(*fault, kind, i);
   }
   Sample sample = {trials.size(), places.size(), firsts.Mark(kForPlaces * most, kept)};
-  // Events, clocks and the deaths of processes have no place.
+  // Keep a quarter for the other trials: events, clocks and deaths of processes have no place.
   others.Mark(std::max(most - std::min(most, sample.met), most / 4), kept);
   size_t index = 0;
   if (std::erase_if(trials, [&](const Trial& /*trial*/) { return !kept[index++]; }) == 0) return {};

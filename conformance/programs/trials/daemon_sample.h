@@ -1,4 +1,4 @@
-// Chooses the faults of a daemon's sweep, for which all would take hours.
+// Chooses a sample of faults for a daemon's sweep, because all of them would take hours.
 //
 //   const Sample sample = KeepSample(baseline, trials);
 //   sample.of == 7561 && trials.size() == 612
@@ -16,7 +16,7 @@ inline namespace programs {
 struct Sample {
   size_t of = 0;      // the number of all trials; 0: none is left out
   size_t places = 0;  // pairs of a kind of fault and a place in the program
-  size_t met = 0;     // those that the sample has
+  size_t met = 0;     // how many of these pairs the sample has
 };
 
 // Keeps all outages, and each kind of fault at each place of Baseline::places, as far as that takes

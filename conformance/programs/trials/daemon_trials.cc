@@ -58,11 +58,11 @@ Fault DeathOf(std::string_view program, LibcCall call, int64_t nth) {
   return death;
 }
 
-// Each other program that stays dies: in its last wait before `calm_ns`, and after each of its
-// first messages.
+// Adds trials that kill each other long-lived program: in its last wait before `calm_ns`, and at
+// each of its first messages.
 void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
   using enum LibcCall;
-  constexpr int64_t kMostMessages = 6;  // of each call
+  constexpr int64_t kMostMessages = 6;  // for each function in kMessages
   constexpr std::array kMessages = {accept, connect, recv, recvmsg, send, sendmsg};
   const auto waits = [](LibcCall call) {
     constexpr std::array kSleeps = {nanosleep, clock_nanosleep, usleep,       sleep,
@@ -71,7 +71,7 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
   };
   const Census census = baseline.daemon->CensusAt(baseline.signal_ns);
   const auto stays = [&census](std::string_view name) {
-    constexpr size_t kNameOfProcess = 15;  // the kernel keeps no more
+    constexpr size_t kNameOfProcess = 15;  // Linux cuts a process's name to this
     return census.alive.contains(std::string(name.substr(0, kNameOfProcess)));
   };
   std::map<std::pair<std::string_view, LibcCall>, int64_t> counts;
@@ -81,7 +81,7 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
     const TraceLine line = TakeLine(trace);
     const std::string_view name = line.Word(1);
     if (line.Word(0) == "program" && line.Word(2) == "first") last.erase(name);
-    // A wait has no line until it is over.
+    // A wait that never ends has no line in the trace, so take it from the program's summary.
     if (line.Word(0) == "program" && line.Word(2) == "later" && stays(name)) {
       for (std::string_view fields = line.rest; !fields.empty();) {
         const LibcCall call = ParseLibcCall(TakeField(fields).name).value_or(kCount);
@@ -98,7 +98,7 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
     }
   }
   for (const auto& [name, death] : last) trials.push_back({{death}, {}});
-  // The calls of the first process count under its name, too.
+  // Leave out the first process's program, which `last` lacks: a fault by name would hit that too.
   std::ranges::copy_if(early, std::back_inserter(trials), [&last](const Trial& trial) {
     return last.contains(trial.faults.front().process.data());
   });

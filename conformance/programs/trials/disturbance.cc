@@ -94,7 +94,7 @@ Nanos DisturbanceEnd(const Baseline& baseline, const Trial& trial, const Program
   for (const Injection& injection : run.injections()) {
     const Fault* const fault = FaultOf(injection, baseline, trial);
     if (fault == nullptr) continue;
-    if (fault->from > 0) return INT64_MAX;  // it is injected until the end
+    if (fault->from > 0) return INT64_MAX;  // this fault repeats until the end
     end_ns = std::max(end_ns, injection.at_ns + std::max<Nanos>(fault->delay_ns, 0));
   }
   return end_ns;

@@ -13,9 +13,9 @@ inline namespace programs {
 namespace {
 
 constexpr int kListingsOfAPrefix = 2;
-// Of keys that differ only in digits, so many count as new.
+// Among keys that differ only in digits, only this many count as new.
 constexpr int kNumberedKeys = 8;
-// What follows a call is a loop of its own if it has more lines.
+// A call with more lines of trace than this, up to the next call, is taken out of its loop.
 constexpr size_t kMostLines = 64;
 
 struct LoopCall {

@@ -1,5 +1,5 @@
-// Finds a program's loops over the keys that it lists. Their turns differ by the key, but the same
-// code takes them.
+// Finds a program's loops over the keys that it lists. Their iterations differ in the key, but run
+// the same code.
 //
 //   const std::vector<LoopRole> roles = LoopRolesIn(trace);
 //   roles[n] == LoopRole::kAlike     // the nth call of libcmap, and what follows it
@@ -25,7 +25,7 @@ enum class LoopRole : uint8_t {
 
 [[nodiscard]] std::vector<LoopRole> LoopRolesIn(std::string_view trace);
 
-// Handles, times and counts differ in each turn of a loop.
+// Ignores digits, because handles, times and counts differ in each iteration of a loop.
 [[nodiscard]] uint64_t HashWithoutDigits(std::string_view text);
 
 }  // namespace programs

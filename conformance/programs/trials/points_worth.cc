@@ -32,7 +32,7 @@ AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts, Like
   }
   int64_t readings = 0;
   for (const LibcCall call : kOfClocks) readings += counts.calls[static_cast<size_t>(call)];
-  // The trace may leave some out.
+  // If the trace lacks some readings of the clock, their indices are wrong, so none is skipped.
   if (std::ssize(points_[kReadings]) != readings) points_[kReadings].clear();
 }
 
@@ -54,7 +54,7 @@ void AlikePoints::Read(std::string_view trace, const std::vector<LoopRole>& role
   latest.fill({kLists, 0});
   std::map<uint64_t, int> met;
   size_t calls = 0;
-  bool has_error = false;  // a request of this call of libcmap gets one
+  bool has_error = false;  // a request of this libcmap call already gets the one error
   for (size_t at = 0; !trace.empty(); ++at) {
     const TraceLine line = TakeLine(trace);
     before[at % kBefore] = HashWithoutDigits(line.rest);

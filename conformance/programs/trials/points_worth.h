@@ -36,7 +36,7 @@ class AlikePoints {
  public:
   AlikePoints(std::string_view trace, const Occurrences& counts, Likeness likeness);
   [[nodiscard]] bool Has(const Fault& fault) const;
-  // Takes this call for different from all others, and so the call of libcmap that makes it.
+  // Gives all faults to this call, and in a loop over keys to the whole libcmap call around it.
   void Keep(LibcCall call, int64_t nth);
   // Returns how many points are like others.
   [[nodiscard]] int64_t count() const;
@@ -45,9 +45,9 @@ class AlikePoints {
   enum class Worth : uint8_t { kAllFaults, kOneError, kNone };
   struct Point {
     Worth worth = Worth::kAllFaults;
-    size_t in_loop = 0;  // counts the calls of libcmap up to its own; 0: it is in no loop over keys
+    size_t in_loop = 0;  // the number of its libcmap call; 0: in no loop over keys
   };
-  // The lists that follow those of the calls.
+  // Indices into points_, after the lists of the C library's functions.
   enum : size_t { kRequests = kLibcCallCount, kReadings, kLists };
 
   [[nodiscard]] static std::vector<Point> Sampled(int64_t count);

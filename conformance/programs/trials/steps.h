@@ -37,7 +37,7 @@ template <typename Is>
   return last_ns;
 }
 [[nodiscard]] inline Nanos LastSignal(const Plan& plan) { return LastTime(plan.steps, IsSignal); }
-// 0: there is none.
+// Returns when the last step comes. 0: there is none.
 [[nodiscard]] inline Nanos LastStep(const std::vector<Step>& steps) {
   return std::max<Nanos>(LastTime(steps, [](const Step& /*step*/) { return true; }), 0);
 }

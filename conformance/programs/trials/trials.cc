@@ -21,9 +21,9 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// How long before a change the service dies and returns. After the short outage, the change comes
-// while a client still waits before it connects again.
 constexpr Nanos kAfterChange = 60 * kSecond;
+// How long before a change the service dies and returns. The change then comes while a client still
+// waits to connect again.
 constexpr std::pair<Nanos, Nanos> kShortOutage = {kSecond, 500 * kMillisecond};
 constexpr Nanos kAway = 10 * kSecond;
 
@@ -140,7 +140,7 @@ std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& af
     if (fault.kind == FaultKind::kHostDelay && baseline.change_ns > 0) {
       fault.delay_ns = baseline.change_ns + kSecond;
     }
-    // So must the delay of an answer that the program awaits with a timeout.
+    // The delay of an answer must outlast the timeout with which the program awaits it.
     const Nanos wait_ns = waits.For(fault);
     if (wait_ns >= fault.delay_ns && wait_ns > 0) fault.delay_ns += wait_ns;
     trials.push_back({{fault}, {}});
@@ -187,7 +187,7 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
     for (Trial& trial :
          FaultTrialsIn(baseline, client.trace, client.counts, unfair, client.name.data())) {
       Fault& fault = trial.faults.front();
-      // It is known only for the first process which signals it handles.
+      // Skip signals, because only the handlers of the first process are known.
       if (fault.kind == FaultKind::kHostSignal) continue;
       fault.process = client.name;
       trials.push_back(std::move(trial));
@@ -203,7 +203,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   std::vector<Trial> trials = FaultTrialsIn(baseline, baseline.run.trace, counts, unfair);
   AddClients(baseline, counts, unfair, trials);
   if (baseline.daemon) {
-    // What its outages show matters most, if time is short.
+    // Outages come first, then faults of the service: they matter most if time runs out.
     std::stable_partition(trials.begin(), trials.end(),
                           [](auto& one) { return !RowOf(one.faults[0].kind).OfHost(); });
     const std::vector<Trial> outages = OutagesOfDaemon(baseline);

@@ -40,14 +40,14 @@ inline namespace programs {
                                                     ProgramRunner& runner);
 
 [[nodiscard]] Plan PlanOf(const Plan& plan, const Trial& trial);
-// Gives a daemon time after its outages, too.
+// Also puts off a daemon's end, so that it has time after the trial's outages.
 [[nodiscard]] Plan PlanOf(const Baseline& baseline, const Trial& trial);
 
 // Makes a plan of a trial alone, for files, and reads it back.
 [[nodiscard]] Plan TrialPlan(const Trial& trial, Transport transport);
 [[nodiscard]] Trial TrialIn(const Plan& plan);
 
-// A change of this key gives the program time until then. Its name concerns no program.
+// No program uses this key. A trial changes it only to keep the run going until that time.
 inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 
 // Returns the signal that comes before the program waits in this trial. 0: it is no such trial.
