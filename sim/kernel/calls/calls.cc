@@ -48,7 +48,7 @@ struct Row {
 long PassOn(Call& call) { return call.Pass(); }
 long Missing(Call& /*call*/) { return -ENOSYS; }
 
-// Since Linux 5.17. Programs do without newer calls, as on an older Linux.
+// Calls from this number on were added in Linux 5.17 or later. They fail with ENOSYS.
 constexpr size_t kCalls = 450;
 constexpr std::array<Row, kCalls> kTable = [] {
   std::array<Row, kCalls> table = {};
@@ -91,7 +91,7 @@ bool FollowsLink(const Call& call, int argument) {
   }
 }
 
-// Whether the call itself cannot make a descriptor ready. The network notes its own events.
+// Whether the call cannot make a descriptor ready. Network sockets call NoteEventOn themselves.
 bool OnlyLooks(long number, bool on_network) {
   switch (number) {
     case SYS_epoll_wait:
@@ -113,7 +113,7 @@ bool OnlyLooks(long number, bool on_network) {
   }
 }
 
-// Gives the names of files to Linux as it has them. Returns 0 or -errno.
+// Replaces each path argument by the path that Linux has for that file. Returns 0 or -errno.
 long TranslateNames(Call& call, uint8_t paths) {
   FileEntry* entry = call.files;
   for (int i = 0; paths >> i != 0; ++i) {
@@ -155,7 +155,7 @@ bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool res
     Me().wakeup = Wakeup::kNotAsked;
     return true;
   }
-  // As on Linux, the caller looks for what it waits for before it looks for signals again.
+  // No check for signals after the wait: as on Linux, the caller first tries its call again.
   Wait(awaits, deadline);
   return Me().closes;
 }
@@ -212,7 +212,7 @@ long Execute(Call& call) {
   }
   if (StopsAtCalls()) StopBeforeCall(call.number);
   const auto number = static_cast<size_t>(call.number);
-  // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
+  // A program's brk costs no time: cmapsim shares its heap, so the plan's faults affect its growth.
   const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
                        !ForcesBuffer(call);
   if (call.number != SYS_brk) ++TheScheduler().calls;

@@ -17,34 +17,34 @@ struct FileEntry;
 struct Call {
   long number;
   uint64_t arguments[6];
-  SignalMask blocked = 0;         // by the program
+  SignalMask blocked = 0;         // the signals that the program has blocked
   bool has_own_mask = false;      // `blocked` holds only while the call waits
   bool blocks_late = false;       // not `blocked`, but OwnThread::blocked has the program's mask
-  bool restarts = false;          // it begins again after the handlers of signals
+  bool restarts = false;          // the call begins again after the signal handlers
   ucontext_t* context = nullptr;  // null in a shortcut (shortcuts.h)
-  FileEntry* files = nullptr;     // for each argument that is a name; the argument is Linux's name
+  FileEntry* files = nullptr;     // one for each path argument, which then holds Linux's path
 
   [[nodiscard]] int Int(int i) const { return static_cast<int>(arguments[i]); }
   template <typename T>
   [[nodiscard]] T* Pointer(int i) const {
     return reinterpret_cast<T*>(arguments[i]);
   }
-  // The directory from which the name in this argument begins.
+  // The directory descriptor that the path in this argument is relative to, or AT_FDCWD.
   [[nodiscard]] int DirectoryOf(int argument) const;
-  // Linux carries it out, with these arguments.
+  // Passes the call to Linux, with its current arguments.
   long Pass() const;
 };
 
 using CallFunction = long (*)(Call& call);
 
-// Of the instruction `syscall`, in bytes.
+// The length of the instruction `syscall`, in bytes.
 inline constexpr greg_t kCallSize = 2;
 
 // The call of this thread, which has left these registers.
 [[nodiscard]] Call CallOf(long number, const greg_t* registers);
 // Carries out a call of the program, and records it. Returns its result.
 [[nodiscard]] long Execute(Call& call);
-// After that: gives the result and the mask to the call's context, and lets signals act.
+// After Execute: writes the result and the signal mask to the call's context, and lets signals act.
 void Finish(const Call& call, long result);
 
 // Waits. Returns true if the call must end with EINTR, because a handler of a signal is to run.

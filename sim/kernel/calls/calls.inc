@@ -262,7 +262,7 @@ CMAPSIM_MISSING(move_pages)
 CMAPSIM_MISSING(process_madvise)
 CMAPSIM_MISSING(process_mrelease)
 
-// Files by name. A bit says which arguments are names.
+// Files by name.
 CMAPSIM_CALL(open, 1, Open)
 CMAPSIM_CALL(openat, 2, Open)
 CMAPSIM_CALL(stat, 1, Stat)

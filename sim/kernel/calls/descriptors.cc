@@ -52,7 +52,7 @@ uint64_t IdentityOf(const struct stat& status) {
   return kernel::IdentityOf(status.st_dev, status.st_ino);
 }
 
-// Of a socket or a pipe it has only the type, which is all that reads and writes need.
+// fstat(2), but for a socket or pipe only the cached type, which is all that reads and writes need.
 struct stat StatusForTransfer(int fd) {
   const KnownDescriptor* const known = Known(fd);
   const mode_t type = known == nullptr ? 0 : known->facts.type;
@@ -64,7 +64,7 @@ struct stat StatusForTransfer(int fd) {
 
 int FirstOwnDescriptor() { return TheConfig().exact_wakeups ? kSenderFd : kFirstOwnFd; }
 
-// Makes a description not block, for one call. Nobody else runs meanwhile.
+// Sets O_NONBLOCK for one call. No other thread runs meanwhile, so none sees the flag.
 class Nonblocking {
  public:
   explicit Nonblocking(int fd) : fd_(fd), flags_(Syscall(SYS_fcntl, fd, F_GETFL)) {
@@ -79,7 +79,7 @@ class Nonblocking {
   long flags_;
 };
 
-// 0 when a descriptor of the world is ready, or an error.
+// Lets other threads run until the descriptor is ready. Returns 0, -EAGAIN or -EINTR.
 long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
   do {
     if (TheClock().now >= deadline) return -EAGAIN;
@@ -89,7 +89,7 @@ long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
   return 0;
 }
 
-// 0 when the descriptor is ready, or an error.
+// Returns 0 once the descriptor is ready, or at once if it is non-blocking; or else -errno.
 long AwaitReady(const Call& call, int fd, short events) {
   if (IsReady(fd, events) || IsNonblocking(fd)) return 0;
   return AwaitInWorld(call, fd, events,
@@ -102,7 +102,7 @@ std::optional<long> AwaitOrFinish(const Call& call, short events) {
   const int fd = call.Int(0);
   if (IsReady(fd, events)) return std::nullopt;
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
-  // Linux itself waits for the outside.
+  // No thread of the world can make an outside descriptor ready, so that call blocks in Linux.
   if ((flags & O_NONBLOCK) != 0 || IsOutside(fd)) return std::nullopt;
   Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
   const long result = call.Pass();
@@ -145,7 +145,7 @@ long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size)
   }
 }
 
-// Of write and writev. Empty if Linux refuses them.
+// The buffers of a write or writev. Empty if the list is null or too long.
 std::span<const iovec> PartsToWrite(const Call& call, iovec& single) {
   single = {call.Pointer<void>(1), call.arguments[2]};
   if (call.number == SYS_write) return {&single, 1};
@@ -165,7 +165,7 @@ bool IsRandomDevice(const struct stat& status) {
          (minor(status.st_rdev) == 8 || minor(status.st_rdev) == 9);
 }
 
-// The signals that a descriptor of signalfd gave, with the numbers that programs see.
+// After a read from a signalfd: puts in the world's process numbers, and zeroes the CPU times.
 void TranslateSignals(int fd, void* bytes, uint64_t size) {
   if (!IsSignalDescriptor(fd)) return;
   auto* const signals = static_cast<signalfd_siginfo*>(bytes);
@@ -183,7 +183,7 @@ void FillWithRandom(void* to, uint64_t size) {
 }  // namespace
 
 bool IsReady(int fd, short events) {
-  if (fd < 0) return true;  // poll(2) passes over it, and the call itself fails
+  if (fd < 0) return true;  // poll(2) would ignore it; the caller gets EBADF from Linux
   pollfd polled = {fd, events, 0};
   return Syscall(SYS_poll, &polled, 1, 0) != 0;
 }
@@ -234,7 +234,7 @@ long Read(Call& call) {
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (S_ISSOCK(status.st_mode)) NoteWork();
     if (IsRandomDevice(status)) FillWithRandom(call.Pointer<void>(1), size);
-    // Only files without a name have no type.
+    // Anonymous inodes, such as a signalfd, have no file type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
       TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
     }
@@ -293,7 +293,7 @@ long TransferParts(Call& call) {
 long Transfer(Call& call) {
   const int from = call.Int(call.number == SYS_sendfile ? 1 : 0);
   const int to = call.Int(call.number == SYS_sendfile ? 0 : call.number == SYS_splice ? 2 : 1);
-  // Programs read and write instead.
+  // Not supported for these descriptors. On EINVAL, programs fall back to read and write.
   if (IsOutside(from) || IsOutside(to) || FindSocket(from) != nullptr ||
       FindSocket(to) != nullptr) {
     return -EINVAL;
@@ -319,8 +319,8 @@ long Transfer(Call& call) {
   return result;
 }
 
-// libqb reserves 3 MiB for each connection, and uses a few pages of it. To get and free the others
-// takes longer than a short program's run. A program still notices a /dev/shm that is nearly full.
+// libqb reserves 3 MiB for each connection and uses a few pages. Allocating and freeing the rest
+// takes longer than a short run, so the file is only extended, unless /dev/shm is nearly full.
 long Allocate(Call& call) {
   constexpr uint64_t kSpare = uint64_t{16} << 20;
   struct statfs system = {};
@@ -375,7 +375,6 @@ long Duplicate(Call& call) {
   return result;
 }
 
-// FIOCLEX closes a descriptor at exec.
 long Control(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
   if (WouldChangeMachine(call.Int(0), call.arguments[1])) return -EROFS;

@@ -12,13 +12,12 @@ inline namespace kernel {
 [[nodiscard]] bool IsNonblocking(int fd);
 // When a wait that begins now ends by SO_RCVTIMEO or SO_SNDTIMEO, or kNever.
 [[nodiscard]] Nanos SocketDeadline(int fd, int option);
-// Of signalfd(2).
 [[nodiscard]] bool IsSignalDescriptor(int fd);
-// A pipe, a socket or a terminal that was open before the world began.
+// Whether the descriptor refers to a standard stream that the world inherited when it began.
 [[nodiscard]] bool IsOutside(int fd);
-// The first process remembers its descriptors.
+// Records the files behind descriptors 0 to 2 for IsOutside.
 void RememberOutside();
-// Programs must not close these.
+// Whether the descriptor is the kernel's (shared/capacity.h), which programs must not close.
 [[nodiscard]] bool IsOwnDescriptor(int fd);
 
 }  // namespace kernel

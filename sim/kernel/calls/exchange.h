@@ -17,8 +17,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Sends or receives without blocking, again and again until the call would be done. Messages with a
-// header are sent whole or not at all.
+// Emulates a blocking call: repeats the non-blocking `attempt`, and waits in between, until its
+// result is not -EAGAIN, the socket's timeout passes, or a signal interrupts the wait.
 template <typename Try>
 long Exchange(const Call& call, int flags, bool sends, Try attempt) {
   const int fd = call.Int(0);

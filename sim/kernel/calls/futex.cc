@@ -34,9 +34,9 @@ long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline, uin
   }
 }
 
-// Processes may have the same page at different addresses. So a wake between processes reaches all
-// whose word has the same place in its page, however many the waker wants. Whoever it does not
-// concern finds its word unchanged.
+// Processes may map one page at different addresses. So a shared wake reaches every waiter whose
+// word has the same offset in its page, whatever count the waker gave. Waiters on another word see
+// a spurious wakeup, which futex(2) allows.
 bool Concerns(const Thread& thread, uint64_t address, bool shared) {
   if (thread.state != State::kWaits || (thread.awaits & kFutex) == 0 || thread.woken) return false;
   if (shared && thread.shares_futex) return (thread.futex & kInPage) == (address & kInPage);
@@ -61,7 +61,7 @@ long WakeAt(uint64_t address, bool shared, int most) {
 
 uint32_t& WordAt(uint64_t address) { return *reinterpret_cast<uint32_t*>(address); }
 
-// A mutex that inherits priorities, of which a world has none. Its word has the owner's number.
+// Locks a priority-inheriting mutex as a plain one, because a world has no priorities.
 long LockAt(const Call& call, uint64_t address, bool shared, Nanos deadline) {
   for (uint32_t& word = WordAt(address);;) {
     const uint32_t owner = word & FUTEX_TID_MASK;
@@ -77,7 +77,7 @@ long LockAt(const Call& call, uint64_t address, bool shared, Nanos deadline) {
 
 }  // namespace
 
-// Linux does this too, but it looks for its own numbers of threads.
+// Linux would miss these locks: it compares its own thread ids, and the words hold the world's.
 void GiveUpRobustLocks() {
   robust_list_head* head = nullptr;
   size_t size = 0;
@@ -133,7 +133,7 @@ long Futex(Call& call) {
           ValueAt(address) != static_cast<uint32_t>(call.arguments[5])) {
         return -EAGAIN;
       }
-      // Whoever is woken without need looks again by itself.
+      // Wakes all in place of requeueing: waiters must cope with spurious wakeups anyway.
       return WakeAt(address, shared, INT_MAX);
     default:
       return -ENOSYS;

@@ -34,7 +34,7 @@ Ip NetmaskOf(int prefix) {
   return ip;
 }
 
-// The interfaces with an IPv4 address: all, as ifconf(7) asks for them.
+// SIOCGIFCONF: lists the node's IPv4 addresses, or only gives the size if there is no buffer.
 long ListInterfaces(ifconf& list) {
   int size = 0;
   ForEachAddress(Me().node, [&](const InterfaceAddress& own) {

@@ -20,15 +20,15 @@ namespace {
 constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
 constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 
-// Ranges that sanitizers take for a program's own, below what Linux uses.
+// Mappings and the heap lie where sanitizers allow program memory, below what Linux hands out.
 uint64_t next_mapping = kFirstMapping;
 constexpr uint64_t kHeap = 0x555700000000;
-uint64_t heap = kHeap;  // its end, as the program set it; 0: Linux has it
+uint64_t heap = kHeap;  // the program break; 0: Linux manages the heap
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
-// A daemon may write 100 MB when it starts. In pages of 4 KiB their faults are most of that start,
-// and of the time that a snapshot takes to go back.
+// A daemon may write 100 MB when it starts. With pages of 4 KiB, page faults take most of that
+// start, and most of the time to restore a snapshot.
 bool WantsLargePages() { return TheConfig().large_pages && !Me().of_program; }
 bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && WantsLargePages(); }
 
@@ -53,13 +53,13 @@ bool IsInHeap(uint64_t address) { return address >= kHeap && address < heap; }
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
   if ((flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0 || size == 0) return call.Pass();
-  // A frame that is too large for a thread's stack finds no other memory, as it mostly does not on
-  // Linux. That of cmap_dispatch has 1 MiB.
+  // Leaves a gap below a stack, so that a frame that overflows it crashes, as it mostly does on
+  // Linux. The frame of cmap_dispatch has 1 MiB.
   constexpr uint64_t kBelowStack = uint64_t{4} << 20;
   if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
   const bool has_large_pages = flags == kOwn && size >= kLeastInLargePages && WantsLargePages();
-  // Small pages before the first large one would each have a fault of their own.
-  // Only lazy zeros keep that one whole.
+  // Aligns the mapping, because each small page before the first large one costs a page fault. Only
+  // lazy zeros keep that first large page whole.
   if (has_large_pages && TheConfig().lazy_zeros) {
     next_mapping = (next_mapping + kLargePage - 1) & ~(kLargePage - 1);
   }
@@ -89,7 +89,7 @@ long Remap(Call& call) {
   return result;
 }
 
-// Locks nothing: that needs rights, and memory of the machine.
+// Locking would need privileges and real memory, so this only checks that the range is mapped.
 long LockMemory(Call& call) {
   const uint64_t begin = call.arguments[0] & ~(kPage - 1);
   return Syscall(SYS_msync, begin, call.arguments[0] - begin + call.arguments[1], MS_ASYNC);
@@ -100,8 +100,8 @@ long LockAllMemory(Call& call) {
   return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
 }
 
-// Programs do without. But the C library of an adopted process has seen rseq(2) work, and aborts if
-// it fails.
+// Programs run without rseq(2). But the C library of an adopted process (whose `heap` is 0) has
+// seen the call succeed, and aborts if it fails.
 long RegisterSequences(Call& /*call*/) { return heap == 0 ? 0 : -ENOSYS; }
 
 long SetHeapEnd(Call& call) {
@@ -121,7 +121,7 @@ long SetHeapEnd(Call& call) {
     CopyBorrowed(end, old_end - end, /*keeps_bytes=*/false);
     Syscall(SYS_munmap, end, old_end - end);
   }
-  // What the heap gets again must be zeros.
+  // Released pages that stay mapped must read as zeros when the heap grows again.
   const uint64_t kept = std::min(end, Pages(heap));
   if (Pages(wanted) < kept && TheConfig().lazy_zeros) {
     Syscall(SYS_madvise, Pages(wanted), kept - Pages(wanted), MADV_DONTNEED);

@@ -8,14 +8,14 @@ inline namespace kernel {
 
 inline constexpr uint64_t kFirstMapping = 0x7e9000000000;
 inline constexpr uint64_t kLargePage = uint64_t{2} << 20;
-// With WorldConfig::large_pages, a mapping of the service has them from this size on.
+// With WorldConfig::large_pages, the service's mappings of at least this size get large pages.
 inline constexpr uint64_t kLeastInLargePages = 8 * kLargePage;
 
-// Addresses that nothing else gets, from there on.
+// Reserves `size` bytes of address space and a gap of one page. Returns their start.
 [[nodiscard]] uint64_t TakeAddresses(uint64_t size);
-// For a process that has a heap of Linux's already.
+// Passes brk(2) to Linux from now on: an adopted process has a heap already.
 void LeaveHeapToLinux();
-// The next of them, and the end of the heap's last page.
+// What TakeAddresses returns next, and the end of the heap's last page. A snapshot saves both.
 [[nodiscard]] uint64_t NextAddress();
 [[nodiscard]] uint64_t HeapEnd();
 [[nodiscard]] bool IsInHeap(uint64_t address);

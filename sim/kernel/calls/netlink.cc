@@ -18,7 +18,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Messages in the order in which they are read.
+// Builds the netlink messages that answer one request.
 class Reply {
  public:
   Reply(NetworkSocket& socket, const nlmsghdr& request) : socket_(socket), request_(request) {}
@@ -50,7 +50,7 @@ class Reply {
     const auto size = static_cast<uint32_t>(size_ - begin_);
     std::memcpy(bytes_.data() + begin_, &size, sizeof size);
   }
-  // All messages since the last time are one datagram.
+  // Queues the messages built since the last Send as one datagram.
   void Send() {
     if (size_ > 0) Answer(socket_, bytes_.data(), size_);
     size_ = 0;

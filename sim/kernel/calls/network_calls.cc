@@ -123,7 +123,7 @@ long ExchangeMessage(const Call& call, NetworkSocket& socket, bool sends, msghdr
                : ReceiveDatagram(call, socket, message, flags);
 }
 
-// The calls without a header, as if they had one.
+// Carries out read, write, sendto and the like by building a msghdr from their arguments.
 long ExchangeWithoutHeader(const Call& call, NetworkSocket& socket) {
   iovec single = {};
   const std::span<const iovec> parts = PartsOfMessage(call, single);

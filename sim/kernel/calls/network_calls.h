@@ -14,13 +14,13 @@ inline namespace kernel {
 
 // Whether a call with this number sends one message, or some bytes.
 [[nodiscard]] bool IsSend(long number);
-// Where the bytes are that a call sends or receives. `single` is for one without a list of parts.
+// The buffers that a call sends or fills. `single` is the storage if the call has no iovec array.
 [[nodiscard]] std::span<const iovec> PartsOfMessage(const Call& call, iovec& single);
 [[nodiscard]] uint64_t SizeOfParts(const iovec* parts, size_t count);
 
 // The socket that this call is about. nullptr: the call is not about the network.
 [[nodiscard]] NetworkSocket* NetworkSocketOf(const Call& call);
-// Carries the call out. `plain` does so for other descriptors.
+// Carries out a call on `socket`. `plain` is the call's function for other descriptors.
 [[nodiscard]] long CallOnNetwork(Call& call, NetworkSocket& socket, CallFunction plain);
 // socket(2) for all families but AF_UNIX.
 [[nodiscard]] long MakeNetworkSocket(const Call& call);

@@ -27,11 +27,11 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// What the epoll instances of this process watch.
+// The kinds of events (Awaited) that any epoll instance of this process has watched.
 uint32_t epoll_awaits = kData;
 
-// A look without a wait that finds nothing costs time, and more each time in a row: libqb looks
-// again and again through the last millisecond of a timer.
+// Charges time for repeated polls with timeout 0 that find nothing. libqb polls like that through
+// the last millisecond of a timer, which would otherwise hardly pass.
 void CountEmptyLook() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
@@ -39,7 +39,7 @@ void CountEmptyLook() {
   const int looks = ++Own().empty_looks;
   const EmptyPolls rule = TheScheduler().policy.empty_polls;
   if (const Nanos now = TheClock().now; rule == EmptyPolls::kWaitForMillisecond) {
-    // libqb looks once for each priority of its jobs, and begins with any of them.
+    // libqb polls once for each priority of its jobs, so a few empty polls are no busy wait yet.
     constexpr int kAllPriorities = 4;
     if (looks > kAllPriorities) Wait(kData | kBusy, now - now % kMillisecond + kMillisecond);
     return;
@@ -50,8 +50,8 @@ void CountEmptyLook() {
 
 using IdleDescriptors = std::optional<std::span<const pollfd>>;
 
-// `look` asks Linux, and gets how long it may really wait, in milliseconds. It may set
-// `idle` to descriptors of which Linux has said that none is ready, if only they can end the wait.
+// Repeats `look`, which polls Linux with a real timeout in milliseconds, until it finds something.
+// It may set `idle` to descriptors that Linux found not ready, if only they can end the wait.
 template <typename Look>
 long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
   const bool waits = deadline > TheClock().now;
@@ -79,12 +79,12 @@ Call WithMask(const Call& call, const SignalMask* mask) {
 long PollUntil(const Call& call, Nanos deadline) {
   auto* const polled = call.Pointer<pollfd>(0);
   const uint64_t count = call.arguments[1] & 0xffffffff;
-  // Linux refuses more than a process may have open before it reads one.
+  // Lets Linux reject a null array, or more entries than RLIMIT_NOFILE, before the loop reads them.
   if (count > 0 && (polled == nullptr || count > FD_SETSIZE)) {
     if (const long error = Syscall(SYS_poll, polled, count, 0); error < 0) return error;
   }
   uint32_t awaits = kData;
-  bool all_read = true;  // for others, the network may know more than Linux
+  bool all_read = true;  // without POLLIN, Linux may miss a network socket's events
   for (uint64_t i = 0; i < count; ++i) {
     if (polled[i].fd >= 0 && (polled[i].events & POLLIN) == 0) all_read = false;
     if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
@@ -128,8 +128,8 @@ long SelectUntil(const Call& call, Nanos deadline) {
   return result;
 }
 
-// libqb looks again and again through the last millisecond of a timer, and before each priority of
-// its jobs. Mostly nothing has happened since.
+// Repeats the last answer without asking Linux if no event has happened since. libqb polls all
+// through the last millisecond of a timer, and before each priority of its jobs.
 TakenEvents TakeEventsIfAny(const Call& call, int really_ms) {
   OwnThread& own = Own();
   const int epoll = call.Int(0);
@@ -267,7 +267,7 @@ long AwaitSignal(Call& call) {
   if (call.arguments[0] == 0) return -EFAULT;
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
-  // They are for this call, not for handlers.
+  // Blocks the awaited signals, so that this call takes them and no handler does.
   const SignalMask blocked = call.blocked | *call.Pointer<SignalMask>(0);
   const Call masked = WithMask(call, &blocked);
   const timespec at_once = {};

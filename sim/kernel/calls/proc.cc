@@ -45,9 +45,9 @@ int NextThread(int pid, int number) {
   return next;
 }
 
-// /proc, or with a `pid` its directory task. Linux lists the other entries before the numbers.
+// Lists /proc, or with a `pid` /proc/PID/task: Linux's named entries, then the world's numbers.
 long ListNumbers(const Call& call, int pid) {
-  // From this position on, which is beyond Linux's numbers, come those of the world.
+  // The world's number N has the directory offset kNumbersAt + N, which is beyond Linux's offsets.
   constexpr long kNumbersAt = 1 << 23;
   const int fd = call.Int(0);
   long position = Syscall(SYS_lseek, fd, 0, SEEK_CUR);

@@ -46,14 +46,14 @@ constexpr int kDispatch = 59;
 constexpr int kDispatchOn = 1;
 
 constexpr uint64_t kHandlerStack = uint64_t{1} << 20;
-constexpr uint64_t kShortcutStack = 192 << 10;  // below that
+constexpr uint64_t kShortcutStack = 192 << 10;  // lies below the handler stack
 std::array<uint64_t, kMostThreads> handler_stacks;
 
 constexpr uint64_t kNamespaces = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC |
                                  CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET;
 constexpr int kMostScripts = 5;  // scripts whose interpreter is a script; as Linux
 
-// How a thread, or a child on a stack of its own, begins. It lies on its stack for handlers.
+// The initial state of a thread, or of a child with its own stack. It is kept on its handler stack.
 struct Beginning {
   ucontext_t context;
   int index;
@@ -63,7 +63,7 @@ struct Beginning {
 extern "C" long CmapsimClone(uint64_t flags, Beginning* beginning, uint64_t parent_tid,
                              uint64_t child_tid, uint64_t tls);
 
-// 0: the process may have no more memory.
+// The lowest address of the thread's handler stack, which is mapped at first use. 0: out of memory.
 uint64_t HandlerStackOf(int index) {
   uint64_t& stack = handler_stacks[static_cast<size_t>(index)];
   if (stack != 0) return stack;
@@ -104,7 +104,7 @@ struct Wanted {
   uint64_t tls = 0;
 };
 
-// The new process goes on where this one is.
+// For a child without a stack of its own: it returns from here, as from fork(2).
 long Fork(const Wanted& wanted, int index) {
   const long pid = Syscall(SYS_clone, wanted.flags, 0, 0, wanted.child_tid, wanted.tls);
   if (pid != 0) return pid;
@@ -137,7 +137,7 @@ long BeginOnStack(const Call& call, const Wanted& wanted, int index) {
 long Begin(const Call& call, Wanted wanted) {
   if ((wanted.flags & kNamespaces) != 0) return -EPERM;
   if ((wanted.flags & CLONE_PIDFD) != 0) return -EINVAL;
-  // vfork itself: the child would overwrite the stack of this handler.
+  // A vfork without a new stack becomes a fork: the child would overwrite this handler's stack.
   if ((wanted.flags & CLONE_VFORK) != 0 && wanted.stack == 0) {
     wanted.flags &= ~uint64_t{CLONE_VFORK | CLONE_VM};
   }
@@ -153,7 +153,7 @@ long Begin(const Call& call, Wanted wanted) {
   ChangeState(child, State::kReady);
   if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
   const uint64_t flags = wanted.flags;
-  // Linux would write its own numbers.
+  // Linux would store its own thread id, so the world's number is stored below.
   wanted.flags &= ~uint64_t{CLONE_PARENT_SETTID | CLONE_CHILD_SETTID};
   if (borrows) {  // Linux holds this thread until the child has a program of its own
     child.borrows = true;
@@ -197,7 +197,7 @@ struct Interpreter {
   size_t count = 0;
 };
 
-// The interpreter's own words come before those that are there.
+// Prepends an interpreter, and its argument if it has one, to the words found so far.
 void PutBefore(Interpreter& found, std::string_view file, std::string_view argument) {
   const size_t more = argument.empty() ? 1 : 2;
   for (size_t i = found.count; i-- > 0;) found.words[i + more] = found.words[i];
@@ -206,7 +206,7 @@ void PutBefore(Interpreter& found, std::string_view file, std::string_view argum
   found.count += more;
 }
 
-// The world's own directories begin empty, but programs that the machine has there can be executed.
+// Falls back to the machine's file, so that programs run from directories that begin empty here.
 const char* ProgramFile(const char* name, Path& room) {
   const char* const file = FileName(name, room);
   return Syscall(SYS_access, file, 0) == -ENOENT ? name : file;
@@ -221,7 +221,7 @@ void TellOfRights(const char* name, const struct stat& status) {
   TheProgram().Note(note.view());
 }
 
-// 0, or -errno. Linux would check the file, but it executes only the kernel.
+// Follows #! lines and checks the file, because Linux executes only the kernel. 0, or -errno.
 long FindInterpreter(const char* name, Interpreter& found) {
   found.file = Path(name);
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
@@ -385,7 +385,7 @@ long Trace(Call& call) {
     return -EINVAL;
   user_regs_struct all = {};
   const greg_t* const registers = OwnOf(index).registers;
-  std::memcpy(&all, registers, REG_RSP * sizeof *registers);  // their order does not matter to it
+  std::memcpy(&all, registers, REG_RSP * sizeof *registers);  // LeakSanitizer ignores the order
   all.rsp = static_cast<uint64_t>(registers[REG_RSP]);
   iovec whole = {call.Pointer<void>(3), sizeof all};
   iovec& out = request == PTRACE_GETREGS ? whole : *call.Pointer<iovec>(3);
@@ -403,7 +403,7 @@ long WaitForChild(Call& call) {
   }
   const int options = call.Int(2);
   for (;;) {
-    int pid = number;  // Linux's is another one after a checkpoint
+    int pid = number;  // looked up in each round: a checkpoint changes Linux's pids
     if (number > 0 || number < -1) {
       const int known = PidOf(number < 0 ? -number : number);
       if (known == 0) return -ECHILD;
@@ -413,7 +413,7 @@ long WaitForChild(Call& call) {
     const long result =
         Syscall(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {
-      if (auto* const usage = call.Pointer<rusage>(3)) *usage = {};  // as getrusage
+      if (auto* const usage = call.Pointer<rusage>(3)) *usage = {};  // real usage would not repeat
       NoteIfLost(static_cast<int>(result));
       return TranslatedNumber(result);
     }

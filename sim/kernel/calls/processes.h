@@ -14,10 +14,10 @@ inline constexpr uint64_t kKernelSize = uint64_t{1} << 32;
 
 // This thread's calls are caught from now on. Returns 0 or -errno.
 [[nodiscard]] long CatchCalls();
-// Gives this thread a stack for handlers of signals. That for shortcuts ends where it begins.
+// Installs this thread's stack for signal handlers. Its stack for shortcuts lies right below.
 [[nodiscard]] stack_t UseHandlerStack();
 
-// This thread ends: its robust mutexes tell the next owner so.
+// Marks the robust mutexes that this ending thread holds, so that the next owner gets EOWNERDEAD.
 void GiveUpRobustLocks();
 
 // Returns to the program as from a signal.

@@ -25,7 +25,7 @@ void NeedNamespace(const Call& call) {
   if (!TheConfig().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
 }
 
-// Linux tells which processes have used an object last.
+// Translates the pids of an object's creator and last users into the world's numbers.
 long WithWorldsNumbers(const Call& call, long result) {
   if (result < 0) return result;
   if (call.number == SYS_semctl && call.Int(2) == GETPID) return NumberOf(static_cast<int>(result));

@@ -64,16 +64,16 @@ namespace {
 static_assert(offsetof(OwnThread, shortcut_stack) == 8);
 extern "C" void CmapsimShortcut();
 
-// Making one takes as long as so many save.
+// A call site is patched after this many calls: patching costs about what so many shortcuts save.
 constexpr uint8_t kOften = 16;
-// The number of a call that finishes one: security(2), which Linux does not have.
+// A shortcut that must run signal handlers traps with this call: security(2), which Linux lacks.
 constexpr long kFinishCall = 185;
 
 struct Shortcuts {
   using Code = std::array<char, 32>;
   static constexpr size_t kCounters = 4093;
 
-  std::array<uint8_t, kCounters> calls;  // by place; places may share one
+  std::array<uint8_t, kCounters> calls;  // by a hash of the call site; sites may collide
   uint16_t made;
   alignas(kPage) std::array<Code, (kShortcutsSize - kPage) / sizeof(Code)> code;
 };
@@ -83,7 +83,7 @@ struct Unfinished {
   Call call;
   long result;
 };
-// Only one thread runs between a shortcut and the call that finishes it.
+// One for all threads: no other thread runs between a shortcut and its kFinishCall.
 std::optional<Unfinished> unfinished;
 
 bool NeedsFrame(long number) {
@@ -95,7 +95,6 @@ bool NeedsFrame(long number) {
   return std::ranges::find(kCalls, number) != kCalls.end();
 }
 
-// Writes instructions.
 class Assembler {
  public:
   Assembler(char* room, uint64_t address) : room_(room), address_(address) {}
@@ -108,7 +107,7 @@ class Assembler {
   Assembler& Add(Number number) {
     return *this << std::string_view(reinterpret_cast<const char*>(&number), sizeof number);
   }
-  // As the last part of an instruction.
+  // Appends a 32-bit offset relative to RIP, which must be the last part of the instruction.
   Assembler& DistanceTo(uint64_t target) {
     return Add(static_cast<int32_t>(target - (address_ + size_ + sizeof(int32_t))));
   }
@@ -120,7 +119,7 @@ class Assembler {
   size_t size_ = 0;
 };
 
-// The end of `code` from the instruction on that gives the call its number. Empty: it is not there.
+// The tail of `code` that begins with `mov $NUMBER, %eax`. Empty if that instruction is not there.
 std::string_view FromNumberOn(std::string_view code, const Call& call) {
   std::array<char, 5> room;
   const std::string_view mov =
@@ -129,12 +128,12 @@ std::string_view FromNumberOn(std::string_view code, const Call& call) {
   constexpr size_t kXor = 4;
   const size_t between = code.substr(code.size() - kXor).starts_with("\x40\x80\xf6") ? kXor : 0;
   const size_t at = code.size() - between - mov.size();
-  // With this byte before, it is the end of `mov $NUMBER, %r8d`.
+  // After the prefix 0x41, the same bytes are the end of `mov $NUMBER, %r8d`.
   const bool is_other = code[at - 1] == '\x41' && call.Int(4) == call.number;
   return !is_other && code.substr(at).starts_with(mov) ? code.substr(at) : std::string_view();
 }
 
-// Through this file the code changes, and its mapping does not. Linux may refuse that.
+// Patches through /proc/self/mem, which leaves the code's mapping as it is. Linux may refuse.
 void MakeShortcut(const Call& call, uint64_t place) {
   const long memory = Syscall(SYS_open, "/proc/self/mem", O_RDWR | O_CLOEXEC);
   std::array<char, 10> before = {};
@@ -156,7 +155,7 @@ void MakeShortcut(const Call& call, uint64_t place) {
 extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   Call call = CallOf(static_cast<int>(registers[REG_RAX]), registers);
   if (NeedsFrame(call.number)) return;
-  // The handler of kCallSignal has all signals blocked, too.
+  // A call runs with signals blocked, as in the handler of kCallSignal. If it can, it blocks late.
   OwnThread& own = Own();
   own.lets_signals_in = true;
   call.blocks_late = NeedsNoMask(call);
@@ -194,7 +193,7 @@ void CountPlace(const Call& call) {
   if (shortcuts == nullptr || place - kShortcutsAddress > INT32_MAX || NeedsFrame(call.number)) {
     return;
   }
-  // A counter that overflows tries again, for the other places that share it.
+  // The counter wraps around, so other call sites that share it are patched later.
   const bool is_due = ++shortcuts->calls[place % Shortcuts::kCounters] == kOften;
   if (is_due && shortcuts->made < shortcuts->code.size()) MakeShortcut(call, place);
 }

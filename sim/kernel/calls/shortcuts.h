@@ -23,11 +23,11 @@ inline namespace kernel {
 inline constexpr uint64_t kShortcutsSize = 8 * kPage;
 inline constexpr uint64_t kShortcutsAddress = kFirstMapping - kShortcutsSize;
 
-// Once for each program.
+// Maps the memory for the shortcuts' code, after each exec. Without it no call site is patched.
 void MapShortcuts();
-// Counts a call that came by a signal.
+// Counts a call that came by a signal, and patches its call site if that is used often.
 void CountPlace(const Call& call);
-// If `call` only finishes what a shortcut has carried out, it becomes that call.
+// If a shortcut made `call` only to get a signal frame, restores the original call and its result.
 [[nodiscard]] bool TakeUnfinished(Call& call, long& result);
 
 }  // namespace kernel

@@ -24,7 +24,7 @@ inline namespace kernel {
 namespace {
 
 constexpr unsigned kStockLimit = 212'992;
-// Longer than the scheduler lets a busy reader stand still at first.
+// Exceeds the first pause that the scheduler imposes on a busy reader, so the reader can make room.
 constexpr Nanos kLongestWaitForRoom = 10 * kMillisecond;
 
 bool IsForcing(int option) { return option == SO_RCVBUFFORCE || option == SO_SNDBUFFORCE; }
@@ -37,7 +37,7 @@ uint64_t SocketFile(int fd) {
   return S_ISSOCK(facts.type) ? facts.inode : 0;
 }
 
-// Null: it has the size that Linux tells.
+// The size that SO_RCVBUFFORCE or SO_SNDBUFFORCE set on this socket. Null: Linux's size holds.
 ForcedBuffer* FindForced(int fd, int option) {
   const uint64_t file = TheNetwork().forcings == 0 ? 0 : SocketFile(fd);
   const size_t used = std::min<size_t>(TheNetwork().forcings, TheNetwork().forced.size());

@@ -17,10 +17,10 @@ inline namespace kernel {
 [[nodiscard]] bool IsAboutBuffer(const Call& call);
 [[nodiscard]] long SetBuffer(Call& call);
 [[nodiscard]] long GetBuffer(Call& call);
-// A program makes this call only where the machine's limit is low, so it takes no time.
+// Such a call costs no virtual time, because whether a program makes it depends on the machine.
 [[nodiscard]] bool ForcesBuffer(const Call& call);
 
-// After `carry_out` has given `result`, for any call. Returns the result that the program gets.
+// Emulates the larger buffers after any call, whose result was `result`. Returns the program's.
 [[nodiscard]] long GoBeyondRealBuffer(Call& call, CallFunction carry_out, long result);
 
 }  // namespace kernel

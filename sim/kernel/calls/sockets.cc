@@ -36,7 +36,7 @@ void ForProgram(ucred& credentials) {
   SimulateCredentials(credentials);
 }
 
-// Processes tell each other their numbers: Linux checks and translates them.
+// Applies `translate` to each SCM_CREDENTIALS: Linux checks real ids, and programs see the world's.
 void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
   auto* const begin = static_cast<char*>(message.msg_control);
   for (size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
@@ -56,7 +56,7 @@ bool GoesOn(int fd, int flags, bool sends) {
          !IsNonblocking(fd);
 }
 
-// The parts of a stream, until all is sent, or received with MSG_WAITALL.
+// sendto or recvfrom. On a blocking stream it repeats until all is sent, or read with MSG_WAITALL.
 long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t* size) {
   const int fd = call.Int(0);
   const int flags = call.Int(3);
@@ -77,7 +77,7 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
   }
 }
 
-// The same for a message of which `done` bytes have been exchanged. Returns the new number.
+// Continues a sendmsg or recvmsg that has exchanged only `done` bytes. Returns the new total.
 long ExchangeRest(const Call& call, bool sends, const msghdr& message, int flags, long done) {
   if (done <= 0) return done;
   auto skipped = static_cast<uint64_t>(done);

@@ -43,7 +43,7 @@ void MergeWithMachines(const Call& call, struct stat& status) {
   if (!S_ISDIR(status.st_mode) && status.st_dev != TheFiles().device) return;
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
-  // The descriptor may be older than the copy.
+  // A descriptor from before the copy-up still says kMachine, but PassStat gave the copy's status.
   if (entry.is_layered() && (entry.place == FileEntry::kWorld || !S_ISDIR(status.st_mode)))
     MergeStatus(entry, status);
 }
@@ -184,7 +184,7 @@ long SetMask(Call& call) {
     SignalMask changed = *set;
     if (how == SIG_BLOCK) changed |= old;
     if (how == SIG_UNBLOCK) changed = old & ~changed;
-    // Linux sets it when the program goes on.
+    // Linux installs `call.blocked` when the call returns, and kOwnSignals must stay unblocked.
     Own().blocks_calls = (changed & kOwnSignals) != 0;
     call.blocked = changed & ~(kOwnSignals | MaskOf(SIGKILL) | MaskOf(SIGSTOP));
   }
@@ -196,7 +196,7 @@ long SetSignalAction(Call& call) {
   return SetAction(call.Int(0), call.Pointer<LinuxAction>(1), call.Pointer<LinuxAction>(2));
 }
 
-// Handlers run on the kernel's own stack, which is large enough for all.
+// Only records the program's sigaltstack: all handlers run on the kernel's handler stack.
 long SetHandlerStack(Call& call) {
   OwnThread& own = Own();
   const bool on_it =
@@ -230,7 +230,7 @@ long Yield(Call& /*call*/) {
 long Succeed(Call& /*call*/) { return 0; }
 
 long NotAllowed(Call& /*call*/) { return -EPERM; }
-// Programs read and write instead.
+// vmsplice and io_cancel, which a world does not support.
 long NotForThese(Call& /*call*/) { return -EINVAL; }
 
 long GetNames(Call& call) {

@@ -21,8 +21,8 @@ namespace {
 
 constexpr int kAlarm = -1;  // the id of the timer of alarm and setitimer
 
-// The timers of timer_create: what each of them sends. Those of another pid are free, so a child
-// inherits none.
+// The timers of timer_create, with the signal that each sends. An entry with another pid counts as
+// free, so a child inherits none.
 std::array<Timer, kMostTimers> program_timers;
 
 Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
@@ -81,7 +81,7 @@ long GetTime(Call& call) {
   return now;
 }
 
-// How much a program computes is the machine's: it is always nothing.
+// Real processor time would not repeat, so the usage is zero but for the node's head start.
 long GetUsage(Call& call) {
   rusage usage = {};
   usage.ru_utime.tv_usec = MachineAt(Me().node).head_start / kMicrosecond;
@@ -98,7 +98,7 @@ long GetTimes(Call& call) {
 long SetAlarm(Call& call) {
   const auto seconds = static_cast<Nanos>(call.arguments[0] & 0xffffffff);
   const TimerSetting before = SetTimer(AlarmTimer(), {seconds * kSecond, 0});
-  // Linux rounds to the next second, but never to 0.
+  // Linux rounds to the nearest second, but never to 0.
   return before.left == 0 ? 0 : std::max<Nanos>((before.left + kSecond / 2) / kSecond, 1);
 }
 
@@ -109,7 +109,7 @@ long SetIntervalTimer(Call& call) {
     return -EINVAL;
   TimerSetting setting = {};
   if (value != nullptr) setting = {NanosOf(value->it_value), NanosOf(value->it_interval)};
-  // The others count processor time, and never go off.
+  // ITIMER_VIRTUAL and ITIMER_PROF count processor time, and never expire in a world.
   const TimerSetting before =
       call.Int(0) == ITIMER_REAL ? SetTimer(AlarmTimer(), setting) : TimerSetting();
   if (auto* const old = call.Pointer<itimerval>(2)) *old = ValueOf(before);

@@ -21,7 +21,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Fewer bytes are written sooner than Linux is asked.
+// Below this size, writing the zeros is faster than a system call.
 constexpr size_t kLeastGivenBack = 3 * kPage;
 
 struct LoadedObject {
@@ -30,7 +30,7 @@ struct LoadedObject {
 
   [[nodiscard]] bool Has(uint64_t address) const { return begin <= address && address < end; }
 };
-// Those that are not bound yet. A free one is all zeros.
+// The loaded objects that BindObject has not patched yet. A free entry is all zeros.
 std::array<LoadedObject, 128> unbound_objects;
 
 struct {
@@ -49,7 +49,7 @@ bool IsOnOwnStack(uint64_t address) {
   return address > here && (address < thread || thread < here);
 }
 
-// Such a buffer is in use, and its pages would only come back.
+// A buffer that is cleared again and again is in use: pages given back would only fault in again.
 bool IsClearedOften(uint64_t address) {
   constexpr uint64_t kMostTimes = 16;
   struct Buffer {
@@ -74,7 +74,7 @@ bool GiveBack(uint64_t begin, uint64_t size) {
 
 [[gnu::noinline]] void* ClearLazily(void* to, size_t size) {
   const auto at = reinterpret_cast<uint64_t>(to);
-  // A large page that is given back in part falls into small ones.
+  // Gives back only whole large pages, because Linux splits one that is given back in part.
   const uint64_t page = size >= kLeastInLargePages ? kLargePage : kPage;
   const uint64_t begin = (at + page - 1) & ~(page - 1);
   const uint64_t end = (at + size) & ~(page - 1);
@@ -85,7 +85,7 @@ bool GiveBack(uint64_t begin, uint64_t size) {
   return c_library.memset(to, 0, begin - at);
 }
 
-// These two run on the program's stack.
+// LazyMemset and LazyCalloc are called by the program directly, so they run on its stack.
 void* LazyMemset(void* to, int byte, size_t size) {
   return size < kLeastGivenBack || byte != 0 ? c_library.memset(to, byte, size)
                                              : ClearLazily(to, size);
@@ -103,7 +103,7 @@ void* LazyCalloc(size_t count, size_t each) {
 
 using DynamicValues = std::array<uint64_t, DT_NUM>;
 
-// By their tags. glibc has made addresses of the offsets.
+// The object's dynamic section, indexed by tag. glibc has turned its offsets into addresses.
 DynamicValues DynamicValuesOf(uint64_t base) {
   DynamicValues values = {};
   const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(base);
@@ -119,7 +119,7 @@ DynamicValues DynamicValuesOf(uint64_t base) {
   return values;
 }
 
-// Learns the C library's function from a slot. `lazy`, if there is one, takes its place.
+// If a GOT slot points into the C library: saves it in `original`, and puts in `lazy` unless null.
 template <typename Function>
 void ReplaceSlot(uint64_t& slot, Function*& original, std::type_identity_t<Function*> lazy) {
   if (!c_library.object.Has(slot)) return;
@@ -131,7 +131,7 @@ void BindObject(const LoadedObject& object) {
   const DynamicValues values = DynamicValuesOf(object.begin);
   if (!object.Has(values[DT_STRTAB])) return;
   const auto* const names = reinterpret_cast<const char*>(values[DT_STRTAB]);
-  // It is bound before those that need it.
+  // The C library is relocated before its users, so ReplaceSlot knows its range in time.
   if (std::string_view(names + values[DT_SONAME]) == "libc.so.6") {
     c_library.object = object;
     return;

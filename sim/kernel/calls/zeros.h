@@ -16,7 +16,7 @@ inline namespace kernel {
 
 // A program or a library was mapped here, beginning with its header.
 void NoteLoadedObject(uint64_t begin, uint64_t size);
-// Before the memory at this address becomes read-only.
+// Before mprotect makes this address read-only: patches the library that it belongs to, if any.
 void BindLazyZeros(uint64_t address);
 
 }  // namespace kernel

@@ -14,7 +14,7 @@ inline namespace kernel {
 namespace {
 
 struct {
-  int process;  // whose they are: a child has a copy of this memory
+  int process;  // the table's owner: a forked child must discard its copy
   bool is_unsure;
   uint32_t top;  // nothing is known from here on
   std::array<KnownDescriptor, 512> all;
@@ -72,7 +72,7 @@ void StopKnowingDescriptors() {
 }
 
 void NoteSharing(uint64_t flags) {
-  // A child that borrows the memory keeps nothing there, and closes only its own descriptors.
+  // A child that borrows the memory (vfork) does not use the table, and closes only its own copies.
   const uint64_t memory = flags & (CLONE_VM | CLONE_SIGHAND);
   if (memory != CLONE_VM && (memory != 0) != ((flags & CLONE_FILES) != 0)) StopKnowingDescriptors();
 }

@@ -16,13 +16,13 @@ inline namespace kernel {
 
 struct DescriptorFacts {
   bool is_open;
-  mode_t type;  // S_IFSOCK, for example; 0: a file without a name
+  mode_t type;  // S_IFSOCK, for example; 0: an anonymous inode, such as an epoll instance
   uint64_t inode;
 };
 
 struct KnownDescriptor {
   DescriptorFacts facts;
-  int socket;  // its index in the network plus 1; -1: it is none of them; 0: nobody has asked
+  int socket;  // 1 + its index in NetworkState::sockets; -1: no such socket; 0: not looked up
   // Its entry in kWakeupsFd (wakeups.h).
   int waiter;  // the index of a thread, plus 1; 0: there is no entry
   uint32_t events;
@@ -32,16 +32,15 @@ struct KnownDescriptor {
 [[nodiscard]] DescriptorFacts FactsOf(int fd);
 // nullptr: it is not open, or nothing can be kept about it.
 [[nodiscard]] KnownDescriptor* Known(int fd);
-// The entry no longer wakes its thread, which has to look for itself.
+// Makes the entry's waiting thread poll for itself, because kWakeupsFd will no longer wake it.
 void LoseWaiter(const KnownDescriptor& known);
-// These are about to be closed.
+// Call this before the descriptors from `first` to `last` are closed.
 void ForgetDescriptors(uint32_t first, uint32_t last);
-// For a process whose descriptors lead to other files than before. This is all that a process
-// remembers of them.
+// For a process that a checkpoint has restored: its descriptors lead to new files.
 inline void ForgetAllDescriptors() { ForgetDescriptors(0, UINT32_MAX); }
-// From now on others may change this process's descriptors.
+// Turns the table off for good, because this process's descriptors may now change unnoticed.
 void StopKnowingDescriptors();
-// Before clone(2) with these flags.
+// Before clone(2): turns the table off if only one of memory and descriptors will be shared.
 void NoteSharing(uint64_t flags);
 
 }  // namespace kernel

@@ -30,7 +30,7 @@ bool WouldDeadlock(int holder) {
   return false;
 }
 
-// `command`: the one that does not wait.
+// Emulates F_SETLKW or F_OFD_SETLKW by repeating `command`, its non-blocking form.
 long AwaitLock(const Call& call, int command) {
   for (;;) {
     const long result = Syscall(SYS_fcntl, call.Int(0), command, call.arguments[2]);
@@ -74,7 +74,7 @@ class MachinesLock {
     const struct flock range = Range(type, operation);
     return Syscall(SYS_fcntl, fd_, F_OFD_SETLK, &range);
   }
-  // A lock of the whole file is another program's.
+  // Ignores a lock that begins before these bytes: that is an fcntl(2) lock, not an emulated flock.
   [[nodiscard]] bool IsHeld(int operation) const {
     struct flock range = Range(F_WRLCK, operation);
     return Syscall(SYS_fcntl, fd_, F_OFD_GETLK, &range) == 0 && range.l_type != F_UNLCK &&
@@ -85,7 +85,7 @@ class MachinesLock {
   off_t first_;
 };
 
-// A file of the machine and its copy have one lock.
+// A non-blocking flock(2), for which a file of the machine and its copy in a layer share one lock.
 long TryFlock(int fd, int operation) {
   FileEntry entry;
   ResolveOpened(fd, entry);
@@ -96,7 +96,7 @@ long TryFlock(int fd, int operation) {
     return Syscall(SYS_flock, fd, operation | LOCK_NB);
   const bool is_copy = entry.place == FileEntry::kWorld;
   const MachinesLock own(fd, entry);
-  // As in Linux, a lock that is converted goes first.
+  // As in Linux, converting a lock releases the old one first.
   const long unlocked = is_copy ? Syscall(SYS_flock, fd, LOCK_UN) : own.Unlock();
   if (!locks || unlocked != 0) return unlocked;
   if (const long other = OpenOtherSide(fd, entry); other >= 0) {

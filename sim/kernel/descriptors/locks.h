@@ -7,9 +7,9 @@ inline namespace kernel {
 struct Call;
 
 [[nodiscard]] bool IsAboutLock(int command);
-// Carries out such an fcntl(2).
+// Carries out an fcntl(2) whose command IsAboutLock.
 [[nodiscard]] long OnLock(const Call& call);
-// This process may have given up a lock.
+// This process may have released a lock, so deadlock detection forgets who waits for it.
 void NoteUnlocked();
 
 }  // namespace kernel

@@ -18,27 +18,27 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// 0: it is none.
+// The identity of the pipe behind the descriptor. 0: it is no pipe.
 uint64_t PipeOf(int fd) {
   const struct stat status = StatusOfDescriptor(fd);
   return S_ISFIFO(status.st_mode) ? IdentityOf(status.st_dev, status.st_ino) : 0;
 }
 
-// As /dev/stdin, or a shell's <(...).
+// Whether this is an anonymous pipe, opened by a name such as /dev/stdin or a shell's <(...).
 bool HasNoName(int fd) {
   struct statfs system = {};
   return Syscall(SYS_fstatfs, fd, &system) == 0 && system.f_type == PIPEFS_MAGIC;
 }
 
 bool HasOtherEnd(int fd, bool writes) {
-  // Poll tells of an error without a reader. An empty pipe without a writer is at its end.
+  // Without a reader, poll gives POLLERR. Without a writer, a read of an empty pipe gives 0.
   if (writes) return !IsReady(fd, 0);
   char byte = 0;
   return IsReady(fd, POLLIN) || Syscall(SYS_read, fd, &byte, 1) == -EAGAIN;
 }
 
-// A writer that waits counts as one, so a reader finds no end of the file. Linux gives that end
-// without a wait only beside a reader. Returns -ENXIO if this process may not be one.
+// Opens the write end before there is a reader, so that one that comes sees no end of file. Linux
+// needs a temporary reader for that. Returns -ENXIO if this process may not read the pipe.
 long OpenWithoutReader(Call& call, int flags_at) {
   const uint64_t flags = call.arguments[flags_at];
   call.arguments[flags_at] = O_RDONLY | O_NONBLOCK;
@@ -77,7 +77,7 @@ long OpenPipe(Call& call, int flags_at) {
   return interrupted ? -EINTR : fd;
 }
 
-// The other end may be closed again before a waiting thread has the turn.
+// Ends the wait now, because the other end may be closed again before the waiter has the turn.
 void NoteOpened(int fd) {
   const auto opens = [](const Thread& thread) {
     return thread.state == State::kWaits && thread.pipe != 0;

@@ -6,9 +6,9 @@ inline namespace kernel {
 
 struct Call;
 
-// Carries out such a call. `flags_at`: which argument has its flags.
+// Carries out a blocking open of a named pipe. `flags_at`: which argument has its flags.
 [[nodiscard]] long OpenPipe(Call& call, int flags_at);
-// After any file was opened, also without a wait.
+// After every open: wakes the threads that wait for this end of a named pipe.
 void NoteOpened(int fd);
 
 }  // namespace kernel

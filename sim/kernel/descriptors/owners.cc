@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Linux sends these signals by itself, so the scheduler must let their receivers look for them.
+// Linux sends SIGIO and SIGURG unseen by the scheduler, so their receivers must look for them.
 void ExpectSignals(f_owner_ex owner) {
   TheScheduler().has_io_signals = true;
   for (Thread& thread : UsedThreads()) {
@@ -27,7 +27,7 @@ void ExpectSignals(f_owner_ex owner) {
 
 long SetOwner(int fd, f_owner_ex owner) {
   if (owner.pid != 0 && (owner.pid = PidFor(owner.pid)) == 0) return -ESRCH;
-  // As for process 1, the signals have no effect.
+  // The world's own processes must get no signal, so the descriptor gets no owner instead.
   const bool is_first = owner.pid == ThreadAt(0).pid;
   if (IsProtected(owner.pid) && (owner.type != F_OWNER_PGRP || is_first)) owner.pid = 0;
   const long result = Syscall(SYS_fcntl, fd, F_SETOWN_EX, &owner);
@@ -35,7 +35,7 @@ long SetOwner(int fd, f_owner_ex owner) {
   return result;
 }
 
-// A group is below 0.
+// A negative `number` names a process group, as for F_SETOWN.
 long SetOwnerOrGroup(int fd, int number) {
   if (number == INT32_MIN) return -EINVAL;
   return SetOwner(fd,
@@ -66,7 +66,7 @@ long OnFileOwner(const Call& call) {
 bool IsAboutOwner(const Call& call) {
   const int command = call.Int(1);
   if (call.number == SYS_fcntl) {
-    // The last two make the caller the owner.
+    // F_SETLEASE and F_NOTIFY make the caller the owner.
     return command == F_SETOWN || command == F_GETOWN || command == F_SETOWN_EX ||
            command == F_GETOWN_EX || command == F_SETLEASE || command == F_NOTIFY;
   }

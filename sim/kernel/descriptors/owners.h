@@ -7,7 +7,7 @@ inline namespace kernel {
 
 struct Call;
 
-// Of fcntl(2) and ioctl(2).
+// `call` is an fcntl(2) or an ioctl(2).
 [[nodiscard]] bool IsAboutOwner(const Call& call);
 [[nodiscard]] long OnOwner(Call& call);
 

@@ -17,21 +17,21 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// All timers have one inode. So the interval of Linux's timer, which is too long to pass, has the
-// number of the file.
+// All timerfds share one inode, so fstat cannot tell them apart. Each is marked by the interval of
+// Linux's timer instead: kFirstMark plus the number of the file, in seconds, which never passes.
 constexpr time_t kFirstMark = 1'000'000'000;
 
 bool IsDescriptor(const Timer& timer) { return timer.pid != 0 && timer.signal == 0; }
 bool IsOfMe(const Timer& timer) { return IsDescriptor(timer) && timer.pid == Me().pid; }
 
-// Linux forgets what was to be read. `after_ns` 0: its timer does not go off.
+// Sets Linux's timer, which discards its unread expirations. `after_ns` 0 disarms it.
 long SetRealTimer(const Timer& timer, long after_ns) {
   const itimerspec spec = {.it_interval = {kFirstMark + static_cast<time_t>(timer.value), 0},
                            .it_value = {0, after_ns}};
   return Syscall(SYS_timerfd_settime, timer.id, 0, &spec, nullptr);
 }
 
-// Gives the setting to the other descriptors of the file.
+// Copies the timer's state to the entries of all other descriptors of the same open file.
 void Share(const Timer& changed) {
   for (Timer& timer : UsedTimers()) {
     if (!IsDescriptor(timer) || timer.value != changed.value) continue;
@@ -58,8 +58,8 @@ Timer& AddFile(int fd, int clock) {
   return added;
 }
 
-// Also of a descriptor that came from another process, or that is older than the world. Returns 0
-// or -errno.
+// Finds the descriptor's Timer, or adds one if it came from another process or is older than the
+// world. Returns 0 or -errno.
 long FindDescriptor(int fd, Timer*& found) {
   if ((found = FindTimer(fd, true)) != nullptr) return 0;
   itimerspec real = {};

@@ -14,14 +14,14 @@ inline namespace kernel {
 
 // Makes the descriptors of this process readable whose time has come.
 void FireDescriptorTimers();
-// After this descriptor was read: gives the count of the virtual clock, if it is a timer.
+// After a read from a timerfd: replaces Linux's count of expirations by that of the virtual clock.
 void CountExpirations(int fd, uint64_t* count);
 
 void InheritTimerDescriptors(int parent_pid, int child_pid);
 void CopyTimerDescriptor(int from, int to);
 void CloseTimerDescriptors(uint32_t first, uint32_t last);
 void ReceiveTimerDescriptors(const msghdr& message);
-// After exec: Linux has closed some descriptors.
+// Frees the timers of the descriptors that Linux has closed at exec.
 void CloseTimerDescriptorsAtExec();
 
 }  // namespace kernel

@@ -28,8 +28,8 @@ void MoveDescriptor(long fd, int number) {
   Syscall(SYS_close, fd);
 }
 
-// An entry stays when its thread waits for something else, which costs at most a turn. Linux
-// refuses one that another process has made for the same number and file.
+// Adds a descriptor to kWakeupsFd. A stale entry stays, and costs at most a needless turn. Returns
+// false on failure, as when another process has added the same number and file.
 bool Register(const pollfd& polled) {
   if (polled.fd < 0) return true;
   KnownDescriptor* const known = Known(polled.fd);
@@ -47,7 +47,7 @@ bool Register(const pollfd& polled) {
   return true;
 }
 
-// An epoll instance has no type.
+// Type 0 may be an epoll instance, which may watch sockets of the network.
 bool MayBeOfNetwork(const pollfd& polled) {
   return polled.fd >= 0 && (FactsOf(polled.fd).type == 0 || FindSocket(polled.fd) != nullptr);
 }
@@ -86,8 +86,8 @@ void ExpectWakeup(std::span<const pollfd> polled) {
   me.signals = TheScheduler().signals;
 }
 
-// Linux looks at a descriptor of signalfd(2) with the signals of whoever asks. If that is another
-// process, the program's instance forgets that it was ready.
+// Linux polls a signalfd with the signals of whoever asks. If another process asks kWakeupsFd, the
+// program's epoll instance would lose the event. So such a descriptor turns exact wakeups off.
 void NoteAddedToEpoll(int fd) {
   if (HasWakeups() && FactsOf(fd).type == 0 && IsSignalDescriptor(fd))
     TheWakeups().has_failed = true;
@@ -95,7 +95,7 @@ void NoteAddedToEpoll(int fd) {
 
 bool IsStillIdle(Thread& thread) {
   if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
-  // A helper expects no wakeup from the network.
+  // ExpectWakeup refuses a helper's network sockets, so events of the network do not concern it.
   const uint64_t last = IsHelper(thread) ? TheWakeups().anywhere_at : LastEventOn(thread.node);
   if (last > TheWakeups().asked_at) TakeWakeups();
   return thread.wakeup == Wakeup::kNoneYet && HasWakeups();
@@ -115,7 +115,7 @@ void NoteEventOn(int node) {
 void NoteEvent() { TheWakeups().anywhere_at = ++TheWakeups().events; }
 
 uint64_t StampOfEvents() {
-  // The first process may have descriptors that lead outside.
+  // The first process may have descriptors that lead outside, and become ready without an event.
   if (!TheConfig().exact_wakeups || Me().of_program || Me().runs_init) return 0;
   return LastEventOn(Me().node) + TheScheduler().signals;
 }

@@ -36,17 +36,16 @@ inline void ExpectWakeup(int fd, short events) {
 }
 // Before the program adds this descriptor to an epoll instance of its own.
 void NoteAddedToEpoll(int fd);
-// Whether none of them has become ready since. False where that is not sure.
+// Whether none of the descriptors given to ExpectWakeup has become ready since. False if unsure.
 [[nodiscard]] bool IsStillIdle(Thread& thread);
 
-// This instance of a process on this node has become ready.
+// Marks the threads of `process` that wait in this epoll instance as having a wakeup.
 void NoteReadyEpoll(int node, int process, int epoll);
 
-// An event, for the network's sockets on this node, or for any descriptor.
+// Records that a network socket of this node, or any descriptor at all, may have become ready.
 void NoteEventOn(int node);
 void NoteEvent();
-// It stays the same for as long as no descriptor of this thread can become ready. 0: that is not
-// known.
+// A number that changes whenever a descriptor of this thread may have become ready. 0: unknown.
 [[nodiscard]] uint64_t StampOfEvents();
 
 }  // namespace kernel

@@ -27,7 +27,7 @@ int FirstName(long number) {
   return number == SYS_symlinkat ? 2 : std::ranges::count(kAfterDirectory, number) != 0 ? 1 : 0;
 }
 
-// Linux carries the call out with the names that its entries have now.
+// Passes the call to Linux with its entries' current names, which a copy-up may have changed.
 long PassWithNames(Call& call, int count = 1) {
   const int first = FirstName(call.number);
   call.arguments[first] = reinterpret_cast<uint64_t>(call.files[0].name);
@@ -53,7 +53,7 @@ bool IsMachines(const FileEntry& entry) {
   return entry.mount == nullptr || (!entry.is_layered() && !entry.mount->is_own());
 }
 
-// In a directory such as /tmp only the owner removes a file.
+// As BeginChange, but in a sticky directory such as /tmp only an owner may remove a file.
 long BeginRemoval(FileEntry& entry, const struct stat& status) {
   struct stat directory = {};
   const std::string_view path = entry.path.view();
@@ -99,7 +99,7 @@ long RenameInLayer(Call& call, int flags) {
   return result;
 }
 
-// Whether whoever may write to the file may make this change. Others are for its owner.
+// Whether write permission is enough for this change. Other changes are for the file's owner.
 bool IsForWriters(const Call& call) {
   const bool sets_times = call.number == SYS_utime || call.number == SYS_utimes ||
                           call.number == SYS_futimesat || call.number == SYS_utimensat;
@@ -125,7 +125,7 @@ long BeginChangeOfFile(const Call& call, FileEntry& entry) {
   return CopyUp(entry, empties ? Copy::kWithoutData : Copy::kWithData);
 }
 
-// Whether the machine's file behind this descriptor has lost its name.
+// Whether the layer has removed or replaced the machine's file behind this descriptor.
 bool IsReplaced(int fd, const FileEntry& entry) {
   struct stat status = {};
   if (Syscall(SYS_lstat, NameInLayer(entry).c_str(), &status) != 0) return false;
@@ -153,7 +153,7 @@ long ChangeOpened(Call& call) {
   return result;
 }
 
-// A process may change the files of its own that /proc has.
+// Whether a path in /proc is below the directory of a process, where changes are allowed.
 bool IsOfProcess(std::string_view path) {
   path.remove_prefix(std::min(path.size(), sizeof "/proc"));
   return path.starts_with("self/") || path.starts_with("thread-self/") ||
@@ -223,7 +223,7 @@ long RenameInWorld(Call& call) {
   return RenameInLayer(call, call.number == SYS_renameat2 ? call.Int(4) : 0);
 }
 
-// Passes the result on. The call has changed the directories of these of its names.
+// If the call succeeded, notes a change of the directories of its paths. Returns `result`.
 long NoteEntries(const Call& call, long result, int first, int last) {
   for (int i = first; result == 0 && i <= last; ++i)
     NoteEntryChange(call.files[i], /*is_new=*/false);
@@ -250,7 +250,7 @@ bool WouldChangeMachine(int fd, uint64_t request) {
 
 // mkdir, mknod and symlink
 long MakeEntry(Call& call) {
-  // Names of rings are resolved without a look for links (resolve.cc).
+  // Turns off SkipRingDirectory (resolve.cc), which assumes that the world has made no link.
   if (call.number == SYS_symlink || call.number == SYS_symlinkat) {
     TheSnapshot().used_directories |= kUsedOtherDirectories;
   }
@@ -264,7 +264,7 @@ long RemoveEntry(Call& call) { return NoteEntries(call, RemoveInWorld(call), 0, 
 long MakeLink(Call& call) { return NoteEntries(call, LinkInWorld(call), 1, 1); }
 long Rename(Call& call) { return NoteEntries(call, RenameInWorld(call), 0, 1); }
 
-// Of the mode, the owner, the times, the size or an extended attribute.
+// Calls that change a file's mode, owner, times, size or extended attributes.
 long ChangeFile(Call& call) {
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') return ChangeOpened(call);
@@ -292,7 +292,7 @@ long Access(Call& call) {
   return entry.is_layered() && (mode & W_OK) != 0 ? CheckAccess(entry, mode) : call.Pass();
 }
 
-// What happens later happens in the layer. Its own copies and whiteouts must cause no events.
+// Copies a watched file up first: changes happen in the layer, and a later copy would cause events.
 long AddWatch(Call& call) {
   FileEntry& entry = call.files[0];
   if (!entry.is_layered() || CheckAccess(entry, R_OK) != 0) return call.Pass();
@@ -305,7 +305,7 @@ long AddWatch(Call& call) {
   return call.Pass();
 }
 
-// A world does not make the machine write all that its other programs have cached.
+// sync and syncfs do not reach Linux, which would flush the data of all the machine's programs.
 long Sync(Call& call) {
   if (call.number == SYS_sync || call.number == SYS_syncfs) {
     SyncNode();

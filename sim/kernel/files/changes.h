@@ -1,4 +1,4 @@
-// Changes of files that calls on other things than files make.
+// Checks that keep calls from changing read-only mounts and the machine's own files.
 #pragma once
 
 #include "sim/kernel/files/resolve.h"

@@ -20,7 +20,7 @@ bool IsOriginal(const Origin& origin, const struct stat& status) {
   return origin.device == status.st_dev && origin.inode == status.st_ino;
 }
 
-// The slot of the origin that `fits`, or else a free one. At most half of the slots are used.
+// Linear probing for the origin that `fits`, or a free slot. The table is at most half full.
 template <typename Fits>
 uint16_t& SlotIn(std::span<uint16_t> table, uint64_t inode, Fits fits) {
   size_t at = (inode * 0x9e3779b97f4a7c15 >> 32) % table.size();
@@ -75,7 +75,7 @@ void MergeIdentity(const FileEntry& entry, struct stat& status) {
     status.st_ino = origin->inode;
     return;
   }
-  // A new file is on the device of the machine's directory above it, with an inode that this lacks.
+  // A new file shows the device of the nearest directory of the machine, and a marked inode.
   struct stat above = {};
   Path name(entry.path.view());
   do {

@@ -13,12 +13,12 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// A bit that the inode of each new file of a layer shows.
+// Set in the inode of a file created in a layer, so that it differs from those of the machine.
 inline constexpr uint64_t kInodeOfLayer = uint64_t{1} << 52;
 
-// `copy` is the name in a layer of a new copy, which is no directory.
+// Records the original of a new copy, which is no directory. `copy` is its path in the layer.
 void NoteCopy(const char* copy, const struct stat& original);
-// After the copies have got other inodes, as from a checkpoint.
+// Rebuilds the index by inode, after restoring a checkpoint has given the copies new inodes.
 void IndexCopiesAgain();
 
 // For a status from a layer: gives it the device and inode that programs see.
@@ -28,8 +28,8 @@ void MergeIdentity(const FileEntry& entry, struct stat& status);
 // machine's file if it is a copy. Returns a descriptor for reading, or -errno.
 [[nodiscard]] long OpenOtherSide(int fd, const FileEntry& entry);
 
-// Carries out a call that reads from the descriptor in `argument`, or asks about it, with the
-// file's copy. Nothing: it is no file of the machine that has one.
+// If the descriptor in `argument` is a file of the machine that has been copied up since, carries
+// out the read or query on the copy. Otherwise returns nullopt.
 [[nodiscard]] std::optional<long> PassToCopy(const Call& call, int argument = 0);
 
 }  // namespace kernel

@@ -59,7 +59,7 @@ void NoteChange(const struct stat& status, bool by_hand) {
 }
 
 void NoteEntryChange(const FileEntry& entry, bool is_new) {
-  // libqb makes and removes files there for each connection.
+  // Skips libqb's files in /dev/shm, which come and go with each connection.
   if (entry.mount == nullptr || entry.path.view().starts_with("/dev/shm/qb-")) return;
   RecordChangeOfFile(entry.path.view());
   const bool is_of_world = entry.is_layered() || entry.mount->is_own();

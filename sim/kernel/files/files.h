@@ -11,19 +11,18 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Adds bytes to the notes as traces write keys, so that a blank does not end them.
+// Adds bytes to the notes in the form \xNN, so that a blank among them does not end the field.
 void NoteEscaped(std::string_view bytes);
 
-// The file changes now. `by_hand`: the program sets its times, and they stay as they are.
+// Dates a file's change by the virtual clock. `by_hand`: the program set the times, which stay.
 void NoteChange(const struct stat& status, bool by_hand = false);
-// The entry was made or removed now, which changes its directory. `is_new`: so is its file.
+// Dates the change of the entry's directory, and with `is_new` that of the entry itself.
 void NoteEntryChange(const FileEntry& entry, bool is_new);
-// The time that a program sees in place of Linux's. `written`: it is the time of the last
-// change, and not of the last use.
+// The timestamp that a program sees in place of Linux's `real`. `written`: it is the mtime.
 [[nodiscard]] timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written);
 
-// Before the program opens a file to write, or renames another to it. `replaces`: its content will
-// be lost.
+// Notes a file that the program is about to create or replace, so that a search can compare it.
+// `replaces`: the old content will be lost.
 void NoteWriting(const FileEntry& entry, bool replaces);
 
 }  // namespace kernel

@@ -20,7 +20,7 @@ constexpr long kRestrictSelf = 446;
 constexpr uint64_t kWriteFile = 1 << 1;
 constexpr uint64_t kChangeDirectory = 0x3ff << 4;  // remove, make each kind of file, and move
 constexpr uint64_t kTruncate = 1 << 14;
-// Before this version no file could be moved to another directory.
+// Under version 1 of Landlock no file can be moved to another directory.
 constexpr long kLeastVersion = 2;
 
 void Allow(long ruleset, const char* path, uint64_t rights) {

@@ -5,8 +5,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// For this process and its descendants. Does nothing in a world without a layer, or before Linux
-// 5.19.
+// Confines this process and its descendants. Does nothing in a world without a layer, or before
+// Linux 5.19.
 void ConfineChanges();
 
 }  // namespace kernel

@@ -15,15 +15,15 @@ inline namespace kernel {
 namespace {
 
 constexpr mode_t kRights = 07777;
-// The mode of a directory whose owner the caller cannot give it. The machine's directory then says
-// who may do what. Linux ignores the set-user-ID bit of directories.
+// This mode marks a copied directory that could not get its original's owner. Permissions are then
+// checked on the machine's directory. Linux ignores the set-user-ID bit of directories.
 constexpr mode_t kForeign = S_ISUID | S_IRWXU;
 
 bool IsForeign(const struct stat& status) {
   return S_ISDIR(status.st_mode) && (status.st_mode & kRights) == kForeign;
 }
 
-// A path in a layer. Its end is the path on the machine, and both grow and shrink together.
+// A path in a layer (`upper`), whose suffix is the same path on the machine (`lower`).
 class Pair {
  public:
   Pair(const Mount& mount, int node, std::string_view path)
@@ -91,11 +91,11 @@ long MakeWhiteout(Pair& pair) {
   return WithRights(pair, [&] { return Syscall(SYS_symlink, kWhiteout, pair.upper()); });
 }
 
-// Returns whether the owner is the same.
+// Copies the owner and the mode. Returns whether the copy has the original's owner.
 bool CopyAttributes(const struct stat& status, const char* to) {
   const bool same_owner = Syscall(SYS_lchown, to, status.st_uid, status.st_gid) == 0 ||
                           status.st_uid == Syscall(SYS_geteuid);
-  // Simulated users are root.
+  // Simulated users have root's access to files, so the real user must always have access.
   const mode_t more = !TheConfig().simulates_users ? 0
                       : S_ISDIR(status.st_mode)    ? S_IRWXU
                                                    : S_IRUSR | S_IWUSR;
@@ -122,7 +122,7 @@ long MakeDirectory(Pair& pair, bool is_own = false) {
 }
 
 long CopyRegular(Pair& pair, bool with_data) {
-  // Some files are the world's from the beginning.
+  // A file whose text the world generates, such as /etc/hosts, is copied with that text.
   long from = with_data ? OpenMadeUp(pair.lower()) : 0;
   if (with_data && from == 0) from = Syscall(SYS_open, pair.lower(), O_RDONLY | O_CLOEXEC);
   if (from < 0) return from;
@@ -160,7 +160,7 @@ long CopyOne(Pair& pair, const struct stat& status, Copy copy) {
   return 0;
 }
 
-// The layer has the directory above it.
+// The parent directory must already be in the layer.
 long CopyWhatIsMissing(Pair& pair, Copy copy) {
   struct stat status = {};
   if (Syscall(SYS_lstat, pair.upper(), &status) != 0) {
@@ -188,7 +188,7 @@ bool HideBelow(Pair& pair) {
   return true;
 }
 
-// Passes the result on.
+// Tells the user of a failed copy-up, or gives up if /dev/shm is full. Returns `error`.
 long NoteIfFailed(const FileEntry& entry, long error) {
   if (error == 0 || error == -EMFILE) return error;
   Path note(error == -ENOSPC ? "this machine is too small: /dev/shm has no room for a copy of "
@@ -273,7 +273,7 @@ void MakeDirectoriesOf(int node) {
     Pair pair(mount, node, mount.path.view());
     static_cast<void>(MakeDirectory(pair, mount.is_own()));
     if (mount.kind != Mount::kSharedLayer || Exists(pair.lower())) continue;
-    // The node must see it in the directory above.
+    // The machine lacks this mount point, so the node's layer needs it for listings of its parent.
     Pair of_node({Mount::kLayer, {}, {}}, node, mount.path.view());
     static_cast<void>(MakeDirectory(of_node));
   }

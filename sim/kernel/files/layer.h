@@ -23,7 +23,7 @@ inline namespace kernel {
 
 // Makes the root of a node, and its own directories. They are empty.
 void MakeDirectoriesOf(int node);
-// Before this process gives up root's rights, without which it cannot copy root's directories up.
+// Copies up directories that other users may write to, while this process still has root's rights.
 void PrepareForOtherUsers();
 
 // The name of the entry in its layer.
@@ -33,18 +33,18 @@ void PrepareForOtherUsers();
 [[nodiscard]] long CheckAccess(const FileEntry& entry, int mode);
 
 enum class Copy : uint8_t { kWithoutData, kWithData, kWithTree };
-// Afterwards the entry is in the world. A device cannot be copied.
+// Copies the entry and its parent directories into the layer. A device cannot be copied.
 [[nodiscard]] long CopyUp(FileEntry& entry, Copy copy);
 
 // Before the caller creates, removes or renames the entry in the layer: checks its right to that,
 // and copies the directory up. Afterwards `entry.name` is the one in the layer.
 [[nodiscard]] long BeginChange(FileEntry& entry);
-// Before it creates a file there, and after that with the call's result.
+// These bracket a call that creates the entry: its whiteout is removed, and put back on failure.
 [[nodiscard]] long BeginCreation(FileEntry& entry);
 void EndCreation(FileEntry& entry, long result);
-// The layer has lost the entry, so the machine's must not appear.
+// After the entry was removed: hides the machine's file of that name with a whiteout.
 void HideMachines(const FileEntry& entry);
-// The layer has got a directory, so what the machine has below its name must not appear.
+// After a directory was created or moved here: hides the machine's files below that name.
 void HideMachinesBelow(const FileEntry& entry);
 // Removes the whiteouts of a directory. -ENOTEMPTY: it has other entries.
 [[nodiscard]] long EmptyDirectory(const FileEntry& entry);
@@ -55,7 +55,7 @@ void HideMachinesBelow(const FileEntry& entry);
 void MakeOpaque(FileEntry& entry);
 [[nodiscard]] bool IsOpaque(const char* directory);
 
-// For a status from the layer: gives it what it keeps of the machine's.
+// Gives a status from the layer the identity that programs see, and a foreign directory its owner.
 void MergeStatus(const FileEntry& entry, struct stat& status);
 
 // Calls `visit(entry)` for each entry of a directory but "." and "..". It may change the directory.

@@ -16,8 +16,8 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Entries come in the order of these numbers, and the offset of the descriptor is the last one that
-// it has given. So a listing goes on rightly whatever is added or removed meanwhile.
+// Entries are listed in the order of this hash, and the descriptor's offset is the last one given.
+// So a listing continues correctly whatever is added or removed meanwhile.
 long PositionOf(std::string_view name) {
   constexpr int kBits = 42;  // each file system allows such an offset
   if (name == "." || name == "..") return static_cast<long>(name.size());
@@ -33,7 +33,7 @@ struct Listed {
   Text<256> name;
 };
 
-// The first entries after a position. Only one thread runs, so one of these is enough.
+// The next kSize entries after a position, sorted. Only one thread runs, so one Batch is enough.
 class Batch {
  public:
   void Begin(long after) {
@@ -41,7 +41,7 @@ class Batch {
     size_ = 0;
   }
 
-  // Of two entries with one name, the first counts.
+  // Of two entries with one name the first counts, so the layer's must be added first.
   Listed* Add(std::string_view name, uint64_t inode, unsigned char type) {
     const long position = PositionOf(name);
     const auto order = std::span(order_).first(size_);

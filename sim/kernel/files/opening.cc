@@ -49,7 +49,7 @@ long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
         std::ranges::count(outside, IdentityOf(status.st_dev, status.st_ino)) != 0;
     return IsHarmless(status) || is_given ? 0 : RefuseDevice(entry);
   }
-  // Each end of a named pipe must be the layer's.
+  // A named pipe is copied up even for reading, or its two ends would open different files.
   const bool changes =
       Writes(flags) || (flags & (O_CREAT | O_TRUNC)) != 0 || S_ISFIFO(status.st_mode);
   if (!changes || (flags & O_PATH) != 0) return 0;

@@ -21,11 +21,11 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// A socket for the log stays unconnected, and has this SO_RCVLOWAT. So Linux remembers it
+// A socket for /dev/log stays unconnected, and is marked by this SO_RCVLOWAT. Linux keeps that mark
 // through dup, fork, exec and snapshots.
 constexpr int kMarkOfLog = 514;
 
-// The other half of the notes stays for the call stacks at the end.
+// Reactions may fill only half of the notes, to leave room for the call stacks at the end.
 bool TakesReactions() {
   const ProgramState& state = TheProgram();
   return state.takes_notes && state.notes_size < state.notes.size() / 2;

@@ -12,7 +12,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before a call, whose names of files are Linux's.
+// Call this before each system call, once its paths are translated to Linux's.
 void NoteReaction(const Call& call);
 
 // After a call: with WorldConfig::answers_system_log the program reaches /dev/log, though nobody

@@ -30,7 +30,7 @@ long ReadTarget(const char* name, Path& target) {
   return std::min(size, 0L);
 }
 
-// Returns whether Linux's name was one in the world's directory.
+// Turns Linux's path into the program's. Returns whether it was in the world's directory.
 bool MakeProgramsName(Path& name) {
   const size_t before = name.size();
   name.Cut(static_cast<size_t>(ProgramsFileName(name.data(), static_cast<long>(before))));
@@ -83,8 +83,8 @@ class Walk {
   }
 
  private:
-  // Each connection uses many names there. No link is on the way to them as long as the world has
-  // touched nothing but what is below, and has made no link.
+  // A fast path for the many ring files of libqb: skips the directories that lead to them. None is
+  // a link as long as the world has made no link, and has used no other directory.
   void SkipRingDirectory() {
     const std::string_view directory = RingDirectoryAbove(given_);
     const uint32_t used = TheSnapshot().used_directories | TheSnapshot().used_before;
@@ -192,7 +192,7 @@ class Walk {
     return (found == -ENOTDIR || found == -ELOOP) && LayerHasDirectory() ? -ENOENT : found;
   }
 
-  // That of the last component.
+  // Linux's name, in the world's tree, of the directory that holds the last component.
   const char* DirectoryInWorld() {
     InWorld();
     entry_.room.Cut(entry_.room.view().rfind('/'));
@@ -205,7 +205,7 @@ class Walk {
            S_ISDIR(status.st_mode);
   }
 
-  // Null: Linux has the same name.
+  // Linux's name of the path in /proc, or null if that is the same.
   const char* InProc() { return ProcFileName(path_.view(), entry_.room); }
 
   long LookInProc() {
@@ -223,8 +223,8 @@ class Walk {
       return 0;
     }
     if (ReadTarget(name != nullptr ? name : path_.c_str(), target_) != 0) return -EINVAL;
-    // Pipes, removed files and the like have no other name. What a world has needs none, and
-    // neither does what it began with.
+    // Linux follows the link itself if the target has no path, as a pipe or a removed file, or if
+    // it is the last component and no layer can redirect it.
     const std::string_view target = target_.view();
     if (!target.starts_with('/') || target.ends_with(" (deleted)")) return -EINVAL;
     if (IsLast() && (IsOfWorld(target) || !MountOf(TheConfig().mounts, target).is_layer() ||
@@ -259,7 +259,7 @@ class Walk {
       entry_.room.Cut(0);
       if (is_in_world) entry_.room << RootOf(*mount_, Me().node).view();
       entry_.room << (path_.size() == 0 ? "/" : path_.view());
-      // Linux gives these ends of a name a meaning.
+      // Keeps a trailing "/" or "/.", with which Linux demands a directory.
       for (const std::string_view end : {"/", "/."}) {
         if (given_.ends_with(end)) entry_.room << end;
       }

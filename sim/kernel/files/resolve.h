@@ -36,10 +36,10 @@ struct FileEntry {
 // `directory`: as for openat(2). `follows`: a link at the end stands for its target. Returns 0,
 // also if only the last component is missing, or -errno.
 [[nodiscard]] long Resolve(int directory, const char* name, bool follows, FileEntry& entry);
-// The same for the file behind a descriptor. One without a name has no mount.
+// As Resolve, for the file behind a descriptor. A file without a path gets no mount.
 void ResolveOpened(int fd, FileEntry& entry);
 
-// The name of a file for Linux, to read it. `room` may hold it.
+// Linux's path for reading the file that programs call `name`. The result may point into `room`.
 [[nodiscard]] const char* FileName(const char* name, Path& room);
 
 // "/dev/shm/cmapsim-AbCdEf"

@@ -15,7 +15,7 @@ Text<128> CopyOf(uint64_t inode) {
   return name << kSyncedName << "/" << inode;
 }
 
-// 0: the descriptor has no regular file of the world.
+// The inode of a regular file of the world. 0 for any other file, or if syncs are not tracked.
 uint64_t InodeOf(long fd) {
   struct stat status = {};
   struct stat of_world = {};
@@ -62,7 +62,7 @@ void NoteSynced(long fd) {
   if (inode != 0) CopyFile(LinkOfDescriptor(fd).c_str(), CopyOf(inode).c_str());
 }
 
-// A link that leads nowhere stands in the place of the copy.
+// A whiteout in place of the copy makes LoseUnsynced leave the file alone.
 void NoteAlwaysSynced(long fd) {
   const uint64_t inode = InodeOf(fd);
   if (inode == 0) return;

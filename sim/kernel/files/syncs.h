@@ -13,7 +13,7 @@ void NoteSynced(long fd);
 void NoteAlwaysSynced(long fd);
 // All files of the calling thread's node are on the disk now.
 void SyncNode();
-// They get the data that the disk has. A file that was never synced becomes empty.
+// A power failure: the node's files get their last synced data. One never synced becomes empty.
 void LoseUnsynced();
 
 }  // namespace kernel

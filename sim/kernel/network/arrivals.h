@@ -34,7 +34,7 @@ class Arrivals {
     std::ranges::pop_heap(all(), &ArrivesLater);
     return room_[static_cast<size_t>(--count_)];
   }
-  // Removes those for the node, and calls `lose` with each.
+  // Removes the datagrams that are bound for the node, and calls `lose` with each.
   void RemoveTo(int node, const auto& lose) {
     size_t kept = 0;
     for (Datagram& datagram : all()) {

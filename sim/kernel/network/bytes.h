@@ -34,7 +34,7 @@ class Parts {
 // How many bytes the world has room for, in all queues together.
 [[nodiscard]] size_t RoomForBytes();
 void Append(ByteQueue& queue, Parts& from, size_t size);
-// From another queue, which keeps them.
+// Appends the first `size` bytes of `from`, which keeps them.
 void Append(ByteQueue& queue, const ByteQueue& from, size_t size);
 void Peek(const ByteQueue& queue, size_t skipped, Parts& to, size_t size);
 void Drop(ByteQueue& queue, size_t size);

@@ -1,6 +1,6 @@
 // Calls on UDP and netlink sockets, and their control messages.
 #include <time.h>
-// It needs timespec.
+// linux/errqueue.h uses timespec without including time.h.
 #include <linux/errqueue.h>
 #include <netinet/icmp6.h>
 #include <netinet/in.h>
@@ -220,7 +220,7 @@ long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message, i
     message.msg_controllen = 0;
     return 0;
   });
-  // Work moves the clock too, so a reader that never waits would not hear of other nodes.
+  // Delivers what is due: work moves the clock too, and a reader that never waits would miss it.
   if (result >= 0 && (flags & MSG_PEEK) == 0) BringDatagrams();
   return result;
 }

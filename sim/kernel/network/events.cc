@@ -19,7 +19,7 @@ void NoteClosedDescriptors(int node) {
 }
 
 void AttendToNetwork() {
-  // Each program gets a new kernel, and execve(2) has closed descriptors.
+  // The first call after an exec, which resets this variable and may have closed descriptors.
   static bool has_begun = false;
   if (!std::exchange(has_begun, true)) NoteClosedDescriptors(Me().node);
   if (!TheNetwork().changed) return;

@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Another node has this address.
+// `ip` must be an address of another node.
 Link& LinkTo(int node, const Ip& ip) {
   const int to = NodeOf(ip, node);
   const auto& ips = MachineAt(to).ips;
@@ -106,7 +106,7 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   Link& link = LinkTo(node, head.from.ip);
   if (link.errors_until > now + (kBurst - 1) * interval) return;
   link.errors_until = std::max(link.errors_until, now) + interval;
-  // Errors leave the random numbers for datagrams as they are.
+  // A separate generator keeps ICMP errors from changing the losses and delays of datagrams.
   uint64_t random = ~TheNetwork().random + TheNetwork().order;
   if (IsLost(link, 1, RandomNumbersOf(random))) return;
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);

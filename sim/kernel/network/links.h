@@ -10,15 +10,15 @@ inline namespace kernel {
 
 // Whether `node` has this address now.
 [[nodiscard]] bool HasAddress(int node, const Ip& ip);
-// The address to which a program sends: to any address means to itself. Returns 0 or -errno.
+// Checks that `to` has a route, and turns a wildcard into a local address. Returns 0 or -errno.
 [[nodiscard]] long Route(const NetworkSocket& socket, SocketAddress& to);
 // Whether any packet that `node` sends to this address arrives.
 [[nodiscard]] bool Reaches(int node, const Ip& to);
 // The largest packet that `node` can send there in one piece.
 [[nodiscard]] size_t MtuTo(int node, const Ip& to);
-// The bytes of IP and UDP before a datagram.
+// The size of the IP and UDP headers of a datagram to this address.
 [[nodiscard]] size_t HeadersTo(const Ip& to);
-// The packets into which eth0 divides a datagram.
+// The number of packets into which eth0 divides a datagram.
 [[nodiscard]] size_t FragmentsOf(const DatagramHead& head);
 
 // Puts a datagram for another node on its way, unless the link loses it. It takes the bytes.
@@ -27,7 +27,7 @@ void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
 
 [[nodiscard]] Nanos NextArrival();
-// Takes the first one that is under way. The caller owns its bytes.
+// Removes the datagram that arrives next. The caller owns its bytes.
 [[nodiscard]] Datagram TakeArrival();
 void LoseDatagramsTo(int node);
 

@@ -49,7 +49,7 @@ int BufferFor(const Call& call, int name, int wanted) {
   return std::max(2 * granted, name == SO_RCVBUF ? 2304 : 4608);
 }
 
-// What is kept for the value that the call gives. Nothing: it is not valid.
+// The value that NetworkSocket::options stores for this setsockopt. nullopt: it is invalid.
 std::optional<int> ValueToKeep(const Call& call, const OptionName& option, const KeptOption& kept) {
   const bool may_be_byte = call.Int(1) == IPPROTO_IP;
   if (call.Int(4) < (may_be_byte ? 1 : static_cast<int>(sizeof(int)))) return {};
@@ -110,7 +110,7 @@ long GiveValue(const Call& call, const Value& value) {
   return 0;
 }
 
-// Of those options of SOL_SOCKET that follow from the socket's state.
+// The value of an option of SOL_SOCKET that follows from the socket's state. nullopt for others.
 std::optional<int> StateOfSocket(NetworkSocket& socket, int name) {
   switch (name) {
     case SO_ERROR:

@@ -20,9 +20,9 @@ inline namespace kernel {
 struct KeptOption {
   int level;
   int name;
-  int usual = 0;  // of a new socket
+  int usual = 0;  // the default
   int least = 0;
-  int most = 0;  // 0: it is on or off
+  int most = 0;  // 0: the option is a boolean
 };
 
 inline constexpr int kUsualHops = 64;
@@ -83,7 +83,7 @@ inline constexpr auto kKeptOptions = std::to_array<KeptOption>({
 });
 static_assert(kKeptOptions.size() <= std::tuple_size_v<decltype(NetworkSocket::options)>);
 
-// Its row, or the number of rows.
+// The option's index in kKeptOptions, or the size of that table if it is not there.
 [[nodiscard]] constexpr size_t RowOfOption(int level, int name) {
   size_t row = 0;
   for (const KeptOption& option : kKeptOptions) {

@@ -19,10 +19,10 @@ namespace {
 
 constexpr uint32_t kAlwaysTold = POLLERR | POLLHUP;
 constexpr uint32_t kEpollFlags = EPOLLET | EPOLLONESHOT | EPOLLEXCLUSIVE | EPOLLWAKEUP;
-// In place of the program's data, Linux has this and the index of a SocketWatch. It is no address.
+// Linux's epoll data for a network socket is this mark, no valid address, plus a watch's index.
 constexpr uint64_t kWatchMark = 0xc3a9'51d7'0e6b'0000;
 
-// Those of poll, which epoll has too.
+// The socket's ready events as bits of poll(2), which are the same in epoll.
 uint32_t EventsOf(const NetworkSocket& socket) {
   const uint32_t events =
       socket.type == SOCK_STREAM ? EventsOfStream(socket) : EventsOfDatagrams(socket);
@@ -42,7 +42,7 @@ bool SendToken(long from, NetworkSocket& socket) {
   return true;
 }
 
-// Tokens count against their sender's buffer. If that of the world's is full, one gets its own.
+// Tokens count against their sender's buffer. If kSenderFd is missing or full, a new socket sends.
 void SendToken(NetworkSocket& socket) {
   if (TheConfig().exact_wakeups && SendToken(kSenderFd, socket)) return;
   const long fd = Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
@@ -51,7 +51,7 @@ void SendToken(NetworkSocket& socket) {
     Syscall(SYS_close, fd);
     return;
   }
-  // The program has used up its descriptors.
+  // The program has no descriptor free, so one of its own network sockets sends the token.
   constexpr int kMostLookedAt = 1024;
   for (int own = 0; own < kMostLookedAt; ++own) {
     if (FindSocket(own) != nullptr) return void(SendToken(own, socket));
@@ -79,7 +79,7 @@ epoll_event EventOf(const SocketWatch& watch, const NetworkSocket& socket) {
   return {EventsOf(socket) & (watch.events | kAlwaysTold), {.u64 = watch.data}};
 }
 
-// Returns whether the program gets the event.
+// Turns Linux's event for a network socket into the program's. Returns false to drop it.
 bool CorrectEvent(int epoll, epoll_event& event) {
   const uint64_t index = event.data.u64 - kWatchMark;
   if (index >= UsedWatches().size()) return true;
@@ -97,7 +97,7 @@ bool CorrectEvent(int epoll, epoll_event& event) {
   return event.events != 0;
 }
 
-// Whether Linux tells of this watch at each look, because of a token that its socket needs.
+// Whether each epoll_wait reports this watch: it is level-triggered, and its socket needs a token.
 bool StaysReady(uint64_t index) {
   if (index >= UsedWatches().size()) return false;
   const SocketWatch& watch = UsedWatches()[index];
@@ -118,7 +118,7 @@ std::optional<ReadyWatches> LastingOf(std::span<const epoll_event> events) {
   return ready;
 }
 
-// The socket has got a token. Linux need not be asked whether that wakes those who watch it.
+// After a token was sent: marks the waiters of level-triggered watches without asking Linux.
 void WakeWatchers(const NetworkSocket& socket) {
   for (const SocketWatch& watch : UsedWatches()) {
     if (watch.socket_id != socket.id || (watch.events & kEpollFlags) != 0) continue;
@@ -206,7 +206,7 @@ long ChangeWatch(const Call& call) {
 }
 
 TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms) {
-  // Linux takes turns among what is ready, so others may stand behind events that do not count.
+  // Asks again if a full answer was all dropped: epoll rotates its ready list, so more may follow.
   for (long dropped = 0;;) {
     const long found = Syscall(SYS_epoll_wait, epoll, events, room, really_ms);
     if (found == 0 && dropped == 0) return {0, true, ReadyWatches()};

@@ -21,7 +21,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Something has happened to the socket: who waits for it looks again.
+// After a change of the socket: sends it a token if it needs one, and wakes its node's waiters.
 void Notify(NetworkSocket& socket);
 // After a call on the socket: it has a token if it needs one, and else none.
 void SettleTokens(int fd, NetworkSocket& socket);
@@ -35,12 +35,12 @@ void SettleTokens(int fd, NetworkSocket& socket);
 [[nodiscard]] long ChangeWatch(const Call& call);
 struct TakenEvents {
   long count;
-  bool is_idle;  // Linux had none either
-  // If Linux would give the same answer again, for as long as no event comes and no token goes.
+  bool is_idle;  // Linux itself reported no event
+  // Set if Linux would repeat this answer for as long as no event comes and no token goes.
   std::optional<ReadyWatches> lasting = {};
 };
 [[nodiscard]] TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
-// That answer, without asking Linux. Nothing: a token has gone, or there is no room.
+// Repeats a `lasting` answer without asking Linux. nullopt: a token has gone, or there is no room.
 [[nodiscard]] std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready,
                                                       epoll_event* events, int room);
 

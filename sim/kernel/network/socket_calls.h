@@ -22,7 +22,7 @@ inline namespace kernel {
                              SocketAddress& place);
 // Gives the program an address. `size` has the room, and gets the whole size.
 void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size);
-// Gives the socket its peer, and an address from which it reaches that. Returns 0 or -errno.
+// Sets the peer for connect(2), and the local address and port if unset. Returns 0 or -errno.
 [[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);
 
 // --- stream_calls.cc
@@ -46,7 +46,7 @@ void WritePlace(int family, const SocketAddress& place, void* address, socklen_t
 [[nodiscard]] long SetNetworkOption(Call& call, NetworkSocket& socket);
 [[nodiscard]] long GetNetworkOption(Call& call, NetworkSocket& socket);
 
-// As Exchange. Another thread may close the socket meanwhile.
+// As Exchange, but fails with -EBADF if another thread closes the socket during the wait.
 template <typename Try>
 long ExchangeOn(const Call& call, const NetworkSocket& socket, int flags, bool sends, Try attempt) {
   const uint32_t id = socket.id;

@@ -28,7 +28,7 @@ uint64_t& InodeOf(const NetworkSocket& socket) {
   return TheNetwork().socket_files[static_cast<size_t>(IndexOf(socket))];
 }
 
-// As KnownDescriptor::socket.
+// Returns 1 + the index of the network socket with this inode, or -1 if there is none.
 int LookForSocket(const DescriptorFacts& facts) {
   if (!S_ISSOCK(facts.type)) return -1;
   const auto inodes = std::span(TheNetwork().socket_files).first(UsedSockets().size());
@@ -154,11 +154,11 @@ NetworkSocket* FindSocket(int fd) {
   if (known == nullptr) return SocketOfLink(std::max(LookForSocket(FactsOf(fd)), 0));
   if (known->socket == 0) known->socket = LookForSocket(known->facts);
   NetworkSocket* const socket = SocketOfLink(std::max(known->socket, 0));
-  // Its node may have lost its power since.
+  // The cached index is stale if the node has lost its power since, which frees its sockets.
   return socket != nullptr && InodeOf(*socket) == known->facts.inode ? socket : nullptr;
 }
 
-// "cmapsim-AbCdEf", and the id: no program of a world can have such a name.
+// An abstract name made of "cmapsim-AbCdEf" and the id, which no program of a world can have.
 SocketName LinuxNameOf(const NetworkSocket& socket) {
   SocketName name = {};
   auto& address = reinterpret_cast<sockaddr_un&>(name.address);
@@ -182,7 +182,7 @@ bool CloseIfUnused(NetworkSocket& socket) {
 }
 
 bool CloseUnusedOf(int node) {
-  long fd = -1;  // it serves until it has got a name
+  long fd = -1;  // reused until a bind succeeds, because a socket binds only once
   for (NetworkSocket& socket : UsedSockets()) {
     if (!HasDescriptor(socket) || socket.node != node) continue;
     if (fd < 0) fd = NewLinuxSocket(SOCK_CLOEXEC);

@@ -13,11 +13,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Those that were ever used. A free one has the id 0.
+// The entries of the table that were ever used. A free one has the id 0.
 [[nodiscard]] std::span<NetworkSocket> UsedSockets();
 [[nodiscard]] int IndexOf(const NetworkSocket& socket);
 
-// One without a descriptor. nullptr: there are too many.
+// Allocates a socket, which has no descriptor yet. nullptr: the table is full.
 [[nodiscard]] NetworkSocket* NewSocket(int node);
 void FreeSocket(NetworkSocket& socket);
 
@@ -27,12 +27,12 @@ void FreeSocket(NetworkSocket& socket);
 [[nodiscard]] SocketName LinuxNameOf(const NetworkSocket& socket);
 // Closes the socket if its last descriptor has gone. Returns whether it did.
 bool CloseIfUnused(NetworkSocket& socket);
-// The same for all of a node. Returns false if this process has no descriptor free to find out.
+// CloseIfUnused for each socket of a node. Returns false if no descriptor is free for the test.
 [[nodiscard]] bool CloseUnusedOf(int node);
-// Frees all that the node had, and tells nobody.
+// For a power failure: frees the node's sockets and ports, and tells no peer.
 void ForgetSocketsOf(int node);
 
-// Whether what is sent to this address is for the socket.
+// Whether the socket's local address, which may be a wildcard, matches this destination.
 [[nodiscard]] bool Accepts(const NetworkSocket& socket, const Ip& ip);
 [[nodiscard]] Ip AnyAddressOf(const NetworkSocket& socket);
 // Gives the socket this address. Port 0: any free one. Returns 0 or -errno.

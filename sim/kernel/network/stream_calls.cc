@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// What Linux keeps of a listener's options, a connection has too.
+// An accepted socket inherits these options, which Linux stores on the listener's descriptor.
 void InheritOptions(int listener, long fd) {
   for (const int name : {SO_RCVTIMEO, SO_SNDTIMEO, SO_LINGER}) {
     timeval value = {};

@@ -71,7 +71,7 @@ Nanos Doubled(Nanos first, int times) {
   return std::min(first << std::min(times, kEnough), kLongestRto);
 }
 
-// Its probes have been answered until now.
+// Arms the keepalive timer once the connection is broken. Probes due before count as answered.
 void PlanKeepalive(NetworkSocket& socket) {
   TcpEnd& tcp = socket.tcp;
   if (tcp.stalled) return;
@@ -103,7 +103,7 @@ void TakeReset(NetworkSocket& socket) {
   EndConnection(socket, socket.tcp.got_end ? EPIPE : ECONNRESET);
 }
 
-// Nobody repeats a reset that is lost.
+// Resets the connection. As in TCP, a reset that is lost is not sent again.
 void Abort(NetworkSocket& socket) {
   NetworkSocket* const other = socket.tcp.state == kOpen ? OtherEnd(socket) : nullptr;
   const bool heard = other != nullptr && GetsThrough(socket);
@@ -130,7 +130,7 @@ void Stall(NetworkSocket& socket) {
   SetDue(socket, std::min(next, EndOfPatience(socket)));
 }
 
-// Something of the other end has arrived.
+// Records that a segment from the other end has arrived, which restarts keepalive.
 void Hear(NetworkSocket& socket) {
   socket.tcp.heard = TheClock().now;
   if (!socket.tcp.stalled) socket.tcp.tries = 0;
@@ -166,7 +166,7 @@ bool SendSegment(NetworkSocket& socket) {
   if (!GetsThrough(socket)) return false;
   NetworkSocket* other = OtherEnd(socket);
   if (other != nullptr && socket.unsent.size != 0 && other->read_shut && other->write_shut) {
-    EndConnection(*std::exchange(other, nullptr), ECONNRESET);  // nobody will read them
+    EndConnection(*std::exchange(other, nullptr), ECONNRESET);  // its reader has closed
   }
   if (other != nullptr) HandOver(socket, *other);
   const bool answered = GetsAnswers(socket);
@@ -326,7 +326,7 @@ void CloseStream(NetworkSocket& socket) {
 
 void WriteStream(NetworkSocket& socket, Parts& bytes) {
   while (socket.tcp.state == kOpen) {
-    // The other half is for the way to the other end.
+    // Leaves half of the free memory, because HandOver copies the bytes before it drops them.
     const size_t size = std::min({bytes.left(), RoomToWrite(socket), RoomForBytes() / 2});
     if (size == 0) return;
     Append(socket.unsent, bytes, size);

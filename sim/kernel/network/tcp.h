@@ -4,7 +4,7 @@
 // far as there is room. If they or their acknowledgement cannot pass, the sender stalls: it tries
 // again at doubling intervals, until it gets through, is reset, or gives up.
 //
-// A connection that works has no timer, not even for keepalive: a deadlock stays one.
+// A connection that works has no timer, not even for keepalive, which would hide a deadlock.
 #pragma once
 
 #include <cstddef>
@@ -18,21 +18,21 @@ inline namespace kernel {
 
 [[nodiscard]] uint32_t EventsOfStream(const NetworkSocket& socket);
 
-// The socket has its address and its peer. Its state tells how it goes.
+// Sends the first SYN of a socket that has its address and peer. `tcp.state` shows the outcome.
 void BeginConnecting(NetworkSocket& socket);
 // The oldest connection in the listener's queue, or nullptr.
 [[nodiscard]] NetworkSocket* FirstWaiting(const NetworkSocket& listener);
-// The socket is as new again. Its connection, or those in its queue, are reset.
+// Returns the socket to TcpState::kNew, and resets its connection or those in its accept queue.
 void Disconnect(NetworkSocket& socket);
-// Its last descriptor has gone.
+// After the last close: sends a FIN, or a reset if data is unread or SO_LINGER has the time 0.
 void CloseStream(NetworkSocket& socket);
 
 // Takes as many bytes as there is room for.
 void WriteStream(NetworkSocket& socket, Parts& bytes);
-// The last byte that was written is one of MSG_OOB.
+// Marks the last byte that was written as urgent (MSG_OOB).
 void MarkUrgent(const NetworkSocket& socket, char byte);
 [[nodiscard]] bool HasUrgent(const NetworkSocket& socket);
-// The program has taken so many bytes of `unread`.
+// Drops `size` bytes that the program has read, and lets the other end fill the room.
 void TakeFromStream(NetworkSocket& socket, size_t size);
 // Sends what can be sent, and sets the timer. For after a change of the socket or of its link.
 void Advance(NetworkSocket& socket);

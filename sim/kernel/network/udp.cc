@@ -35,7 +35,7 @@ uint32_t ChargeOf(const NetworkSocket& socket, const DatagramHead& head) {
   return fragments * TrueSize(kMtu);
 }
 
-// Returns whether there was room.
+// Returns false, and queues nothing, if SO_RCVBUF or the world's memory is full.
 bool Enqueue(NetworkSocket& socket, ByteQueue& queue, DatagramHead head, const ByteQueue& bytes) {
   const uint32_t charge = ChargeOf(socket, head);
   const bool is_full = socket.charged != 0 && socket.charged + charge > BufferOf<SO_RCVBUF>(socket);
@@ -48,8 +48,8 @@ bool Enqueue(NetworkSocket& socket, ByteQueue& queue, DatagramHead head, const B
   return true;
 }
 
-// One that is connected to the sender, or else one with just this address, comes before others. Of
-// equal ones it is the first in the table.
+// The socket that gets a datagram: preferably one connected to the sender, then one bound to
+// exactly this address. Among equals the first in the table wins.
 NetworkSocket* FindReceiver(int node, const SocketAddress& from, const SocketAddress& to) {
   NetworkSocket* best = nullptr;
   int best_score = -1;
@@ -98,7 +98,7 @@ void Refuse(int node, DatagramHead head, ByteQueue& bytes) {
 
 bool MayFragment(const NetworkSocket& socket, const Ip& to) {
   if (!IsIpv4(to) && IsOn<IPPROTO_IPV6, IPV6_DONTFRAG>(socket)) return false;
-  // Both families have the same numbers.
+  // IP_PMTUDISC_* and IPV6_PMTUDISC_* have the same values.
   const int discovery = IsIpv4(to) ? ValueOf<IPPROTO_IP, IP_MTU_DISCOVER>(socket)
                                    : ValueOf<IPPROTO_IPV6, IPV6_MTU_DISCOVER>(socket);
   return discovery < IP_PMTUDISC_DO || discovery == IP_PMTUDISC_OMIT;

@@ -16,12 +16,12 @@ inline namespace kernel {
 // node it arrives at once. Returns 0 or -errno.
 [[nodiscard]] long SendDatagram(NetworkSocket& socket, const SocketAddress& from,
                                 const SocketAddress& to, Parts& bytes, bool more);
-// At the end of its way. The caller keeps the bytes.
+// Delivers a datagram, or the error that came back for one, on `node`. The caller keeps the bytes.
 void Arrive(int node, DatagramHead head, ByteQueue& bytes);
-// Puts a datagram into the socket's own queue.
+// Queues a datagram for this socket to read: the reply to its netlink request.
 void Answer(NetworkSocket& socket, const void* bytes, size_t size);
 
-// Of the first datagram in `unread` or `errors`.
+// The head of the first datagram in a socket's `unread` or `errors`.
 [[nodiscard]] DatagramHead FirstHeadOf(const ByteQueue& queue);
 void DropFirst(NetworkSocket& socket, ByteQueue& queue);
 

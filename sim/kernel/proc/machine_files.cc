@@ -63,7 +63,7 @@ long OpenMemory() {
   return FileOf(text.view());
 }
 
-// The machine's first one, at a speed that does not change.
+// /proc/cpuinfo with only the machine's first processor, and with a fixed speed.
 long OpenProcessors() {
   const Contents all = ContentsOf("/proc/cpuinfo");
   Contents text;
@@ -80,7 +80,7 @@ long OpenProcessors() {
   return FileOf((text << "\n").view());
 }
 
-// Of version 4, as in RFC 4122.
+// A file with a UUID of version 4 (RFC 4122), generated from `seed`.
 long OpenUuid(uint64_t seed) {
   constexpr std::string_view kHex = "0123456789abcdef";
   Text<64> text;
@@ -111,7 +111,7 @@ long OpenMachineFile(std::string_view name) {
   if (name == "/proc/sys/kernel/hostname") {
     return FileOf((Text<128>(MachineAt(Me().node).name.data()) << "\n").view());
   }
-  // Limits and counters of a container. The root of a machine's control groups has none.
+  // Hides a container's limits and counters, as at the root of a machine's control groups.
   for (const std::string_view kind : {"/sys/fs/cgroup/memory", "/sys/fs/cgroup/cpu"}) {
     if (name.starts_with(kind)) return -ENOENT;
   }

@@ -14,7 +14,7 @@ inline namespace kernel {
 
 // Linux's name of a program's path. `room` may hold it.
 [[nodiscard]] const char* ProcFileName(std::string_view path, Path& room);
-// The program's name of a path of Linux's. It can be longer.
+// The inverse of ProcFileName. The result can be longer than `path`.
 [[nodiscard]] const char* ProgramsProcName(std::string_view path, Path& room);
 
 // Reads a link to a process or its program, by Linux's name. Returns the size of `target`, -errno,

@@ -22,7 +22,7 @@ uint64_t ShownNumber(int pid) {
   return static_cast<uint64_t>(IsProcessOne(pid) ? 1 : NumberOf(pid));
 }
 
-// For Linux, every thread that does not have the turn sleeps.
+// The state comes from the scheduler, because for Linux every thread without the turn sleeps.
 std::string_view ShownState(int tid, std::string_view real) {
   if (real.starts_with('Z')) return "Z (zombie)";
   if (real.starts_with('T')) return "T (stopped)";
@@ -32,7 +32,7 @@ std::string_view ShownState(int tid, std::string_view real) {
   return waits ? "S (sleeping)" : "R (running)";
 }
 
-// "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). What counts work and memory is 0.
+// Rewrites "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). Counters of work and memory become 0.
 long OpenStat(int pid, std::string_view text) {
   enum Field : uint8_t {
     kState = 3,
@@ -64,7 +64,7 @@ long OpenStat(int pid, std::string_view text) {
     } else if (field == kStart) {
       changed << static_cast<uint64_t>(name == nullptr ? 0 : name->uptime / kClockTick);
     } else if (field == kCodeBegin || field == kCodeEnd) {
-      changed << "1";  // as for a reader who must not know the addresses
+      changed << "1";  // as Linux shows to a reader without ptrace rights
     } else {
       changed << (field == kThreads      ? word
                   : field == kForeground ? "-1"
@@ -108,8 +108,8 @@ long OpenStatus(int pid, std::string_view text) {
   return FileOf(changed.view());
 }
 
-// Unless Linux knows where the program's own words are (program.cc), it shows three words of the
-// kernel before them (entry.cc).
+// /proc/PID/cmdline. Drops the kernel's three arguments (entry.cc), which Linux shows first unless
+// it was told where the program's own are (program.cc).
 long OpenWords(std::string_view text) {
   if (TakeUntil(text, '\0') != "cmapsim-world") return 0;
   for (int i = 0; i < 2; ++i) TakeUntil(text, '\0');

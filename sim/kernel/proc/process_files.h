@@ -1,4 +1,4 @@
-// Files in /proc that have numbers of processes, or what is chance: ps, pgrep and pidof read them.
+// Files in /proc with process numbers, or values that would not repeat. ps and pidof read them.
 #pragma once
 
 #include <string_view>
@@ -6,8 +6,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Opens such a file with what the world's programs see, or one of machine_files.h. `name` is
-// Linux's. 0: it is another.
+// Opens the world's version of such a file, or of one of machine_files.h. `name` is Linux's.
+// Returns a descriptor, -errno, or 0 for any other file.
 [[nodiscard]] long OpenProcFile(std::string_view name);
 
 }  // namespace kernel

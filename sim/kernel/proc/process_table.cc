@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// The newest one that fits.
+// The newest entry that `fits`, or null. Linux reuses pids, so older ones may fit too.
 template <typename Fits>
 ProcessName* FindName(Fits fits) {
   ProcessTable& table = TheProcesses();
@@ -37,7 +37,7 @@ bool IsLiving(const ProcessName& name) {
   });
 }
 
-// Process 1 waits for its children at once. The world's own processes take their time.
+// Programs see no zombie whose parent is one of the world's own: process 1 would reap it at once.
 bool IsZombieOfProgram(const ProcessName& name) {
   if (name.number != name.process || FindPid(name.pid) != &name) return false;
   const Contents contents = ContentsOf(FileOfProcess(name.pid, "stat").c_str());
@@ -51,14 +51,14 @@ bool IsZombieOfProgram(const ProcessName& name) {
 bool Exists(ProcessName& name) {
   if (name.is_gone) return false;
   if (IsLiving(name) || IsZombieOfProgram(name)) return true;
-  // A snapshot brings a parked process back, but does not restore this table.
+  // A parked process is not gone for good: a snapshot revives it, but does not restore this table.
   name.is_gone = std::ranges::none_of(UsedThreads(), [&](const Thread& thread) {
     return thread.is_parked() && HasName(thread, name);
   });
   return false;
 }
 
-// Where ProcessTable::programs has this name. 0: there is no room for it.
+// The offset of this name in ProcessTable::programs, where it is added if new. 0: no room.
 uint32_t PlaceOfProgram(std::string_view file) {
   ProcessTable& table = TheProcesses();
   for (uint32_t at = 1; at <= table.programs_size;) {
@@ -73,7 +73,7 @@ uint32_t PlaceOfProgram(std::string_view file) {
   return at;
 }
 
-uint32_t own_place = 0;  // of OwnProgram()
+uint32_t own_place = 0;  // the offset of OwnProgram() in ProcessTable::programs
 
 }  // namespace
 
@@ -171,7 +171,7 @@ int ParentOf(int pid, int parent) {
   const ProcessName* const now = FindPid(parent);
   if (name == nullptr || now == nullptr) return 0;
   if (name->is_own || !now->is_own) return now->number;
-  // Daemons know by process 1 that their parent has ended. A program's first process is no daemon.
+  // An orphan sees the parent 1, as daemons expect. A program's first process is no orphan.
   const bool is_adopted = now->number == kFirstNumber ? name->process != TheInit().program
                                                       : now->number != name->parent;
   return is_adopted ? 1 : now->number;

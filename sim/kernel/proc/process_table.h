@@ -20,36 +20,36 @@ inline namespace kernel {
   return thread.runs_init && !thread.of_program;
 }
 
-// Whether it is of a child of the first process that runs the same program, in a world of several
-// nodes. The outside does not know such a process.
+// Whether the thread belongs to a helper: a fork of the first process that has not executed another
+// program, in a world of several nodes. Nothing outside the world knows a helper.
 [[nodiscard]] inline bool IsHelper(const Thread& thread) {
   return thread.of_init && !thread.of_program && thread.process != kFirstNumber &&
          TheNodes().count > 1;
 }
 
-// Enters a new process or thread. `parent`: the number of the process that has started it.
+// Adds a new process or thread to the table. `parent`: the number of the process that started it.
 void NameProcess(const Thread& thread, int parent);
-// This process runs OwnProgram() now.
+// Records in the table that this process now runs OwnProgram().
 void NoteProgram();
 // The file of this process's program, as programs name it.
 [[nodiscard]] Path& OwnProgram();
-// The same for any process. Empty: it has ended.
+// The file of any process's program. Empty: the process has ended.
 [[nodiscard]] std::string_view ProgramOf(int pid);
 
-// In the whole world. 0, or null: nobody has had that number.
+// Translate between the world's numbers and Linux's pids, for all nodes. 0 or null: unknown.
 [[nodiscard]] int PidOf(int number);
 [[nodiscard]] int NumberOf(int pid);
 [[nodiscard]] const ProcessName* NameOfPid(int pid);
 
-// As PidOf, for a number that this thread has named in a call.
+// As PidOf, for a number in a call: 1 is the first process, and one out of reach gives 0.
 [[nodiscard]] int PidFor(int number);
-// Whether this thread knows it as process 1.
+// Whether this thread sees `pid` as process 1.
 [[nodiscard]] bool IsProcessOne(int pid);
-// Whether this thread must not signal or change it.
+// Whether `pid` is one of the world's own processes, which this thread must not signal or change.
 [[nodiscard]] bool IsProtected(int pid);
 // A thread that has not ended: the one with this tid, or any of this process. Or null.
 [[nodiscard]] Thread* LivingThread(int pid);
-// Whether it runs, or is a zombie for which a program has to wait.
+// Whether the process is alive, or is a zombie that a program has yet to reap.
 [[nodiscard]] bool ProcessExists(int pid);
 // The lowest number above `number` of a process that this thread finds in /proc, or 0.
 [[nodiscard]] int NextListed(int number);

@@ -46,7 +46,7 @@ long GetRelatedOf(Call& call) {
 long SetGroup(Call& call) {
   if (call.Int(1) < 0) return -EINVAL;
   if (!TranslateProcess(call, 0)) return -ESRCH;
-  // The leader of the group may have ended.
+  // Not TranslateProcess, which demands a living process: the group's leader may have ended.
   if (call.Int(1) != 0 && (call.arguments[1] = static_cast<uint64_t>(PidFor(call.Int(1)))) == 0) {
     return -EPERM;
   }
@@ -83,7 +83,7 @@ long SetScheduling(Call& call) {
 long SetWithoutEffect(Call& call) { return CheckTarget(PRIO_PROCESS, call.Int(0)); }
 
 long OnPriority(Call& call) {
-  constexpr long kNotNice = 20;  // of the system call; getpriority(2) returns 0
+  constexpr long kNotNice = 20;  // the raw call's result for nice 0
   const bool of_disks = call.number == SYS_ioprio_get || call.number == SYS_ioprio_set;
   const long error = CheckTarget(call.Int(0) - (of_disks ? 1 : 0), call.Int(1));
   return error == 0 && call.number == SYS_getpriority ? kNotNice : error;

@@ -56,7 +56,7 @@ long KillProcess(int number, int signal) {
   if (IsProtected(pid)) return SignalProtected(number, signal);
   CountSign(pid, signal);
   if (const Thread* const thread = LivingThread(pid)) return SendSignal(thread->pid, signal);
-  // Ended: Linux may have given its number to another process, unless this one waits for it.
+  // The process has ended. Linux may have reused its pid, so only this process's zombie counts.
   siginfo_t information = {};
   Syscall(SYS_waitid, P_PID, pid, &information, WEXITED | WNOHANG | WNOWAIT, nullptr);
   return pid != 0 && information.si_pid == pid ? 0 : -ESRCH;
@@ -64,7 +64,7 @@ long KillProcess(int number, int signal) {
 
 // `tid`: 0 for the whole process. `given`: what the signal brings, or null.
 long SendDirectly(int pid, int tid, int signal, const siginfo_t* given) {
-  // The scheduler must know what these do.
+  // SendSignal tells the scheduler that the threads have stopped or ended.
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(pid, signal);
   RecordSignal(pid, signal);
   if (signal == SIGCONT) ContinueThreadsOf(pid);
@@ -78,7 +78,7 @@ long SendDirectly(int pid, int tid, int signal, const siginfo_t* given) {
   return result;
 }
 
-// `process`: 0 for whichever has the thread.
+// `process`: the one that the thread must belong to, or 0 for any.
 long SendToThread(int process, int number, int signal, const siginfo_t* given) {
   if (number <= 0 || process < 0) return -EINVAL;
   const int tid = PidFor(number);
@@ -105,14 +105,14 @@ long Kill(Call& call) {
   const int signal = call.Int(1);
   if (number > 0) return KillProcess(number, signal);
   if (number == -1) {
-    // The program's service is no target.
+    // kill(-1) of the program spares the service, and the reverse. Both spare the first process.
     return SendToAll(signal, [](const Thread& thread) {
       const bool spared =
           thread.of_init || thread.process == kFirstNumber || thread.of_program != Me().of_program;
       return !spared && thread.pid != Me().pid;
     });
   }
-  // The leader of the group may have ended.
+  // PidOf also knows ended processes, so a group is found after its leader has ended.
   const long group = number == 0           ? Syscall(SYS_getpgid, 0)
                      : number == INT32_MIN ? 0
                                            : PidOf(-number);

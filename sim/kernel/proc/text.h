@@ -31,7 +31,7 @@ using Contents = Text<16384>;
   return !text.empty() && text.find_first_not_of(kDecimalDigits) == text.npos;
 }
 
-// With which the text begins. 0 if it is too large.
+// The decimal number with which the text begins. 0 if there is none, or it has more than 9 digits.
 [[nodiscard]] inline int NumberIn(std::string_view text) {
   constexpr size_t kMostDigits = 9;
   const std::string_view digits = text.substr(0, text.find_first_not_of(kDecimalDigits));
@@ -42,7 +42,7 @@ using Contents = Text<16384>;
   return number;
 }
 
-// Removes the text up to the first `end`, and that too.
+// Returns the text before the first `end`, and removes both from `text`.
 inline std::string_view TakeUntil(std::string_view& text, char end) {
   const size_t size = std::min(text.find(end), text.size());
   const std::string_view taken = text.substr(0, size);
