@@ -30,7 +30,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// What the process had on the real host.
+// What the process had on the real machine, for LeaveWorld to restore.
 std::array<char, 4 * kPage> own_vdso;
 std::array<uint64_t, 16> own_processors;
 stack_t own_handler_stack;
@@ -72,7 +72,7 @@ void AwaitEnd(long first) {
   }
 }
 
-// A process that is being forked has no pid yet. So this looks until the world has no more.
+// A process that is being forked has no pid yet, so this repeats until a pass finds none.
 void KillAll() {
   for (bool found = true; found;) {
     found = false;
@@ -98,7 +98,7 @@ size_t CodeSizeOf(const char* vdso) {
   return std::min(code->p_memsz, own_vdso.size());
 }
 
-// The C library has the addresses of the vDSO's functions already, so these change in place.
+// Patches the vDSO in place, because the C library has already looked its functions up.
 long WriteVdso(const char* vdso, const char* bytes) {
   const size_t size = CodeSizeOf(vdso);
   const long fd = Syscall(SYS_open, "/proc/self/mem", O_WRONLY | O_CLOEXEC);
@@ -112,7 +112,7 @@ long WriteVdso(const char* vdso, const char* bytes) {
   return error;
 }
 
-// glibc keeps the number of a thread at this place of its struct pthread, and sends signals to it.
+// glibc caches the tid at this offset of its struct pthread, and uses it to send signals.
 int* NumberInLibrary() {
   constexpr size_t kPlace = 0x2d0;
   char* thread = nullptr;
@@ -124,7 +124,7 @@ void Renumber(int from, int to) {
   if (*NumberInLibrary() == from) *NumberInLibrary() = to;
 }
 
-// The handlers that the process has become those of a program in a world.
+// Routes the signal handlers that the process already has through the kernel.
 void TakeHandlers() {
   for (int signal = 1; signal <= kMostSignals; ++signal) {
     LinuxAction action = {};
@@ -165,7 +165,7 @@ void KeepWorld() {
   Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");
   if (first > 0) AwaitEnd(first);
   KillAll();
-  // A child that was forked too late for the table waits for its turn in vain.
+  // KillAll misses a child that was forked too late for the table, so the wait has a limit.
   const timespec slice = TimeOf(20 * kMillisecond);
   const SignalMask child = MaskOf(SIGCHLD);
   constexpr int kMostSlices = 100;
@@ -202,7 +202,7 @@ long EnterAsAdopted(const char* vdso) {
   RememberOutside();
   LeaveHeapToLinux();
   TakeHandlers();
-  TheProcesses().filtered = false;  // it has not inherited the filter
+  TheProcesses().filtered = false;  // an adopted process has not inherited the seccomp filter
   if (vdso == nullptr) return 0;
   std::memcpy(own_vdso.data(), vdso, CodeSizeOf(vdso));
   const uint64_t copy = CopyVdso(vdso, TakeAddresses(2 * own_vdso.size()));

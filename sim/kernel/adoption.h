@@ -4,9 +4,9 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// In the first process, before the world begins. It returns in a child. The parent stays outside:
-// at the world's end it kills all processes and removes the files. The world also ends when the
-// socket at standard input does.
+// Forks the first process, before the world begins, and returns in the child. The parent is the
+// keeper: at the world's end it kills all processes and removes the files. The world also ends when
+// the socket on standard input is closed.
 // An adopted process is there before its world, and is a child of the world's owner. So it can have
 // no sandbox, and needs this keeper.
 void KeepWorld();
@@ -14,7 +14,7 @@ void KeepWorld();
 // Makes this thread the program of the world, and returns when it has the turn: 0 or -errno. Its
 // calls are not caught yet.
 [[nodiscard]] long EnterAsAdopted(const char* vdso);
-// Back to the real host. The other threads of this process end.
+// Returns this thread to the real machine. The other threads of this process end.
 void LeaveWorld(const char* vdso);
 
 }  // namespace kernel

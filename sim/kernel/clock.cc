@@ -48,7 +48,7 @@ Nanos StartOf(int clock) {
   if (Me().process == TheClock().suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
     return -TheClock().suspended_for;
   }
-  // The world's own processes take this clock for TheClock().now.
+  // cmapsim's own processes rely on this clock being equal to TheClock().now.
   if (!IsRealTime(clock)) return IsOwn(Me()) ? 0 : UptimeOf(Me().node) - TheClock().now;
   return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
 }
@@ -83,7 +83,7 @@ void Send(const Timer& timer) {
   }
 }
 
-// In place of the vDSO's functions. They run on the program's stack.
+// The following functions replace those of the vDSO. They run on the program's stack.
 timespec ReadInProgram(int clock) {
   if (const uint64_t request = CountReading()) call_kernel(request);
   return ReadClock(clock);
@@ -302,11 +302,11 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
     if (entry->d_tag == DT_STRTAB) names = reinterpret_cast<char*>(copy + entry->d_un.d_ptr);
     if (entry->d_tag == DT_SYMTAB) symbol = reinterpret_cast<Elf64_Sym*>(copy + entry->d_un.d_ptr);
   }
-  // The names come right after the symbols.
+  // The string table follows the symbol table, and so marks its end.
   for (; symbol != nullptr && reinterpret_cast<char*>(symbol + 1) <= names; ++symbol) {
     char* const name = names + symbol->st_name;
     const uint64_t own = OwnFunction(name);
-    // Others must not be found, so that they become system calls: clock_getres, getrandom.
+    // Hide clock_getres and getrandom, so that the C library makes system calls for them.
     if (std::string_view(name).find("getr") != std::string_view::npos) *name = '-';
     if (own == 0 || symbol->st_value == 0) continue;
     unsigned char jump[12] = {0x48, 0xb8, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xe0};  // mov, jmp *%rax

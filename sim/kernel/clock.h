@@ -19,19 +19,19 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 // What the program's clock shows.
 [[nodiscard]] timespec ReadClock(int clock);
 
-// What the clock of the date shows, at no cost.
+// What CLOCK_REALTIME shows, at no cost.
 [[nodiscard]] Nanos DateNow();
 // What CLOCK_BOOTTIME shows to the programs of a node, at no cost.
 [[nodiscard]] Nanos UptimeOf(int node);
 // The work that was done before this process was forked. Its clocks of processor time leave it out.
 [[nodiscard]] Nanos& WorkedBefore();
-// Whether Linux has this clock, and takes this time.
+// Whether Linux would accept this clock id or time value.
 [[nodiscard]] bool IsClock(int clock);
 [[nodiscard]] bool IsTime(const timespec& time);
 [[nodiscard]] bool IsTime(const itimerspec& spec);
 
 [[nodiscard]] timespec TimeOf(Nanos duration);
-// The instant after this time. A null pointer: never.
+// Now plus `duration`; kNever for a null pointer.
 [[nodiscard]] Nanos After(const timespec* duration);
 [[nodiscard]] Nanos AfterMs(int64_t duration_ms);  // negative: never
 // The instant at which this clock shows that time.
@@ -41,12 +41,12 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 [[nodiscard]] Nanos NextTimer();
 // Sends the signals of all timers that are due. Descriptors are made ready by their own process.
 void FireTimers();
-// The timer of a descriptor is due. It is not due again before somebody has read it.
+// Marks a timerfd as expired. It is not due again before somebody has read it.
 void Expire(Timer& timer);
 
-// One of this process, or null.
+// This process's timer with that id, or null. `descriptor`: the id is that of a timerfd.
 [[nodiscard]] Timer* FindTimer(int id, bool descriptor);
-// A free one. The world ends if it has none.
+// Returns a free entry. Ends the world if the table is full.
 [[nodiscard]] Timer& NewTimer();
 void FreeTimer(Timer& timer);
 
@@ -54,7 +54,7 @@ struct TimerSetting {
   Nanos left;  // 0: not set; below 0: it was due so long ago
   Nanos interval;
 };
-// Of a timer that is older than the world. Only the date has times as late as its absolute ones.
+// The clock of a timerfd from before the world. SettingOf guesses it from the size of the time.
 inline constexpr int kUnknownClock = INT32_MAX;
 [[nodiscard]] TimerSetting SettingOf(const itimerspec& spec, bool absolute, int clock);
 [[nodiscard]] itimerspec SpecOf(TimerSetting setting);
@@ -63,15 +63,15 @@ inline constexpr int kUnknownClock = INT32_MAX;
 TimerSetting SetTimer(Timer timer, TimerSetting setting);
 [[nodiscard]] TimerSetting TimerOf(int id);
 [[nodiscard]] int OverrunsOf(int id);
-// Completes what a signal tells, if a timer has sent it.
+// Fills in si_overrun, if a timer has sent the signal.
 void AddOverruns(siginfo_t& information);
 
 // A virtual random number: the same numbers in each run.
 [[nodiscard]] uint64_t RandomNumber();
 [[nodiscard]] uint64_t NextRandom(uint64_t& state);
 
-// The functions of the vDSO, which read clocks without a system call. Puts a copy of Linux's
-// at `copy` that calls ours, and returns its address, or 0 if there is none.
+// The vDSO reads the real clocks without a system call. This puts a copy of it at `copy` whose
+// functions jump to ours, and returns its address, or 0 if there is no vDSO.
 [[nodiscard]] uint64_t CopyVdso(const char* vdso, uint64_t copy);
 
 }  // namespace kernel

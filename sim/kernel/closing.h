@@ -17,11 +17,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `thread` has noticed it. Ends the world at once if that has begun before.
+// `thread` has noticed the end. A second call ends the world at once.
 void BeginClosing(WorldEnd end, int thread);
 // Whether the turn must go to NextToClose, and not to whoever can run.
 [[nodiscard]] bool IsClosing();
-// The next thread that has something to do. Its wait ends as by a signal.
+// The next thread that must flush, or else the first process. Its wait ends as by a signal.
 [[nodiscard]] int NextToClose();
 
 }  // namespace kernel

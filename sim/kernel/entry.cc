@@ -40,7 +40,7 @@
 #include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
-// The few places where a register or the stack matters.
+// The few routines that need exact control of registers or the stack.
 asm(R"(
 .text
 
@@ -190,11 +190,11 @@ extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
 
 void OnCall(int signal, siginfo_t* information, void* given) {
   auto& context = *static_cast<ucontext_t*>(given);
-  if (information->si_code <= 0) {  // it was sent
+  if (information->si_code <= 0) {  // a process has sent the signal: no system call was caught
     if (!StopIfInterrupted(context)) OnFault(signal, information, given);
     return;
   }
-  // Linux's 32-bit entry has other numbers.
+  // Calls through Linux's 32-bit entry have other numbers, which the kernel does not know.
   if (information->si_arch != AUDIT_ARCH_X86_64) {
     EndWorld(WorldEnd::kUnknownCall, -information->si_syscall);
   }
@@ -220,7 +220,7 @@ void MapWorld() {
 
 // What all processes of a world inherit from the first one.
 void EnterMachine() {
-  // A switch of threads on one processor is much faster than one between two.
+  // Pin the world to one processor: a switch of threads there is much faster than between two.
   uint64_t processor = 0;
   unsigned number = 0;
   Syscall(SYS_getcpu, &number, nullptr, nullptr);
@@ -240,7 +240,7 @@ void EnterMachine() {
   OpenWakeups();
 }
 
-// The first process of a world has no thread yet.
+// Sets up a new world, and creates the Thread of its first process.
 void BeginWorld(int pid) {
   EnterMachine();
   NoteInheritedDescriptors();
@@ -256,7 +256,7 @@ void BeginWorld(int pid) {
   NameProcess(thread, 0);
 }
 
-// What /proc/self/exe names.
+// Remembers the program's path, which /proc/self/exe must show in place of the kernel's.
 void RememberProgram(const char* file) {
   const long fd = Syscall(SYS_open, file, O_PATH | O_CLOEXEC);
   std::array<char, 4096> name;
@@ -314,7 +314,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   BecomeThread(IndexOfRunning(pid));
   Thread& me = Me();
   ReturnMemory(me);
-  // Linux has deleted the last program's timers, and closed some descriptors.
+  // Do for the world what exec does in Linux: delete POSIX timers and close descriptors.
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == pid && timer.tells) FreeTimer(timer);
   }
@@ -352,10 +352,10 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
 
   if (TheStops().request.is_for_debugger) {
     AdmitDebugger();
-    // A core need not have it.
+    // Leave the world's large shared memory out of core dumps.
     Syscall(SYS_madvise, kWorldAddress, kWorldSize, MADV_DONTDUMP);
   } else {
-    MapShortcuts();  // they would overwrite breakpoints
+    MapShortcuts();  // not under a debugger: shortcuts patch code, and would overwrite breakpoints
   }
   CatchAll();
   CmapsimEnter(program.entry, program.stack);

@@ -62,7 +62,7 @@ void Record(long call, const std::array<uint64_t, 6>& arguments, long result) {
   const size_t at = TheLog().recorded++ % TheLog().records.size();
   TheLog().records[at] = {TheClock().now, Me().number, static_cast<int32_t>(call), result,
                           DataOf(call, arguments, result)};
-  // The command writes what is left at the end.
+  // Flush a full buffer. The command writes the last, partial one after the world has ended.
   if (at + 1 == TheLog().records.size()) {
     Syscall(SYS_write, kLogFd, TheLog().records.data(), sizeof TheLog().records);
   }

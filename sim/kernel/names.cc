@@ -23,7 +23,7 @@ namespace {
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
 std::string_view OwnDirectory() { return TheConfig().directory.c_str(); }
 
-// Abstract names begin with this: each node has its own.
+// The prefix of abstract socket names. It differs by world and node, which keeps them apart.
 constexpr size_t kMarkSize = 8;
 Text<kMarkSize + 1> Mark() {
   constexpr int kFirst = 'a';
@@ -45,14 +45,13 @@ uint64_t SocketFileOf(const SocketName& name) {
              : 0;
 }
 
-// Of the call that is under way.
+// The resolved socket file of the current call, kept from LinuxSocketName to FinishBinding.
 FileEntry& SocketFile() {
   alignas(FileEntry) static std::array<char, sizeof(FileEntry)> memory;  // no constructor runs
   return *reinterpret_cast<FileEntry*>(memory.data());
 }
 
-// The name of a socket has 108 bytes, which a path in a layer may exceed. Then this hard link is
-// used.
+// A hard link that stands in for a socket whose path in a layer exceeds the 108 bytes of sun_path.
 Text<64> ShortName() { return RootOf({Mount::kLayer, {}, {}}, Me().node) << "/dev/shm/.socket"; }
 
 // Sets SocketFile(). Returns 0 or -errno.
@@ -74,7 +73,7 @@ long NameOfSocketFile(const char* name) {
   return 0;
 }
 
-// The nodes of the world by their names.
+// Generates /etc/hosts, with the names of the world's nodes.
 long OpenHosts() {
   Path text("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n");
   for (size_t i = 0; i < static_cast<size_t>(TheNodes().count); ++i) {
@@ -126,7 +125,7 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
     const uint64_t file = SocketFileOf(name);
     return file == 0 || IsRemembered(file) ? 0 : -ECONNREFUSED;
   }
-  // libqb's names are as long as can be, and end with zeros.
+  // libqb pads abstract names with zeros to the full length, so the mark takes room from those.
   const size_t length = size - kBegin;
   const std::string_view given(local.sun_path, length);
   const size_t used = std::max<size_t>(given.find_last_not_of('\0') + 1, 1);

@@ -14,23 +14,22 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// A file that is there, by a name that no program uses: OpenMadeUp knows it.
+// Stands for /etc/ld.so.preload: a file that exists, spelled as no program would. See OpenMadeUp.
 inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
 // Opens files whose text the world makes, such as /etc/hosts. 0: no such file.
 [[nodiscard]] long OpenMadeUp(std::string_view name);
 
-// An address of the program's, for Linux.
+// A program's socket address, translated for Linux.
 struct SocketName {
   sockaddr_storage address;
   socklen_t size;
 };
-// Returns 0, or -errno if the program must not reach it.
+// Translates a program's address into `name`. Returns 0, or -errno if it must not be reached.
 [[nodiscard]] long LinuxSocketName(const void* address, socklen_t size, SocketName& name);
-// Changes an address from Linux. `room` is what the program offered.
+// Translates an address from Linux back, in place. `room` is the size of the program's buffer.
 void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
-// After bind(2) with this name and result. Programs may reach a socket file that their world has
-// made.
+// Call after bind(2). Remembers the socket's file: programs may reach only those of their world.
 void FinishBinding(const SocketName& name, long result);
 
 }  // namespace kernel

@@ -36,7 +36,7 @@ bool IsLoopback(const Ip& ip) {
 
 int NodeOf(const Ip& ip, int node) {
   if (IsLoopback(ip)) return node;
-  // Each datagram asks several times. The addresses of nodes differ in their last byte, mostly.
+  // A cache, since each datagram asks several times. Most addresses differ in their last byte.
   static std::array<uint8_t, 256> last_answers;
   uint8_t& last = last_answers[ip.back()];
   if (last < TheNodes().count && HasIp(MachineAt(last), ip)) return last;
@@ -51,7 +51,7 @@ Ip SourceFor(const Ip& to, int node) {
   if (NodeOf(to, node) == node) return to;
   const Machine& own = MachineAt(node);
   Ip best = IsIpv4(to) ? kAnyIpv4 : kAnyIpv6;
-  // The one in the same network: that of the same ring.
+  // Choose the address with the longest common prefix, which is that of the same ring.
   const auto in_common = [&](const Ip& ip) {
     return std::ranges::mismatch(ip, to).in1 - ip.begin();
   };
@@ -82,7 +82,7 @@ Ip BroadcastOf(const InterfaceAddress& address) {
 }
 
 void CopyHardwareAddress(int node, int interface, char* to) {
-  // 02: nobody's.
+  // 02 marks a locally administered address, which belongs to no vendor.
   const std::array<char, 6> own = {2, 0, 0, 0, 0, static_cast<char>(node + 1)};
   std::memset(to, 0, own.size());
   if (interface != kLoopback) std::copy(own.begin(), own.end(), to);

@@ -61,18 +61,18 @@ void ForEachAddress(int node, Visit visit) {
 [[nodiscard]] Ip BroadcastOf(const InterfaceAddress& address);
 void CopyHardwareAddress(int node, int interface, char* to);
 
-// The world's first node, unless the command has described it.
+// Creates a default node, unless the command has described the nodes.
 void MakeFirstNode();
 
-// nullptr: another kind of descriptor.
+// Null if `fd` is no socket of the world's network.
 [[nodiscard]] NetworkSocket* FindSocket(int fd);
 // Descriptors of this node are going without close(2), for example with their process.
 void NoteClosedDescriptors(int node);
-// Acts on that, and on what the first process has done to links and power. For whoever has got the
-// turn, or begins a call.
+// Acts on such descriptors, and on the first process's changes to links and power. A thread calls
+// this when it gets the turn or begins a call.
 void AttendToNetwork();
 
-// Brings the IP datagrams that are due: those of UDP and ICMP, and what the timers of TCP send.
+// Delivers the IP datagrams that are due: those of UDP and ICMP, and what the timers of TCP send.
 void BringDatagrams();
 [[nodiscard]] Nanos NextDatagram();
 

@@ -29,7 +29,7 @@ constexpr uint64_t kVdso = kProgram - (uint64_t{1} << 20);
 constexpr uint64_t kStackEnd = 0x7ef000000000;
 constexpr uint64_t kStackSize = uint64_t{8} << 20;
 constexpr int kMostSegments = 32;
-// Linux generates these 16 bytes; the C library makes stack guards of them.
+// AT_RANDOM, fixed so that runs repeat. The C library derives its stack guard from it.
 constexpr std::array<uint64_t, 2> kRandomBytes = {0x5a17c3d2b4e69700, 0x1234567890abcdef};
 
 bool stops_at_main = false;
@@ -69,7 +69,7 @@ void MapSegment(const Elf64_Phdr& segment, uint64_t base, int fd, const char* fi
     if (result == -ENOMEM) GiveUpIfShortOfMemory(segment.p_filesz);
     if (result < 0) Fail("cannot be mapped", file);
     mapped = PagesTo(file_end);
-    // What comes after the segment in the file's last page.
+    // The .bss begins in the file's last page, which has other bytes there.
     if (end > file_end && (protection & PROT_WRITE) != 0) {
       std::memset(reinterpret_cast<void*>(file_end), 0, mapped - file_end);
     }
@@ -126,7 +126,7 @@ std::string_view DynamicNames(const Mapped& program) {
   return {reinterpret_cast<const char*>(names), size};
 }
 
-// The library that counts calls, for a program that can have it.
+// Preloads the library that counts calls, except with ThreadSanitizer, MemorySanitizer or cgo.
 void ChoosePreloaded(const Mapped& program) {
   const std::string_view names = DynamicNames(program);
   const auto has = [&](std::string_view name) { return names.find(name) != names.npos; };
@@ -138,7 +138,7 @@ void ChoosePreloaded(const Mapped& program) {
   Preloaded() << "/proc/self/fd/" << static_cast<uint64_t>(kPreloadFd) << "\n";
 }
 
-// Memory that a loader needs in one piece.
+// The size of the address range that the segments of an ELF file span.
 uint64_t SizeOf(const char* file) {
   const long fd = Syscall(SYS_open, file, O_RDONLY | O_CLOEXEC);
   Elf64_Ehdr header = {};
@@ -201,8 +201,7 @@ size_t Count(char** texts) {
   return count;
 }
 
-// Where /proc/PID/cmdline and environ find the program's words, also after it has changed its
-// title.
+// Where /proc/PID/cmdline and environ read, so that they follow a program that changes its title.
 struct {
   uint64_t arguments = 0;
   uint64_t variables = 0;
@@ -225,7 +224,7 @@ Text<128>& Preloaded() {
   return libraries;
 }
 
-// Linux takes no single address without privileges.
+// Without privileges, PR_SET_MM sets only the whole map, and no single address.
 bool ShowWords() {
   const auto heap = static_cast<uint64_t>(Syscall(SYS_brk, 0));
   const prctl_mm_map map = {.start_code = kKernelAddress,

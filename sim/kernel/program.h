@@ -9,12 +9,12 @@ namespace cmapsim {
 inline namespace kernel {
 
 struct ProgramStart {
-  const char* file;  // as Linux has it
+  const char* file;  // the path on the real machine
   const char* name;  // as it was given to exec
-  char** arguments;  // up to a null pointer
+  char** arguments;  // ends with a null pointer
   char** variables;
   const uint64_t* auxiliary;  // Linux's vector for the kernel
-  bool counted;               // its calls of the C library, if they can be
+  bool counted;               // count its calls of the C library, if it allows preloading
 };
 
 struct LoadedProgram {
@@ -27,9 +27,9 @@ struct LoadedProgram {
 
 // Ends the process if the file is no program.
 [[nodiscard]] LoadedProgram LoadProgram(const ProgramStart& start);
-// Tells Linux where the words of the loaded program are, for /proc. False: it lacks that call.
+// Tells Linux where the program's argv and environment are, for /proc. False if Linux refuses.
 bool ShowWords();
-// False: this process runs a program in which cmapsim has no code (snapshot/gate.h).
+// False for a counted program without our preloaded library: its first call opens the gate.
 [[nodiscard]] bool StopsAtMain();
 
 }  // namespace kernel

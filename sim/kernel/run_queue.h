@@ -25,7 +25,7 @@ class RunQueue {
     return thread.stopped || FrozenUntil(thread) > now_;
   }
 
-  // A thread whose deadline has come is not among these: FirstDue finds it when no other can run.
+  // A deadline that has come does not count here: FirstDue finds that thread when no other can run.
   [[nodiscard]] bool CanRun(const Thread& thread) const {
     const bool wants =
         thread.state == State::kReady || (thread.state == State::kWaits && thread.needs_poll);

@@ -87,21 +87,21 @@ void BeginToRun() {
   TheScheduler().waits.Remove(Own().index);
 }
 
-// Whether only a descriptor can end its wait now.
+// Whether only a descriptor can end the thread's wait now: no signal, deadline or timer.
 bool WaitsOnlyForDescriptors(const Thread& thread) {
   return thread.state == State::kWaits && thread.signals == TheScheduler().signals &&
          thread.deadline > TheClock().now && NextTimer() > TheClock().now;
 }
 
-// Threads of one process share their descriptors. To look for another one is much cheaper than to
-// give it the turn.
+// Threads of one process share their descriptors, so this one can poll on behalf of `thread`. That
+// is much cheaper than a switch.
 bool HasEmptyEpoll(Thread& thread) {
   if (IsStillIdle(thread)) return true;
   pollfd polled = {thread.epoll - 1, POLLIN, 0};
   return thread.pid == Me().pid && Syscall(SYS_poll, &polled, 1, 0) == 0;
 }
 
-// What a turn leaves behind in which the thread finds nothing, and waits again.
+// Has the effects of a turn in which the thread finds nothing and waits again, without a switch.
 void PretendTurn(Thread& thread) {
   thread.waited = TheClock().now;
   TheScheduler().no_wait = TheScheduler().readings = 0;
@@ -116,7 +116,7 @@ int NextThatMayFind(int& from) {
     if (thread.epoll != 0 && thread.pid == ThreadAt(from).pid) {
       if (!HasEmptyEpoll(thread)) return next;
     } else {
-      // Whoever gets the turn attends to the network.
+      // After a change of the network the turn must be real, since AttendToNetwork runs in it.
       if (TheNetwork().changed || !IsStillIdle(thread)) return next;
       PretendTurn(thread);
       from = next;
@@ -137,7 +137,7 @@ int Close(WorldEnd end, int from) {
   return NextToClose();
 }
 
-// Nobody in the world can help anybody.
+// No thread is due: picks one that waits for input from outside, or else reports a deadlock.
 int NextByOutside(int from) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
@@ -158,7 +158,7 @@ void MoveTo(Nanos instant) {
   TheScheduler().calls_at_move = TheScheduler().calls;
 }
 
-// SchedulingPolicy::charges_busy_threads
+// Advances time after many calls at one instant (SchedulingPolicy::charges_busy_threads).
 void MoveForCalls() {
   constexpr uint64_t kMostCalls = 10'000;
   if (!TheScheduler().policy.charges_busy_threads || TheInit().program == 0 ||
@@ -232,7 +232,7 @@ int Next(int from) {
 
 void GiveTurn(int to) {
   BlockSignalsNow();
-  ShowRegisters();  // the next one may stop at once
+  ShowRegisters();  // the next thread may stop the world before this one sleeps
   const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
   if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty())
     GiveUpOnDefect(broken);
@@ -240,13 +240,13 @@ void GiveTurn(int to) {
   std::atomic<uint32_t>& go = ThreadAt(to).go;
   go = kHasTurn;
   Syscall(SYS_futex, &go, FUTEX_WAKE, 1);
-  // An adopted process that has not come yet does not know its thread.
+  // An adopted process that has not entered yet sleeps on this word, and not on its thread's `go`.
   if (TheAdopted().thread != 0 && TheAdopted().pid == 0) {
     Syscall(SYS_futex, &TheAdopted().thread, FUTEX_WAKE, 1);
   }
 }
 
-// /proc may be that of another namespace of processes, in which each of ours seems to be gone.
+// Prefers a pidfd: /proc may be that of another pid namespace, where all our processes seem gone.
 bool HasEnded(int pid) {
   const long fd = Syscall(SYS_pidfd_open, pid, 0);
   if (fd < 0) return fd == -ESRCH || (fd != -EMFILE && IsOver(pid, pid));
@@ -256,7 +256,7 @@ bool HasEnded(int pid) {
   return has_ended;
 }
 
-// Somebody outside killed the process that has the turn: this thread takes it.
+// Takes the turn if the process that has it was killed from outside. Returns whether it did.
 bool TakeFromTheDead() {
   int turn = std::atomic_ref<int>(TheScheduler().running).load();
   const int pid = ThreadAt(turn).pid;
@@ -289,11 +289,11 @@ void Sleep(void (*before)()) {
   ShowRegisters();
   std::atomic_ref(me.sleeps) = true;
   if (before != nullptr) before();
-  // The first process of the world waits nearly all the time.
+  // The first process sleeps nearly all the time, so it is the one to enforce `processor_limit`.
   const bool watches = me.number == kFirstNumber && TheConfig().processor_limit != 0;
   const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
-  // A timeout makes each sleep dearer. Only beside an adopted process can the world outlast its
-  // first one, which otherwise looks for the dead alone.
+  // A timeout makes each sleep slower, so only the first process checks for killed ones. With an
+  // adopted process all do, because the world can then outlast its first process.
   const bool looks_around = me.process == kFirstNumber || TheAdopted().expected;
   const timespec* const timeout = looks_around ? &patience : nullptr;
   uint64_t calls = 0;
@@ -460,7 +460,7 @@ void ReturnMemory(Thread& borrower) {
 }
 
 void Forget(int pid) {
-  // The first process is not the parent of an adopted one.
+  // The first process gets no SIGCHLD for an adopted one, which is not its child. So end its wait.
   if (pid == TheAdopted().pid) TheAdopted().ended = TheScheduler().threads[0].closes = true;
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
@@ -516,7 +516,7 @@ void AwaitEndOf(int pid) {
   } else {
     while (!IsOver(pid, pid)) Syscall(SYS_sched_yield);
   }
-  // Linux tells the parent and the orphans under a lock. This call waits for that lock.
+  // Linux notifies the parent and reparents orphans under a lock. waitid returns only after that.
   siginfo_t information;
   Syscall(SYS_waitid, P_ALL, 0, &information, WEXITED | WNOHANG | WNOWAIT, 0);
 }

@@ -59,30 +59,30 @@ struct ReadyWatches {
   std::array<uint16_t, 3> indices;
 };
 
-// What the kernel knows of a thread of its own process. The register GS leads to it.
+// The kernel's per-thread data, private to the process. The register GS points to it.
 struct OwnThread {
   OwnThread* self;
-  uint64_t shortcut_stack;   // its end (calls/shortcuts.h); 0: it is in use
+  uint64_t shortcut_stack;   // the top of the stack for calls/shortcuts.h; 0: it is in use
   const greg_t* registers;   // of the program, in its last call
   int index;                 // in SchedulerState::threads
   int empty_looks;           // polls without a timeout that found nothing, in a row
   bool restarts;             // the call that a signal has ended begins again after the handler
   bool blocks_calls;         // the program believes that it has blocked kCallSignal
   bool shares_memory;        // with its parent, which is another process
-  bool was_attached;         // by ptrace(2), and no wait has told that yet
+  bool was_attached;         // ptrace(2) has attached, and no wait has reported the stop yet
   uint64_t signals_seen;     // SchedulerState::signals when no signal was pending
   uint64_t idle_at_reading;  // Work::idle when it last read a clock
-  uint64_t program_stack;    // where it was at the last call
-  void* handler_stack;       // the program's own, as it set it
+  uint64_t program_stack;    // the program's stack pointer at its last call
+  void* handler_stack;       // what the program has set with sigaltstack(2)
   int handler_stack_flags;
   uint64_t handler_stack_size;
-  uint64_t left_stack;  // where it is while the thread sleeps
+  uint64_t left_stack;  // the saved stack pointer, while the thread sleeps on another stack
   bool makes_events;    // its call may make a descriptor ready (descriptors/wakeups.h)
   int last_epoll;       // the instance that had `last_ready` when StampOfEvents was `last_stamp`
   uint64_t last_stamp;
   ReadyWatches last_ready;
-  bool lets_signals_in;  // it is in a call, and has not yet blocked them (signals.h)
-  uint64_t blocked;      // by the program, once it has
+  bool lets_signals_in;  // the thread is in a call, and has not blocked signals yet (signals.h)
+  uint64_t blocked;      // the program's signal mask, saved by BlockSignalsNow
 };
 
 [[nodiscard]] inline OwnThread& Own() {
@@ -96,7 +96,7 @@ struct OwnThread {
   return static_cast<int>(&thread - TheScheduler().threads.data());
 }
 
-// Of another thread that has the same memory.
+// Valid only for a thread that shares this one's memory.
 [[nodiscard]] OwnThread& OwnOf(int index);
 
 // Makes this thread the one with that index.
@@ -122,7 +122,7 @@ void AwaitService();
 // Sleeps until another thread gives the turn to this one. In a world with a snapshot it does so on
 // another stack, where it calls `before` first.
 void AwaitTurn(void (*before)() = nullptr);
-// The thread waits, and is to try its call again.
+// Makes a waiting thread runnable, so that it tries its call again.
 void MarkForPoll(Thread& thread);
 // All threads that wait for one of these poll again. Data and room concern only the own node.
 void Wake(uint32_t awaited);

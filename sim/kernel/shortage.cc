@@ -41,7 +41,7 @@ Message Lacks() {
   return message << Me().program.data() << " got no ";
 }
 
-// Few machines have huge pages, and none has addresses beyond the end.
+// Whether a normal machine grants this mapping: no huge pages, no address beyond user space.
 bool IsUsualMapping(const Call& call) {
   constexpr uint64_t kLastAddress = (uint64_t{1} << 47) - kPage;
   // The stack of a thread is mapped first, and then made writable.

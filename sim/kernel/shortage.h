@@ -12,16 +12,15 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before the first program runs.
+// Call before the first program runs, which could lower the limits.
 void RememberMachineLimits();
 
-// These return if the machine is not the cause.
-// Linux has answered the call with this errno.
+// Each of these returns if the machine is not the cause. `error` is Linux's errno for the call.
 void GiveUpIfShort(const Call& call, long error);
 void GiveUpIfShortOfMemory(uint64_t bytes);
 void GiveUpIfShortOfDescriptors();
 void GiveUpIfShortOfProcesses();
-// A process has got SIGBUS.
+// For SIGBUS, which Linux sends if a mapped file in /dev/shm finds no room.
 void GiveUpIfShmIsFull();
 
 }  // namespace kernel

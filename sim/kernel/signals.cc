@@ -29,13 +29,13 @@ namespace {
 
 constexpr uint64_t kHasRestorer = 0x04000000;
 constexpr std::array<int, 6> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, kCallSignal};
-constexpr int kCancelSignal = 32;  // of the C library
+constexpr int kCancelSignal = 32;  // the C library's signal for pthread_cancel
 
 // The program's own actions for kFaults.
 std::array<LinuxAction, kFaults.size()> fault_actions;
-// And for other signals with a handler: Linux runs OnSignal.
+// The program's actions for other signals. Linux has CmapsimOnSignal in place of each handler.
 std::array<LinuxAction, kMostSignals + 1> handled_actions;
-bool reads_code = false;  // the code of the program, which may not be readable
+bool reads_code = false;  // AnswerClockOf is reading the program's code, which may itself fault
 
 struct HandlerCall;
 extern "C" void CmapsimCallOn(const HandlerCall* call, uint64_t stack);  // entry.cc
@@ -87,7 +87,7 @@ bool IsCrash(int signal) {
 [[noreturn]] void EndBy(int signal) {
   const LinuxAction standard = {};
   if (IsCrash(signal)) {
-    StopAtSignal(signal, /*was_sent=*/true);  // or it has stopped before
+    StopAtSignal(signal, /*was_sent=*/true);  // does nothing if this crash has had its stop
     RecordCrash(signal);
   }
   Leave(true, signal);
@@ -118,7 +118,7 @@ SignalMask Pending(const Call& call) {
   return pending & ~(call.blocks_late ? Own().blocked : call.blocked);
 }
 
-// The processor's clock, which Linux is asked to forbid: rdtsc and rdtscp.
+// Emulates rdtsc and rdtscp, which fault because of PR_SET_TSC. False for any other instruction.
 bool AnswerClockOf(ucontext_t& context) {
   greg_t* const registers = context.uc_mcontext.gregs;
   const auto* const code = reinterpret_cast<const volatile unsigned char*>(registers[REG_RIP]);
@@ -127,7 +127,7 @@ bool AnswerClockOf(ucontext_t& context) {
   const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
   reads_code = false;
   if (!plain && !with_processor) return false;
-  // The dynamic linker reads it, and takes no time.
+  // Reads by the program or init, as in the dynamic linker, are free. The counter still advances.
   static Nanos readings = 0;
   const Nanos cost =
       Me().of_program || Me().of_init ? 0 : TheScheduler().policy.counter_read_cost_ns;
@@ -157,7 +157,7 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
   if (information->si_code > 0 && StopAtFault(signal, context)) return;
   if (IsDefault(action) || IsIgnored(action)) {
-    // Sent again, because this one is no longer pending.
+    // The default action needs the signal to be pending, so it is sent again.
     Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
     action = {};
     if (IsCrash(signal) && FlushAtExit(signal, context)) return;
@@ -186,8 +186,8 @@ struct HandlerCall {
   bool in_call;  // the signal came while the kernel waited in a system call
 };
 
-// On the program's stack for handlers. The kernel's own stack still has the frame of the signal:
-// calls of the handler must begin below it.
+// Runs a handler on the program's alternate stack. The kernel's own stack still has the frame of
+// the signal, so it is shortened: the handler's system calls must not overwrite that frame.
 extern "C" [[gnu::used]] void CmapsimRunHandler(const HandlerCall* call) {
   constexpr uint64_t kRedZone = 512;
   stack_t before = {};

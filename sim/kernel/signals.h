@@ -41,12 +41,12 @@ struct LinuxAction {
 // Blocks all signals, if this thread's call has put that off.
 void BlockSignalsNow();
 
-// Those of this thread, blocked or not.
+// The pending signals of this thread, blocked or not.
 [[nodiscard]] SignalMask PendingSignals();
 
 struct SignalsRun {
-  bool ran = false;      // a handler
-  bool restarts = true;  // all of them want that the call goes on
+  bool ran = false;      // a handler has run, or will when the program goes on
+  bool restarts = true;  // all those handlers have SA_RESTART
 };
 // Looks at the pending signals that the call lets through. Their handlers run when the program goes
 // on; here only if the call has a mask of its own. A signal without a handler may end or stop the
@@ -55,8 +55,8 @@ struct SignalsRun {
 
 // Whether a signal acts when the program goes on after this call.
 [[nodiscard]] bool HasSignalsToRun(const Call& call);
-// Before the program goes on: Linux will run the handlers, but must not end the process,
-// because then nobody would pass the turn.
+// Carries out the default action of pending signals before the program goes on. If Linux ended or
+// stopped the process by itself, nobody would pass the turn on.
 void EndOrStopBySignal(const Call& call);
 
 // Thread::exit_handler runs as the handler of this signal when the program goes on, right above the
@@ -71,7 +71,7 @@ void OnFault(int signal, siginfo_t* information, void* given);
 // Catches crashes, and reads of the processor's clock.
 void CatchFaults();
 
-// The scheduler gives them turns again, because their process gets SIGCONT.
+// Makes the threads of a process schedulable again, for SIGCONT.
 void ContinueThreadsOf(int pid);
 // Sends a signal to one process of the world.
 [[nodiscard]] long SendSignal(int pid, int signal);
@@ -79,7 +79,6 @@ void ContinueThreadsOf(int pid);
 // The restorer of all handlers: the return from a signal must be an instruction of the kernel.
 extern "C" void CmapsimReturnFromSignal();
 
-// Whether the program has one for this signal.
 [[nodiscard]] bool HasHandler(int signal);
 
 }  // namespace kernel

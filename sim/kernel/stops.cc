@@ -23,13 +23,13 @@ namespace {
 extern "C" long cmapsim_system_call(void* word, long operation, long value, const timespec* timeout,
                                     const greg_t* registers);  // entry.cc
 
-// Some runtimes handle thousands of such signals.
+// A limit for crash signals that have a handler: some runtimes handle thousands of them.
 constexpr int kMostCrashStops = 16;
 int crash_stops = 0;
 // Until then a further signal belongs to the same crash. A handler that jumps away never returns.
 Nanos crash_lasts_until = -1;
-greg_t faulting_instruction = 0;  // a fault at another one is another crash
-bool has_reported = false;        // a sanitizer
+greg_t faulting_instruction = 0;  // a fault at another instruction is a new crash
+bool has_reported = false;        // a sanitizer has begun its report
 uint64_t handler_frame = 0;       // the handler of the last fault runs below this address
 
 void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
@@ -74,7 +74,7 @@ uint64_t CountLines() {
   return stops.lines;
 }
 
-// A world with a program counts from its start.
+// Whether `instant` reaches the requested time, which counts from the program's start, if any.
 bool IsDue(Nanos instant) {
   const StopRequest& request = TheStops().request;
   return request.Has(StopReason::kTime) && (TheInit().program != 0 || TheConfig().can_halt) &&
@@ -214,7 +214,7 @@ bool StopIfInterrupted(const ucontext_t& context) {
   if (!TheStops().interrupts) return false;
   StopWith(context, StopReason::kEnd);
   TheStops().interrupts = false;
-  // Whoever wants to stop there again lets it go on.
+  // The thread goes on only if the outside has asked for another kEnd stop.
   if (!TheStops().request.Has(StopReason::kEnd)) EndWorld(WorldEnd::kProcessor, Own().index);
   return true;
 }

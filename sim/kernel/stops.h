@@ -24,7 +24,7 @@ inline namespace kernel {
 // Each of these stops only if the outside has asked for it.
 void StopFor(StopReason reason, int subject);
 void StopBeforeCall(long number);
-// For OfferStop.
+// The kernel's side of OfferStop (shared/memory.h).
 void StopAsOffered(StopReason reason);
 void StopBeforeTime(Nanos instant);
 // If the subject only joins a thread that waits for a lock, the stop is about that one.
@@ -33,7 +33,7 @@ void StopIfSpinning();
 // `status`: as from wait.
 void StopBeforeExit(int status);
 void StopAfterOutput(int fd, std::string_view bytes);
-// This process ends, or is about to.
+// Call when the process `pid` ends or is about to. Stops only if a debugger is attached to it.
 void StopForRelease(int pid);
 
 // Only the first signal of a crash stops, and not the one that its handler raises.
@@ -41,11 +41,11 @@ void StopAtSignal(int signal, bool was_sent);
 // The same for a signal that an instruction has caused. Returns true if the instruction is to run
 // again, so that the debugger sees the signal.
 [[nodiscard]] bool StopAtFault(int signal, const ucontext_t& context);
-// Around the program's handler. One that has restored the default lets the same crash happen again.
+// Bracket the program's fault handler. `crashes_again`: it has restored the default action.
 void EnterHandler(const ucontext_t& context);
 void LeaveHandler(bool crashes_again);
 
-// Makes the thread, which computes without end, stop where it is. False: nobody wants that.
+// Stops a thread that computes without end, by a signal. False if no such stop is wanted.
 [[nodiscard]] bool Interrupt(const Thread& thread);
 // In the handler of kCallSignal. False: the signal is not that of Interrupt.
 [[nodiscard]] bool StopIfInterrupted(const ucontext_t& context);
@@ -54,7 +54,7 @@ void LeaveHandler(bool crashes_again);
 void AdmitDebugger();
 // Before this thread sleeps: tells the outside where its registers are.
 void ShowRegisters();
-// For kEndStop.
+// Handles kEndStop: wakes the thread that has stopped the world.
 void EndStop();
 // futex(2) on this thread's `go`. Returns 0 or -errno. A debugger finds the program's frames right
 // above this one.

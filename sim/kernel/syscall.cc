@@ -22,11 +22,11 @@ template <size_t kSize>
 
 }  // namespace
 
-// What the compiler calls by itself.
+// The compiler emits calls of these functions, and the kernel has no C library to provide them.
 extern "C" {
 
 void* memcpy(void* to, const void* from, size_t size) {
-  // The processor's own loop takes long to begin.
+  // `rep movsb` is slow to start, so medium sizes are copied in a loop.
   constexpr size_t kLong = 2048;
   char* const begin = static_cast<char*>(to);
   if (size >= 16 && size < kLong) {

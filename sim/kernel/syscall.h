@@ -28,7 +28,7 @@ long Word(T value) {
   }
 }
 
-// Only instructions of the kernel reach Linux, so this must be inlined into it.
+// Only system calls from the kernel's own code are not caught, so this must be inlined into it.
 template <typename... Words>
 [[gnu::always_inline]] inline long Syscall(long number, Words... words) {
   const long given[7] = {Word(words)...};
@@ -44,7 +44,7 @@ template <typename... Words>
   return result;
 }
 
-// A text of a fixed size. What has no room is cut off.
+// A string with a fixed capacity. Text that does not fit is truncated.
 template <size_t kSize>
 class Text {
  public:
@@ -90,7 +90,7 @@ using Path = Text<4096>;
   return Text<64>("/proc/self/fd/") << static_cast<uint64_t>(fd);
 }
 
-// All zeros if it is not open.
+// All zeros if `fd` is not open.
 [[nodiscard]] inline struct stat StatusOfDescriptor(long fd) {
   struct stat status = {};
   Syscall(SYS_fstat, fd, &status);
@@ -108,7 +108,7 @@ using Path = Text<4096>;
 // A file without a name, with these bytes. Returns its descriptor, or -errno.
 [[nodiscard]] long FileOf(std::string_view bytes);
 
-// Removes blanks, the number behind them, and the character that ends it.
+// Parses a number: consumes leading blanks, the digits, and the character after them.
 uint64_t TakeNumber(std::string_view& text, uint64_t base);
 
 }  // namespace kernel

@@ -16,12 +16,12 @@ namespace {
 
 constexpr uint64_t kEvenCalls = 50'000;
 constexpr uint64_t kCallsOfADoubling = 5'000;
-// A loop that waits for a clock makes fewer calls between two readings.
+// More calls than this between two clock reads count as work, and not as a wait for the clock.
 constexpr uint64_t kCallsOfWork = 64;
 constexpr Nanos kLongestStep = 16 * kSecond;
 constexpr Nanos kMostOwed = 10 * kMillisecond;
 
-// A thread of the service that has not waited for so long spins.
+// A thread of the service counts as spinning once it has not waited for this long.
 constexpr Nanos kSpinning = 2 * kMillisecond;
 
 // What a reading costs in a busy wait. After two days of it the cost is 0 again, and the thread
@@ -33,7 +33,7 @@ Nanos SpinStep(const Work& work) {
   return cost <= (kLongestStep >> doublings) ? cost << doublings : 0;
 }
 
-// Others may run meanwhile. A signal for this thread ends the time.
+// Lets `duration` pass as this thread's work. Others may run meanwhile, and a signal cuts it short.
 void Pass(Nanos duration) {
   const Nanos before = TheClock().now;
   Wait(kNothing, before + duration);
@@ -61,7 +61,7 @@ void CountInSlice(long result) {
   Wait(kBusy | kData, now + std::min(busy / 8, policy.spin_backoff_max_ns));
 }
 
-// Read and Write know themselves what their descriptor is.
+// read and write are missing: their handlers know the kind of descriptor, and count for themselves.
 bool CarriesBytes(int call) {
   constexpr std::array kCalls = {SYS_sendto,  SYS_sendmsg,  SYS_sendmmsg, SYS_recvfrom,
                                  SYS_recvmsg, SYS_recvmmsg, SYS_pread64,  SYS_pwrite64,
@@ -84,10 +84,10 @@ void CountSystemCall(long result) {
     return CountInSlice(result);
   }
   if (has_data) NoteWork();
-  // Another thread would take the signal that has ended the call.
+  // After EINTR keep the turn, or another thread would take the signal that has ended the call.
   const bool in_turn = result == -EINTR;
   if (!in_turn) AwaitService();
-  // A call of the C library has been paid for.
+  // A system call inside an interposed call is free, because that call has been charged.
   me.work.AddCall(me.libc_call == 0 ? TheProgram().call_cost : 0);
   if (me.work.of_turn >= kCallsOfATurn && !in_turn) EndTurn(kEndTurn);
 }

@@ -23,7 +23,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// This thread has sent or received bytes on a socket, or done other work.
+// Notes progress, such as bytes on a socket, so that this thread does not count as busy-waiting.
 void NoteWork();
 // After each system call, with its result.
 void CountSystemCall(long result);

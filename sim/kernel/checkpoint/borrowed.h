@@ -12,11 +12,11 @@ namespace cmapsim {
 inline namespace kernel {
 
 [[nodiscard]] bool CanBorrowFrom(const SavedRegion& region);
-// For an extent of such a region. False: it must be read.
+// Maps an extent of such a region from the checkpoint. False: the caller must read it instead.
 [[nodiscard]] bool Borrow(const Extent& extent);
-// Before each call of a program.
+// Call before each system call of a program: copies the borrowed memory that it would change.
 void CopyBorrowedFor(const Call& call);
-// Before the kernel changes mappings. `keeps_bytes`: false if those of the range are about to go.
+// The same before the kernel changes mappings. `keeps_bytes`: false if the range is discarded.
 void CopyBorrowed(uint64_t begin, uint64_t size, bool keeps_bytes);
 
 }  // namespace kernel

@@ -29,7 +29,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// In this order. Each thread gets the first, and the first thread of each process the others.
+// Sent in this order: kSaveThread to each thread, the others to the first thread of each process.
 enum Request : uint32_t {
   kSaveThread = kFirstCheckpointRequest,
   kSaveDescriptors,
@@ -61,7 +61,7 @@ void CarryOut(uint32_t request) {
   }
 }
 
-// Returns when the thread has done it.
+// Returns when the thread has carried the request out.
 void Ask(Thread& thread, uint32_t request) {
   if (&thread == &Me()) return CarryOut(request);
   thread.go = request;
@@ -75,7 +75,7 @@ void Ask(Thread& thread, uint32_t request) {
   }
 }
 
-// Other calls keep Linux's names or numbers on the stack while they wait.
+// Only the listed calls can resume in a restored world: others keep Linux's old names or numbers.
 bool CanGoOnElsewhere(const Thread& thread) {
   constexpr auto kCalls = std::to_array<long>(
       {SYS_read,     SYS_readv,      SYS_recvfrom,      SYS_recvmsg,         SYS_recvmmsg,
@@ -170,12 +170,12 @@ void RestoreCheckpoint() {
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
   // The outside, and other threads of this process, watch the one that has the turn.
   ThreadAt(0).pid = ThreadAt(0).tid = static_cast<int>(Syscall(SYS_getpid));
-  // This process has the descriptors of all for a moment.
+  // Raise the limit, because this process briefly holds the descriptors of all processes.
   rlimit descriptors = {};
   Syscall(SYS_getrlimit, RLIMIT_NOFILE, &descriptors);
   descriptors.rlim_cur = descriptors.rlim_max;
   Syscall(SYS_setrlimit, RLIMIT_NOFILE, &descriptors);
-  // All inherit these two: the second only if it is a filter.
+  // Children inherit the trap of rdtsc, and the catching of calls if that is a seccomp filter.
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
   TheProcesses().filtered = false;
   Must(CatchCalls(), "catching calls");

@@ -23,11 +23,11 @@ inline namespace kernel {
 // Values of Thread::go from here on are requests for a checkpoint.
 inline constexpr uint32_t kFirstCheckpointRequest = 16;
 
-// Saves the world. Each that is restored must be started with the same descriptors.
+// Saves the world. Each restored world must be started with the same descriptors as this one.
 void TakeCheckpoint();
 // For a sleeping thread that has got a request. Returns in each world that is restored.
 void JoinCheckpoint();
-// In a new first process.
+// Turns a new first process into the saved world, from the checkpoint in kCheckpointFd.
 [[noreturn]] void RestoreCheckpoint();
 
 }  // namespace kernel

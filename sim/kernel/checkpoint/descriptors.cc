@@ -63,7 +63,7 @@ class DescriptorSaver {
     return TheImage().opened.Add() = {kind, flags_, identity, value, nullptr, nullptr, 0};
   }
 
-  // Null: it is new.
+  // Null if no descriptor of this open file has been saved yet.
   [[nodiscard]] OpenFile* Find(OpenFile::Kind kind, uint64_t identity) const {
     for (OpenFile& open : TheImage().opened.All()) {
       if (open.identity == identity && open.kind == kind && open.flags == flags_) return &open;
@@ -104,7 +104,7 @@ class DescriptorSaver {
     }
     const uint64_t count = FieldOf(facts_, "eventfd-count:", 16);
     if (count > INT32_MAX) Refuse("a descriptor has something to read");
-    // Only a read tells a semaphore on each Linux: it takes 1, however much there is.
+    // Not every Linux shows EFD_SEMAPHORE in fdinfo, so test it: a semaphore's read takes only 1.
     uint64_t taken = 2;
     Syscall(SYS_write, fd_, &taken, sizeof taken);
     Syscall(SYS_read, fd_, &taken, sizeof taken);
@@ -131,7 +131,7 @@ class DescriptorSaver {
       if (open.socket == nullptr) SaveSocket(fd_, open);
       return open;
     }
-    // The world's own timers go off, and the interval only numbers the file (timer_descriptors.cc).
+    // The world keeps a timerfd's times itself. Linux's interval is its id (timer_descriptors.cc).
     if (itimerspec timer = {}; Syscall(SYS_timerfd_gettime, fd_, &timer) == 0) {
       const auto interval = static_cast<uint64_t>(timer.it_interval.tv_sec);
       return FindOrAdd(OpenFile::kTimer, interval, interval);
@@ -175,7 +175,7 @@ class DescriptorSaver {
   std::string_view facts_;
 };
 
-// An end that nobody has stays closed.
+// Recreates a pipe. An end that no process had open is closed again.
 void MakePipe(const OpenFile& like) {
   std::array<int, 2> ends = {};
   Must(Syscall(SYS_pipe2, ends.data(), 0), "pipe");
@@ -216,7 +216,7 @@ void SaveDescriptors(SavedProcess& process) {
   const size_t descriptors = image.descriptors.size;
   const size_t watches = image.watches.size;
   const size_t locks = image.locks.size;
-  // The directory that is listed has the lowest free number.
+  // Predict the descriptor that ForEachEntry opens, the lowest free one, so as not to save it.
   const long listing = Must(Syscall(SYS_dup, kMemoryFd), "dup");
   Syscall(SYS_close, listing);
   ForEachEntry("/proc/self/fd", [listing](const dirent64& entry) {
@@ -252,12 +252,12 @@ void RestoreDescriptors(const SavedProcess& process) {
     Must(Syscall(SYS_dup3, one.open->fd, one.number, one.closes_at_exec ? O_CLOEXEC : 0), "dup3");
   }
   Syscall(SYS_close_range, first_spare, ~0U, 0);
-  // To close any descriptor of a file would give these up.
+  // Lock only now: closing any descriptor of a file releases its POSIX locks.
   for (const SavedLock& lock : process.locks) Lock(lock);
   for (const SavedWatch& watch : process.watches) {
     Must(Syscall(SYS_epoll_ctl, watch.epoll, EPOLL_CTL_ADD, watch.fd, &watch.event), "epoll_ctl");
   }
-  // An instance had nothing to tell. What it tells now are edges that the program has had.
+  // No epoll instance had events when saved. Drain the edges that adding the watches has caused.
   for (const SavedDescriptor& one : process.descriptors) {
     if (one.open->kind != OpenFile::kEpoll) continue;
     for (size_t i = 0; i < process.watches.size(); ++i) {

@@ -9,9 +9,9 @@ inline namespace kernel {
 
 void SaveDescriptors(SavedProcess& process);
 
-// In the first process, after RestoreFiles and before it begins the others.
+// Recreates all open files in the first process, after RestoreFiles and before it forks the others.
 void RestoreOpenFiles();
-// Closes all others but the world's own.
+// Gives this process its saved descriptors, and closes all others but the world's own.
 void RestoreDescriptors(const SavedProcess& process);
 
 }  // namespace kernel

@@ -119,7 +119,7 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
 SavedFile& SaveMappedFile(const SavedRegion& region, uint64_t identity, std::string_view name) {
   const uint64_t size = region.end - region.begin;
   SavedFile* const known = FindFile(identity);
-  // Some file systems show other numbers here than in a status.
+  // Compare names too: some file systems show other inode or device numbers in maps than in stat.
   if (known != nullptr && (known->kind != SavedFile::kNamed || known->name == name)) {
     const bool is_saved = known->kind != SavedFile::kNameless ||
                           region.offset + size < static_cast<uint64_t>(known->size) + kPage;

@@ -9,21 +9,21 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before all others: the descriptors that the world has inherited.
+// Saves the files of the descriptors that the world has inherited. Call before saving any other.
 void SaveGivenFiles();
-// Null: the file is not one of these.
+// Null if the world has not inherited the file.
 [[nodiscard]] SavedFile* FindGivenFile(uint64_t identity);
 // `name` is what /proc has for the descriptor.
 [[nodiscard]] SavedFile& SaveOpenFile(int fd, std::string_view name);
-// After those of all descriptors. `identity` and `name` are what /proc has for the region.
+// Call after all open files are saved. `identity` and `name` are what /proc has for the region.
 [[nodiscard]] SavedFile& SaveMappedFile(const SavedRegion& region, uint64_t identity,
                                         std::string_view name);
 
-// In the first process, before it begins the others.
+// Runs in the first process, before it forks the others.
 void RestoreFiles();
 // Returns a new descriptor.
 [[nodiscard]] int OpenSavedFile(const SavedFile& file, int flags);
-// Closes it, and returns one from Image::first_spare on.
+// Moves `fd` to a number from Image::first_spare on, where it collides with no saved descriptor.
 [[nodiscard]] int MoveToSpare(long fd);
 
 }  // namespace kernel

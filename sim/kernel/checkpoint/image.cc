@@ -20,7 +20,7 @@ void MapTables(int sharing, int fd) {
        "mmap");
 }
 
-// knet fills 32 MB with one pattern.
+// Whether two full extents are equal, and so are saved once. knet fills 32 MB with one pattern.
 bool Repeats(const Extent& one, const Extent& other, uint64_t shift) {
   if (one.size != kLargestExtent || other.size != kLargestExtent) return false;
   const auto* const words = reinterpret_cast<const uint64_t*>(one.place + shift);
@@ -114,7 +114,7 @@ std::span<Extent> FinishExtents(size_t first, uint64_t shift) {
 }
 
 void ReadExtent(const Extent& extent, uint64_t address) {
-  // This is quicker than a fault for each page. Linux before 5.14 lacks it.
+  // MADV_POPULATE_WRITE is quicker than a fault for each page. Before Linux 5.14 it just fails.
   constexpr int kPopulateWrite = 23;
   Syscall(SYS_madvise, address, extent.size, kPopulateWrite);
   const long got = Syscall(SYS_pread64, TheImage().fd, address, extent.size, extent.at);

@@ -44,14 +44,14 @@ struct ImageTable {
   [[nodiscard]] std::span<Row> All() { return From(0); }
 };
 
-// Of an Extent. One of this size that repeats the one before has the same place in the checkpoint.
+// The largest Extent. If one of this size equals the one before, they share their saved bytes.
 inline constexpr uint64_t kLargestExtent = uint64_t{1} << 20;
 
 // Bytes of memory or of a file.
 struct Extent {
   uint64_t place;  // their address, or their offset in the file
   uint64_t size;
-  uint64_t at;  // in the checkpoint
+  uint64_t at;  // their offset in the checkpoint
 };
 
 // A file that is open or mapped.
@@ -59,7 +59,7 @@ struct SavedFile {
   enum Kind : uint8_t {
     kNamed,     // of the machine or of the world's directory
     kNameless,  // the image has its bytes
-    kGiven,     // each world is started with one
+    kGiven,     // inherited: each restored world is started with its own
   };
   Kind kind;
   uint64_t identity;
@@ -93,7 +93,7 @@ struct SavedSocket {
   bool listens;
   int backlog;
   bool is_connected;
-  OpenFile* other_end;   // null: it is connected by name, if at all
+  OpenFile* other_end;   // null: the socket is connected by name, if at all
   SocketName name;       // its size is 0 if it has none; that of an accepted one is its listener's
   SocketName peer_name;  // of a socket for datagrams
   ucred peer;
@@ -129,7 +129,7 @@ struct SavedRegion {
 };
 
 struct SavedProcess {
-  int thread;  // the index of its first one
+  int thread;  // the index of its first thread
   int pid;     // this and the next three are Linux's numbers in the world that was saved
   int parent;
   int session;
@@ -145,7 +145,7 @@ struct SavedProcess {
   std::span<SavedRegion> regions;
 };
 
-// Its registers, and all else that Linux knows of it, are on its stack (threads.h).
+// A thread's registers, and all else that Linux knows of it, are on its stack (threads.h).
 struct SavedThread {
   int pid;  // 0: there is no such thread
   int tid;
@@ -168,13 +168,13 @@ struct Image {
   ImageTable<SavedRegion, 1 << 18> regions;
   ImageTable<Extent, 1 << 19> extents;
   ImageTable<char, 8 << 20> names;
-  alignas(kPage) std::array<char, 4 << 20> room;  // for the process that saves itself
+  alignas(kPage) std::array<char, 4 << 20> room;  // scratch space for ReadIntoRoom
 };
 
 inline constexpr uint64_t kImageAddress = 0x7e8400000000;
 [[nodiscard]] inline Image& TheImage() { return *reinterpret_cast<Image*>(kImageAddress); }
 
-// Before the first MapImage of a world that saves itself.
+// Creates and maps an empty image. The other processes then call MapImage.
 void MakeImage();
 void MapImage();
 // The changes of this process and its children to the tables do not reach the checkpoint.

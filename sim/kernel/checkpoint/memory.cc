@@ -17,12 +17,12 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// To read the page map of more takes longer than a start. A sanitizer has that much.
+// For more, as a sanitizer maps, reading the page map takes longer than starting a new world.
 constexpr uint64_t kLargestRegion = uint64_t{4} << 30;
 
 bool IsOfKernel(const SavedRegion& region) { return region.begin - kKernelAddress < kKernelSize; }
 
-// What each new process has by itself.
+// Regions that a new process has anyway, and that are therefore not saved.
 bool IsLeftOut(const SavedRegion& region, std::string_view name) {
   return (name.starts_with('[') && !name.starts_with("[anon")) ||
          region.begin - kWorldAddress < kWorldSize || region.begin == kImageAddress ||
@@ -88,7 +88,7 @@ void SaveRegion(std::string_view line, long page_map) {
   TheImage().regions.Add() = region;
 }
 
-// Neighbouring regions mostly have the same file.
+// Keeps the last file open, because neighbouring regions mostly map the same one.
 class MappedFile {
  public:
   [[nodiscard]] int Of(const SavedRegion& region) {
@@ -143,7 +143,7 @@ void RestoreMemory(const SavedProcess& process) {
   for (const SavedRegion& region : process.regions) {
     if (!IsOfKernel(region)) continue;
     Syscall(SYS_madvise, region.begin, region.end - region.begin,
-            MADV_DONTNEED);  // as it was loaded
+            MADV_DONTNEED);  // reverts to the kernel's file
     for (const Extent& extent : region.extents) ReadExtent(extent, extent.place);
   }
   MappedFile file;

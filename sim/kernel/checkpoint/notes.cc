@@ -24,7 +24,7 @@ void NoteInheritedDescriptors() {
     const int fd = NumberIn(entry.d_name);
     if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
     const struct stat status = StatusOfDescriptor(fd);
-    // Those without a type, such as epoll instances, all have one inode.
+    // Files without a type, such as epoll instances, share one inode and cannot be told apart.
     if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
       return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
     }

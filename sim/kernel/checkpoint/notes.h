@@ -1,5 +1,4 @@
-// What a world that will be saved (checkpoint.h) notes of calls, because Linux does not tell it
-// later.
+// Facts that a checkpoint (checkpoint.h) needs and Linux does not report later, noted as calls run.
 #pragma once
 
 #include <cstdint>
@@ -13,9 +12,9 @@ inline namespace kernel {
 // In the first process, at its start. What these descriptors lead to is the user's, so a checkpoint
 // neither reads nor marks it.
 void NoteInheritedDescriptors();
-// After a call that has succeeded, and that Linux has carried out.
+// Call after each system call that Linux has carried out successfully.
 void NoteForCheckpoint(const Call& call);
-// A program has made something that a checkpoint would lack.
+// Rules out a checkpoint, because a program has made something that cannot be saved.
 void NoteLastingObstacle(std::string_view obstacle);
 
 // The length of the queue of a listening socket, by its inode.

@@ -17,8 +17,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// A process that had ended keeps a number that Linux never gives, so that no new one is taken for
-// it.
+// An ended process gets a pid above Linux's largest, so that no new process is mistaken for it.
 constexpr int kBeyondLinux = 1 << 22;
 
 int NewNumber(int tid) {
@@ -48,7 +47,7 @@ const SavedProcess& BeginChildren(const SavedProcess& process) {
   if (process.group == process.pid) Syscall(SYS_setpgid, 0, 0);
   for (const SavedProcess& child : TheImage().processes.All().subspan(1)) {
     if (child.parent == process.pid && Must(Syscall(SYS_fork), "fork") == 0) {
-      // Until it has its own, a child ends with its parent.
+      // Until TellLinux restores its own death signal, a child dies with its parent.
       Syscall(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
       return BeginChildren(child);
     }

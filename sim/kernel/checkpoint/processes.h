@@ -7,16 +7,16 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Of the calling process.
+// `process` must be the calling one.
 void SaveProcessFacts(SavedProcess& process);
-// When all are saved: each one must get its session and group by fork from its parent, or lead it.
+// Refuses the checkpoint unless each process leads its session and group or has its parent's.
 void CheckProcessTree();
 
 // This process becomes the first one that was saved, and begins all others.
 [[noreturn]] void RestoreProcesses();
-// When all threads have their new numbers: the world's other tables get these, too.
+// Puts Linux's new pids into the world's other tables, once all threads have theirs.
 void RenumberProcesses();
-// Null: none had this number.
+// Null if no saved process had this pid.
 [[nodiscard]] SavedProcess* SavedProcessOf(int pid);
 
 }  // namespace kernel

@@ -29,7 +29,7 @@ Value OptionOfSocket(int fd, int option) {
   return value;
 }
 
-// Returns whether the call succeeds.
+// `call` is getsockname or getpeername. Returns whether it succeeds.
 bool AskName(long call, int fd, SocketName& name) {
   name.size = sizeof name.address;
   const bool has_one = Syscall(call, fd, &name.address, &name.size) == 0;
@@ -44,7 +44,7 @@ bool IsPaired(const SavedDescriptor& descriptor) {
   return socket != nullptr && socket->is_connected && socket->peer_name.size == 0;
 }
 
-// Whether others reach it by its name.
+// Whether others reach the socket by its name, so that it must be bound again.
 bool HoldsName(const SavedSocket& socket) {
   return socket.name.size != 0 && (!socket.is_connected || socket.type == SOCK_DGRAM);
 }
@@ -53,7 +53,7 @@ int NewSocketLike(const SavedSocket& socket) {
   return MoveToSpare(Must(Syscall(SYS_socket, AF_UNIX, socket.type, 0), "socket"));
 }
 
-// An accepted socket has its name from a listener, so there is one for a moment.
+// An accepted socket gets its name only from a listener, so this connects through a temporary one.
 void AcceptAgain(OpenFile& accepted, OpenFile& client) {
   SocketName& name = accepted.socket->name;
   const char* const path = PathOf(name);
@@ -94,7 +94,7 @@ void SetOptions(const OpenFile& open) {
     SavedSocket::Option option = open.socket->options[i];
     const auto now = OptionOfSocket<timeval>(open.fd, kOptions[i]);
     if (now.tv_sec == option.value.tv_sec && now.tv_usec == option.value.tv_usec) continue;
-    // Linux doubles the size that it gets.
+    // Linux doubles a buffer size when it is set, so set half of the saved one.
     if (kOptions[i] == SO_SNDBUF || kOptions[i] == SO_RCVBUF) option.value.tv_sec /= 2;
     Must(Syscall(SYS_setsockopt, open.fd, SOL_SOCKET, kOptions[i], &option.value, option.size),
          "setsockopt");

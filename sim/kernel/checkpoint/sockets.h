@@ -12,17 +12,17 @@ inline namespace kernel {
 // Whether a checkpoint keeps this option of setsockopt(2).
 [[nodiscard]] bool IsSavedOption(int level, int option);
 void SaveSocket(int fd, OpenFile& open);
-// Linux does not tell the other end of a connection. So each end sends which it is, when all
-// descriptors are saved, and then each reads that.
+// Linux does not report the other end of a connection. So once all descriptors are saved, each end
+// sends the address of its OpenFile, and then each reads that of the other.
 void IntroduceSockets(const SavedProcess& process);
 void PairSockets(const SavedProcess& process);
 
-// In the first process, before it begins the others.
+// Runs in the first process, before it forks the others.
 void RestoreSockets();
-// Clients take the process and the user that have called listen(2) for their server. This makes it
-// this process, for those of its sockets for which it has the user of that time.
+// SO_PEERCRED shows a client who has called listen(2) last. So this process calls it again on the
+// sockets on which it listened, if it now has the same user as then.
 void ListenAgain(const SavedProcess& process);
-// When all processes are there. `new_pid` gives the number that a saved process has now.
+// Fills the table for CorrectPeer, once all processes exist. `new_pid` translates a saved pid.
 void RestorePeers(int (*new_pid)(int pid));
 
 // Corrects what SO_PEERCRED has given for a socket, if that was restored.

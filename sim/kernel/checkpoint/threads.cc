@@ -66,7 +66,7 @@ Credentials OwnCredentials() {
   Credentials own = {};
   Syscall(SYS_getresuid, own.users.data(), &own.users[1], &own.users[2]);
   Syscall(SYS_getresgid, own.groups.data(), &own.groups[1], &own.groups[2]);
-  // Too many give an error, which is the same in both worlds.
+  // With too many groups this is an error code, which compares equal after a restore.
   own.more_count = Syscall(SYS_getgroups, own.more_groups.size(), own.more_groups.data());
   Syscall(SYS_capget, &kOwnCapabilities, own.capabilities.data());
   own.keeps_capabilities = Syscall(SYS_prctl, PR_GET_KEEPCAPS);
@@ -121,7 +121,7 @@ void TellLinux(const ThreadFacts& facts) {
   Syscall(SYS_set_tid_address, Me().clear_tid);
   Syscall(SYS_prctl, PR_SET_NAME, facts.name.data());
   TakeCredentials(facts.credentials);
-  // New credentials reset these two.
+  // These two come after the credentials, because a change of those resets them.
   Syscall(SYS_prctl, PR_SET_PDEATHSIG, facts.death_signal);
   Syscall(SYS_prctl, PR_SET_DUMPABLE, facts.is_dumpable);
   Must(CatchCalls(), "catching calls");

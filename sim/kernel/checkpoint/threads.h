@@ -13,7 +13,7 @@ inline namespace kernel {
 // restored.
 void SaveThread(SavedThread& saved, void (*save)());
 
-// When the memory is restored: a new thread of this process returns from SaveThread, or this one.
+// Once memory is restored, these return from SaveThread: in a new thread, or in the calling one.
 void BeginSavedThread(const SavedThread& saved);
 [[noreturn]] void BecomeSavedThread(const SavedThread& saved);
 

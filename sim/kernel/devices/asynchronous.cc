@@ -17,15 +17,15 @@ inline namespace kernel {
 namespace {
 
 struct IoRequest {
-  const iocb* block;  // null: it is free
+  const iocb* block;  // null: this entry is free
   Nanos begin;
-  int disk;  // -1: it is about another file
+  int disk;  // -1: the file is no disk
 };
 
-// Its address is its id. libaio looks there for the head of a ring, and must not find one.
+// A context's id is its address. libaio looks there for the head of a ring, and must not find one.
 struct IoContext {
   std::array<uint64_t, 4> no_ring;
-  int process;  // whose it is: a child has a copy of this memory
+  int process;  // the owner; a forked child has a copy that it must not use
   std::array<IoRequest, 32> requests;
 };
 std::array<IoContext, 8> io_contexts;

@@ -1,5 +1,5 @@
-// Disks that all nodes share. The way of each node to each disk can fail, hang or be slow. There is
-// no cache, so each read and write takes that way.
+// Disks that all nodes share. The path from each node to each disk can fail, hang or be slow. There
+// is no cache, so such a fault affects each read and write.
 #pragma once
 
 #include <optional>
@@ -11,13 +11,13 @@ inline namespace kernel {
 
 inline constexpr long kDiskSize = 64 << 20;
 
-// Before a read or write of the call's descriptor. Nothing: it is no disk, or the call can go on.
+// Delays a read or write as the disk's path demands. Returns -EIO, or nothing if it can go on.
 [[nodiscard]] std::optional<long> AwaitDisk(const Call& call);
 [[nodiscard]] long ControlDisk(const Call& call);
 
-// When a request that began then is over, as far as is known now. kNever: the way hangs.
+// When a request from `begin` completes, if the path stays as it is. kNever: the path hangs.
 [[nodiscard]] Nanos EndOfRequest(const DiskPath& path, Nanos begin);
-// Waits until that instant, but not for long: nobody is woken when a way changes.
+// Waits until `end`, but at most 100 ms: a change of a path wakes nobody, so callers must poll.
 void WaitForDisk(Nanos end);
 
 }  // namespace kernel

@@ -13,13 +13,13 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// Those of Linux's softdog.
+// The default and the largest timeout of Linux's softdog.
 constexpr Nanos kFirstTimeout = 60 * kSecond;
 constexpr int kMostSeconds = 65535;
 
 WatchdogState& OwnWatchdog() { return DevicesAt(Me().node).watchdog; }
 
-// The lock lasts until the last descriptor is closed, however that happens.
+// A watchdog has one user at a time. flock(2) holds until the last descriptor is closed in any way.
 bool TakeAlone(long fd) { return Syscall(SYS_flock, fd, LOCK_EX | LOCK_NB) == 0; }
 
 void Rewind() {

@@ -9,11 +9,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// The descriptor is new. Returns it, or closes it and returns -errno.
+// Starts the watchdog for a newly opened `fd`. Returns `fd`, or closes it and returns -errno.
 [[nodiscard]] long StartWatchdog(int fd);
 void FeedWatchdog(std::string_view written);
 [[nodiscard]] long ControlWatchdog(const Call& call);
-// Stops that of this thread's node, if it was closed after the magic "V".
+// Stops the watchdog of this thread's node, if it was closed after the magic "V".
 void StopClosedWatchdog();
 
 }  // namespace kernel

@@ -17,7 +17,7 @@ constexpr size_t kLongestMessage = 512;
 constexpr std::string_view kWhyNotStarted[] = {" not found", ": No such file", " directory",
                                                ": Permission denied", ": Exec format error"};
 
-// As the first process records its events, but without a C library.
+// Appends an event to the trace in the format of the first process, but without a C library.
 void RecordEvent(int node, std::string_view word, std::initializer_list<int> numbers,
                  std::string_view text) {
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
@@ -68,7 +68,7 @@ void RecordChangeOfFile(std::string_view path) {
 }
 
 void RecordErrorOutput(std::string_view bytes) {
-  // dash writes a message in several parts.
+  // Collect a whole line, because dash writes a message in several parts.
   static std::array<char, kLongestMessage> line;
   static size_t size;
   if (!Me().command.exists) return;

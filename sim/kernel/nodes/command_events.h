@@ -1,4 +1,4 @@
-// Records what the processes of a plan's commands do and suffer, as events of their nodes.
+// Records crashes, signals and effects of the processes of a plan's commands, as node events.
 // The shell of a command does not see the end of each process, nor who sends a signal.
 #pragma once
 

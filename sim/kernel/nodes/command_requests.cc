@@ -15,7 +15,7 @@ namespace {
 // The paths of this process's rings, without "header" or "data". An empty one is free.
 std::array<std::array<char, 96>, 16> request_rings;
 
-// The ring continues at the beginning of its file. Returns false if the connection is gone.
+// Reads from a ring's file, and wraps around at its end. Returns false if the connection is gone.
 bool ReadRing(std::string_view ring, std::string_view part, uint32_t word, void* to, long size) {
   Path room;
   const long fd =

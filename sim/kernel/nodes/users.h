@@ -1,4 +1,4 @@
-// The users of the nodes, where the caller cannot become others (WorldConfig::simulates_users).
+// Simulated users, for a caller who cannot switch to real ones (WorldConfig::simulates_users).
 // Processes begin as root and can take any id. For Linux all of them remain the caller.
 #pragma once
 
@@ -11,9 +11,9 @@ inline namespace kernel {
 
 // Each process can use each file of the caller, so it sees files as its own.
 void SimulateOwner(uint32_t& user, uint32_t& group);
-// Gives the credentials the ids of their process. Its number must be the world's.
+// Sets uid and gid to the simulated ones of the process. `credentials.pid` is the world's number.
 void SimulateCredentials(ucred& credentials);
-// Gives them the ids that Linux accepts.
+// Sets uid and gid to the caller's real ones, because Linux accepts no others.
 void RestoreCredentials(ucred& credentials);
 
 }  // namespace kernel

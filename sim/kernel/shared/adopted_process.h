@@ -13,24 +13,24 @@ inline namespace kernel {
 struct AdoptedProcess {
   // Set by the outside.
   bool expected;
-  bool is_plan_client;  // as in sim/server/leader.h
+  bool is_plan_client;  // it makes a plan's calls (`has_plan_client` in sim/server/leader.h)
 
-  std::atomic<uint32_t> thread;  // the index that it may take, plus 1
-  std::atomic<int> pid;          // Linux's; 0: it has not come yet
-  std::atomic<bool> leaves;      // it goes back to the real machine
+  std::atomic<uint32_t> thread;  // the index of the Thread reserved for it, plus 1; a futex
+  std::atomic<int> pid;          // Linux's pid; 0: the process has not entered yet
+  std::atomic<bool> leaves;      // the process is returning to the real machine
   bool ended;
   int ran_last;  // the program's thread that had the turn last: an index
-  int backlog;   // the service's thread, if it polls for room after each call of the program; or 0
+  int backlog;   // the service's thread, if it must poll for room after each program call; or 0
 
-  // What it says of its own end.
-  std::array<char, 64> ending;  // as in a trace; empty: its wait status tells
+  // Written by the adopted process when it ends.
+  std::array<char, 64> ending;  // as in a trace; empty: its wait status gives the ending
   std::array<char, 192> left;   // the fields of the trace's line `left`
 };
 
 // The abstract name of the socket on which the service takes its requests (sim/server/leader.h).
 inline constexpr char kRequestSocket[] = "\0cmapsim-orders";
 
-// The kernel's entry is this function, too. It returns 0 or -errno.
+// An adopted process calls the kernel's entry point as a VisitFunction, which returns 0 or -errno.
 enum class Visit : long { kBegins = 1, kEnds = 2 };
 using VisitFunction = long (*)(Visit visit, const char* vdso);
 

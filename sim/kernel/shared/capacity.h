@@ -1,4 +1,4 @@
-// Limits of a world that also concern those who only use one.
+// Limits and reserved descriptors of a world, which code outside the kernel needs too.
 #pragma once
 
 #include <cstdint>
@@ -8,12 +8,12 @@ inline namespace kernel {
 
 inline constexpr int kMostNodes = 64;
 inline constexpr int kMostDisks = 8;
-// Of all processes at once, in a world with so many nodes.
+// The limit on threads, of all processes together, in a world with this many nodes.
 [[nodiscard]] constexpr int MostThreadsFor(int nodes) { return nodes <= 16 ? 512 : 32 * nodes; }
 inline constexpr int kMostThreads = MostThreadsFor(kMostNodes);
-// The number of the first process, as programs see it. Others follow it.
+// The pid of the first process, as programs see it. Later ones count up from here.
 inline constexpr int kFirstNumber = 100;
-// After so many calls without data a thread is taken to wait busily. Traces leave out the rest.
+// After this many calls without data a thread counts as busy-waiting. Traces omit further calls.
 inline constexpr uint64_t kMostIdleCalls = 250'000;
 
 // Descriptors that each process of the world has, and that programs neither see nor close.

@@ -20,7 +20,7 @@ inline constexpr int kCheckpointFd = kSenderFd - 1;
 // Bytes of the pages of all processes. A larger world has no checkpoint.
 inline constexpr uint64_t kLargestCheckpoint = uint64_t{512} << 20;
 
-// What SO_PEERCRED gives for a connection that was made anew.
+// The original SO_PEERCRED of a connection. Linux would name the process that has restored it.
 struct RestoredPeer {
   uint64_t file;  // the socket's inode
   ucred peer;
@@ -31,9 +31,9 @@ struct Listener {
   int backlog;
 };
 
-// Programs such as SQLite take a file with another inode for another file.
+// A restored file must show its old inode, or programs such as SQLite take it for another file.
 struct RestoredFile {
-  uint64_t identity;     // now
+  uint64_t identity;     // IdentityOf the restored file
   uint64_t first_inode;  // before the first checkpoint
 };
 
@@ -45,24 +45,24 @@ struct InheritedFile {
 
 struct CheckpointState {
   // Set by the outside.
-  int wanted;             // the place at which the first process takes one, plus 1; 0: none
-  bool restores;          // the first process finds one in kCheckpointFd
-  uint64_t directory_at;  // where a checkpoint has the files of the world
+  int wanted;             // the place at which the first process takes a checkpoint, plus 1; or 0
+  bool restores;          // this world is restored from the checkpoint in kCheckpointFd
+  uint64_t directory_at;  // the offset of the world's archived directory in the checkpoint
 
   bool saved;
   FixedText<128> obstacle;  // why it could not be saved or restored; the world has ended then
 
-  // What Linux does not tell later (checkpoint/notes.h).
+  // Noted during the run, because Linux cannot be asked for it later (checkpoint/notes.h).
   FixedText<64> lasting_obstacle;
   uint32_t inherited_count;
   std::array<InheritedFile, 64> inherited;  // beside the standard streams
   uint32_t listener_count;
-  std::array<Listener, 1024> listeners;  // the last ones
+  std::array<Listener, 1024> listeners;  // a ring buffer
 
   std::atomic<uint32_t> restored_threads;  // a futex
   uint32_t peer_count;
   std::array<RestoredPeer, 8192> peers;
-  // Set by the outside, in the order of their identities.
+  // Set by the outside, sorted by identity.
   uint32_t file_count;
   std::array<RestoredFile, 1 << 14> files;
 

@@ -16,7 +16,7 @@ template <size_t kSize>
 struct FixedText {
   std::array<char, kSize> bytes;
 
-  // What has no room is cut off.
+  // Truncates a text that is too long.
   FixedText& operator=(std::string_view text) {
     bytes[text.copy(bytes.data(), kSize - 1)] = '\0';
     return *this;
@@ -27,22 +27,22 @@ struct FixedText {
 };
 using FixedPath = FixedText<4096>;
 
-// What a path and all below it mean in a world. The first row that fits counts. A path without one
-// is the machine's.
+// What a path and all below it mean in a world. The first matching row of the table applies. A path
+// that matches none is the machine's.
 struct Mount {
   enum Kind : uint8_t {
     kNone,     // the end of the table
-    kMachine,  // it is the machine's, also to change it
+    kMachine,  // the machine's own files, writable
     kReadOnly,
     kProc,
-    kHidden,  // no path that begins so exists
-    kAlias,   // it is as a symbolic link to `source`
+    kHidden,  // no path with this prefix exists
+    kAlias,   // acts like a symbolic link to `source`
     // Devices of the world (sim/kernel/devices/devices.h).
     kWatchdog,
     kSysrq,
     kDisk,  // `source` is its number
     // A directory that each node has for itself, and that begins empty.
-    kVolatile,  // and is empty again after a power failure
+    kVolatile,  // emptied by a power failure
     kPersistent,
     // The machine's files, with the changes of a layer (sim/kernel/files/layer.h).
     kLayer,        // each node has its own
@@ -69,14 +69,14 @@ inline constexpr std::string_view kOpaque = "/.cmapsim-opaque";
 struct WorldConfig {
   FixedText<16> directory;  // "/cmapsim-AbCdEf": in /dev/shm, with the directories of all nodes
   FixedPath kernel;         // the file that each exec executes
-  FixedPath init;           // the file of the first process; empty: its calls are not free
+  FixedPath init;           // the first process's file; empty: its calls cost time like others
   std::array<Mount, kMostMounts> mounts;
   Nanos real_start;  // files that change after this have virtual times
 
   bool tracks_syncs;  // a power failure can lose data (sim/kernel/files/syncs.h)
 
-  // What the world runs in.
-  bool has_namespaces;   // of System V's objects and message queues
+  // The world's environment.
+  bool has_namespaces;   // System V's objects and message queues are private to the world
   bool needs_keeper;     // nobody outside ends its processes (sim/kernel/adoption.h)
   bool simulates_users;  // sim/kernel/nodes/users.h
   bool can_halt;         // a program may switch its node off
@@ -90,13 +90,13 @@ struct WorldConfig {
   bool ignores_full_shm;      // fallocate(2) never notices that /dev/shm is nearly full
   bool answers_system_log;    // the program reaches /dev/log (sim/kernel/files/reactions.h)
   bool outlives_program;      // a run goes on with the orphans of the program's first process
-  FixedPath counted_service;  // a program of the service whose calls faults can hit, or empty
+  FixedPath counted_service;  // a service program into whose calls faults are injected, or empty
 
   // What is recorded.
-  bool logs;         // each system call
+  bool logs;         // each system call (log.h)
   bool traces;       // the trace has the host level
-  bool lists_calls;  // and numbers interposed calls
-  bool wants_keys;   // of the service, at the end
+  bool lists_calls;  // the trace numbers the interposed calls
+  bool wants_keys;   // the service's keys at the end of the run
   bool plans_input;  // the program's standard input comes from the plan
 
   // 0: no limit.

@@ -11,16 +11,16 @@ namespace cmapsim {
 inline namespace kernel {
 
 struct WatchdogState {
-  Nanos timeout;    // 0: no program has opened it since the node started
-  Nanos due;        // then the first process resets the node; 0: it does not run
-  bool may_stop;    // the last write had the magic "V", so it stops when it is closed
-  bool is_of_step;  // a step `run` has opened it
+  Nanos timeout;    // 0: no program has opened the watchdog since the node started
+  Nanos due;        // when the first process resets the node; 0: the watchdog is off
+  bool may_stop;    // the last write had the magic "V", so closing stops the watchdog
+  bool is_of_step;  // a plan's step `run` has opened it, so its reset is intended
 };
 
 // What a program has asked of its node, by reboot(2) or by sysrq.
 enum class Halt : uint8_t { kNone, kRestart, kPowerOff, kCrash };
 
-// The way of one node to one disk. The first process writes it.
+// The path from one node to one disk. The first process sets its faults.
 struct DiskPath {
   bool fails;
   bool hangs;
@@ -30,14 +30,14 @@ struct DiskPath {
 struct NodeDevices {
   WatchdogState watchdog;
   Halt halt;                    // the node stands still until the first process acts on it
-  std::array<char, 16> halter;  // the program that has asked
-  bool is_reset_asked;          // by a step `run`, and it has not happened yet
+  std::array<char, 16> halter;  // the program that has asked for the halt
+  bool is_reset_asked;          // the plan has asked for a reset that has not happened yet
   std::array<DiskPath, kMostDisks> disks;
 };
 
 struct DeviceState {
   bool has_bad_paths;        // the first process has set a DiskPath
-  bool has_message_of_step;  // it has written as sbd does, since the last request to fence
+  bool has_message_of_step;  // a step wrote to a disk as sbd does, since the last fence request
   std::array<NodeDevices, kMostNodes + 1> nodes;
 };
 

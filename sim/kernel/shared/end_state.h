@@ -15,7 +15,7 @@ enum class WorldEnd : uint32_t {
   kNone,
   kDeadlock,     // nobody can go on; `detail`: the thread that noticed it
   kUntil,        // virtual time came to its bound
-  kCalls,        // calls without end
+  kCalls,        // a thread has exceeded the limit on calls without a wait
   kProcessor,    // computing without a call; `detail`: the thread
   kProcesses,    // too many threads and processes
   kOutput,       // too many bytes written
@@ -23,7 +23,7 @@ enum class WorldEnd : uint32_t {
   kUnknownCall,  // `detail`: the number of the system call
   kRefused,      // Linux refuses what a world needs; `detail`: errno
   kGivenUp,      // the run cannot be judged; `reason` says why
-  kCheckpoint,   // it has been saved, or CheckpointState has the obstacle
+  kCheckpoint,   // the world has been saved, or CheckpointState::obstacle says why not
 };
 
 // With this signal a process flushes what it has buffered.
@@ -35,8 +35,8 @@ struct EndState {
   std::array<char, 1024> reason;  // a message for the user
   WorldEnd closing;               // why the world ends while its program runs
   Nanos closed_at;
-  int waiting_call;     // of the thread `detail`, then
-  int stopping_signal;  // that had stopped it, or 0
+  int waiting_call;     // the system call that the thread `detail` was in at `closed_at`
+  int stopping_signal;  // the signal that had stopped that thread, or 0
   bool closed;          // the program has flushed what it had buffered
 };
 

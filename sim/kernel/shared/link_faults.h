@@ -23,7 +23,7 @@ inline constexpr uint32_t kTotalLoss = 1'000'000;
   return random() % kTotalLoss < kTotalLoss - arrives;
 }
 
-// When its last byte is on the link. Nothing: the link drops it. `size` includes all IP headers.
+// When a packet's last byte is on the link; nothing if it is dropped. `size` includes IP headers.
 [[nodiscard]] std::optional<Nanos> Departure(Link& link, size_t size, size_t fragments, Nanos now,
                                              const auto& random) {
   constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate

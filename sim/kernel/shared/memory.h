@@ -34,7 +34,7 @@ inline namespace kernel {
 // The type of an entry of a program's auxiliary vector (getauxval(3)): 1 if its calls are counted.
 inline constexpr uint64_t kIsCounted = 0x636d6170;
 
-// Bytes of an event of a node in the trace.
+// The most bytes that one event of a node takes in the trace.
 inline constexpr size_t kLongestEvent = 1 << 16;
 
 inline constexpr Nanos kNever = INT64_MAX;
@@ -51,23 +51,22 @@ inline constexpr int kRememberedProcesses = 1 << 16;
 inline constexpr int kRememberedSockets = 256;
 inline constexpr int kBufferedRecords = 1 << 14;
 
-// What a run is about. Runs from one snapshot differ in it.
+// The plan and seed of a run. Runs from one snapshot differ only in these.
 struct ScenarioState {
-  uint64_t plans;    // counts the plans that the world has got
-  uint64_t seed;     // of the scheduler's random numbers, from the gate on
-  size_t plan_size;  // at kPlanAt
-  size_t
-      faults_size;  // at kFaultsAt: the plan without keys and steps; an adopted process adds some
+  uint64_t plans;      // counts the plans that the world has got
+  uint64_t seed;       // of the scheduler's random numbers, from the gate on
+  size_t plan_size;    // at kPlanAt
+  size_t faults_size;  // at kFaultsAt (PutFaults); an adopted process adds faults
 };
 
 // What the first process tells of the program and the service.
 struct InitState {
-  int program;       // its number; 0: it has not begun
+  int program;       // the program's pid in the world; 0: it has not started
   int status;        // as from wait
-  int exec_error;    // errno if it could not be executed
+  int exec_error;    // errno if the program could not be executed
   bool no_service;   // the service did not start, and said why on standard error
   bool keys_hold;    // the service has stored its keys, and has done nothing since
-  size_t keys_size;  // the service's keys at the end, behind the plan
+  size_t keys_size;  // of the service's final keys, which are stored after the plan
   Nanos program_start;
 };
 
@@ -78,13 +77,13 @@ struct Timer {
   int signal;  // 0: `id` is a descriptor; -1: it sends none
   int tid;     // the only thread that gets the signal, or 0
   int clock;
-  bool tells;  // the signal brings `value`
+  bool tells;  // the signal carries `value` in its siginfo
   bool rang;
-  uint64_t value;  // of a descriptor: equal for all that lead to the same timer
+  uint64_t value;  // for a timerfd: equal in all descriptors that share the timer
   Nanos due;
   Nanos interval;
-  Nanos expired;  // of a descriptor: since when it has something to read, or kNever
-  int overruns;   // times that it was due again before its signal was taken
+  Nanos expired;  // for a timerfd: since when it is readable, or kNever
+  int overruns;   // further expirations before its signal was taken
 };
 
 // The last start of a node. The first process writes it.
@@ -95,7 +94,7 @@ struct Boot {
 
 struct ClockState {
   Nanos now;
-  Nanos jumped;   // how far faults have moved the clock of the date
+  Nanos jumped;   // how far faults have moved CLOCK_REALTIME
   int suspended;  // a process whose CLOCK_MONOTONIC is behind
   Nanos suspended_for;
   std::array<Boot, kInitNode + 1> boots;
@@ -104,14 +103,14 @@ struct ClockState {
   std::array<Timer, kMostTimers> timers;
 };
 
-// Of a process or a thread. It stays when that has ended.
+// Maps Linux's id of a process or thread to the world's. The entry stays after that has ended.
 struct ProcessName {
   int pid;
   int number;
   int process;
   int parent;  // the number of the process that has started it
   int node;
-  bool is_own;       // proc/process_table.h
+  bool is_own;       // it is one of cmapsim's own (IsOwn in proc/process_table.h)
   bool is_gone;      // it has ended, and is no zombie
   uint32_t program;  // where its file is named in ProcessTable::programs
   Nanos uptime;      // of its node, when it began
@@ -124,7 +123,7 @@ struct ProcessTable {
   int last_number;
   uint32_t named;
   uint32_t programs_size;
-  std::array<char, 256 << 10> programs;                 // names of files, each behind a zero
+  std::array<char, 256 << 10> programs;                 // file names, separated by zero bytes
   std::array<ProcessName, kRememberedProcesses> names;  // the last ones
 };
 
@@ -135,20 +134,20 @@ struct ProcessTable {
 
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
-  uint64_t written;                 // bytes, other than to sockets
+  uint64_t written;                 // bytes written, other than to sockets
   bool changed_layer;               // a layer has more than directories
   uint32_t sockets;
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
   // The machine's files that a layer has copied (files/copies.h).
   struct Origin {
-    uint64_t copy;  // its inode
+    uint64_t copy;  // the inode of the copy
     uint64_t device;
     uint64_t inode;
   };
   uint64_t device;  // of the layers, once they have a file
   uint32_t origin_top;
   std::array<Origin, 4096> origins;
-  // Two hash tables of their indices plus 1.
+  // Two hash tables into `origins`. Each entry is an index plus 1.
   std::array<uint16_t, 8192> by_copy;
   std::array<uint16_t, 8192> by_original;
   bool has_opaque;  // a layer may have a directory with kOpaque
@@ -190,8 +189,7 @@ struct WorldMemory {
   std::array<uint64_t, 1 << 14> service;  // the first process; the kernel does not look into it
 };
 
-// What stands behind it in the same file: the trace, as in client::SharedState, and the
-// encoded plan.
+// After WorldMemory, its file has the trace (a SharedState), the faults and the encoded plan.
 inline constexpr size_t kTraceAt = (sizeof(WorldMemory) + 4095) & ~size_t{4095};
 inline constexpr size_t kFaultsAt = kTraceAt + kTraceFileSize;
 inline constexpr size_t kFaultsRoom = size_t{16} << 20;
@@ -199,7 +197,7 @@ inline constexpr size_t kPlanAt = kFaultsAt + kFaultsRoom;
 inline constexpr size_t kPlanRoom = size_t{64} << 20;
 inline constexpr size_t kWorldSize = kPlanAt + kPlanRoom;
 
-// Where each process of the world has it.
+// Each process of the world maps that file at this address.
 inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline WorldMemory& TheMemory() {
   return *reinterpret_cast<WorldMemory*>(kWorldAddress);
@@ -226,7 +224,6 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline std::span<Thread> UsedThreads() {
   return {TheScheduler().threads.data(), static_cast<size_t>(TheScheduler().top)};
 }
-// Most worlds have few.
 [[nodiscard]] inline std::span<Timer> UsedTimers() {
   return {TheClock().timers.data(), static_cast<size_t>(TheClock().timer_top)};
 }
@@ -239,10 +236,10 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline NodeDevices& DevicesAt(int node) {
   return TheDevices().nodes[static_cast<size_t>(node)];
 }
-// For code outside the kernel.
+// For code of a world that runs outside the kernel, and so cannot call Me().
 [[nodiscard]] inline Thread& RunningThread() { return ThreadAt(TheScheduler().running); }
-// Likewise: stops the world if the outside has asked for that. It takes no virtual time. `subject`:
-// the index of a thread; by default this one.
+// For the same code: stops the world if the outside has asked for that. It takes no virtual time.
+// `subject` is the index of the thread that the stop is about; by default the calling one.
 inline void OfferStop(StopReason reason, int subject = -1) {
   if (!TheStops().request.Has(reason)) return;
   TheStops().subject = subject;

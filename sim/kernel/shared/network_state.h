@@ -16,7 +16,7 @@ inline constexpr int kInitNode = kMostNodes;
 inline constexpr int kMostAddresses = 8;
 // With udpu each node has a socket for each node.
 inline constexpr int kMostNetworkSockets = 2 * kMostNodes * kMostNodes;
-inline constexpr int kMostDatagrams = 1 << 16;  // under way
+inline constexpr int kMostDatagrams = 1 << 16;  // in flight at once
 inline constexpr int kMostBlocks = 1 << 18;
 inline constexpr uint32_t kMtu = 1500;  // of eth0
 
@@ -30,25 +30,25 @@ struct SocketAddress {
 // What the programs of a node take for their machine.
 struct Machine {
   std::array<char, 64> name;
-  int addresses;  // how many there are, beside those of the loopback interface
+  int addresses;  // the number of `ips` in use; loopback addresses are not among them
   std::array<Ip, kMostAddresses> ips;
-  std::array<std::array<char, 64>, kMostAddresses> names;  // empty: the node's
+  std::array<std::array<char, 64>, kMostAddresses> names;  // of each address; empty: `name`
   uint32_t id;                                             // as the service knows it
   Nanos frozen_until;
-  Nanos clock_ahead;  // CLOCK_REALTIME
+  Nanos clock_ahead;  // the offset of this node's CLOCK_REALTIME
   Nanos head_start;   // the processor time that getrusage reports for each process
   bool down;          // eth0 is down, and has no addresses
 };
 
-// The way from a node to one address of another node.
+// The path from a node to one address of another node.
 struct Link {
   bool cut;
   bool ordered;  // no datagram overtakes another
   Nanos latency;
-  Nanos jitter;   // is generated for each datagram, and added
-  uint32_t loss;  // packets of a million
+  Nanos jitter;   // each datagram gets a random extra delay of up to this
+  uint32_t loss;  // lost packets per million
   uint32_t mtu;   // larger packets are lost; 0: none is
-  int64_t rate;   // bits a second; 0: no bound
+  int64_t rate;   // bits per second; 0: no limit
   Nanos busy_until;
   Nanos last_due;      // when the last datagram arrives
   Nanos errors_until;  // the rate limit of ICMP is used up until then
@@ -67,9 +67,9 @@ struct ByteBlock {
   std::array<char, 2044> bytes;
 };
 struct ByteQueue {
-  uint32_t first;  // blocks, unless it is empty
+  uint32_t first;  // the first and last block; meaningless if `size` is 0
   uint32_t last;
-  uint32_t begin;  // in the first one
+  uint32_t begin;  // the offset in the first block
   uint32_t size;
 };
 
@@ -79,28 +79,28 @@ enum class TcpState : uint8_t { kNew, kListens, kConnects, kOpen, kEnded };
 struct TcpEnd {
   TcpState state;
   bool unreported;   // connect(2) has not yet told how it went
-  bool sent_end;     // its FIN has arrived
-  bool got_end;      // the other end's has
-  bool ended_first;  // so TIME_WAIT is on this side
+  bool sent_end;     // this end's FIN has reached the other end
+  bool got_end;      // the other end's FIN has arrived here
+  bool ended_first;  // this end sent its FIN first, so it has the TIME_WAIT
   bool stalled;      // something that it sent was not acknowledged
   int other;         // the other end: an index, and the id that it had
   uint32_t other_id;
   uint32_t listener;  // the id of the socket in whose queue it waits for accept(2)
   int backlog;
-  int waiting;  // in its own queue
+  int waiting;  // connections that wait for accept(2) on this listener
   int tries;    // retransmissions or keepalive probes without an answer
   Nanos stalled_since;
-  Nanos heard;  // of the other end
-  Nanos due;    // its timer; 0: none
+  Nanos heard;  // when the other end was last heard from
+  Nanos due;    // when this end's timer fires; 0: never
 
-  uint64_t written;  // bytes, by the program
+  uint64_t written;  // bytes that the program has written
   uint64_t taken;
-  uint64_t urgent_end;  // what `taken` is behind the byte of MSG_OOB; 0: there is none
+  uint64_t urgent_end;  // the value of `taken` just after the MSG_OOB byte; 0: there is none
   bool has_urgent;      // the program has not read that byte
   char urgent;
 };
 
-// A socket of the network. That of a connection can be older and last longer than its descriptors.
+// A socket of the network. A TCP socket can exist before accept(2) and after close(2).
 struct NetworkSocket {
   uint32_t id;  // 0: free
   int node;
@@ -109,13 +109,13 @@ struct NetworkSocket {
   int protocol;
   int error;  // for SO_ERROR
   bool bound;
-  bool chose_address;  // by bind(2), so that it stays when the socket is disconnected
+  bool chose_address;  // bind(2) named the address, so a disconnect keeps it
   bool chose_port;
-  bool connected;  // a socket for datagrams
+  bool connected;  // only for datagram sockets
   bool read_shut;
   bool write_shut;
   bool has_edges;    // an epoll instance watches it with EPOLLET
-  int next_at_port;  // NetworkState::udp_ports
+  int next_at_port;  // the next in its list of NetworkState::udp_ports
   int tokens;        // network/readiness.h
   SocketAddress local;
   SocketAddress peer;
@@ -135,7 +135,7 @@ struct DatagramHead {
   uint32_t size;
   uint8_t service;  // the type of service, or the traffic class
   uint8_t hops;
-  int error;  // it has come back to its sender: ECONNREFUSED or EMSGSIZE
+  int error;  // of a datagram returned to its sender: ECONNREFUSED or EMSGSIZE
   Nanos arrived;
 };
 
@@ -170,8 +170,8 @@ struct SocketWatch {
 
 // The first process sets these, and NetworkState::changed.
 struct NodeOnNetwork {
-  bool off;         // it has no power, and answers nothing
-  bool lost_power;  // and the kernel has not yet dropped what it had
+  bool off;         // the node has no power, and answers nothing
+  bool lost_power;  // the kernel has yet to drop the network state from before a power loss
   bool has_closed;  // descriptors may have gone without close(2); the kernel sets this one
 };
 
@@ -185,25 +185,25 @@ struct NetworkState {
   std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;
   uint64_t random;   // decides losses and delays, and nothing else
   uint64_t carried;  // datagrams between nodes
-  bool changed;      // a link, or one of `nodes`
+  bool changed;      // a link or one of `nodes` has changed: see AttendToNetwork
   std::array<NodeOnNetwork, kInitNode + 1> nodes;
   uint32_t forcings;
   int socket_top;  // sockets from here on are free
   int watch_top;
   uint32_t last_id;
   uint16_t last_port;
-  Nanos next_timer;  // of TCP; 0: none
-  int under_way;     // datagrams
-  uint64_t order;    // numbers them
+  Nanos next_timer;  // when the next TCP timer fires; 0: never
+  int under_way;     // datagrams in flight
+  uint64_t order;    // the counter for Datagram::order
   uint32_t block_top;
-  uint32_t free_blocks;  // below the top
+  uint32_t free_blocks;  // the number of free blocks below `block_top`
   uint32_t first_free_block;
   uint32_t closings;
   // Lists of the bound UDP sockets, by a hash of node and port. Each link is an index plus 1.
   std::array<int, 1024> udp_ports;
   std::array<ClosedPort, 1024> closed;                     // the last ones
   std::array<ForcedBuffer, kMostNetworkSockets> forced;    // the last ones
-  std::array<uint64_t, kMostNetworkSockets> socket_files;  // their inodes; 0: no descriptor
+  std::array<uint64_t, kMostNetworkSockets> socket_files;  // inodes of `sockets`; 0: no descriptor
   std::array<NetworkSocket, kMostNetworkSockets> sockets;
   std::array<SocketWatch, kMostNetworkSockets> watches;
   std::array<Datagram, kMostDatagrams> datagrams;  // a heap: the first one is due first

@@ -20,13 +20,13 @@ struct SchedulingPolicy {
   Nanos slice_cost_ns = 0;
   Nanos spin_backoff_max_ns = 0;  // 0: a thread that spins is not slowed
   Nanos clock_read_cost_ns = 0;
-  uint64_t free_clock_reads = 0;   // so many after each wait cost nothing
+  uint64_t free_clock_reads = 0;   // this many reads after each wait cost nothing
   Nanos counter_read_cost_ns = 0;  // rdtsc
 
   EmptyPolls empty_polls = EmptyPolls::kDouble;
   // After each call of the program the service does all that it can.
   bool service_runs_first = false;
-  // Threads that keep each other busy each wait all the time. Their calls cost time nevertheless.
+  // Charges time for calls even when threads only wake each other, which would stop the clock.
   bool charges_busy_threads = false;
   // The bound of virtual time counts from the last event, and not from the program's start.
   bool bound_follows_events = false;

@@ -17,12 +17,12 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// What a thread has done without waiting (work.h).
+// What a thread has done without waiting, for the detection of busy waits (work.h).
 struct Work {
   Nanos owed;        // time that its calls have cost, and that has not passed yet
   uint64_t of_turn;  // calls since others could run
   uint64_t idle;     // calls since it read or wrote data
-  uint64_t busy;     // the same, but since its last request too
+  uint64_t busy;     // like `idle`, but a request resets it too (NoteWork)
   uint64_t still;    // calls since time passed while it waited
 
   void AddCall(Nanos cost) {
@@ -41,11 +41,11 @@ inline constexpr uint64_t kCallsOfATurn = 1'000;
 inline constexpr long kOwnCall = 184;
 enum OwnRequest : uint64_t {
   kEndTurn = 0x636d617001,  // the thread has made kCallsOfATurn calls
-  kSpins,                   // it reads a clock again and again
+  kSpins,                   // the thread polls a clock in a busy wait
   kSwitch,                  // the thread with the index in the second argument goes on
   kTraceIsFull,             // does not return
   kLetOthersFinish,         // all that can run at this instant do so first
-  kFlushed,                 // of a world that ends: does not return
+  kFlushed,                 // a closing process has flushed its output; does not return
   kReachSnapshotPoint,      // the SnapshotPoint in the second argument
   kAwaitGate,               // these three: snapshot/gate.h
   kPassGate,
@@ -84,18 +84,18 @@ inline constexpr size_t kNotesRoom = size_t{16} << 20;
 struct ProgramState {
   // Set by the command.
   Nanos call_cost;
-  bool takes_notes;  // for a search
+  bool takes_notes;  // a search wants the `notes`
 
   Nanos worked;  // all time that work has taken: what clocks of processor time show
 
-  // What faults count: the calls of the first process, whichever program it runs, and the points of
-  // the service. And both at the last injection.
+  // The counts by which faults are placed: the calls of the first process, whichever program it
+  // runs, and the service's fault points. Then the values of both at the last injection.
   CallCounts counts;
   PointCounts points;
   CallCounts counts_at_injection;
   PointCounts points_at_injection;
   int injections;
-  int unnoted_injections;  // of the service: the client that goes on next notes where it is
+  int unnoted_injections;  // into the service; the next client to run notes its call stack
   int spinners;            // threads that wait for a spin lock
   size_t programs;
   std::array<NamedProgram, kMostPrograms> named;
@@ -107,18 +107,18 @@ struct ProgramState {
   int64_t iterators;
   uint64_t untraced;  // calls since the last line
 
-  uint64_t handled;  // signals for which the first process has a handler: bits
+  uint64_t handled;  // a mask of the signals for which the first process has a handler
   int64_t open_fds;  // of the first process, that faults count
-  int64_t blocks;    // of memory, that it has at the end
-  bool tracks;       // some process has called cmap_track_add,
-  bool dispatches;   // and cmap_dispatch
-  bool has_events;   // the service has sent one
-  Nanos last_event;  // a request, or a step of others
+  int64_t blocks;    // memory blocks that the first process still has at its end
+  bool tracks;       // some process has called cmap_track_add
+  bool dispatches;   // some process has called cmap_dispatch
+  bool has_events;   // the service has sent an event
+  Nanos last_event;  // the time of the last request, or step of others
   int crash;         // the signal that has ended a counted process first
-  int64_t signs;     // signals that its processes have sent to others
-  bool reboots;      // one of them has asked to restart the machine
+  int64_t signs;     // signals that the program's processes have sent to others
+  bool reboots;      // some process has called reboot(2)
   uint64_t changes;
-  std::array<FileChange, 1024> changed;  // the last ones
+  std::array<FileChange, 1024> changed;  // a ring buffer, of which `changes` is the count
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
 
@@ -133,7 +133,7 @@ struct ProgramState {
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
 
-  // Returns whether the notes want its call stack. A fault may be injected at every call.
+  // Returns whether to note the call stack: only a few times, as a fault may hit every call.
   [[nodiscard]] bool NoteInjection() {
     constexpr int kInjectionsNoted = 4;
     counts_at_injection = counts;

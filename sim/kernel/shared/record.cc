@@ -32,7 +32,7 @@ std::string_view ScenarioOf(const WorldMemory& world) {
 }
 
 void SeedWorld(uint64_t seed, WorldMemory& world) {
-  // Any number would do. With this one the plans of the shipped findings keep their seeds.
+  // Separates the network's stream from the scheduler's. Another value changes what a seed replays.
   constexpr uint64_t kNetworkStream = 98;
   world.scheduler.random = seed;
   world.network.random = seed + kNetworkStream;

@@ -1,4 +1,4 @@
-// The plan and the trace, which stand behind the shared memory, for those who have a C library.
+// Access to the plan and the trace in a world's shared memory, for code that has a C library.
 //
 //   if (auto put = PutPlan(plan, memory); !put) ...
 //   TraceOf(memory);
@@ -16,17 +16,17 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Puts the encoded scenario there, of whatever kind it is.
+// Stores an encoded plan of any kind at kPlanAt.
 [[nodiscard]] ErrorOr<void> PutScenario(std::string_view bytes, uint64_t seed, WorldMemory& world);
 [[nodiscard]] std::string_view ScenarioOf(const WorldMemory& world);
-// From here on the random numbers of the scheduler and the network are those of this seed.
+// Seeds the random numbers of the scheduler and the network.
 void SeedWorld(uint64_t seed, WorldMemory& world);
 [[nodiscard]] ErrorOr<void> PutPlan(const Plan& plan, WorldMemory& world);
 // What each process of the program reads of a plan: its seed, faults and schedule.
 [[nodiscard]] ErrorOr<void> PutFaults(const Plan& plan, WorldMemory& world);
 [[nodiscard]] Plan FaultsOf(const WorldMemory& world);
 
-// The keys of the service. Too many are left out.
+// Stores the service's keys after the plan. If they do not all fit, none is stored.
 void PutKeys(std::optional<std::vector<FirstKey>> keys, WorldMemory& world);
 [[nodiscard]] std::optional<std::vector<FirstKey>> KeysOf(const WorldMemory& world);
 

@@ -18,20 +18,20 @@ enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
 
 enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
 
-// The numbers count what may have made a descriptor ready, and have the count at some moment.
+// `events` counts what may have made a descriptor ready. Each `*_at` is its value at some moment.
 struct WakeupState {
-  bool has_failed;  // Linux can no longer be asked
+  bool has_failed;  // the epoll instance has failed, so exact wakeups are off
   uint64_t events;
   uint64_t asked_at;
   uint64_t anywhere_at;                             // the last event that may concern each node
-  std::array<uint64_t, kMostNodes + 1> on_node_at;  // the last one that concerns only this one
+  std::array<uint64_t, kMostNodes + 1> on_node_at;  // the last event for that node alone
 };
 
 struct SchedulerState {
   SchedulingPolicy policy;  // a first process may change it
-  int processor;            // the one that all threads run on, plus 1; 0: where it begins
+  int processor;            // the CPU of all threads, plus 1; 0: whichever the world starts on
   Nanos until;              // the bound of virtual time, counted as the policy says
-  uint32_t preemptions;     // calls of a million after which a thread of the service is preempted
+  uint32_t preemptions;     // the chance per million that a call of the service is preempted
   uint64_t random;
   uint64_t random_of_init;
   Gate gate;
@@ -40,14 +40,14 @@ struct SchedulerState {
   int top;                 // threads from here on were never used
   Nanos switched_at;       // when the turn was given last
   uint64_t calls;          // all system calls
-  uint64_t calls_at_move;  // their number when time moved last
+  uint64_t calls_at_move;  // the value of `calls` when time last moved
   uint64_t moves;          // how often time has moved because nobody could run
-  uint64_t readings;       // of a clock, since a thread waited
+  uint64_t readings;       // clock reads since a thread last waited
   uint64_t no_wait;        // calls since a thread really waited
   uint64_t signals;        // counts what may have sent a signal to somebody
   uint64_t order;          // numbers the waits for futexes
-  bool lost_process;       // one was killed, and not by a process of the world
-  // Who has given the turn away and is about to do this: the next thread waits for it.
+  bool lost_process;       // a process was killed from outside the world
+  // A thread that has given the turn away is about to end or stop. The next one waits for that.
   Leaving leaving;
   int leaving_pid;
   int leaving_tid;

@@ -9,11 +9,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// In the order in which a run comes by.
+// In the order in which a run reaches them.
 enum class SnapshotPoint : uint8_t {
   kNone,
   kService,   // the program has not started
-  kMain,      // of the program; nobody has read the plan's steps
+  kMain,      // the program is at main; nobody has read the plan's steps
   kFunction,  // the program enters SnapshotState::function
 };
 
@@ -26,9 +26,9 @@ enum class Obstacle : uint8_t {
   kNoFunction,
   kBegun,  // the program has waited or connected before main
   kChildren,
-  kFiles,    // it writes to files of the machine
+  kFiles,    // the program writes to files of the machine
   kUnread,   // data or signals are under way
-  kMemory,   // too much of it, or of a kind that a fork does not copy
+  kMemory,   // too much memory, or a kind that a fork does not copy
   kRefused,  // Linux does not show what is needed
 };
 
@@ -49,13 +49,13 @@ inline constexpr uint32_t kUsedOtherDirectories = 2;
 struct SnapshotState {
   // Set by the command.
   SnapshotPoint place;
-  std::array<char, 256> function;  // empty: those that connect to CMAP; or kAtStart
+  std::array<char, 256> function;  // empty: the functions that connect to CMAP; or kAtStart
 
   std::atomic<SnapshotNews> news;  // a futex
   Obstacle obstacle;
-  bool lost;  // a kept process has done what cannot be undone
+  bool lost;  // a saved process has done what cannot be undone
   uint32_t used_directories;
-  uint32_t used_before;  // the snapshot; set by the command
+  uint32_t used_before;  // `used_directories` at the snapshot; set by the command
 };
 
 }  // namespace kernel

@@ -24,7 +24,7 @@ enum class StopReason : uint32_t {
   kOutput,  // the program has written StopRequest::text; to show where, its stdout is line-buffered
   kCall,    // the client of a live case is about to enter its library
   kEnd,     // the world ends while its program runs: at a bound, or in a deadlock
-  kRelease,  // the process under the debugger has ended; its parent hears that only after the debugger
+  kRelease,  // the debugged process has ended; its parent learns that only after the debugger
 };
 
 // The outside may change it during a stop. The kernel removes kTime, kLine and kEnd when it stops
@@ -37,7 +37,7 @@ struct StopRequest {
   int failing_source = -1;                    // PlannedCommand::source
   FixedText<128> text = {};
   bool is_for_debugger = false;
-  bool only_counts_lines = false;  // nobody reads the trace, so the run goes on when that is full
+  bool only_counts_lines = false;  // nobody reads the trace, so a full trace does not end the run
 
   [[nodiscard]] bool Has(StopReason reason) const { return (reasons & BitOf(reason)) != 0; }
   void Add(StopReason reason) { reasons |= BitOf(reason); }
@@ -67,7 +67,7 @@ struct StopState {
   FaultHandling handling;  // at kExit
   int status;              // of kExit and kFailure, as from wait
   bool is_fault;           // the signal comes from an instruction
-  bool was_sent;           // it comes from another process
+  bool was_sent;           // the signal comes from another process
 
   uint64_t lines;  // in the first `counted` bytes of the trace
   uint64_t counted;

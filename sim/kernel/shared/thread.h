@@ -58,7 +58,7 @@ enum Awaited : uint32_t {
   kFutex = 8,
   kSignal = 16,   // nothing but a signal, or the deadline
   kOutside = 32,  // data from outside the world
-  kBusy = 64,     // it has not asked to wait: it has had the turn for too long
+  kBusy = 64,     // the thread has not asked to wait: it was preempted for spinning
   kGate = 128,
   kAnything = ~0U,
 };
@@ -75,7 +75,7 @@ struct PlannedCommand {
   bool operator==(const PlannedCommand&) const = default;
 };
 
-// Of a user or a group (nodes/users.h).
+// The simulated ids of a user or a group (nodes/users.h).
 struct CredentialIds {
   uint32_t real;
   uint32_t effective;
@@ -84,7 +84,7 @@ struct CredentialIds {
 // What Linux has said about the descriptors that a thread waits for (descriptors/wakeups.h).
 enum class Wakeup : uint8_t { kNotAsked, kNoneYet, kHasCome };
 
-// Which thread of which process it is (calls/processes.cc, proc/process_table.h).
+// Which thread of which process this is (calls/processes.cc, proc/process_table.h).
 struct ThreadIdentity {
   int pid;  // Linux's numbers
   int tid;
@@ -96,27 +96,27 @@ struct ThreadIdentity {
   uint64_t clear_tid;  // Linux clears this word when the thread ends
 };
 
-// What a new thread or process has from the thread that begins it.
+// What a new thread or process inherits from the thread that starts it.
 struct ThreadInheritance {
   int node;  // the machine that it runs on: an index
   std::array<char, 16> program;
   bool of_init;           // it runs the program of the first process, whose calls are free
-  bool runs_init;         // the same, also where its calls are not free
+  bool runs_init;         // like `of_init`, but also set where those calls cost time
   bool gets_io_signals;   // its process is the owner of a descriptor (descriptors/owners.h)
-  bool of_program;        // and not of the service
+  bool of_program;        // it belongs to the program under test, not to the service
   uint64_t exit_handler;  // a handler for a crash and for kCloseSignal, or 0
   PlannedCommand command;
   CredentialIds user;
   CredentialIds group;
 };
 
-// Whether it can run (scheduler.h), and what its calls have cost (work.h).
+// Whether the thread can run (scheduler.h), and what its calls have cost (work.h).
 struct ThreadScheduling {
   std::atomic<uint32_t> go;  // kHasTurn, or a request (snapshot/snapshot.h)
   CheckedState state;
   bool needs_poll;  // something that it waits for may have come; MarkForPoll sets it
   bool stopped;     // its process got `stop_signal`
-  bool keeps_turn;  // for example while it writes a line of the trace
+  bool keeps_turn;  // it must not be preempted, as while it writes a line of the trace
   bool closes;      // its wait ends, because the world does (closing.h)
   int stop_signal;
   int call;       // the system call that it is in
@@ -125,28 +125,28 @@ struct ThreadScheduling {
   uint64_t slice;  // of a thread of the service: calls since it waited
 };
 
-// What it waits for in State::kWaits. The call that waits fills this in.
+// What the thread waits for in State::kWaits. The call that waits fills this in.
 struct ThreadWait {
   uint32_t awaits;
   Nanos deadline;
   Nanos waited;       // when it last waited for something
   bool waits_really;  // only data from outside can help: it waits in real time
-  bool aside;         // its descriptors lead only to threads that have this too (`Aside`)
+  bool aside;         // it wakes, and is woken by, only threads with this flag (class Aside)
   bool unconnected;   // what the program sends cannot reach it, so it need not poll then
-  int raises;         // a fault's signal, which comes when it waits next
+  int raises;         // the signal of an injected fault, which is raised at its next wait
   Wakeup wakeup;
-  int epoll;         // the instance in which it waits, plus 1
+  int epoll;         // the descriptor of the epoll instance in which it waits, plus 1
   uint64_t signals;  // SchedulerState::signals when it began to wait there
   uint64_t futex;
   uint64_t futex_order;
-  bool woken;         // its futex
-  bool shares_futex;  // the futex is one between processes
+  bool woken;         // its futex has been woken
+  bool shares_futex;  // the futex is shared between processes
   uint64_t pipe;      // the named pipe that it opens, until somebody opens the other end
-  bool writes_pipe;   // its own end
+  bool writes_pipe;   // it opens `pipe` for writing
   int lock_holder;    // the pid for whose lock on a file it waits
 };
 
-// Where a debugger finds its registers while it sleeps (stops.h).
+// Where a debugger finds the registers of a sleeping thread (stops.h).
 struct ThreadDebugging {
   uint64_t registers;  // the address of the program's gregset_t in its process
   uint64_t own_data;   // the register FS
@@ -161,7 +161,7 @@ enum class Parking : uint8_t {
 
 // snapshot/snapshot.h
 struct ThreadSnapshot {
-  bool sleeps;  // it does not use its stack
+  bool sleeps;  // the thread is in Sleep, so a snapshot may save or restore its stack
   bool saved;   // it was there at the snapshot
   Parking parking;
   int status;  // of a parked process, as from wait(2)

@@ -65,7 +65,7 @@ class WaitIndex {
       VisitBits(first, GroupOf(first).at_futex, visit);
     }
   }
-  // All that may run before `instant`, which `visit` may make earlier.
+  // Visits the threads that may run before `instant`. `visit` may lower `instant` meanwhile.
   template <typename Visit>
   void ForEachDueBefore(const Nanos& instant, int top, Visit visit) {
     for (int first = 0; first < top; first += kInGroup) {
@@ -82,13 +82,13 @@ class WaitIndex {
 
  private:
   static constexpr int kInGroup = 32;
-  // The sets have a bit for each of its threads.
+  // Each uint32_t is a set, with one bit for each thread of the group.
   struct Group {
     uint32_t waiting;
     uint32_t at_futex;
     Nanos earliest;  // no deadline of those that wait is before it
     std::array<Nanos, kInGroup> deadlines;
-    std::array<uint32_t, kMostNodes + 1> of_node;  // those that ever waited there
+    std::array<uint32_t, kMostNodes + 1> of_node;  // threads that have ever waited on that node
   };
 
   [[nodiscard]] static uint32_t BitOf(int thread) { return 1U << thread % kInGroup; }
@@ -99,7 +99,7 @@ class WaitIndex {
   static void VisitBits(int first, uint32_t bits, Visit visit) {
     for (; bits != 0; bits &= bits - 1) visit(first + std::countr_zero(bits));
   }
-  // It makes `earliest` exact, too.
+  // The waiting threads with a deadline before `instant`. Also recomputes `earliest`.
   static uint32_t WaitingBefore(Nanos instant, Group& group) {
     uint32_t bits = 0;
     group.earliest = INT64_MAX;

@@ -37,7 +37,7 @@ bool OpenAs(const char* path, long flags, int number) {
   return true;
 }
 
-// A child shares the flags of its descriptors with its parent.
+// A fork counts too: the child shares its open files, and so can change their flags.
 bool MayChangeFlags(long number) {
   return number == SYS_fcntl || number == SYS_ioctl || number == SYS_close_range ||
          number == SYS_clone || number == SYS_clone3 || number == SYS_fork || number == SYS_vfork;
@@ -61,7 +61,7 @@ Obstacle SavedDescriptors::Add(int number) {
   const long flags = Syscall(SYS_fcntl, number, F_GETFL);
   const long offset = kind == Kind::kFile ? Syscall(SYS_lseek, number, 0, SEEK_CUR) : -1;
   const bool writes = S_ISREG(status.st_mode) && kind == Kind::kFile && (flags & O_ACCMODE) != 0;
-  // What the command has inherited, it has given to each run.
+  // Descriptors inherited from outside are no obstacle: all runs share them anyway.
   const bool is_outside = IsOutside(number);
   if (writes && !is_outside && !IsOfWorld(name)) return Obstacle::kFiles;
   polled_[count_] = {kind == Kind::kFile || is_outside ? -1 : number, POLLIN, 0};
@@ -167,7 +167,7 @@ void SavedDescriptors::CloseNew() const {
 
 bool SavedDescriptors::PutBack(int twin) {
   CloseNew();
-  // The vfork of a program may never have returned.
+  // Always for a program: CanUndo has not seen a vfork that never returned.
   const bool sets_flags = std::exchange(may_have_other_flags_, false) || Me().of_program;
   for (Descriptor& one : All()) {
     if (IsOwnDescriptor(one.number)) continue;
@@ -196,7 +196,7 @@ bool SavedDescriptors::PutBack(int twin) {
       }
     }
   }
-  // An epoll instance forgets the order in which descriptors got ready when it looks again.
+  // Poll each epoll instance once, so that it forgets the order in which descriptors got ready.
   for (const Descriptor& one : All()) {
     epoll_event event = {};
     if (one.kind == Kind::kEpoll) Syscall(SYS_epoll_wait, one.number, &event, 1, 0);

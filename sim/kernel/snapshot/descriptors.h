@@ -1,4 +1,4 @@
-// The descriptors of a kept process (snapshot.h).
+// The descriptors of a saved process (snapshot.h).
 //
 // Sockets, pipes and epoll instances stay Linux's same objects: they are empty at the
 // snapshot, and are emptied after each run. A file or pipe that a run closes is opened again by the
@@ -18,13 +18,13 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// All zeros at first.
+// Lives in zero-filled memory: no constructor runs.
 class SavedDescriptors {
  public:
   [[nodiscard]] Obstacle Save();
-  // In the twin.
+  // For the twin: keeps its files, turns pipes into O_PATH descriptors, and closes the rest.
   void HoldOnlyNames() const;
-  // Remembers what a call has done to descriptors.
+  // Records what a call has done to descriptors. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments);
   void CloseNew() const;
   [[nodiscard]] bool PutBack(int twin);
@@ -45,7 +45,7 @@ class SavedDescriptors {
   [[nodiscard]] std::span<Descriptor> All() { return {all_.data(), count_}; }
   [[nodiscard]] Descriptor* Find(uint64_t number);
   [[nodiscard]] bool NoteClosed(uint64_t first, uint64_t last);
-  // Whether something can be read from one that is no file. `polled_` says from which.
+  // Whether a descriptor other than a file is readable. `polled_` then says which.
   [[nodiscard]] bool HasUnread();
 
   bool may_have_other_flags_;

@@ -16,7 +16,7 @@ void Settle();
 void AwaitGate();
 void PassGate();
 void OpenGate();
-// Only lets the service begin. Returns false if it has begun before.
+// Lets the service begin, without waiting for it. Returns false if it has begun before.
 bool UnlockGate();
 
 }  // namespace kernel

@@ -20,9 +20,9 @@ inline namespace kernel {
 namespace {
 
 constexpr int kBoth = PROT_READ | PROT_WRITE;
-// Reading the page map of more takes longer than a start.
+// With more writable memory, reading the page map takes longer than starting a new world.
 constexpr uint64_t kMostWritable = uint64_t{4} << 30;
-// To read the page map for so many pages between two regions is cheaper than another call.
+// Reading the page map across a gap of this many pages is cheaper than another system call.
 constexpr uint64_t kWidestGap = 32;
 
 constexpr size_t kWordsAtOnce = 32;
@@ -75,7 +75,7 @@ const SavedPages::Page* SavedPages::PageOf(uint64_t address, bool shared) {
   return &pages_[slot->page];
 }
 
-// The twin does not keep shared memory, and others write to it, too.
+// Visits the resident pages of a shared region. These need a copy: the twin sees later writes.
 template <typename Visit>
 bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
   auto* const there = reinterpret_cast<unsigned char*>(entries_.data());
@@ -127,7 +127,7 @@ Obstacle SavedPages::Save() {
   heap_end_ = heap_now_ = HeapEnd();
   const long fd = OpenToRead("/proc/self/maps");
   if (fd < 0) return Obstacle::kRefused;
-  // The last pages have room for the text.
+  // The end of `pages_` serves as the buffer for the text.
   constexpr size_t kRoom = 256 * kPage;
   char* const text = reinterpret_cast<char*>(pages_.end()) - kRoom;
   size_t size = 0;
@@ -202,7 +202,7 @@ bool SavedPages::CanUndo(long number, const std::array<uint64_t, 6>& arguments, 
 bool SavedPages::PutPageBack(uint64_t address, bool shared) {
   const Page* const page = PageOf(address, shared);
   if (page == nullptr) return false;
-  // A page that a fork has protected costs a fault if it is written.
+  // Write only what differs: a write to a copy-on-write page costs a fault.
   auto& now = *reinterpret_cast<Page*>(address);
   for (size_t i = 0; i < now.size(); i += kWordsAtOnce) {
     if (!Differ(&now[i], &(*page)[i], kWordsAtOnce)) continue;
@@ -267,7 +267,7 @@ bool SavedPages::Undo(const Change& change) {
     if (change.replaces) {
       Syscall(SYS_mmap, begin, end - begin, kBoth, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
       for (uint64_t at = begin; at < end && region.rights != PROT_NONE; at += kPage) {
-        // A thread that ends gives back 8 MiB of its stack, which it has hardly used.
+        // Skip pages of zeros: a thread that ends releases 8 MiB of stack that it has hardly used.
         const Page* const page = PageOf(at, false);
         if (page == nullptr) return false;
         if (page != pages_.data()) *reinterpret_cast<Page*>(at) = *page;
@@ -289,7 +289,7 @@ bool SavedPages::PutBack(int twin) {
   if (NextAddress() > first_new_) Syscall(SYS_munmap, first_new_, NextAddress() - first_new_);
   heap_now_ = heap_end_;
   bool whole = true;
-  // Rights can only be given to what is mapped.
+  // Mappings come before rights, because mprotect fails on an unmapped range.
   for (const bool replaces : {true, false}) {
     for (const Change& change : std::span(changes_.data(), change_count_)) {
       if (change.replaces == replaces) whole = whole && Undo(change);

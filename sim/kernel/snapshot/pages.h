@@ -1,4 +1,4 @@
-// The memory of a kept process (snapshot.h).
+// The memory of a saved process (snapshot.h).
 //
 // The process shares its pages with its twin until it writes to them. Linux's page map says
 // which pages are no longer shared: only those are compared, and get the twin's bytes. They stay
@@ -19,17 +19,16 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// This memory does not go back: what a process keeps, the stacks on which threads sleep, and
-// shortcuts.
+// A snapshot does not restore these areas: the saved state itself, and the stacks for sleeping.
 inline constexpr uint64_t kSavedAddress = 0x7e8200000000;
 inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
 
-// All zeros at first.
+// Lives in zero-filled memory: no constructor runs.
 class SavedPages {
  public:
   [[nodiscard]] Obstacle Save();
   [[nodiscard]] static bool CanRead(int twin);
-  // Remembers what a call has done to mappings.
+  // Records what a call has done to mappings. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments, long result);
   [[nodiscard]] bool PutBack(int twin);
 
@@ -43,7 +42,7 @@ class SavedPages {
     uint64_t end;
     int rights;
     bool shared;
-    bool repeats;  // it has the bytes of the one before, as in libqb's rings
+    bool repeats;  // maps the same bytes as the region before, as libqb's rings do
 
     [[nodiscard]] bool IsPrivateData() const { return !shared && (rights & PROT_WRITE) != 0; }
   };
@@ -54,12 +53,12 @@ class SavedPages {
   };
   struct Slot {
     uint64_t address;  // 0: free
-    uint32_t page;     // 0 stands for all that have only zeros
+    uint32_t page;     // an index of `pages_`; 0 stands for each page of zeros
   };
 
   [[nodiscard]] Obstacle Add(std::string_view line, std::string_view& last_source);
   [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
-  // Where the bytes of the snapshot are. Null: there is no more room.
+  // Finds or adds the slot that leads to a page's saved bytes. Null if the table is full.
   [[nodiscard]] Slot* SlotOf(uint64_t address, bool& is_new);
   [[nodiscard]] const Page* PageOf(uint64_t address, bool shared);
   [[nodiscard]] Page* NewPage(Slot& slot);
@@ -72,9 +71,9 @@ class SavedPages {
   [[nodiscard]] bool ForEachPageWithBytes(const Region& shared, Visit visit);
   [[nodiscard]] bool Undo(const Change& change);
 
-  uint64_t first_new_;  // address
-  uint64_t heap_end_;   // at the snapshot,
-  uint64_t heap_now_;   // and in this run
+  uint64_t first_new_;  // mappings from this address on are newer than the snapshot
+  uint64_t heap_end_;   // at the snapshot
+  uint64_t heap_now_;   // in this run
   int twin_;
   long twins_memory_;  // descriptors while pages go back
   long page_map_;
@@ -82,7 +81,7 @@ class SavedPages {
   size_t change_count_;
   size_t slot_count_;
   uint32_t last_page_;
-  long faults_;  // of the process, when `written_` was filled
+  long faults_;  // the process's page faults when `written_` was filled
   size_t written_count_;
   std::array<Region, 4096> regions_;
   std::array<Change, 1024> changes_;

@@ -22,21 +22,21 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// All that a process keeps. It does not go back itself.
+// The state of a process at the snapshot. It lives at kSavedAddress, which is not restored.
 struct Saved {
   int twin;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
   long umask;
-  bool has_moved;  // to another working directory
+  bool has_moved;  // the run has changed the working directory
   bool has_limits;
-  SignalMask changed;  // actions
-  SignalMask resets;   // handlers that run once
+  SignalMask changed;  // signals whose actions the run has changed
+  SignalMask resets;   // signals with SA_RESETHAND, whose actions Linux may have reset
   std::array<LinuxAction, kMostSignals + 1> actions;
   std::array<rlimit, RLIM_NLIMITS> limits;
   SavedDescriptors descriptors;
   SavedPages pages;
 };
 
-int saved_pid = 0;  // a child has this memory, too
+int saved_pid = 0;  // a pid and not a flag, because children inherit the variable
 bool forks_in_part = false;
 
 Saved& OwnSaved() { return *reinterpret_cast<Saved*>(kSavedAddress); }
@@ -72,7 +72,7 @@ Obstacle SaveProcess() {
   Obstacle obstacle = saved.descriptors.Save();
   if (obstacle == Obstacle::kNone) obstacle = saved.pages.Save();
   if (obstacle != Obstacle::kNone) return obstacle;
-  // It sends no signal at its end, so wait(2) does not know of it.
+  // The twin has no exit signal, which hides it from the program's wait(2).
   const long twin = Syscall(SYS_clone, 0, 0, 0, 0, 0);
   if (twin == 0) {
     saved.descriptors.HoldOnlyNames();
@@ -105,7 +105,7 @@ bool PutProcessBack() {
   return saved.descriptors.PutBack(saved.twin) && saved.pages.PutBack(saved.twin);
 }
 
-// Returns when the thread has handled it, or has been killed from outside.
+// Returns when the thread has handled the request, or has been killed from outside.
 void SendRequest(Thread& thread, SnapshotRequest request) {
   if (&thread == &Me()) return HandleRequest(request);
   constexpr int kYieldsOfALook = 1024;
@@ -144,7 +144,7 @@ Obstacle ObstacleOfWorld() {
                                                                         : Obstacle::kNone;
 }
 
-// Without a snapshot the run goes on at once.
+// Saves all processes. After an obstacle, the run goes on at once without a snapshot.
 void TakeSnapshot() {
   SnapshotState& snapshot = Snapshot();
   snapshot.obstacle = ObstacleOfWorld();
@@ -318,7 +318,7 @@ bool Park(int status) {
     Tell(SnapshotNews::kLost);
     return false;
   }
-  // Orphans that go on look for their parent.
+  // Really end if orphans go on: they would notice that their parent is still there.
   const auto stays = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program && thread.pid != me.pid;
   };

@@ -11,8 +11,7 @@
 //    process forks a twin that keeps the memory. Then it tells kTaken, and sleeps. If there is an
 //    Obstacle, it goes on without a snapshot.
 // 2. The outside writes a plan and gives the turn back. During the run, NoteCall records what has
-// to
-//    be undone, and sets `lost` for what cannot be.
+//    to be undone, and sets `lost` for what cannot be.
 // 3. The first process of the world ends. It ends all newer threads and passes kGoBack through the
 //    saved ones, children before parents. Then it tells kBack, and stage 2 follows; or kLost, and
 //    the world ends.
@@ -39,11 +38,11 @@ void ReachSnapshotPoint(SnapshotPoint place);
 // Handles a request, while this thread sleeps.
 void HandleRequest(uint32_t request);
 
-// After each system call.
+// Call after each system call: records what must be undone after the run.
 void NoteCall(long number, const std::array<uint64_t, 6>& arguments, long result);
 // The kernel has changed the action of this signal.
 void NoteAction(int signal);
-// This process does what cannot be undone.
+// Gives the snapshot up if this process is a saved one, because it does what cannot be undone.
 void NoteLoss();
 
 // This process ends with this status, as from wait. Returns true if it is parked instead. Does not
