@@ -99,3 +99,12 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
             f'{len(checked) - len(forming)} form no cluster, and {len(forming) - len(wrong)} are '
             f'harmless. `cmapsim check --cluster` detects {detected} of the other {len(wrong)}, '
             f'and stops {unjudged} more with status 2.')
+
+
+def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
+    """The lines for docs/reference/matrix.md: the figure of a sample, and what is not detected."""
+    missed = [one for one in mutants if one.name in results and not one.harmless
+              and results[one.name].status in (MISSED, NOT_JUDGED)]
+    return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
+            *sample_line(mutants, results).replace('. ', '.\n').splitlines(), '',
+            *(f'- `{one.name}`: {one.effect or "It is not studied."}' for one in missed)]
