@@ -180,6 +180,17 @@ void FillWithRandom(void* to, uint64_t size) {
   for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(RandomNumber());
 }
 
+// After a read of `size` bytes from /dev/random or /dev/urandom, by any call.
+void ReplaceRandom(const Call& call, uint64_t size) {
+  if (call.number == SYS_read || call.number == SYS_pread64)
+    return FillWithRandom(call.Pointer<void>(1), size);
+  for (const iovec* part = call.Pointer<iovec>(1); size > 0; ++part) {
+    const uint64_t filled = std::min<uint64_t>(part->iov_len, size);
+    FillWithRandom(part->iov_base, filled);
+    size -= filled;
+  }
+}
+
 }  // namespace
 
 bool IsReady(int fd, short events) {
@@ -228,12 +239,13 @@ long Read(Call& call) {
   if (!finished) finished = AwaitOrFinish(call, POLLIN);
   if (finished && *finished < 0) return *finished;
   const long result = finished ? *finished : call.Pass();
+  struct stat status = {};
+  if (result > 0) status = StatusForTransfer(call.Int(0));
+  const auto size = static_cast<uint64_t>(result);
+  if (IsRandomDevice(status)) ReplaceRandom(call, size);
   if (result > 0 && call.number == SYS_read) {
-    const struct stat status = StatusForTransfer(call.Int(0));
-    const auto size = static_cast<uint64_t>(result);
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (S_ISSOCK(status.st_mode)) NoteWork();
-    if (IsRandomDevice(status)) FillWithRandom(call.Pointer<void>(1), size);
     // Anonymous inodes, such as a signalfd, have no file type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
       TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
@@ -283,9 +295,18 @@ long Write(Call& call) {
   return result;
 }
 
+// pread64, preadv, and preadv2 with an offset
+long ReadAt(Call& call) {
+  const long result = call.number == SYS_pread64 ? UseOffset(call) : TransferAt(call);
+  if (result > 0 && IsRandomDevice(StatusOfDescriptor(call.Int(0))))
+    ReplaceRandom(call, static_cast<uint64_t>(result));
+  return result;
+}
+
 // preadv2 and pwritev2. With the offset -1 they are readv and writev, and may wait.
 long TransferParts(Call& call) {
-  if (call.arguments[3] != ~uint64_t{0} || (call.Int(5) & RWF_NOWAIT) != 0) return call.Pass();
+  if (call.arguments[3] != ~uint64_t{0} || (call.Int(5) & RWF_NOWAIT) != 0)
+    return call.number == SYS_preadv2 ? ReadAt(call) : TransferAt(call);
   return call.number == SYS_preadv2 ? Read(call) : Write(call);
 }
 

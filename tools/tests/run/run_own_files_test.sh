@@ -36,6 +36,14 @@ prints_just $'1800000005\n1800000010\n1800000015'
 
 # Devices
 run 0 -- sh -ec 'for d in zero full random urandom; do head -c 1 /dev/$d >/dev/null; done'
+each_read='import os
+fd, parts = os.open("/dev/urandom", 0), [bytearray(4) for _ in range(4)]
+os.readv(fd, parts[:2]), os.preadv(fd, parts[2:], 0)
+print(parts, os.pread(fd, 8, 0))'
+run 0 -- /usr/bin/python3 -c "$each_read"
+first=$out
+run 0 -- /usr/bin/python3 -c "$each_read"
+prints_just "$first"
 run 1 -- mknod "$work/device" c 1 3
 [[ ! -e device ]] || fail "$last" 'has made a device file'
 device=$(find /dev -maxdepth 1 \( -type b -o -name kmsg -o -name fuse -o -name mem \) -print -quit)
