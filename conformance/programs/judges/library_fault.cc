@@ -164,7 +164,7 @@ class LibraryJudge {
     // A loop of libqb has not returned since the error, so the program does not know of the error.
     if (ended_.function.empty()) {
       return injected_.in_library && injected_.function.empty() &&
-             injected_.program == ended_.program &&
+             injected_.program == ended_.program && !trial_.faults.empty() &&
              trial_.faults.front().kind == FaultKind::kHostErrno;
     }
     // A run may end by chance inside a call of a program that polls, so the call must have hung.
