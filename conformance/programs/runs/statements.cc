@@ -215,5 +215,20 @@ std::vector<Plan> OtherMaps(const Plan& plan, const ProgramOutcome& run) {
   return {maker.WithOtherValues(), maker.WithoutKeys()};
 }
 
+Value SecondValue(const Plan& plan, const std::string& key, const Value& last) {
+  const auto fits = [&last](const Value& value) {
+    return value.type == last.type && value != last;
+  };
+  for (const FirstKey& first : plan.added_keys) {
+    if (first.key == key && fits(first.value)) return first.value;
+  }
+  for (const Step& step : plan.steps) {
+    if (step.op == Op::kSet && step.key == key && step.value && fits(*step.value)) {
+      return *step.value;
+    }
+  }
+  return OtherValue(last);
+}
+
 }  // namespace programs
 }  // namespace cmapsim

@@ -51,6 +51,9 @@ class Statements {
 
 // Returns another value of the same type. No letter or digit of a text stays the same.
 [[nodiscard]] Value OtherValue(const Value& value);
+// Returns another value than `last`. One that the key had before is best, because the program
+// understands it.
+[[nodiscard]] Value SecondValue(const Plan& plan, const std::string& key, const Value& last);
 
 }  // namespace programs
 }  // namespace cmapsim

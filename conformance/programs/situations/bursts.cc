@@ -36,23 +36,6 @@ std::optional<BurstTimes> TimesOfBursts(const Baseline& baseline) {
   return BurstTimes{from_ns + span_ns / 8, from_ns + span_ns / 4, from_ns + span_ns * 7 / 8};
 }
 
-// Returns another value than `last`. One that the key had before is best, because the program
-// understands it.
-Value SecondValue(const Plan& plan, const std::string& key, const Value& last) {
-  const auto fits = [&last](const Value& value) {
-    return value.type == last.type && value != last;
-  };
-  for (const FirstKey& first : plan.added_keys) {
-    if (first.key == key && fits(first.value)) return first.value;
-  }
-  for (const Step& step : plan.steps) {
-    if (step.op == Op::kSet && step.key == key && step.value && fits(*step.value)) {
-      return *step.value;
-    }
-  }
-  return OtherValue(last);
-}
-
 // Returns a value that is neither of these.
 Value ThirdValue(const Value& last, const Value& second) {
   Value third = OtherValue(last);

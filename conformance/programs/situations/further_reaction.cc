@@ -40,20 +40,6 @@ std::map<std::string, Value> LastValues(const Plan& plan) {
   return values;
 }
 
-// Returns a value that the key had in the plan, because the program understands that. If it had
-// only one, returns another value of the same type.
-Value EarlierValue(const Plan& plan, const std::string& key, const Value& last) {
-  for (const FirstKey& first : plan.added_keys) {
-    if (first.key == key && first.value != last) return first.value;
-  }
-  for (const Step& step : plan.steps) {
-    if (step.op == Op::kSet && step.key == key && step.value && *step.value != last) {
-      return *step.value;
-    }
-  }
-  return OtherValue(last);
-}
-
 std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key) {
   const Nanos begin_ns = RestoredAt(baseline);
   const std::map<std::string, Value> values = LastValues(baseline.plan);
@@ -61,7 +47,7 @@ std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key)
   steps.reserve(values.size() + 2);
   for (const auto& [name, value] : values) steps.push_back(ChangeAt(name, value, begin_ns));
   const Value& last = values.at(key);
-  steps.push_back(ChangeAt(key, EarlierValue(baseline.plan, key, last), begin_ns + kSettle));
+  steps.push_back(ChangeAt(key, SecondValue(baseline.plan, key, last), begin_ns + kSettle));
   steps.push_back(ChangeAt(key, last, begin_ns + 2 * kSettle));
   return steps;
 }
