@@ -46,7 +46,7 @@ STEP(Pause, "pause", kDaemon, kIsFailure | kSuspends, nodes, NEEDS("for", durati
 STEP(Clock, "clock", kMachine, kJustifiesFencing, nodes, NEEDS("by", jump),
      "The date jumps, such as by `-1h`. Waits in progress keep their length.")
 STEP(Reload, "reload", kDaemon, kReloadsSections, sections, ON,
-     "Adds the sections to `corosync.conf`, where the value `null` removes a setting. The first running "
+     "Adds the sections to `corosync.conf`, where the value `null` removes a setting or a section. The first running "
      "node asks all to reload.")
 STEP(Rejoin, "rejoin", kDaemon, kNeedsTalk, nodes, MAY("by", by_cpg_leave),
      "The test process is killed, or leaves the CPG group, and a new one joins.")

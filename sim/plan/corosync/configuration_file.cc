@@ -29,11 +29,30 @@ void AddKeysOf(const Section& outer, std::map<std::string, std::string>& keys) {
   for (const Section& section : outer.sections) AddKeysOf(section, keys);
 }
 
-void AddLinesOf(const Section& outer, std::string_view key, std::set<int>& lines) {
+// Adds the lines up to `last` of the setting or the sections with this key.
+void AddLinesOf(const Section& outer, const std::string& key, int last, std::set<int>& lines) {
   for (size_t i = 0; i < outer.lines.size(); ++i) {
-    if (outer.prefix + outer.settings.at(i).first == key) lines.insert(outer.lines[i]);
+    if (outer.lines[i] <= last && outer.prefix + outer.settings.at(i).first == key)
+      lines.insert(outer.lines[i]);
   }
-  for (const Section& section : outer.sections) AddLinesOf(section, key, lines);
+  for (const Section& section : outer.sections) {
+    // A node stays, because the later ones are known by their positions.
+    if (section.prefix.starts_with(key + ".") && section.last_line <= last &&
+        section.name != "node") {
+      for (int line = section.first_line; line <= section.last_line; ++line) lines.insert(line);
+    }
+    AddLinesOf(section, key, last, lines);
+  }
+}
+
+// Adds the lines that each removal from the line `first` on takes away, and its own.
+void AddRemovedLines(const Section& top, const Section& outer, int first, std::set<int>& lines) {
+  for (size_t i = 0; i < outer.lines.size(); ++i) {
+    const auto& [name, value] = outer.settings.at(i);
+    if (outer.lines[i] >= first && value == kRemovedValue)
+      AddLinesOf(top, outer.prefix + name, outer.lines[i], lines);
+  }
+  for (const Section& section : outer.sections) AddRemovedLines(top, section, first, lines);
 }
 
 void GivePrefixes(Section& outer) {
@@ -46,6 +65,7 @@ void GivePrefixes(Section& outer) {
       for (const auto& [name, value] : section.settings) {
         if (name == *selector || name == "ringnumber") part = value;
       }
+      if (const auto number = ParseNumber<uint8_t>(part)) part = std::to_string(*number);  // "01"
       section.prefix += part.substr(0, kLongestSectionPath) + ".";
     }
     GivePrefixes(section);
@@ -181,9 +201,9 @@ std::vector<Section> ConfigurationFile::Nodes() const {
 std::string WithSections(std::string_view file, std::string_view sections) {
   const std::string all = std::string(file).append(sections);
   std::set<int> removed;
-  for (const auto& [key, value] : ConfigurationFile(sections).Keys()) {
-    if (value == kRemovedValue) AddLinesOf(ConfigurationFile(all).top(), key, removed);
-  }
+  const ConfigurationFile whole(all);
+  AddRemovedLines(whole.top(), whole.top(), 1 + static_cast<int>(std::ranges::count(file, '\n')),
+                  removed);
   if (removed.empty()) return all;
   std::string text;
   std::string_view rest = all;

@@ -87,7 +87,7 @@ class ConfigurationFile {
   std::string problem_;  // the first one
 };
 
-// In the sections of a step, this value removes its setting from the file.
+// In the sections of a step, this value removes its setting or section from the file.
 inline constexpr char kRemovedValue[] = "null";
 // The file with the sections at its end. The lines of a removed setting become empty, so all others
 // keep their numbers.

@@ -56,6 +56,18 @@ TEST(WithSections, RemovesEachLineOfASettingAndKeepsTheOthersInPlace) {
   EXPECT_TRUE(fewer.starts_with("# a\ntotem {\n\njoin: 2\n"));
 }
 
+TEST(WithSections, RemovesAWholeSectionAndOnlyWhatCameBefore) {
+  const auto keys =
+      ConfigurationFile(
+          WithSections("totem {\ntoken: 1\ninterface {\nlinknumber: 01\nttl: 3\n}\n}\n",
+                       "totem {\ninterface: null\ntoken: null\ntoken: 5\n}\n"))
+          .Keys();
+  EXPECT_EQ(keys, (std::map<std::string, std::string>{{"totem.token", "5"}}));
+  EXPECT_TRUE(ConfigurationFile("totem {\ninterface {\nlinknumber: 01\nttl: 3\n}\n}\n")
+                  .Keys()
+                  .contains("totem.interface.1.ttl"));
+}
+
 TEST(ConfigurationFile, KeepsLineNumbers) {
   const ConfigurationFile file(kFile);
   EXPECT_EQ(file.settings().at(2).key, "totem.interface.mcastport");
