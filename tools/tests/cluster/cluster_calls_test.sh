@@ -39,6 +39,10 @@ steps: [{after: 1s, reload: {totem.interface.1.knet_link_priority: null}}]' --cl
 says 'links.traffic, links.status: held'
 grep -q ' 0 link 1 2 0 0 0 :' "$work/links" || fail "$last" 'expected no data on link 1' "$(grep ' link ' "$work/links")"
 
+# The file of a step outlasts a power failure.
+pair 0 'steps: [{reload: {totem.join: 60}}, {wait: 1s, kill: b, unsynced: lost}, {start: b},
+  {run: grep -c join /etc/corosync/corosync.conf, on: b, prints: "1"}]'
+
 pair 0 'steps: [{call: sleep 9s; corosync_cfg_kill_node 2}]'
 says_last 'a part of "sleep 9s" is not judged'
 pair 2 'steps: [{reload: {totem.cluster_name: other}}]' --clause=reload.keys
