@@ -146,7 +146,8 @@ class JoinJudge : public EventJudge {
     const bool is_interrupted = recoveries_.interrupted_at() <= now;
     if (is_interrupted || busy_at_ + kLogDelay > looked_at_) {
       return verdicts_.LeaveOut(
-          {now}, Omission::kPartial, {}, "the members of the groups of `join`",
+          {now}, Omission::kPartial, "group.ghost,group.absent,group.flow",
+          "the members of the groups of `join`",
           is_interrupted ? "a synchronisation was interrupted" : "they still change in the end");
     }
     for (const auto& [name, group] : groups_) {

@@ -51,7 +51,9 @@ class LinkJudge : public EventJudge {
 
   void Finish(Nanos /*now*/, bool /*whole*/) override {
     if (!has_status_)
-      verdicts_.Suspend(0, "links.*", "it needs two links of knet, and at most 8 machines");
+      verdicts_.Suspend(
+          0, "links.*",
+          "it needs two links of knet, at most 8 machines, and a cluster that recovers");
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
                       why_unknown_.empty() ? "too little data was sent in the end" : why_unknown_);

@@ -84,9 +84,10 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       return StartProbe();
     case Verb::kJoin:
     case Verb::kLeave:
-      if (!served_) return;
+      if (!runs())
+        return Note(index_, ev::Remark{"has no corosync, so the step does nothing there"});
       has_commands_ = true;
-      return group_members_.Take(step);
+      return served_ ? group_members_.Take(step) : group_members_.Postpone(step);
     case Verb::kSay:
       state_.size = step.message_bytes;
       std::atomic_ref(state_.says) += step.messages;
@@ -383,6 +384,7 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
     on_phase(phase_);
     if (phase_ != Phase::kReady || std::exchange(served_, true)) continue;
     StartProbe();
+    group_members_.TakePostponed();
     if (scenario_.device_poll != 0 && node_.Fork() == 0)
       BecomeDevice(scenario_.device_poll, state_.device_calls);
     if (const Nanos timeout = scenario_.plan.watchdog; timeout != 0) {

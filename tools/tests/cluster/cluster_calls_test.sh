@@ -31,6 +31,11 @@ steps: [{join: app}, {join: db}, {after: 1s, leave: app, on: a, by: cpg_finalize
 in_order 'leave: app' 'b group app, for '
 [[ $(grep -c '^1\.[0-9]* . group ' <<<"$out") == 1 ]] || fail "$last" 'expected one change' "$out"
 
+cluster 0 "nodes: [a, b]
+$quick
+steps: [{kill: b}, {join: app, on: b}, {start: b}, {join: db, on: b}]" -v
+in_order 'b has no corosync, so' 'b group db, for '
+
 # A reload removes a priority, and the data goes back to the first link.
 cluster 0 'nodes: 2
 rings: 2

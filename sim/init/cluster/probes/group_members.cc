@@ -174,6 +174,7 @@ void GroupMembers::NoteChild(pid_t pid) {
 }
 
 void GroupMembers::EndAll() {
+  postponed_.clear();
   while (!members_.empty()) {
     const pid_t pid = members_.begin()->second.pid;
     Backend().Kill(pid);

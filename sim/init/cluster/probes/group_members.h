@@ -9,6 +9,8 @@
 
 #include <array>
 #include <map>
+#include <utility>
+#include <vector>
 
 #include "sim/init/node.h"
 #include "sim/plan/cluster/cluster_step.h"
@@ -22,6 +24,11 @@ class GroupMembers {
 
   // The first step for a process starts it.
   void Take(const ClusterStep& step);
+  // For a step that comes while the daemon starts.
+  void Postpone(const ClusterStep& step) { postponed_.push_back(step); }
+  void TakePostponed() {
+    for (const ClusterStep& step : std::exchange(postponed_, {})) Take(step);
+  }
   void NoteChild(pid_t pid);
   // When their daemon has ended.
   void EndAll();
@@ -35,6 +42,7 @@ class GroupMembers {
 
   Node& node_;
   std::map<int, Member> members_;  // by the step's `process`
+  std::vector<ClusterStep> postponed_;
 };
 
 }  // namespace init
