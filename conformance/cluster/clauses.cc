@@ -40,6 +40,8 @@ std::span<const ClusterClause> ClusterClauses() {
       {"links.status", kAtEnd,
        "corosync_cfg_ring_status_get names each link, and the connections that knet's statistics "
        "have."},
+      {"links.crypto", kAlways,
+       "A corosync that starts with another cipher or hash than a node does not join that node."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file."},
       {"group.ghost", kAlways,

@@ -196,7 +196,10 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
     const ClusterPlan plan = GenerateClusterPlan(seed, {.has_other = seed % 2 == 0});
     ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
     const ClusterRules rules = RulesOf(plan, plan.corosync);
-    EXPECT_TRUE(rules.must_merge);
+    const auto sets_crypto = [](const ClusterStep& step) {
+      return step.sections.find("crypto_") != std::string::npos;
+    };
+    EXPECT_EQ(rules.must_merge, std::ranges::none_of(plan.steps, sets_crypto));
     const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
     const std::string text = FormatClusterPlan(plan);
     EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists ||

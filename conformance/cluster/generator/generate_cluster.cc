@@ -58,7 +58,7 @@ class Generator {
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);
-    if (!udpu_ && Chance(35)) GenerateEncryption();
+    if (!udpu_ && opening_ != &Generator::StartWithOtherCrypto && Chance(35)) GenerateEncryption();
     const bool weighs = !has_options_ && Chance(20);
     const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
     if (weighs) GenerateVotes();
@@ -138,6 +138,8 @@ class Generator {
       opening_ = &Generator::UseGroups;
     } else if (percent < 33) {
       opening_ = &Generator::CutLink;
+    } else if (percent < 35) {
+      opening_ = &Generator::StartWithOtherCrypto;
     }
   }
 
@@ -164,7 +166,8 @@ class Generator {
     GenerateOpening();
     const Needs needs = reloaded_.needs;
     const bool has_links = needs == Needs::kLinks || opening_ == &Generator::CutLink;
-    const bool needs_knet = has_links || needs == Needs::kKnet;
+    const bool needs_knet =
+        has_links || needs == Needs::kKnet || opening_ == &Generator::StartWithOtherCrypto;
     const int nodes = needs == Needs::kTwoNodes ? 2
                       : opening_ != nullptr
                           ? Pick({2, 3, 3, needs_knet ? 2 : 4})
@@ -507,6 +510,24 @@ class Generator {
     if (fault == kLinkCut) return Chance(50) ? CutLink() : void();
     WaitLong();
     if (fault == kRestart) Start(dead_);
+  }
+
+  // The node must stay alone, until it starts once more with the right settings.
+  void StartWithOtherCrypto() {
+    const bool is_cipher = Chance(60);
+    const std::string key = is_cipher ? "totem.crypto_cipher" : "totem.crypto_hash";
+    const std::string right = is_cipher ? "aes256" : "sha256";
+    const std::string other = is_cipher ? Pick({"aes128", "aes192"}) : Pick({"sha1", "sha512"});
+    Configure("totem.crypto_cipher", "aes256");
+    Configure("totem.crypto_hash", "sha256");
+    const NodeSet node = One();
+    for (const std::string& value : {other, right}) {
+      ConfigurationFile sections("");
+      sections.Set(key, value);
+      Add({.verb = Verb::kKill, .nodes = node});
+      Add({.verb = Verb::kStart, .nodes = node, .sections = sections.Text()});
+      WaitLong();
+    }
   }
 
   // The other links stay, so the cluster does.

@@ -14,8 +14,10 @@ inline namespace cluster {
 namespace {
 
 struct LinkedNode {
-  std::string file;  // as its daemon has read it last
-  std::string mode;  // at its start. corosync.conf(5) does not say that a reload changes it.
+  std::string file;    // as its daemon has read it last
+  std::string mode;    // at its start. corosync.conf(5) does not say that a reload changes it.
+  std::string crypto;  // at its start
+  Nanos started_at = 0;
   std::vector<ev::Link> links = {};  // at the last look
 };
 
@@ -27,6 +29,13 @@ std::string ModeIn(const std::string& file) {
   return SettingIn(file, "totem.link_mode", "passive");
 }
 
+// The cipher and the hash, as corosync.conf(5) derives them.
+std::string CryptoIn(const std::string& file) {
+  const bool is_on = SettingIn(file, "totem.secauth", "off") == "on";
+  return SettingIn(file, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
+         SettingIn(file, "totem.crypto_hash", is_on ? "sha256" : "none");
+}
+
 class LinkJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
@@ -35,11 +44,10 @@ class LinkJudge : public EventJudge {
     if (event.kind == EventKind::kLook) {
       for (auto& [index, node] : nodes_) node.links.clear();
     }
-    if (event.kind == EventKind::kStart)
-      nodes_[event.node] = {files_.Of(event.node), ModeIn(files_.Of(event.node))};
+    if (event.kind == EventKind::kStart) OnStart(event);
+    if (event.kind == EventKind::kQuorum) JudgeCrypto(event);
     if (const auto* link = event.If<ev::Link>()) nodes_[event.node].links.push_back(*link);
-    if (const auto* done = event.If<ev::Effect>(); done && HidesSettings(*done))
-      why_unknown_ = SentenceOfEffect(*done);
+    if (const auto* done = event.If<ev::Effect>()) OnEffect(*done);
     if (const auto* says = event.If<ev::Says>()) OnLog(event.node, says->meaning);
     if (event.kind != EventKind::kCalm) return;
     for (const auto& [index, node] : nodes_) {
@@ -50,9 +58,12 @@ class LinkJudge : public EventJudge {
   }
 
   void Finish(Nanos /*now*/, bool /*whole*/) override {
+    if (!has_crypto_)
+      verdicts_.Suspend(0, "links.crypto",
+                        "no corosync is known to start with another cipher or hash");
     if (!has_status_)
       verdicts_.Suspend(
-          0, "links.*",
+          0, "links.traffic,links.status",
           "it needs two links of knet, at most 8 machines, and a cluster that recovers");
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
@@ -60,16 +71,43 @@ class LinkJudge : public EventJudge {
   }
 
  private:
-  static bool HidesSettings(const ev::Effect& done) {
-    return AffectsLog(done) || done.effect == CommandEffect::kUsesSockets ||
-           done.key.starts_with("totem.interface.") || done.key == "totem.link_mode";
+  void OnEffect(const ev::Effect& done) {
+    using enum CommandEffect;
+    if (AffectsLog(done) || done.effect == kUsesSockets ||
+        done.key.starts_with("totem.interface.") || done.key == "totem.link_mode")
+      why_unknown_ = SentenceOfEffect(done);
+    knows_crypto_ = knows_crypto_ && !AffectsLog(done) && done.effect != kStartsDaemon &&
+                    !done.key.starts_with("totem.");
+  }
+
+  void OnStart(const ClusterEvent& event) {
+    const std::string& file = files_.Of(event.node);
+    nodes_[event.node] = {file, ModeIn(file), CryptoIn(file), event.at};
+    for (const auto& [index, other] : nodes_)
+      has_crypto_ |= knows_crypto_ && other.crypto != nodes_[event.node].crypto;
+  }
+
+  // The other daemon may still count an earlier one of this node among its members.
+  void JudgeCrypto(const ClusterEvent& event) {
+    const LinkedNode& node = nodes_[event.node];
+    for (const auto& [index, other] : nodes_) {
+      if (!knows_crypto_ || !Has(QuorumIn(event).members, index) ||
+          other.started_at > node.started_at || other.crypto == node.crypto)
+        continue;
+      verdicts_.Find(event, "links.crypto",
+                     fmt::format("has the cipher and hash {}, but joins {}, which has {}",
+                                 node.crypto, plan_.NameOf(index), other.crypto),
+                     Only(index));
+    }
   }
 
   void OnLog(int index, LogMeaning meaning) {
     if (meaning == LogMeaning::kRefusesReload) why_unknown_ = "a daemon refuses its file";
     if (meaning != LogMeaning::kReloads) return;
     LinkedNode& node = nodes_[index];
-    node = {files_.Of(index), node.mode};
+    node.file = files_.Of(index);
+    node.links.clear();
+    knows_crypto_ = knows_crypto_ && CryptoIn(node.file) == node.crypto;
     if (ModeIn(node.file) != node.mode) why_unknown_ = "a reload changes `link_mode`";
   }
 
@@ -119,7 +157,10 @@ class LinkJudge : public EventJudge {
   }
 
   std::map<int, LinkedNode> nodes_;
-  std::string why_unknown_;  // what the daemons have been told of their links
+  std::string why_unknown_;   // what the daemons have been told of their links
+  bool knows_crypto_ = true;  // no reload or command has changed it
+  // Whether the run has had a case for each clause.
+  bool has_crypto_ = false;
   bool has_status_ = false;
   bool has_traffic_ = false;
 };

@@ -59,6 +59,21 @@ TEST(LinkJudge, FollowsAReloadOnceTheDaemonHasReadIt) {
   EXPECT_EQ(Judged(cluster, LinkToB(0, 0), LinkToB(1, 6)), "links.traffic/passive");
 }
 
+TEST(LinkJudge, KeepsOutANodeWithAnotherCipher) {
+  const auto restarted = [](const std::string& settings, std::string_view members) {
+    return MadeUpCluster(2, "totem.secauth: on")
+        .Kill(1, "b")
+        .Step(2, "start: b, corosync: {" + settings + "}")
+        .Event(2, "b", ev::Start())
+        .Ring(3, members, true)
+        .Ids("links.");
+  };
+  EXPECT_EQ(restarted("totem.crypto_cipher: aes128", "ab"), "links.crypto");
+  EXPECT_EQ(restarted("totem.crypto_cipher: aes128", "b"), "");
+  EXPECT_EQ(restarted("totem.crypto_cipher: aes128", "a"), "");
+  EXPECT_EQ(restarted("totem.crypto_cipher: aes256", "ab"), "");
+}
+
 TEST(LinkJudge, WantsTheStatusToAgreeWithTheStatistics) {
   for (const auto& [states, name] :
        {std::pair("n1", "1 10.0.1.1"), {"d3", "1 10.0.1.1"}, {"n3", "0 10.0.1.1"}}) {

@@ -40,7 +40,7 @@ in_order 'b has no corosync, so' 'b group db, for '
 cluster 0 'nodes: 2
 rings: 2
 corosync: {totem.token: 1000, totem.interface.1.knet_link_priority: 5}
-steps: [{after: 1s, reload: {totem.interface.1.knet_link_priority: null}}]' --clause='links.*' --trace="$work/links"
+steps: [{after: 1s, reload: {totem.interface.1.knet_link_priority: null}}]' --clause='links.[st]*' --trace="$work/links"
 says 'links.traffic, links.status: held'
 grep -q ' 0 link 1 2 0 0 0 :' "$work/links" || fail "$last" 'expected no data on link 1' "$(grep ' link ' "$work/links")"
 
