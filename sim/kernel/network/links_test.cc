@@ -55,7 +55,10 @@ TEST_F(LinkTest, ARateQueuesPacketsAndDropsThoseThatWouldWaitTooLong) {
 
 TEST_F(LinkTest, JitterStaysInItsBoundsAndReordersUnlessTheLinkIsOrdered) {
   for (const bool ordered : {false, true}) {
-    link_ = {.ordered = ordered, .latency = 100, .jitter = 50};
+    link_ = {};
+    link_.ordered = ordered;
+    link_.latency = 100;
+    link_.jitter = 50;
     std::vector<Nanos> dues;
     for (Nanos sent = 0; sent < 200; ++sent) {
       EXPECT_GE(dues.emplace_back(Arrive(sent)), sent + 100);
