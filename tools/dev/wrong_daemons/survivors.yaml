@@ -1,4 +1,5 @@
-# The mutants of samples.jsonl that `check --cluster` has missed, by name.
+# The mutants of samples.jsonl that `check --cluster` has missed, or that their code shows to be
+# beyond it, by name.
 #
 #   effect     what the change does, and for one that is not harmless what the gate lacks
 #   harmless   it breaks no documented promise to a client or to another node
@@ -12,4 +13,84 @@ votequorum.c-2311-1-deletion:
 
 totemconfig.c-1341-8-constant:
   effect: A function returns 1 for success, and its caller tests only for -1.
+  harmless: true
+
+totemconfig.c-501-4-deletion:
+  effect: A right configuration is refused, which gives status 2.
+
+totemconfig.c-2245-6-condition:
+  effect: A daemon with a right `keyfile` does not start, which gives status 2.
+
+totemconfig.c-1717-6-condition:
+  effect: A daemon with udpu does not start, which gives status 2.
+
+totemconfig.c-570-57-operator:
+  effect: '`crypto_cipher` is ignored. No node started with another cipher; now `links.crypto` judges that.'
+
+totemsrp.c-4440-1-deletion:
+  effect: A merge waits for the consensus timeout. No oracle bounds the time of a merge.
+
+cfg.c-696-15-operator:
+  effect: A reload deletes keys and sets them again. No oracle of clusters tracks keys.
+
+totemconfig.c-1905-5-condition:
+  effect: The multicast address is wrong. No plan has the transport udp.
+
+totemconfig.c-1569-5-condition:
+  effect: The multicast address does not follow from the name. No plan has the transport udp.
+
+totemconfig.c-2079-2-deletion:
+  effect: IPv6 without a node id is accepted. No plan has a configuration that must be refused.
+
+totemsrp.c-3578-15-operator:
+  effect: Finished callbacks are kept, and run at each token. No oracle sees memory or work grow.
+
+cpg.c-1044-2-deletion:
+  effect: Each iteration leaks its entries. No oracle sees memory or work grow.
+
+totemconfig.c-1237-14-operator:
+  effect: It reads behind an array, which only a build with a sanitizer shows.
+
+sync.c-258-21-constant:
+  effect: A list that is sorted is sorted again.
+  harmless: true
+
+totemsrp.c-2317-1-deletion:
+  effect: The variable is only compared with its own next value.
+  harmless: true
+
+votequorum.c-2536-2-deletion:
+  effect: A list entry is not reset before its memory is freed.
+  harmless: true
+
+totemconfig.c-2181-1-deletion:
+  effect: A missing key file is still refused, by the read that follows.
+  harmless: true
+
+totemsrp.c-4706-1-deletion:
+  effect: The version of a token from the other byte order is not copied, after it has been checked.
+  harmless: true
+
+totemsrp.c-855-1-deletion:
+  effect: The field is 0 already.
+  harmless: true
+
+cpg.c-1912-2-deletion:
+  effect: It is the break of the last case.
+  harmless: true
+
+votequorum.c-1840-8-constant:
+  effect: No caller reads the result.
+  harmless: true
+
+totemsrp.c-1199-4-deletion:
+  effect: A search goes on after it has found its entry.
+  harmless: true
+
+votequorum.c-2842-1-deletion:
+  effect: The library does not read the id of this reply.
+  harmless: true
+
+totemsrp.c-3259-19-operator:
+  effect: No two nodes have the same id.
   harmless: true
