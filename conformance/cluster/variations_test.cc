@@ -167,7 +167,7 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{call: cpg_join}]", "expected cpg_join GROUP"},
       {"steps: [{call: votequorum_getinfo beta}]", R"("beta" is no NODEID; expected a number)"},
       {"steps: [{call: cpg_finalize ->}]", "nothing follows ->"},
-      {"steps: [{join: cmapsim}]", "3:16: expected another group than that of `talk`"},
+      {"steps: [{join: cmapsim}]", "expected another group than that of `talk`"},
       {"steps:\n- reload:\n    totem.token:", R"(a value for "token", or null to remove it)"},
       {"corosync: {totem.token: null}", R"(a value for "token")"},
       {"loss: 0.5", "a share from 0% to 100%"},

@@ -202,6 +202,8 @@ TEST(ClusterJudge, FollowsWhoIsInTheGroup) {
   EXPECT_EQ(Found(ring), Ids{"group.ghost/node-left"});
   const std::string twice = "1 0 left 2000003;2 0 left 2000003";
   EXPECT_EQ(Found(twice), Ids{"group.leave/settled"});
+  EXPECT_EQ(Found("1 0 phase : cpg;" + twice), Ids{"group.leave"});
+  EXPECT_EQ(Found("1 0 phase : cpg;1 0 phase : ready;" + twice), Ids{"group.leave/settled"});
   EXPECT_EQ(Found("1 0 log : A new membership (1.8) was formed;" + twice), Ids{"group.leave"});
 }
 

@@ -50,7 +50,8 @@ struct Hearer {
   std::set<Process> view = {};
   std::set<Process> arriving = {};      // the callback that is being read says that they join
   std::map<Process, Nanos> added = {};  // when each last came into the view
-  Nanos synchronised_at = 0;
+  Nanos synchronised_at = 0;            // cpg's part
+  bool is_synchronising = false;        // its daemon, in any part
   // The last message of each member, and when somebody first got it. 0: it has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
   std::map<Process, int64_t> highest = {};
@@ -125,6 +126,10 @@ class GroupJudge {
     switch (event.kind) {
       case EventKind::kQuorum:
         hearer.members = event.As<ev::Quorum>().members;
+        return;
+      case EventKind::kPhase:
+        if (const Phase phase = event.As<ev::Phase>().phase; phase >= Phase::kMembership)
+          hearer.is_synchronising = phase != Phase::kReady;
         return;
       case EventKind::kLast:
         hearer.last_said = event.As<ev::Last>().message;
@@ -216,7 +221,7 @@ class GroupJudge {
     const bool synchronises = std::ranges::any_of(rings_[event.node], [&](const auto& ring) {
       return ring.second >= hearer.synchronised_at && ring.second <= event.at + kLogDelay;
     });
-    Find(event, synchronises ? "group.leave" : "group.leave/settled",
+    Find(event, synchronises || hearer.is_synchronising ? "group.leave" : "group.leave/settled",
          "hears that a process of " + NameOf(gone) + " leaves, which is not in the CPG group",
          gone);
   }
