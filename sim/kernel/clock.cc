@@ -15,9 +15,9 @@
 
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/scheduling/timer_times.h"
 #include "sim/kernel/signals.h"
 #include "sim/kernel/syscall.h"
-#include "sim/kernel/timer_times.h"
 #include "sim/kernel/work.h"
 
 namespace cmapsim {

@@ -21,7 +21,7 @@
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
-#include "sim/kernel/run_queue.h"
+#include "sim/kernel/scheduling/run_queue.h"
 #include "sim/kernel/signals.h"
 #include "sim/kernel/snapshot/gate.h"
 #include "sim/kernel/snapshot/pages.h"

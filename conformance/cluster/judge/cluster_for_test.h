@@ -20,7 +20,8 @@ inline namespace cluster {
 // Nodes are the letters from "a" on, and times are seconds.
 class MadeUpCluster {
  public:
-  // `settings`: as in the map of a plan's `corosync`. `more`: other fields of the plan, `talk` first.
+  // `settings`: as in the map of a plan's `corosync`. `more`: other fields of the plan, `talk`
+  // first.
   MadeUpCluster(int nodes, const std::string& settings, const std::string& more = "") {
     std::string names;
     for (int i = 0; i < nodes; ++i) {

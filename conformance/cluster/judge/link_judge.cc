@@ -135,7 +135,8 @@ class LinkJudge : public EventJudge {
       if (Has(link.connected, peer))
         total += uses[link.number] = link.uses.at(static_cast<size_t>(peer));
     }
-    // The links are read one after the other, so the first and the last use may lack their partners.
+    // The links are read one after the other, so the first and the last use may lack their
+    // partners.
     if (total == 0 || (node.mode != "passive" && total < std::ssize(uses) + 2)) return;
     has_traffic_ = true;
     const auto priority = [&](const auto& link) {

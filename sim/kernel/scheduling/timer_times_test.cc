@@ -1,4 +1,4 @@
-#include "sim/kernel/timer_times.h"
+#include "sim/kernel/scheduling/timer_times.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/kernel/run_queue.h"
+#include "sim/kernel/scheduling/run_queue.h"
 
 #include <gtest/gtest.h>
 
