@@ -59,7 +59,7 @@ class MemberProcess {
       auto next = polled.begin();
       for (auto& entry : groups_) {
         if ((++next)->revents == 0) continue;
-        dispatched_ = &entry;
+        dispatched_ = entry.first;
         if (cpg_.Call("cpg_dispatch", entry.second.handle, CS_DISPATCH_ALL) != CS_OK ||
             (next->revents & POLLHUP) != 0)
           _exit(0);
@@ -115,7 +115,7 @@ class MemberProcess {
 
   static void OnMessage(uint64_t /*handle*/, const GroupName* told, uint32_t node, uint32_t pid,
                         void* bytes, size_t size) {
-    const std::string& name = The().dispatched_->first;
+    const std::string& name = The().dispatched_;
     std::string_view text(static_cast<char*>(bytes), size);
     const int64_t number = ParseNumber<int64_t>(TakeTo(text, " ")).value_or(0);
     Note(The().node_, ev::Hears{The().self_, name, ProcessOf({node, pid, 0}),
@@ -125,7 +125,8 @@ class MemberProcess {
   static void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* members,
                        size_t count, const Address* left, size_t left_count, const Address* joined,
                        size_t joined_count) {
-    auto& [name, group] = *The().dispatched_;
+    const std::string& name = The().dispatched_;
+    GroupConnection& group = The().groups_.at(name);
     ev::Sees sees = {The().self_, name, left_count > 0 && left->reason == kNodeDown, left_count,
                      joined_count};
     for (const auto list : {std::span(left, left_count), std::span(joined, joined_count),
@@ -146,7 +147,7 @@ class MemberProcess {
   int64_t sent_ = 0;
   std::deque<Request> waiting_;
   std::map<std::string, GroupConnection> groups_;
-  decltype(groups_)::value_type* dispatched_ = nullptr;
+  std::string dispatched_;  // the group whose callbacks run
 };
 
 }  // namespace
