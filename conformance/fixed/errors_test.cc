@@ -108,7 +108,7 @@ INSTANTIATE_TEST_SUITE_P(Each, ErrorPlan, testing::ValuesIn(Runs()), RunName);
 
 // --- What a trace shows
 
-constexpr std::string_view kPlan = R"(cmapsim: 1
+constexpr std::string_view kPlan = R"(
 faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
 steps:
   - {op: initialize}
@@ -122,14 +122,9 @@ FixedCase Shown(const std::string& trace) {
                     .code = "CS_ERR_INTERRUPT",
                     .witnesses = {},
                     .reason = {}};
-  auto plan = ParsePlan(kPlan, "test");
-  if (!plan) {
-    ADD_FAILURE() << plan.error();
-    return {};
-  }
   ErrorWitness witness;
   witness.means = "A signal.";
-  witness.plan = std::move(*plan);
+  witness.plan = PlanOf(kPlan);
   return JudgeErrorWitness(*pair, witness, trace);
 }
 

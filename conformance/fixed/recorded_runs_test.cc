@@ -10,10 +10,10 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 #include <string>
 
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/core/process/files.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -27,22 +27,17 @@ void Record(const std::string& path, Transport transport, const std::string& tra
     std::ofstream(path) << trace;
     return;
   }
-  std::stringstream text;
-  text << std::ifstream(path).rdbuf();
   const std::string own = path + "." + std::string(TransportName(transport));
   std::filesystem::remove(own);
-  if (text.str() != trace) std::ofstream(own) << trace;
+  if (ReadWhole(path).value_or("") != trace) std::ofstream(own) << trace;
 }
 
-class RecordedRunsTest : public testing::TestWithParam<Transport> {};
+class RecordedRunsTest : public SimulatedTest {};
 
 TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  const auto target = OpenForTest(GetParam());
-  ASSERT_NE(target, nullptr);
   if (const char* const directory = std::getenv("CMAPSIM_RECORD")) {
     for (const auto& [file, plan] : ParseAll(PlansIn("recorded"))) {
-      const auto trace = target->Run(plan, TraceLevel::kApi);
+      const auto trace = target_->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
       Record(std::string(directory) + "/" + file.stem(), GetParam(), RecordingOf(*trace));
     }
@@ -50,7 +45,7 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   }
   // Runs all plans twice, so that the first plan also runs after the last one.
   for (int round = 0; round < 2; ++round) {
-    const auto cases = RunRecordedPlans(*target);
+    const auto cases = RunRecordedPlans(*target_);
     ASSERT_TRUE(cases.has_value()) << cases.error();
     EXPECT_GT(cases->size(), 10U);
     for (const FixedCase& one : *cases) {
@@ -86,11 +81,7 @@ TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
   EXPECT_FALSE(Compared(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace fixed

@@ -35,12 +35,9 @@ void Count(const Plan& plan, const std::vector<Observation>& observations, Count
   }
 }
 
-class PartsReach : public testing::TestWithParam<Transport> {};
+class PartsReach : public SimulatedTest {};
 
 TEST_P(PartsReach, EachPlanMeetsEachPartOfItsPropertysClauses) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  const auto target = OpenForTest(GetParam());
-  ASSERT_NE(target, nullptr);
   constexpr int64_t kCases = 3;
   Counts counts;
   for (const Property& property : AllProperties()) {
@@ -48,7 +45,7 @@ TEST_P(PartsReach, EachPlanMeetsEachPartOfItsPropertysClauses) {
     EXPECT_TRUE(property.live) << property.name;
     for (int64_t i = 0; i < kCases; ++i) {
       const Plan plan = GenerateCase(property, {.transport = GetParam()}, 1, i, kCases);
-      const auto trace = target->Run(plan, TraceLevel::kApi);
+      const auto trace = target_->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
       const auto ending = EndingOf(*trace);
       EXPECT_TRUE(ending && ending->kind == EndingKind::kFinished) << property.name;
@@ -65,11 +62,7 @@ TEST_P(PartsReach, EachPlanMeetsEachPartOfItsPropertysClauses) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, PartsReach,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const testing::TestParamInfo<Transport>& info) {
-                           return info.param == Transport::kShm ? "shm" : "socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, PartsReach, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace generate

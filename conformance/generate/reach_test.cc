@@ -117,10 +117,7 @@ TEST_P(Reach, PlansEndAndMostOfThemFinish) {
   EXPECT_GT(endings["finished"], all * 3 / 4);
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, Reach, testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const testing::TestParamInfo<Transport>& info) {
-                           return info.param == Transport::kShm ? "shm" : "socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, Reach, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace generate

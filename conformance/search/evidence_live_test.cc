@@ -6,7 +6,7 @@
 #include <string>
 
 #include "conformance/search/observe_evidence.h"
-#include "conformance/targets/live/live_target.h"
+#include "conformance/targets/live/live_test_support.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -16,20 +16,8 @@ class EvidenceLiveTest : public testing::TestWithParam<Transport> {};
 
 TEST_P(EvidenceLiveTest, ShowsDeparturesWhereTheyAreNamed) {
   CMAPSIM_NEEDS_LIBCMAP();
-  if (!std::filesystem::exists("../system/sbin/corosync"))
-    GTEST_SKIP() << "no corosync is installed; install the package corosync";
-  auto live = LiveTarget::Open({.worker = "conformance/targets/live_worker",
-                                .library = kLibraryForTest,
-                                .library_sha256 = {},
-                                .version = {},
-                                .corosync = "/usr/sbin/corosync",
-                                .corosync_library_dir = {},
-                                .transport = GetParam()});
-  if (!live) GTEST_SKIP() << "live: " << live.error();
-  if ((*live)->service_version() != "3.1.7") {
-    GTEST_SKIP() << "the expectations are of corosync 3.1.7, installed is "
-                 << (*live)->service_version();
-  }
+  auto live = OpenLiveForTest(GetParam());
+  if (!live) GTEST_SKIP() << live.error();
   const std::string place = "live " + std::string(TransportName(GetParam()));
   for (const Expectation& e : CorosyncExpectations().list()) {
     if (!IsDeparture(e)) continue;
@@ -39,11 +27,7 @@ TEST_P(EvidenceLiveTest, ShowsDeparturesWhereTheyAreNamed) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, EvidenceLiveTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, EvidenceLiveTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace search

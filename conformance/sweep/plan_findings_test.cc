@@ -50,7 +50,7 @@ class PlanFindings : public testing::Test {
 };
 
 Plan Busy() {
-  auto plan = ParsePlan(R"(cmapsim: 1
+  return PlanOf(R"(
 seed: 5
 steps:
   - {op: initialize}
@@ -64,10 +64,7 @@ steps:
   - {op: dispatch, connection: 1, mode: ONE}
   - {op: finalize, connection: 1}
   - {op: finalize}
-)",
-                        "busy");
-  EXPECT_TRUE(plan) << plan.error();
-  return *plan;
+)");
 }
 
 TEST_F(PlanFindings, OfACorrectPlanAreOnlyKnownOnes) {
@@ -92,7 +89,7 @@ TEST_F(PlanFindings, OfACrashShrinkToTheFaultThatCausesIt) {
   CMAPSIM_NEEDS_LIBCMAP();
   Open();
   Plan plan = Busy();
-  plan.faults = ParsePlan(R"(cmapsim: 1
+  plan.faults = PlanOf(R"(
 faults:
   - {fault: host.malloc.errno, errno: ENOMEM, nth: 40}
   - {fault: host.malloc.errno, errno: ENOMEM, nth: 2}
@@ -100,9 +97,8 @@ faults:
   - {fault: host.malloc.errno, errno: ENOMEM, nth: 4}
   - {fault: service.reply.delay, nth: 2, delay: 24h}
 steps: []
-)",
-                          "faults")
-                    ->faults;
+)")
+                    .faults;
   const auto findings = Judge(plan);
   ASSERT_FALSE(findings.empty());
   EXPECT_TRUE(findings.front().id.starts_with("ends as crash")) << Names(findings);
@@ -117,10 +113,7 @@ TEST_F(PlanFindings, OfSweepsAreFoundAgain) {
   Open();
   Plan plan = Busy();
   plan.faults =
-      ParsePlan(
-          "cmapsim: 1\nfaults: [{fault: host.malloc.errno, errno: ENOMEM, from: 12}]\nsteps: []\n",
-          "faults")
-          ->faults;
+      PlanOf("faults: [{fault: host.malloc.errno, errno: ENOMEM, from: 12}]\nsteps: []\n").faults;
   bool left = false;
   for (plan.faults[0].from = 1; plan.faults[0].from < 30 && !left; ++plan.faults[0].from) {
     const auto findings = Judge(plan);

@@ -6,6 +6,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <fstream>
 
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/text.h"
@@ -38,12 +39,6 @@ std::string CProgramOutput(const Plan& plan, std::string_view trace) {
 }
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
-
-Plan PlanOf(const std::string& text) {
-  auto plan = ParsePlan("cmapsim: 1\n" + text, "test");
-  EXPECT_TRUE(plan) << plan.error();
-  return plan ? *plan : Plan();
-}
 
 std::string Why(const std::string& text) {
   const auto program = FormatCProgram(PlanOf(text), "");

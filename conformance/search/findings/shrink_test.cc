@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "conformance/targets/simulated/test_support.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -11,15 +12,6 @@ inline namespace search {
 namespace {
 
 constexpr auto kNever = std::chrono::steady_clock::time_point::max();
-
-Plan PlanOf(std::string_view text) {
-  auto plan = ParsePlan("cmapsim: 1\n" + std::string(text), "test");
-  if (!plan) {
-    ADD_FAILURE() << plan.error();
-    return {};
-  }
-  return std::move(*plan);
-}
 
 // A plan with everything that a plan can have. Each test needs only a small part of it.
 Plan Everything() {

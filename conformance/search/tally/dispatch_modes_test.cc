@@ -91,8 +91,7 @@ TEST_P(DispatchModes, ThePlanOfOneCodeShowsOnlyItsOwnCell) {
   EXPECT_TRUE(Check(1, "cmap_get.*", &RunFixedCases).dispatch_modes.empty());
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, DispatchModes,
-                         testing::Values(Transport::kShm, Transport::kSocket));
+INSTANTIATE_TEST_SUITE_P(Transports, DispatchModes, BothTransports());
 
 TEST(DispatchErrorCodes, AreThoseOfTheClauses) {
   std::vector<std::string_view> codes;

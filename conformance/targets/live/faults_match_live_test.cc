@@ -3,7 +3,6 @@
 // effect.
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <memory>
 #include <sstream>
 #include <string>
@@ -12,20 +11,14 @@
 
 #include "conformance/fixed/dispatch_matrix.h"
 #include "conformance/targets/live/live_test_support.h"
+#include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {
 namespace {
-
-Plan PlanOf(const std::string& text) {
-  auto plan = ParsePlan("cmapsim: 1\n" + text, "test");
-  EXPECT_TRUE(plan.has_value()) << plan.error();
-  return plan ? *plan : Plan();
-}
 
 // Returns the counted calls in their order, one on each line.
 std::string CallsOf(std::string_view trace) {
@@ -68,9 +61,7 @@ class FaultsMatchLiveTest : public testing::TestWithParam<Transport> {
 
   static std::string Trace(Target& target, Plan plan) {
     plan.transport = GetParam();
-    const auto trace = target.Run(plan, TraceLevel::kApi);
-    EXPECT_TRUE(trace.has_value()) << trace.error();
-    return trace ? std::string(*trace) : std::string();
+    return TraceOf(target, plan);
   }
 
   std::unique_ptr<LiveTarget> live_;
@@ -110,11 +101,8 @@ TEST_P(FaultsMatchLiveTest, DispatchMakesTheSameOfEveryErrnoInEveryMode) {
 bool IsOf(const std::string& path, Transport transport) {
   const std::string other(
       TransportName(transport == Transport::kShm ? Transport::kSocket : Transport::kShm));
-  std::ifstream file(path);
-  std::stringstream text;
-  text << file.rdbuf();
   return path.find("." + other + ".yaml") == path.npos &&
-         text.str().find("\ntransport: " + other) == text.str().npos;
+         ReadWhole(path).value_or("").find("\ntransport: " + other) == std::string::npos;
 }
 
 // The effect of these faults depends on the client's memory, which differs between a simulated and
@@ -178,11 +166,7 @@ TEST_P(FaultsMatchLiveTest, PlansComeToTheSame) {
   EXPECT_GT(compared, 140);
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, FaultsMatchLiveTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, FaultsMatchLiveTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace targets

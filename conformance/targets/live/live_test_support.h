@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -38,6 +39,11 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(Transport transport,
     return Error("the simulator is of corosync 3.1.7, installed is " + (*live)->service_version());
   }
   return live;
+}
+
+inline uint64_t SeedOfTest() {
+  const char* const text = std::getenv("TEST_RANDOM_SEED");
+  return text != nullptr ? std::strtoull(text, nullptr, 10) : 1;
 }
 
 // Returns the part of a trace that must be the same in simulation and live: the API level without

@@ -17,8 +17,7 @@ namespace {
 
 // The worker's own client gets the first reply before the case, and the client under test the
 // second. The third reply is for the worker's client again.
-constexpr char kOneKey[] = R"(cmapsim: 1
-seed: 1
+constexpr char kOneKey[] = R"(seed: 1
 transport: shm
 steps:
   - {op: initialize, connection: 0}
@@ -53,11 +52,10 @@ TEST_P(LostDaemon, IsToldByTheTargetAndNotByTheTrace) {
                                   .corosync = WrongCorosync(),
                                   .corosync_library_dir = {}});
   ASSERT_TRUE(target) << target.error();
-  const auto plan = ParsePlan(kOneKey, "plan");
-  ASSERT_TRUE(plan) << plan.error();
+  const Plan plan = PlanOf(kOneKey);
   const bool ends = std::string_view(GetParam()) == "exit";
   for (int i = 0; i < 2; ++i) {
-    const auto trace = (*target)->Run(*plan, TraceLevel::kApi);
+    const auto trace = (*target)->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(trace) << trace.error();
     const auto ending = EndingOf(*trace);
     ASSERT_TRUE(ending) << *trace;

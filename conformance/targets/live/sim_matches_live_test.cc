@@ -5,16 +5,12 @@
 // act while the client goes on (steps with `after`, events that a fault delays). Those plans are
 // judged live (`check --service=corosync`), not compared.
 #include <algorithm>
-#include <cstdlib>
-#include <memory>
 #include <regex>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "conformance/generate/cases.h"
 #include "conformance/targets/live/live_test_support.h"
-#include "sim/core/error_or.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
@@ -62,16 +58,12 @@ std::string WithoutCounts(const std::string& trace) {
   return std::regex_replace(trace, counts, "$1:");
 }
 
-class SimMatchesLiveTest : public testing::TestWithParam<Transport> {};
+class SimMatchesLiveTest : public SimulatedTest {};
 
 TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
-  CMAPSIM_NEEDS_LIBCMAP();
   auto live = OpenLiveForTest(GetParam());
   if (!live) GTEST_SKIP() << live.error();
-  auto simulated = OpenForTest(GetParam());
-  ASSERT_NE(simulated, nullptr);
-  const char* seed_text = std::getenv("TEST_RANDOM_SEED");
-  const uint64_t seed = seed_text != nullptr ? std::strtoull(seed_text, nullptr, 10) : 1;
+  const uint64_t seed = SeedOfTest();
   int compared = 0;
   for (const Property& property : AllProperties()) {
     // Its trackers hear of connections that end, and a daemon notices that only after some time.
@@ -86,9 +78,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       const Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
                                      int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;
-      const auto a = simulated->Run(plan, TraceLevel::kApi);
-      ASSERT_TRUE(a.has_value()) << a.error();
-      const std::string expected = comparable(*a);
+      const std::string expected = comparable(TraceOf(*target_, plan));
       if (ChangesTreeUnderIterator(plan)) live = OpenLiveForTest(GetParam());
       ASSERT_TRUE(live.has_value()) << live.error();
       const auto b = (*live)->Run(plan, TraceLevel::kApi);
@@ -102,9 +92,6 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
 }
 
 TEST_P(SimMatchesLiveTest, OnRecordedPlans) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto simulated = OpenForTest(GetParam());
-  ASSERT_NE(simulated, nullptr);
   // In these recorded plans no connection ends early, because a daemon notices that only after some
   // time.
   for (const char* name :
@@ -115,20 +102,14 @@ TEST_P(SimMatchesLiveTest, OnRecordedPlans) {
     // cases.
     auto live = OpenLiveForTest(GetParam());
     if (!live) GTEST_SKIP() << live.error();
-    const auto a = simulated->Run(plan, TraceLevel::kApi);
-    ASSERT_TRUE(a.has_value()) << a.error();
-    const std::string expected = WithoutProcessName(Comparable(*a));
+    const std::string expected = WithoutProcessName(Comparable(TraceOf(*target_, plan)));
     const auto b = (*live)->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(b.has_value()) << name << ": " << b.error();
     EXPECT_EQ(WithoutProcessName(Comparable(*b)), expected) << name;
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, SimMatchesLiveTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, SimMatchesLiveTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace targets

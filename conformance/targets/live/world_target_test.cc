@@ -1,7 +1,6 @@
 // Beside a real corosync in a world, the trace of a plan depends on the plan alone, and is what the
 // machine's clock gives.
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 #include <utility>
 #include <vector>
@@ -9,21 +8,10 @@
 #include "conformance/generate/cases.h"
 #include "conformance/generate/suite.h"
 #include "conformance/targets/live/live_test_support.h"
-#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace targets {
 namespace {
-
-uint64_t Seed() {
-  const char* const text = std::getenv("TEST_RANDOM_SEED");
-  return text != nullptr ? std::strtoull(text, nullptr, 10) : 1;
-}
-
-std::string TraceOf(Target& target, const Plan& plan) {
-  const auto trace = target.Run(plan, TraceLevel::kApi);
-  return trace ? std::string(*trace) : "error: " + trace.error();
-}
 
 class WorldTargetTest : public testing::TestWithParam<Transport> {};
 
@@ -31,10 +19,10 @@ class WorldTargetTest : public testing::TestWithParam<Transport> {};
 std::vector<std::pair<std::string, Plan>> GeneratePlans(const GenerateOptions& options,
                                                         uint64_t each) {
   std::vector<std::pair<std::string, Plan>> plans;
-  uint64_t number = Seed();
+  uint64_t number = SeedOfTest();
   for (const Property& property : AllProperties()) {
     if (!property.RunsWith(options) || ++number % each != 0) continue;
-    plans.emplace_back(property.name, GenerateCase(property, options, Seed(), 1, 4));
+    plans.emplace_back(property.name, GenerateCase(property, options, SeedOfTest(), 1, 4));
   }
   return plans;
 }
@@ -66,7 +54,7 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
 // The tracker splits the node that the iterator points to. Then one deletion leaves the key.
 TEST_P(WorldTargetTest, AKeyThatOutlivesItsDeletionDoesNotReachTheNextCase) {
   CMAPSIM_NEEDS_LIBCMAP();
-  const auto plan = ParsePlan(R"(cmapsim: 1
+  const Plan plan = PlanOf(R"(
 steps:
   - {op: initialize}
   - {op: get, key: other.abc}
@@ -76,14 +64,12 @@ steps:
   - {op: track_add, key: other., track: [add, prefix]}
   - {op: iter_next}
   - {op: iter_finalize}
-)",
-                              "plan");
-  ASSERT_TRUE(plan) << plan.error();
+)");
   for (const bool real_time : {false, true}) {
     auto target = OpenLiveForTest(GetParam(), real_time);
     if (!target) GTEST_SKIP() << target.error();
     for (int run = 0; run < 2; ++run) {
-      const std::string trace = TraceOf(**target, *plan);
+      const std::string trace = TraceOf(**target, plan);
       EXPECT_NE(trace.find("< 1 CS_ERR_NOT_EXIST"), trace.npos) << trace;
     }
   }
@@ -112,7 +98,7 @@ TEST_P(WorldTargetTest, DaysPassAtOnceAndEndInTime) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto world = OpenLiveForTest(GetParam());
   if (!world) GTEST_SKIP() << world.error();
-  const auto plan = ParsePlan(R"(cmapsim: 1
+  const Plan plan = PlanOf(R"(
 faults:
   - {fault: service.reply.delay, nth: 2, delay: 2d}
 steps:
@@ -122,10 +108,8 @@ steps:
   - {op: dispatch, mode: ONE}
   - {op: get, key: test.a}
   - {op: sleep, duration: 1d}
-)",
-                              "plan");
-  ASSERT_TRUE(plan) << plan.error();
-  const std::string trace = TraceOf(**world, *plan);
+)");
+  const std::string trace = TraceOf(**world, plan);
   EXPECT_NE(trace.find(std::to_string(3 * kDay) + " < 3 CS_OK"), trace.npos) << trace;
   const auto ending = EndingOf(trace);
   ASSERT_TRUE(ending) << trace;
@@ -133,11 +117,7 @@ steps:
   EXPECT_EQ(ending->at_ns / kSecond, 6 * kDay / kSecond) << trace;
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace targets

@@ -1,6 +1,5 @@
 // Checks AsksService (sim/plan/operations.h) for every function of the installed library. Beside a
 // stopped service, functions that ask the service never return, and the others do.
-#include <optional>
 #include <string>
 
 #include "conformance/targets/simulated/test_support.h"
@@ -39,16 +38,13 @@ Plan Stopped(Op op) {
   return plan;
 }
 
-class AsksServiceTest : public testing::TestWithParam<Transport> {};
+class AsksServiceTest : public SimulatedTest {};
 
 TEST_P(AsksServiceTest, IsTrueOfWhatAStoppedServiceHoldsUp) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(GetParam());
-  ASSERT_NE(target, nullptr);
   for (const std::string_view name : OpNames()) {
     const Op op = *ParseOp(name);
     if (!IsOfLibrary(op)) continue;
-    const auto trace = target->Run(Stopped(op), TraceLevel::kApi);
+    const auto trace = target_->Run(Stopped(op), TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
     const auto ending = EndingOf(*trace);
     ASSERT_TRUE(ending) << *trace;
@@ -60,11 +56,7 @@ TEST_P(AsksServiceTest, IsTrueOfWhatAStoppedServiceHoldsUp) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, AsksServiceTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, AsksServiceTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace targets

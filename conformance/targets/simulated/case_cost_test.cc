@@ -47,15 +47,8 @@ constexpr Row kRows[] = {
     {"NoMemorySocket", Transport::kSocket, CONNECTED EVENTS FAULT_MALLOC},
 };
 
-Plan PlanOf(const Row& row) {
-  const std::string text =
-      "cmapsim: 1\nkeys: [{key: test.k, value: \"uint64:0\"}]\nsteps:\n" + std::string(row.steps);
-  auto plan = ParsePlan(text, row.name);
-  if (!plan) {
-    ADD_FAILURE() << plan.error();
-    return {};
-  }
-  return std::move(*plan);
+Plan PlanOfRow(const Row& row) {
+  return PlanOf("keys: [{key: test.k, value: \"uint64:0\"}]\nsteps:\n" + std::string(row.steps));
 }
 
 class CaseCostTest : public testing::TestWithParam<Row> {};
@@ -64,7 +57,7 @@ TEST_P(CaseCostTest, NoSystemCallAndNoPageFault) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto target = OpenForTest(GetParam().transport);
   ASSERT_NE(target, nullptr);
-  const auto cost = MeasureCase(*target, PlanOf(GetParam()), TraceLevel::kHost, kCases);
+  const auto cost = MeasureCase(*target, PlanOfRow(GetParam()), TraceLevel::kHost, kCases);
   if (!cost && cost.error().find("ptrace") != std::string::npos) GTEST_SKIP() << cost.error();
   ASSERT_TRUE(cost.has_value()) << cost.error();
   EXPECT_EQ(cost->system_calls, 0);
@@ -86,7 +79,7 @@ TEST(CaseCost, ATaskCostsItsTurns) {
   constexpr int kTurns = 2;  // to the task, and back at its end
   auto target = OpenForTest(Transport::kShm);
   ASSERT_NE(target, nullptr);
-  const auto cost = MeasureCase(*target, PlanOf(row), TraceLevel::kHost, kCases);
+  const auto cost = MeasureCase(*target, PlanOfRow(row), TraceLevel::kHost, kCases);
   if (!cost && cost.error().find("ptrace") != std::string::npos) GTEST_SKIP() << cost.error();
   ASSERT_TRUE(cost.has_value()) << cost.error();
   EXPECT_GE(cost->system_calls, kTurns);
@@ -102,7 +95,7 @@ TEST(CaseCost, IsNextToNothingAlsoForALibraryThatTouchesAMebibyteOfStack) {
                    CONNECTED "  - {op: set, key: test.probe, value: \"uint8:1\"}\n" FINALIZE};
   auto target = OpenForTest(Transport::kShm, "conformance/targets/stack_bytes.so");
   ASSERT_NE(target, nullptr);
-  const auto cost = MeasureCase(*target, PlanOf(row), TraceLevel::kHost, 2000);
+  const auto cost = MeasureCase(*target, PlanOfRow(row), TraceLevel::kHost, 2000);
   if (!cost && cost.error().find("ptrace") != std::string::npos) GTEST_SKIP() << cost.error();
   ASSERT_TRUE(cost.has_value()) << cost.error();
   EXPECT_LT(cost->system_calls, 0.2);

@@ -38,16 +38,8 @@ TEST_P(EndingsTest, IsToldAndStopsNothing) {
       << "what was recorded before the end is lost";
 
   // A plan that none of these libraries breaks.
-  Plan harmless;
-  Step step;
-  step.op = Op::kInitialize;
-  harmless.steps.push_back(step);
-  step.op = Op::kFinalize;
-  harmless.steps.push_back(step);
-  NumberSteps(harmless);
-  const auto after = target->Run(harmless, TraceLevel::kApi);
-  ASSERT_TRUE(after.has_value()) << after.error();
-  EXPECT_EQ(Ending(*after), "finished");
+  const Plan harmless = PlanOf("steps: [{op: initialize}, {op: finalize}]");
+  EXPECT_EQ(Ending(TraceOf(*target, harmless)), "finished");
 }
 
 constexpr Case kCases[] = {
@@ -63,8 +55,7 @@ constexpr Case kCases[] = {
 };
 
 INSTANTIATE_TEST_SUITE_P(All, EndingsTest,
-                         testing::Combine(testing::ValuesIn(kCases),
-                                          testing::Values(Transport::kShm, Transport::kSocket)),
+                         testing::Combine(testing::ValuesIn(kCases), BothTransports()),
                          [](const auto& info) {
                            return std::string(std::get<0>(info.param).name) +
                                   (std::get<1>(info.param) == Transport::kShm ? "Shm" : "Socket");

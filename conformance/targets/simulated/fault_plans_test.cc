@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
@@ -30,12 +31,7 @@ namespace {
 
 constexpr char kDirectory[] = "fixtures/plans/faults";
 
-std::string ReadText(const std::string& path) {
-  std::ifstream file(path);
-  std::stringstream text;
-  text << file.rdbuf();
-  return text.str();
-}
+std::string ReadText(const std::string& path) { return ReadWhole(path).value_or(""); }
 
 std::vector<std::string> FaultPlanNames() {
   std::vector<std::string> names;
@@ -48,17 +44,6 @@ std::vector<std::string> FaultPlanNames() {
 
 std::string PlanPath(const std::string& name) {
   return std::string(kDirectory) + "/" + name + ".yaml";
-}
-
-Plan HarmlessPlan() {
-  Plan plan;
-  Step step;
-  step.op = Op::kInitialize;
-  plan.steps.push_back(step);
-  step.op = Op::kFinalize;
-  plan.steps.push_back(step);
-  NumberSteps(plan);
-  return plan;
 }
 
 bool RunsOver(const std::string& name, Transport transport) {
@@ -101,21 +86,19 @@ void ExpectInjectedAndEnded(const Plan& plan, const std::string& trace) {
   EXPECT_TRUE(ParseEnding(events->back().word).has_value()) << trace;
 }
 
-class FaultPlansTest : public testing::TestWithParam<Transport> {};
+class FaultPlansTest : public SimulatedTest {};
 
 TEST_P(FaultPlansTest, EveryPlanInjectsAndGivesWhatIsRecorded) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(GetParam());
-  ASSERT_NE(target, nullptr);
+  const Plan harmless = PlanOf("steps: [{op: initialize}, {op: finalize}]");
   for (const std::string& name : FaultPlanNames()) {
     SCOPED_TRACE(name);
     const Plan plan = ReadPlan(PlanPath(name));
     if (!RunsOver(name, GetParam())) continue;
-    const auto trace = target->Run(plan, TraceLevel::kApi);
+    const auto trace = target_->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
     ExpectInjectedAndEnded(plan, std::string(*trace));
     Compare(name, GetParam(), std::string(*trace));
-    const auto after = target->Run(HarmlessPlan(), TraceLevel::kApi);
+    const auto after = target_->Run(harmless, TraceLevel::kApi);
     ASSERT_TRUE(after.has_value()) << after.error();
     EXPECT_EQ(EndingOf(*after).value().words, "finished") << *after;
   }
@@ -180,7 +163,6 @@ constexpr std::array<std::string_view, 2> kDependOnMemory = {"service.reply.dupl
                                                              "service.reply.truncate"};
 
 TEST_P(FaultPlansTest, TheServiceOfAWorldDoesTheSame) {
-  CMAPSIM_NEEDS_LIBCMAP();
   int compared = 0;
   for (const std::string& name : FaultPlanNames()) {
     std::string recorded = ReadText(RecordingFile(name, GetParam()));
@@ -200,11 +182,7 @@ TEST_P(FaultPlansTest, TheServiceOfAWorldDoesTheSame) {
   EXPECT_GE(compared, 30);
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, FaultPlansTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, FaultPlansTest, BothTransports(), NameOfTransport);
 
 TEST(FaultPlans, ThereIsOneForEveryRowOfTheTable) {
   std::set<FaultKind> shown;

@@ -14,13 +14,6 @@ constexpr char kEventLoop[] = "conformance/targets/event_loop_library.so";
 constexpr char kBegin[] =
     "steps:\n- {op: initialize}\n- {op: set, key: test.a, value: 'uint8:1'}\n";
 
-std::string TraceOf(Target& target, const std::string& text, TraceLevel level = TraceLevel::kApi) {
-  const auto plan = ParsePlan("cmapsim: 1\n" + text, "plan");
-  if (!plan) return plan.error();
-  const auto trace = target.Run(*plan, level);
-  return trace ? std::string(*trace) : trace.error();
-}
-
 #define EXPECT_HAS(trace, text) EXPECT_NE((trace).find(text), std::string::npos) << (trace)
 
 TEST(InWorlds, ALibraryHasItsEventLoop) {
@@ -28,14 +21,14 @@ TEST(InWorlds, ALibraryHasItsEventLoop) {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
     const auto target = OpenForTest(transport, kEventLoop);
     ASSERT_NE(target, nullptr);
-    const std::string plan = std::string(kBegin) +
+    const Plan plan = PlanOf(std::string(kBegin) +
                              "- {op: inc, key: test.a}\n- {op: get_uint8, key: test.a}\n"
-                             "- {op: finalize}\n";
-    const std::string trace = TraceOf(*target, plan, TraceLevel::kHost);
+                             "- {op: finalize}\n");
+    const std::string trace = HostTraceOf(*target, plan);
     EXPECT_HAS(trace, "1000000000 < 3 CS_OK value=uint8:2\n");
     EXPECT_HAS(trace, " | left fds=0 maps=0 files=0 ");
     EXPECT_HAS(trace, "1000000000 = finished\n");
-    EXPECT_EQ(TraceOf(*target, plan, TraceLevel::kHost), trace);
+    EXPECT_EQ(HostTraceOf(*target, plan), trace);
   }
 }
 
@@ -43,20 +36,22 @@ TEST(InWorlds, EachPlanDecidesForItself) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
-  const std::string before = TraceOf(*target, kBegin, TraceLevel::kHost);
-  EXPECT_HAS(TraceOf(*target, std::string(kBegin) + "- {op: inc, key: test.a}\n"), "< 2 CS_OK");
-  EXPECT_EQ(TraceOf(*target, kBegin, TraceLevel::kHost), before);
+  const std::string before = HostTraceOf(*target, PlanOf(kBegin));
+  const Plan inc = PlanOf(std::string(kBegin) + "- {op: inc, key: test.a}\n");
+  EXPECT_HAS(TraceOf(*target, inc), "< 2 CS_OK");
+  EXPECT_EQ(HostTraceOf(*target, PlanOf(kBegin)), before);
 }
 
 TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
-  const std::string trace = TraceOf(
-      *target, "faults: [{fault: host.pipe.errno, errno: EMFILE, nth: 1}]\n" + std::string(kBegin) +
-                   "- {op: inc, key: test.a}\n- {op: start, task: 2}\n"
-                   "- {op: join, task: 2}\n- {op: dispatch, mode: ONE}\n"
-                   "tasks: [{task: 2, steps: [{op: inc, key: test.a}]}]\n");
+  const Plan plan =
+      PlanOf("faults: [{fault: host.pipe.errno, errno: EMFILE, nth: 1}]\n" + std::string(kBegin) +
+             "- {op: inc, key: test.a}\n- {op: start, task: 2}\n"
+             "- {op: join, task: 2}\n- {op: dispatch, mode: ONE}\n"
+             "tasks: [{task: 2, steps: [{op: inc, key: test.a}]}]\n");
+  const std::string trace = TraceOf(*target, plan);
   EXPECT_HAS(trace, "0 < 2 CS_ERR_NO_RESOURCES\n");
   EXPECT_HAS(trace, "1000000000 < 6 CS_OK task=2\n1000000000 < 4 CS_OK\n");
   EXPECT_HAS(trace, "1000000000 = deadlock poll\n");

@@ -1,7 +1,6 @@
 #include "conformance/targets/simulated/simulated_target.h"
 
 #include <csignal>
-#include <cstdio>
 #include <fstream>
 #include <latch>
 #include <thread>

@@ -11,50 +11,34 @@ namespace {
 
 constexpr char kCareless[] = "conformance/targets/stack_bytes.so";
 constexpr std::string_view kHead =
-    "cmapsim: 1\nkeys: [{key: test.k, value: \"uint64:0\"}]\nsteps:\n  - {op: initialize}\n";
+    "keys: [{key: test.k, value: \"uint64:0\"}]\nsteps:\n  - {op: initialize}\n";
 constexpr std::string_view kGet = "  - {op: get, key: test.k, buffer: 8}\n";
 
 std::string SetOf(int byte) {
   return "  - {op: set, key: test.s, value: \"uint8:" + std::to_string(byte) + "\"}\n";
 }
 
-Plan PlanOf(const std::string& steps) {
-  auto plan = ParsePlan(std::string(kHead) + steps, "plan");
-  if (!plan) {
-    ADD_FAILURE() << plan.error();
-    return {};
-  }
-  return std::move(*plan);
-}
-
-std::string RunOnce(Target& target, const Plan& plan) {
-  const auto trace = target.Run(plan, TraceLevel::kHost);
-  if (!trace) {
-    ADD_FAILURE() << trace.error();
-    return {};
-  }
-  return std::string(*trace);
-}
+Plan PlanWith(const std::string& steps) { return PlanOf(std::string(kHead) + steps); }
 
 class StackBytesTest : public testing::TestWithParam<Transport> {};
 
 TEST_P(StackBytesTest, AreZerosAtTheBeginOfEveryCase) {
   CMAPSIM_NEEDS_LIBCMAP();
-  const Plan get = PlanOf(std::string(kGet));
+  const Plan get = PlanWith(std::string(kGet));
   auto alone = OpenForTest(GetParam(), kCareless);
   ASSERT_NE(alone, nullptr);
-  const std::string trace = RunOnce(*alone, get);
+  const std::string trace = HostTraceOf(*alone, get);
   EXPECT_NE(trace.find("value=uint64:0"), std::string::npos) << trace;
   auto warm = OpenForTest(GetParam(), kCareless);
-  EXPECT_EQ(RunOnce(*warm, get), trace) << "first";
+  EXPECT_EQ(HostTraceOf(*warm, get), trace) << "first";
   for (const int byte : {1, 170, 255}) {
-    ASSERT_TRUE(warm->RunRepeated(PlanOf(SetOf(byte)), TraceLevel::kHost, 3).has_value());
-    EXPECT_EQ(RunOnce(*warm, get), trace) << "after cases that left " << byte;
+    ASSERT_TRUE(warm->RunRepeated(PlanWith(SetOf(byte)), TraceLevel::kHost, 3).has_value());
+    EXPECT_EQ(HostTraceOf(*warm, get), trace) << "after cases that left " << byte;
   }
   // Runs enough cases that the worker gives pages back and notes them again.
   ASSERT_TRUE(warm->RunRepeated(get, TraceLevel::kHost, 200).has_value());
-  ASSERT_TRUE(warm->RunRepeated(PlanOf(SetOf(7)), TraceLevel::kHost, 200).has_value());
-  EXPECT_EQ(RunOnce(*warm, get), trace) << "after many that left bytes";
+  ASSERT_TRUE(warm->RunRepeated(PlanWith(SetOf(7)), TraceLevel::kHost, 200).has_value());
+  EXPECT_EQ(HostTraceOf(*warm, get), trace) << "after many that left bytes";
 }
 
 // The counterpart: bytes that the same case left do come back.
@@ -62,7 +46,7 @@ TEST_P(StackBytesTest, AreWhatTheSameCaseLeft) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto target = OpenForTest(GetParam(), kCareless);
   ASSERT_NE(target, nullptr);
-  const std::string trace = RunOnce(*target, PlanOf(SetOf(1) + std::string(kGet)));
+  const std::string trace = HostTraceOf(*target, PlanWith(SetOf(1) + std::string(kGet)));
   EXPECT_NE(trace.find("value=uint64:72340172838076673"), std::string::npos) << trace;
 }
 
@@ -72,21 +56,17 @@ TEST_P(StackBytesTest, AreZerosForOtherTasksToo) {
   const std::string tasks =
       "  - {op: start, task: 1}\n  - {op: join, task: 1}\ntasks:\n  - task: 1\n    steps:\n";
   const auto in_task = [](std::string step) { return "    " + step; };
-  const Plan get = PlanOf(tasks + in_task(std::string(kGet)));
-  const Plan set = PlanOf(tasks + in_task(SetOf(1)));
+  const Plan get = PlanWith(tasks + in_task(std::string(kGet)));
+  const Plan set = PlanWith(tasks + in_task(SetOf(1)));
   auto target = OpenForTest(GetParam(), kCareless);
   ASSERT_NE(target, nullptr);
-  const std::string trace = RunOnce(*target, get);
+  const std::string trace = HostTraceOf(*target, get);
   EXPECT_NE(trace.find("value=uint64:0"), std::string::npos) << trace;
-  RunOnce(*target, set);
-  EXPECT_EQ(RunOnce(*target, get), trace);
+  HostTraceOf(*target, set);
+  EXPECT_EQ(HostTraceOf(*target, get), trace);
 }
 
-INSTANTIATE_TEST_SUITE_P(Transports, StackBytesTest,
-                         testing::Values(Transport::kShm, Transport::kSocket),
-                         [](const auto& info) {
-                           return info.param == Transport::kShm ? "Shm" : "Socket";
-                         });
+INSTANTIATE_TEST_SUITE_P(Transports, StackBytesTest, BothTransports(), NameOfTransport);
 
 }  // namespace
 }  // namespace targets

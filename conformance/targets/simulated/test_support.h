@@ -1,17 +1,18 @@
-// Helpers for the tests of targets: the paths of worker and library, and functions that read plans.
+// Helpers for tests that run plans: the paths of worker and library, a fixture with a target, and
+// functions that read and run plans.
 #pragma once
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <memory>
-#include <sstream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/targets/simulated/simulated_target.h"
+#include "sim/core/process/files.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -41,16 +42,46 @@ inline std::unique_ptr<SimulatedTarget> OpenForTest(Transport transport,
   return std::move(*target);
 }
 
-inline Plan ReadPlan(const std::string& path) {
-  std::ifstream file(path);
-  std::stringstream text;
-  text << file.rdbuf();
-  auto plan = ParsePlan(text.str(), path);
-  if (!plan) {
-    ADD_FAILURE() << plan.error();
-    return {};
+// For INSTANTIATE_TEST_SUITE_P.
+inline auto BothTransports() { return testing::Values(Transport::kShm, Transport::kSocket); }
+inline std::string NameOfTransport(const testing::TestParamInfo<Transport>& info) {
+  return info.param == Transport::kShm ? "Shm" : "Socket";
+}
+
+// Has the machine's libcmap on the virtual host.
+class SimulatedTest : public testing::TestWithParam<Transport> {
+ protected:
+  void SetUp() override {
+    CMAPSIM_NEEDS_LIBCMAP();
+    target_ = OpenForTest(GetParam());
+    ASSERT_NE(target_, nullptr);
   }
-  return std::move(*plan);
+
+  std::unique_ptr<SimulatedTarget> target_;
+};
+
+// An error fails the test, here and in the functions below.
+inline Plan ReadPlan(const std::string& path) {
+  const auto plan = ParsePlan(ReadWhole(path).value_or(""), path);
+  EXPECT_TRUE(plan) << plan.error();
+  return plan.value_or(Plan());
+}
+
+// `text` lacks the line with the format's version.
+inline Plan PlanOf(std::string_view text) {
+  const auto plan = ParsePlan("cmapsim: 1\n" + std::string(text), "test");
+  EXPECT_TRUE(plan) << plan.error();
+  return plan.value_or(Plan());
+}
+
+inline std::string TraceOf(Target& target, const Plan& plan, TraceLevel level = TraceLevel::kApi) {
+  const auto trace = target.Run(plan, level);
+  EXPECT_TRUE(trace) << trace.error();
+  return std::string(trace.value_or(""));
+}
+
+inline std::string HostTraceOf(Target& target, const Plan& plan) {
+  return TraceOf(target, plan, TraceLevel::kHost);
 }
 
 // The paths of all plans in fixtures/plans, sorted.
