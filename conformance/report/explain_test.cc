@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "conformance/spec/clause.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -19,81 +20,69 @@ const std::vector<Property>& Properties() {
 
 ClauseKnowledge Knowledge() { return {Properties(), CorosyncExpectations(), ErrorPairs()}; }
 
-TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
-  const auto text = ExplainClause("cmap_dispatch.one", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  for (const char* part :
-       {"cmap_dispatch.one\n", "page: cmap_dispatch(3)\n", "place: DESCRIPTION, CS_DISPATCH_ONE\n",
-        "level: must\n", "dispatch/one/deleted: ONE after a tracker was deleted\n",
-        "corosync 3.0.0 to 3.1.10, only events of deleted trackers pending: CS_ERR_BAD_HANDLE, 0",
-        "evidence: fixtures/plans/expectations/one-deleted-tracker.yaml\n",
-        "  shows: shm, socket, live shm, live socket\n"}) {
-    EXPECT_NE(text->find(part), std::string::npos) << part << "\n" << *text;
+std::string Explained(const std::string& id) {
+  const auto text = ExplainClause(id, Knowledge());
+  EXPECT_TRUE(text) << text.error();
+  return text.value_or("");
+}
+
+void ExpectParts(const std::string& text, std::initializer_list<std::string_view> parts) {
+  for (const std::string_view part : parts) {
+    EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
+}
+
+TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
+  ExpectParts(
+      Explained("cmap_dispatch.one"),
+      {"cmap_dispatch.one\n", "page: cmap_dispatch(3)\n", "place: DESCRIPTION, CS_DISPATCH_ONE\n",
+       "level: must\n", "dispatch/one/deleted: ONE after a tracker was deleted\n",
+       "corosync 3.0.0 to 3.1.10, only events of deleted trackers pending: CS_ERR_BAD_HANDLE, 0",
+       "evidence: fixtures/plans/expectations/one-deleted-tracker.yaml\n",
+       "  shows: shm, socket, live shm, live socket\n"});
 }
 
 TEST(ExplainTest, AnErrorOfDispatchSaysWhyAModeCannotReturnIt) {
-  const auto text = ExplainClause("cmap_dispatch.errors.CS_ERR_TRY_AGAIN", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  for (const char* part : {"\n  ONE: impossible\n    The call must block until",
-                           "\n  ALL: impossible\n    The call is done when",
-                           "\n  BLOCKING: impossible\n    The call must block while",
-                           "\n  ONE_NONBLOCKING: possible"}) {
-    EXPECT_NE(text->find(part), std::string::npos) << part << "\n" << *text;
-  }
+  ExpectParts(
+      Explained("cmap_dispatch.errors.CS_ERR_TRY_AGAIN"),
+      {"\n  ONE: impossible\n    The call must block until",
+       "\n  ALL: impossible\n    The call is done when",
+       "\n  BLOCKING: impossible\n    The call must block while", "\n  ONE_NONBLOCKING: possible"});
 }
 
 TEST(ExplainTest, AClauseThatNothingTestsSaysSo) {
-  const auto text = ExplainClause("cmap_dispatch.all", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  EXPECT_NE(text->find("no property exercises it yet\n"), std::string::npos) << *text;
+  ExpectParts(Explained("cmap_dispatch.all"), {"no property exercises it yet\n"});
 }
 
 TEST(ExplainTest, AClauseJudgedAsOthersNamesThemAndTheirProperties) {
-  const auto text = ExplainClause("cmap_dispatch.values", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  for (const char* part : {"\njudged as: cmap_dispatch.one\n  One or more callbacks run, ",
-                           "dispatch/one/deleted: ONE after a tracker was deleted\n",
-                           "\njudged as: cmap_dispatch.one_nonblocking\n"}) {
-    EXPECT_NE(text->find(part), std::string::npos) << part << "\n" << *text;
-  }
-  EXPECT_EQ(text->find("no property"), std::string::npos) << *text;
+  const std::string text = Explained("cmap_dispatch.values");
+  ExpectParts(text, {"\njudged as: cmap_dispatch.one\n  One or more callbacks run, ",
+                     "dispatch/one/deleted: ONE after a tracker was deleted\n",
+                     "\njudged as: cmap_dispatch.one_nonblocking\n"});
+  EXPECT_EQ(text.find("no property"), std::string::npos) << text;
 }
 
 TEST(ExplainTest, ADeclaredFunctionIsJudgedByItsCalls) {
-  const auto text = ExplainClause("cmap.h.cmap_set_int8.declared", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  EXPECT_NE(text->find("judged by whether the library has cmap_set_int8, and a case called it\n"),
-            std::string::npos)
-      << *text;
+  ExpectParts(Explained("cmap.h.cmap_set_int8.declared"),
+              {"judged by whether the library has cmap_set_int8, and a case called it\n"});
 }
 
 TEST(ExplainTest, AClauseThatNoRunCanShowSaysWhy) {
-  const auto text = ExplainClause("cmap_set.header", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  EXPECT_NE(text->find("\nnot judged:\n  A compiler sees whether a header declares it"),
-            std::string::npos)
-      << *text;
+  ExpectParts(Explained("cmap_set.header"),
+              {"\nnot judged:\n  A compiler sees whether a header declares it"});
 }
 
 TEST(ExplainTest, AnErrorCodeNamesThePlansThatShowIt) {
-  const auto text = ExplainClause("cmap_dispatch.errors.CS_ERR_INTERRUPT", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  for (const char* part :
-       {"\nplans that show it:\n",
-        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.shm.yaml (shm only)\n",
-        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.socket.yaml (socket only)\n    "}) {
-    EXPECT_NE(text->find(part), std::string::npos) << part << "\n" << *text;
-  }
+  ExpectParts(
+      Explained("cmap_dispatch.errors.CS_ERR_INTERRUPT"),
+      {"\nplans that show it:\n",
+       "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.shm.yaml (shm only)\n",
+       "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.socket.yaml (socket only)\n    "});
 }
 
 TEST(ExplainTest, AnErrorCodeWithoutAPlanSaysWhy) {
-  const auto text = ExplainClause("cmap_context_get.errors.CS_ERR_ACCESS", Knowledge());
-  ASSERT_TRUE(text.has_value()) << text.error();
-  EXPECT_NE(
-      text->find("\nno plan can make the function return it:\n  The function looks its handle up"),
-      std::string::npos)
-      << *text;
+  ExpectParts(Explained("cmap_context_get.errors.CS_ERR_ACCESS"),
+              {"\nno plan can make the function return it:\n  The function looks its handle up"});
 }
 
 TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
@@ -101,10 +90,8 @@ TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
             "cmap_dispatch.one, must\n"
             "  One or more callbacks run, then the call succeeds. While there is none to run, it "
             "waits.\n");
-  for (const char* part :
-       {"cmap_fd_get.name, should\n", "cmap_fd_get.errors.CS_ERR_ACCESS, must\n"}) {
-    EXPECT_NE(ListClauses("cmap_fd_get").find(part), std::string::npos) << part;
-  }
+  ExpectParts(ListClauses("cmap_fd_get"),
+              {"cmap_fd_get.name, should\n", "cmap_fd_get.errors.CS_ERR_ACCESS, must\n"});
   EXPECT_EQ(ListClauses("cmap_fd_gett"), "");
 }
 
@@ -117,14 +104,8 @@ TEST(ExplainTest, EveryClauseIsExplained) {
 TEST(ExplainTest, LinesFitAScreen) {
   for (const char* id : {"cmap_dispatch.possible_types", "undocumented.order.trackers",
                          "cmap_set.errors.CS_ERR_TRY_AGAIN"}) {
-    const auto text = ExplainClause(id, Knowledge());
-    ASSERT_TRUE(text.has_value()) << text.error();
-    size_t begin = 0;
-    while (begin < text->size()) {
-      const size_t end = text->find('\n', begin);
-      EXPECT_LE(end - begin, 120U) << text->substr(begin, end - begin);
-      begin = end + 1;
-    }
+    const std::string text = Explained(id);
+    for (const std::string_view line : SplitAt(text, '\n')) EXPECT_LE(line.size(), 120U) << line;
   }
 }
 
@@ -143,13 +124,11 @@ TEST(ExplainTest, APageNamesItsClauses) {
 TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
   const std::string text =
       ExplainSituation(SituationId::kOnlyDeletedTrackers, CorosyncExpectations());
-  for (const char* part :
-       {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
-        "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
-        "expectations of corosync:\n",
-        "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"}) {
-    EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
-  }
+  ExpectParts(text,
+              {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
+               "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
+               "expectations of corosync:\n",
+               "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
 }
 
 // A situation without its parameter stands for all of its parameters.
@@ -163,12 +142,9 @@ TEST(ExplainTest, ASituationWithAParameterHasOnlyItsOwnExpectations) {
 }
 
 TEST(ExplainTest, SituationsAreListed) {
-  const std::string list = ListSituations();
-  EXPECT_NE(list.find("\nhandle.finalized(FUNCTION): a finalized handle\n"), std::string::npos)
-      << list;
-  EXPECT_NE(list.find("\ndeleted_tracker.only: only events of deleted trackers pending\n"),
-            std::string::npos)
-      << list;
+  ExpectParts(ListSituations(),
+              {"\nhandle.finalized(FUNCTION): a finalized handle\n",
+               "\ndeleted_tracker.only: only events of deleted trackers pending\n"});
 }
 
 }  // namespace

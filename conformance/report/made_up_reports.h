@@ -3,6 +3,8 @@
 //   Report({Of("c.one", "p/a", kFail, kPass, "why")})
 #pragma once
 
+#include <gtest/gtest.h>
+
 #include <string>
 #include <string_view>
 #include <utility>
@@ -43,8 +45,9 @@ inline TargetReport Report(std::vector<Result> results, std::vector<SituationMet
   return report;
 }
 
-inline bool Has(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
+// Shows the text if the assertion fails.
+inline testing::AssertionResult Has(const std::string& text, std::string_view part) {
+  return testing::AssertionResult(text.find(part) != std::string::npos) << part << "\nin\n" << text;
 }
 
 }  // namespace made_up

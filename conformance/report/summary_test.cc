@@ -49,7 +49,7 @@ TEST(Summary, ShowsAsSeenOnlyTheErrorCodesThatATargetReturned) {
         "\nACCESS            seen             not seen         seen             not seen\n",
         "\nNO_MEMORY         not seen         not seen         not seen         not seen\n",
         " cmapsim explain cmap_dispatch.errors.CS_ERR_TRY_AGAIN\n"}) {
-    EXPECT_TRUE(Has(text, line)) << line << text;
+    EXPECT_TRUE(Has(text, line));
   }
 }
 
@@ -62,8 +62,7 @@ TEST(Summary, CountsTheErrnoMatrixAmongTheFaultsOfEachMode) {
                            {.mode = "BLOCKING", .errnos = 90, .errnos_differing = 1}};
   const std::string text = SummaryOf({report});
   EXPECT_TRUE(
-      Has(text, "\nfaults, errors    pass             -                fail             -\n"))
-      << text;
+      Has(text, "\nfaults, errors    pass             -                fail             -\n"));
 }
 
 TEST(Summary, SaysHowManyCasesWereLeftOut) {
@@ -108,9 +107,8 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
   EXPECT_TRUE(Has(text,
                   "\n1. cmap_dec.decreases: fails in 9 of 10 cases (simulated, shm; simulated, "
                   "socket)\n   expected 1, got 2\n   plan: p.yaml\n"
-                  "   debug: cmapsim replay --gdb=clause=cmap_dec.decreases --library="))
-      << text;
-  EXPECT_TRUE(Has(text, "   by the same cases: a, b, c, d, e, f and 1 more\n")) << text;
+                  "   debug: cmapsim replay --gdb=clause=cmap_dec.decreases --library="));
+  EXPECT_TRUE(Has(text, "   by the same cases: a, b, c, d, e, f and 1 more\n"));
   EXPECT_FALSE(Has(text, "\n2. "));
   EXPECT_TRUE(text.ends_with("\ndoes not conform: 1 clause: cmap_dec.decreases\n"));
 }
@@ -138,8 +136,8 @@ TEST(Summary, BeginsWithTheIdentity) {
 TEST(Summary, NamesSituationsThatNoCaseMet) {
   const std::vector<TargetReport> reports = {Named("t, simulated, shm")};
   const std::string text = SummaryOf(reports);
-  EXPECT_TRUE(Has(text, "\nsituations: 2 of ")) << text;
-  EXPECT_TRUE(Has(text, "; no case reached: ")) << text;
+  EXPECT_TRUE(Has(text, "\nsituations: 2 of "));
+  EXPECT_TRUE(Has(text, "; no case reached: "));
   const auto unmet = CoverageOf(reports).unmet;
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.only"), 0);
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.first"), 1);
@@ -195,8 +193,7 @@ TEST(Summary, FitsANarrowTerminal) {
     longest = std::max(longest, line);
   }
   EXPECT_LE(longest, 80U) << text;
-  EXPECT_TRUE(Has(text, "ONE             ALL             BLOCKING        ONE_NONBLOCKING\n"))
-      << text;
+  EXPECT_TRUE(Has(text, "ONE             ALL             BLOCKING        ONE_NONBLOCKING\n"));
 }
 
 }  // namespace

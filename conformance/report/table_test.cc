@@ -16,12 +16,11 @@ std::string TableOf(std::vector<Result> results) {
 TEST(Table, DoesNotBlameTheTargetForFlakyClauses) {
   const std::string text = TableOf(
       {Of("c.one", "p/a", kFlaky, kFlaky, "blocked", "x.yaml"), Of("c.two", "p/a", kPass, kPass)});
-  EXPECT_TRUE(Has(text, "c.one: flaky\n    p/a\n      blocked\n      plan: x.yaml\n")) << text;
+  EXPECT_TRUE(Has(text, "c.one: flaky\n    p/a\n      blocked\n      plan: x.yaml\n"));
   EXPECT_TRUE(Has(text,
                   "libcmap, simulated, shm: flaky: 1 clause did not fail again: a defect "
-                  "of cmapsim or of this machine's load, not of the target\n"))
-      << text;
-  EXPECT_FALSE(Has(text, "conforms")) << text;
+                  "of cmapsim or of this machine's load, not of the target\n"));
+  EXPECT_FALSE(Has(text, "conforms"));
   // A real failure comes before a flaky clause.
   EXPECT_TRUE(Has(TableOf({Of("c.one", "p/a", kFlaky, kPass), Of("c.two", "p/a", kFail, kPass)}),
                   ": does not conform\n"));
@@ -31,15 +30,15 @@ TEST(Table, HasOneRowForEachClauseWithTheWorstOfItsProperties) {
   const std::string text =
       TableOf({Of("c.one", "p/a", kPass, kPass), Of("c.one", "p/b", kFail, kPass, "why", "x.yaml"),
                Of("c.two", "p/a", kPass, kPass)});
-  EXPECT_TRUE(Has(text, "  c.one   fail            pass                   20\n")) << text;
-  EXPECT_TRUE(Has(text, "  c.two   pass            pass                   10\n")) << text;
+  EXPECT_TRUE(Has(text, "  c.one   fail            pass                   20\n"));
+  EXPECT_TRUE(Has(text, "  c.two   pass            pass                   10\n"));
 }
 
 TEST(Table, ExplainsEverythingThatIsNoPass) {
   const std::string text = TableOf({Of("c.one", "p/a", kPass, kPass),
                                     Of("c.one", "p/b", kFail, kFail, "expected this", "x.yaml")});
-  EXPECT_TRUE(Has(text, "c.one: fail\n    p/b\n      expected this\n      plan: x.yaml\n")) << text;
-  EXPECT_FALSE(Has(text, "    p/a\n")) << text;
+  EXPECT_TRUE(Has(text, "c.one: fail\n    p/b\n      expected this\n      plan: x.yaml\n"));
+  EXPECT_FALSE(Has(text, "    p/a\n"));
 }
 
 TEST(Table, ShowsEachDetailOfAClauseOnceAndHowManyMore) {
@@ -48,19 +47,19 @@ TEST(Table, ShowsEachDetailOfAClauseOnceAndHowManyMore) {
     results.push_back(Of("c.one", "p/" + std::to_string(i), kFail, kFail, "the same"));
   }
   const std::string text = TableOf(std::move(results));
-  EXPECT_TRUE(Has(text, "p/0\n")) << text;
-  EXPECT_FALSE(Has(text, "p/1\n")) << text;
-  EXPECT_TRUE(Has(text, "and 19 more properties\n")) << text;
+  EXPECT_TRUE(Has(text, "p/0\n"));
+  EXPECT_FALSE(Has(text, "p/1\n"));
+  EXPECT_TRUE(Has(text, "and 19 more properties\n"));
 }
 
 TEST(Table, SumsUpVerdictsAndSaysWhetherTheTargetConforms) {
   const std::string bad =
       TableOf({Of("c.one", "p/a", kFail, kPass), Of("c.two", "p/a", kPass, kPass)});
-  EXPECT_TRUE(Has(bad, "clauses, documented: 1 pass, 1 fail\n")) << bad;
-  EXPECT_TRUE(Has(bad, "clauses, compatible: 2 pass\n")) << bad;
-  EXPECT_TRUE(Has(bad, "libcmap, simulated, shm: does not conform\n")) << bad;
+  EXPECT_TRUE(Has(bad, "clauses, documented: 1 pass, 1 fail\n"));
+  EXPECT_TRUE(Has(bad, "clauses, compatible: 2 pass\n"));
+  EXPECT_TRUE(Has(bad, "libcmap, simulated, shm: does not conform\n"));
   const std::string good = TableOf({Of("c.one", "p/a", kPass, kPass)});
-  EXPECT_TRUE(Has(good, "libcmap, simulated, shm: conforms\n")) << good;
+  EXPECT_TRUE(Has(good, "libcmap, simulated, shm: conforms\n"));
 }
 
 TEST(Table, NamesSkippedPropertiesOnceAndUntestedClausesTogether) {
@@ -70,9 +69,9 @@ TEST(Table, NamesSkippedPropertiesOnceAndUntestedClausesTogether) {
               Of("c.three", "", kNotReached, kNotReached, "who"),
               Of("c.four", "", kNotReached, kNotReached, "who")});
   const std::string text = FormatTable({{report}});
-  EXPECT_TRUE(Has(text, "skipped: 1 property: no way\n")) << text;
-  EXPECT_TRUE(Has(text, "not reached: 2 clauses: who\n    c.three, c.four\n")) << text;
-  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass, 2 not reached, 1 skipped\n")) << text;
+  EXPECT_TRUE(Has(text, "skipped: 1 property: no way\n"));
+  EXPECT_TRUE(Has(text, "not reached: 2 clauses: who\n    c.three, c.four\n"));
+  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass, 2 not reached, 1 skipped\n"));
 }
 
 Result As(std::string clause, std::string base, Verdict verdict) {
@@ -86,32 +85,31 @@ TEST(Table, ListsDerivedClausesBelowTheirBase) {
       TableOf({As("c.before", "c.one", kFail), Of("c.one", "p/a", kFail, kFail, "why"),
                Of("c.two", "p/a", kPass, kPass), As("c.behind", "c.one", kFail),
                As("c.fine", "c.two", kPass)});
-  EXPECT_TRUE(Has(text, "c.one: fail\n    p/a\n      why\n    also: c.before, c.behind\n\n"))
-      << text;
+  EXPECT_TRUE(Has(text, "c.one: fail\n    p/a\n      why\n    also: c.before, c.behind\n\n"));
   EXPECT_FALSE(Has(text, "  c.before ")) << "no row of its own\n" << text;
-  EXPECT_FALSE(Has(text, "c.fine")) << text;
-  EXPECT_TRUE(Has(text, "clauses, documented: 2 pass, 3 fail\n")) << text;
+  EXPECT_FALSE(Has(text, "c.fine"));
+  EXPECT_TRUE(Has(text, "clauses, documented: 2 pass, 3 fail\n"));
 }
 
 TEST(Table, ListsDerivedClausesOnlyIfTheyDoNotPass) {
   const std::string text = TableOf({Of("c.one", "p/a", kPass, kPass),
                                     Of("c.one", "p/b", kNotReached, kNotReached, "did not arise"),
                                     As("c.two", "c.one", kPass)});
-  EXPECT_TRUE(Has(text, "did not arise")) << text;
-  EXPECT_FALSE(Has(text, "also:")) << text;
+  EXPECT_TRUE(Has(text, "did not arise"));
+  EXPECT_FALSE(Has(text, "also:"));
 }
 
 TEST(Table, ShowsADerivedClauseAloneIfItsBaseIsMissing) {
   const std::string text = TableOf({As("c.one", "d.one", kFail)});
-  EXPECT_TRUE(Has(text, "  c.one   fail            fail                   10\n")) << text;
-  EXPECT_TRUE(Has(text, "  c.one: fail\n      as d.one: why\n")) << text;
-  EXPECT_TRUE(Has(text, "clauses, documented: 1 fail\n")) << text;
+  EXPECT_TRUE(Has(text, "  c.one   fail            fail                   10\n"));
+  EXPECT_TRUE(Has(text, "  c.one: fail\n      as d.one: why\n"));
+  EXPECT_TRUE(Has(text, "clauses, documented: 1 fail\n"));
 }
 
 TEST(Table, CountsFunctionsThatAreOffered) {
   const std::string text = TableOf({Of("c.one", "", kPass, kPass, "it is there")});
-  EXPECT_TRUE(Has(text, "pass: 1 clause says that a function is there\n")) << text;
-  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass\n")) << text;
+  EXPECT_TRUE(Has(text, "pass: 1 clause says that a function is there\n"));
+  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass\n"));
 }
 
 TEST(Table, NamesFunctionsThatAreNotOfferedInsteadOfTheirClauses) {
@@ -120,10 +118,9 @@ TEST(Table, NamesFunctionsThatAreNotOfferedInsteadOfTheirClauses) {
                                 Of("cmap_inc.errors.X", "", kNotReached, kNotReached)});
   report.target.not_offered = {"cmap_inc"};
   const std::string text = FormatTable({{report}});
-  EXPECT_TRUE(Has(text, "not reached: 2 clauses of functions that are not offered: cmap_inc\n"))
-      << text;
-  EXPECT_FALSE(Has(text, "cmap_inc.returns")) << text;
-  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass, 2 not reached\n")) << text;
+  EXPECT_TRUE(Has(text, "not reached: 2 clauses of functions that are not offered: cmap_inc\n"));
+  EXPECT_FALSE(Has(text, "cmap_inc.returns"));
+  EXPECT_TRUE(Has(text, "clauses, documented: 1 pass, 2 not reached\n"));
 }
 
 TEST(Table, NamesSkippedTargets) {
@@ -139,13 +136,12 @@ TEST(Table, NamesClausesThatLackEvidenceAndSaysSoInTheLastLine) {
   EXPECT_TRUE(Has(text,
                   "  without evidence: 14 clauses\n"
                   "    c.0: seen too rarely: a, b, c, d and 1 more\n"
-                  "    c.1: 1 case of 3\n"))
-      << text;
-  EXPECT_TRUE(Has(text, "    and 2 more (-v)\n")) << text;
+                  "    c.1: 1 case of 3\n"));
+  EXPECT_TRUE(Has(text, "    and 2 more (-v)\n"));
   EXPECT_TRUE(text.ends_with("\ninconclusive: 14 clauses without evidence\n")) << text;
   const std::string all = FormatTable({{report}}, {.verbose = true});
-  EXPECT_TRUE(Has(all, "    c.0: seen too rarely: a, b, c, d, e\n")) << all;
-  EXPECT_TRUE(Has(all, "    c.13: 1 case of 3\n")) << all;
+  EXPECT_TRUE(Has(all, "    c.0: seen too rarely: a, b, c, d, e\n"));
+  EXPECT_TRUE(Has(all, "    c.13: 1 case of 3\n"));
 }
 
 TEST(Table, IsPlainTextUnlessAskedForColours) {
@@ -168,14 +164,13 @@ TEST(Table, ShowsErrorCodesInAMatrixAndWhatDepartsInFull) {
                Of("f.errors.CS_ERR_ACCESS", "errors/f/CS_ERR_ACCESS", kFail, kFail, "got CS_OK"),
                Of("g.errors.CS_ERR_ACCESS", "errors/g/CS_ERR_ACCESS", kSkipped, kSkipped,
                   "needs a fault")});
-  EXPECT_TRUE(Has(text, "  f                   witnessed      departs\n")) << text;
-  EXPECT_FALSE(Has(text, "  f.errors.CS_ERR_LIBRARY")) << text;
+  EXPECT_TRUE(Has(text, "  f                   witnessed      departs\n"));
+  EXPECT_FALSE(Has(text, "  f.errors.CS_ERR_LIBRARY"));
   EXPECT_TRUE(Has(text,
                   "f.errors.CS_ERR_ACCESS: fail\n    errors/f/CS_ERR_ACCESS\n"
-                  "      got CS_OK\n"))
-      << text;
-  EXPECT_FALSE(Has(text, "  g.errors.CS_ERR_ACCESS")) << text;
-  EXPECT_TRUE(Has(text, "1 property: needs a fault")) << text;
+                  "      got CS_OK\n"));
+  EXPECT_FALSE(Has(text, "  g.errors.CS_ERR_ACCESS"));
+  EXPECT_TRUE(Has(text, "1 property: needs a fault"));
 }
 
 }  // namespace
