@@ -174,7 +174,6 @@ TESTS = {
         "//fixtures/programs:working",
     ],
     "run_test": [
-        "//fixtures/programs:epoll",
         "//fixtures/programs:spawning",
         "//fixtures/programs:threads",
         "//fixtures/programs:waiting",

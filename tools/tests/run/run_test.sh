@@ -67,10 +67,11 @@ for seed in 1 2 3 4 5 6 7 8 9 10; do
   grep -q '| switch ' "$work/first" || fail "$last" "nobody's turn came"
 done
 
-# --- epoll
-run 0 -- fixtures/programs/epoll
-prints_just 'all as it should be'
-says 'exit 0 after 1h of virtual time'
+# --- the timeout of epoll is virtual
+run 0 -- python3 -c 'import select, time
+begin = time.monotonic()
+print(select.epoll().poll(3600), round(time.monotonic() - begin))'
+prints_just '[] 3600'
 
 # --- waiting in every way: the same output as without cmapsim, and twice the same trace
 waiting=fixtures/programs/waiting
