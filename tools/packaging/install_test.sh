@@ -40,7 +40,6 @@ mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
 has_line 0 '^installed' "$install" '' "$blank"
 has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
-has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
 has_line 0 '^removed' "$install" --uninstall '' "$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
 has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"

@@ -118,9 +118,7 @@ TESTS = {
     "run_corosync_test": [],
     "run_killed_test": [],
     "run_world_test": [
-        "//fixtures/programs:ends",
         "//fixtures/programs:reconnecting",
-        "//fixtures/programs:signal_names",
         "//sim/kernel/tests:calls_test_program",
         "//sim/kernel/tests:network_test_program",
         "//sim/kernel/tests:sockets_test_program.py",

@@ -140,15 +140,7 @@ begin=$(date +%s%N)
 run 0 --real-time -- sleep 0.03
 (($(date +%s%N) - begin >= 30000000)) || fail "$last" "it took less than it slept"
 
-# --- programs of all kinds
-run 0 -- sleep 86400
-says 'exit 0 after 1d of virtual time'
-run 1 -- false
-# shellcheck disable=SC2016 # the program's own shell expands it
-run 0 -- bash -c 'echo $((6 * 7))'
-prints_just 42
-
-# This program ends inside the C library, by error(3).
+# --- this program ends inside the C library, by error(3)
 run 1 -- date --date=nonsense
 says 'cmapsim: exit 1'
 

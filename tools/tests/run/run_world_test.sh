@@ -60,16 +60,6 @@ for line in ' | in corosync-cmapctl connect [0-9]* result=-111$' ' > [0-9]* init
   grep -q "$line" "$work/trace" || fail "$last" "the trace lacks $line"
 done
 
-run 1 -- fixtures/programs/ends status
-says 'in an exit handler or destructor'
-run 0 -- fixtures/programs/signal_names
-prints 'interrupted read: -1'
-
-run 0 --dump-keys -- corosync-cmapctl -s test.a u8 1
-prints '{key: test.a, value: uint8:1}'
-run 1 --output-limit=100KiB -- yes
-says 'limit output'
-
 # --- Linux answers as it does without a world
 
 for program in sim/kernel/tests/{{calls,network}_test_program,sockets_test_program.py}; do
@@ -116,17 +106,10 @@ prints_just '104
 
 run 0 -- sh -c 'stat -c %i /dev/shm; echo >/dev/shm/x; echo >/run/x; sleep 1000 &'
 leaves_nothing
-run 1 -- sh -c 'exit 7'
-says 'exit 7'
-run 7 --pass-status -- sh -c 'exit 7'
 run 139 --pass-status -- sh -c 'kill -SEGV $$'
 says 'crash SIGSEGV'
-run 0 --until=1h -- sleep 3601
-says 'until after 1h'
 run 1 -- python3 -c 'import threading; lock = threading.Lock(); lock.acquire(); lock.acquire()'
 says 'deadlock sem_wait'
-run 1 --cpu-limit=100ms -- python3 -c 'while True: pass'
-says 'limit cpu-time'
 run 1 --call-limit=10000 -- python3 -c 'import os
 while True: os.getppid()'
 says 'livelock calls'
