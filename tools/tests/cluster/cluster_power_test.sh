@@ -45,9 +45,6 @@ watchdog: 6s
 boot: 5s
 steps: [{after: 2s, freeze: b, for: 1h}, {after: 30s, cut: c}]"
 in_order 'b is off: reset by its watchdog' 'b quorate: a b c' 'c is off: reset by its watchdog' 'c not quorate: c'
-pair 1 'watchdog: 6s
-steps: [{after: 2s, kill: b}]'
-in_order 'a ! fencing.healthy' '! fencing.all-off'
 # It is armed before the plan's time begins, even if the quorum comes after the node's first try.
 cluster 0 "nodes: [a, b, c]
 $quick

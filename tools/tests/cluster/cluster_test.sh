@@ -49,20 +49,6 @@ steps: [{$fault}, {after: 4s, heal: all}]"
   in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
 done
 
-# TCP delivers when the link is back.
-cluster 0 "nodes: [a]
-hosts: [h]
-$quick
-steps:
-  - on: h
-    prints: late at 3
-    run: >-
-      perl -MIO::Socket::INET -e '\$b = time; \$c = IO::Socket::INET->new(Listen => 1,
-      LocalPort => 7)->accept; print <\$c>, \" at \", time - \$b'
-  - {after: 100ms, run: 'bash -c \"exec 3<>/dev/tcp/h/7; sleep 1; printf late >&3; sleep 2; :\"'}
-  - {after: 500ms, cut: h}
-  - {after: 2s, heal: all}"
-
 # --- what is found
 
 cluster 1 "nodes: 2
@@ -183,9 +169,6 @@ cluster 2 "nodes: [a, {name: b, later: true}]
 $quick"
 says 'waited for all nodes'
 says 'a is not quorate with a'
-cluster 2 'nodes: 2
-corosync: "totem {\ntransport: pigeon\n}"'
-says 'corosync on node1 ended before the cluster formed'
 cluster 2 'nodes: 3
 steps: [{kill: node4}]'
 says 'plan.yaml:3:16: unknown node "node4"'

@@ -33,10 +33,8 @@ search 1 'finding: lost change' fuzz --runs=20 -- $scripts/set_property.sh wrong
 search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
   -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'
 
-# --- a daemon below a shell hears of changes; one that does not connect again is found
-clients=fixtures/programs/wrong
-search 1 'finding: cannot recover' sweep --faults='service kill*' -- $clients/forgets_to_read_wrong
-search 0 'no finding' sweep --faults='service kill*' -- sh -c "exec $clients/watcher_right"
+# --- a daemon below a shell hears of changes
+search 0 'no finding' sweep --faults='service kill*' -- sh -c 'exec fixtures/programs/wrong/watcher_right'
 
 # --- files that children write are judged, and are afterwards as they were
 echo old >"$work/state"

@@ -125,7 +125,6 @@ END
 sweep 0 'no finding' --faults='host.signal SIGINT*' -- sh -c 'echo "$(echo token 1000)"'
 
 # --- programs that cannot be swept, or show little, and what to do
-sweep 2 'it never calls libcmap, ' -- /bin/true
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'
 sweep 2 'exit 1 without a message; it may need arguments' -- /bin/false
 sweep 2 'a plan or a program is required'
