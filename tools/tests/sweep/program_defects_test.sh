@@ -9,12 +9,19 @@ clients=fixtures/programs/wrong
 
 sweep() { search "$1" '' sweep "${@:2}"; }
 
-while IFS='|' read -r client faults finding; do
-  sweep 1 --faults="$faults" -- "$clients/${client}_wrong"
-  prints "finding: $finding"
-  prints '1 finding'
-  sweep 0 --faults="$faults" -- "$clients/${client}_right"
-done <<'END'
+# twins OPTION...: in each row, the wrong client has one finding, and the right one has none.
+twins() {
+  local client faults finding words
+  while IFS='|' read -r client faults finding words; do
+    sweep 1 --faults="$faults" "$@" -- "$clients/${client}_wrong"
+    prints "finding: $finding"
+    prints "$words"
+    prints '1 finding'
+    sweep 0 --faults="$faults" "$@" -- "$clients/${client}_right"
+  done
+}
+
+twins <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
@@ -76,13 +83,7 @@ cmapsim: 1
 added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: uint8:1}]
 steps: [{op: set, by: peer, after: 5s, key: disk.released, value: uint8:1}]
 END
-while IFS='|' read -r client faults finding words; do
-  sweep 1 --faults="$faults" --plan="$work/situations.yaml" -- "$clients/${client}_wrong"
-  prints "finding: $finding"
-  prints "$words"
-  prints '1 finding'
-  sweep 0 --faults="$faults" --plan="$work/situations.yaml" -- "$clients/${client}_right"
-done <<'END'
+twins --plan="$work/situations.yaml" <<'END'
 cuts_text|peer set string|wrong answer|it shows "text -" after changes of app.text
 keeps_count|peer delete*|wrong answer|it shows "2 limits" after changes of
 misses_signal|host.signal*waits|no end after signal|if SIGTERM comes before it waits
@@ -121,13 +122,7 @@ steps:
   - {op: set, by: peer, after: 150s, key: app.limit, value: uint32:5}
   - {op: signal, signal: SIGTERM, after: 200s}
 END
-while IFS='|' read -r client faults finding words; do
-  sweep 1 --faults="$faults" --plan="$work/soon.yaml" -- "$clients/${client}_wrong"
-  prints "finding: $finding"
-  prints "$words"
-  prints '1 finding'
-  sweep 0 --faults="$faults" --plan="$work/soon.yaml" -- "$clients/${client}_right"
-done <<'END'
+twins --plan="$work/soon.yaml" <<'END'
 drops_events|host.malloc*|wrong answer|it has no memory for an event
 keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it does not print
