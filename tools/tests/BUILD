@@ -10,6 +10,7 @@ exports_files(["run_testing.sh"])
 # What each test of the command gets. None runs with a sanitizer: it would have to come before a
 # program's own start, and the libraries are loaded without it.
 COMMAND = LIVE + [
+    "cluster/cluster_testing.sh",
     "run_testing.sh",
     "//tools:cmapsim",
 ]
@@ -17,40 +18,25 @@ COMMAND = LIVE + [
 # COMMAND/NAME.sh, and what it needs beside that.
 TESTS = {
     "build_by_path_test": [],
-    "cluster_calls_test": [
-        "cluster/cluster_testing.sh",
-        "//fixtures/clusters",
-    ],
+    "cluster_calls_test": ["//fixtures/clusters"],
     "cluster_costs_test": [
-        "cluster/cluster_testing.sh",
         "cluster/counts.py",
         "cluster/waiters.py",
     ],
-    "cluster_effects_test": ["cluster/cluster_testing.sh"],
-    "cluster_files_test": [
-        "cluster/cluster_testing.sh",
-        "//docs:guides/cluster.md",
-    ],
+    "cluster_effects_test": [],
+    "cluster_files_test": ["//docs:guides/cluster.md"],
     "cluster_input_test": [
-        "cluster/cluster_testing.sh",
         "//docs:reference/cluster-plans.md",
         "//fixtures/clusters",
     ],
-    "cluster_network_test": [
-        "cluster/cluster_testing.sh",
-        "cluster/network_peer.py",
-    ],
-    "cluster_power_test": ["cluster/cluster_testing.sh"],
-    "cluster_processes_test": ["cluster/cluster_testing.sh"],
+    "cluster_network_test": ["cluster/network_peer.py"],
+    "cluster_power_test": [],
+    "cluster_processes_test": [],
     "cluster_test": [
-        "cluster/cluster_testing.sh",
         "//docs:corosync/findings.md",
         "//fixtures/clusters",
     ],
-    "cluster_verdicts_test": [
-        "cluster/cluster_testing.sh",
-        "//fixtures/clusters/daemon:defects.so",
-    ],
+    "cluster_verdicts_test": ["//fixtures/clusters/daemon:defects.so"],
     "cmapsim_test": [
         "//:CHANGELOG.md",
         "//fixtures/wrong:crashes.so",
@@ -102,9 +88,7 @@ TESTS = {
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
     ],
-    "program_sweep_test": [
-        "//fixtures/programs/wrong",
-    ],
+    "program_sweep_test": ["//fixtures/programs/wrong"],
     "program_verdicts_test": [
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
@@ -131,7 +115,6 @@ TESTS = {
     ],
     "service_command_test": ["//fixtures/services"],
     "shards_test": [
-        "cluster/cluster_testing.sh",
         "//docs:recipes/spread.sh",
         "//fixtures/programs/wrong",
         "//fixtures/wrong:dec_does_nothing.so",
@@ -140,7 +123,7 @@ TESTS = {
     "stored_files_test": ["//fixtures/stored"],
     "terminal_test": ["//fixtures/wrong:callback_twice.so"],
     "typed_files_test": ["//fixtures/stored"],
-    "unfinished_test": ["cluster/cluster_testing.sh"],
+    "unfinished_test": [],
     "run_children_test": [
         "//fixtures/programs:ends",
         "//fixtures/programs:family",
@@ -215,10 +198,7 @@ LARGE = [
 sh_test(
     name = "cluster_stored_test",
     srcs = ["cluster/cluster_stored_test.sh"],
-    data = COMMAND + [
-        "cluster/cluster_testing.sh",
-        "//fixtures/stored",
-    ],
+    data = COMMAND + ["//fixtures/stored"],
     tags = NO_SANITIZER + ["no-sandbox"],
 )
 
@@ -238,7 +218,6 @@ sh_test(
     size = "large",
     srcs = ["cluster/{}.sh".format(name)],
     data = COMMAND + [
-        "cluster/cluster_testing.sh",
         "//conformance/report/page:browser.mjs",
         "//conformance/report/page:table_browser_test.mjs",
         "//fixtures/clusters",
@@ -257,10 +236,7 @@ sh_test(
 
 test_in_parts(
     name = "cluster_spelling_test",
-    data = COMMAND + [
-        "cluster/cluster_testing.sh",
-        "//fixtures/clusters",
-    ],
+    data = COMMAND + ["//fixtures/clusters"],
     program = "cluster/cluster_spelling_test.sh",
     sizes = [
         "large",
