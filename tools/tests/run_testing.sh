@@ -7,6 +7,7 @@
 #   twice STATUS ARGUMENT...       two such runs, with equal traces $work/first and $work/second
 #   expect STATUS TEXT COMMAND...  as `ends`; $out has both outputs, and must have TEXT
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
+#   write_plan TEXT                writes $work/plan.yaml, with the text behind its first line
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
 
 cmapsim=$PWD/tools/cmapsim
@@ -50,6 +51,7 @@ expect() {
   prints "$2"
 }
 search() { expect "$1" "$2" "$cmapsim" "$3" --output="$work/findings" "${@:4}"; }
+write_plan() { printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"; }
 
 says() { [[ $err == *"$1"* ]] || fail "$last" "expected on standard error: $1" "got: $err"; }
 prints() { [[ $out == *"$1"* ]] || fail "$last" "expected in the output: $1" "got: ${out:0:3000}"; }

@@ -10,7 +10,7 @@ waiters='python3 tools/tests/cluster/waiters.py'
 sleeps=0 faults=0 largest_mib=0
 # counted PLAN: sets these three.
 counted() {
-  printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"
+  write_plan "$1"
   ends 0 python3 tools/tests/cluster/counts.py "$cmapsim" cluster "$work/plan.yaml"
   eval "$out"
 }

@@ -9,7 +9,7 @@ quick='corosync: "totem {\ntransport: udpu\ntoken: 1000\ntoken_coefficient: 0\n}
 
 # cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
 cluster() {
-  printf 'cmapsim: 1\n%s\n' "$2" >"$work/plan.yaml"
+  write_plan "$2"
   call "$1" cluster "$work/plan.yaml" "${@:3}"
 }
 # pair STATUS PLAN OPTION...: the same for two nodes a and b. The text begins in line 5.

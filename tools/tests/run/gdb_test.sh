@@ -126,13 +126,13 @@ prints '$1 = 0'
 commands 'shell sleep 2'
 run 0 --gdb=5s --real-limit=1s -- $client totem.cluster_name
 
-printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, error: CS_ERR_NO_MEMORY, nth: 1}]\n' >"$work/plan.yaml"
+write_plan 'faults: [{fault: service.reply.error, error: CS_ERR_NO_MEMORY, nth: 1}]'
 commands next 'print text'
 call 0 replay --gdb=fault "$work/plan.yaml" -- $client totem.cluster_name
 prints "$(at 'reads here')"
 prints 'abort();'
 prints '$1 = 0x0'
-printf 'cmapsim: 1\nsteps: [{op: set, by: peer, after: 1s, key: a.b, value: uint8:1}, {op: service, action: kill, after: 15s}]\n' >"$work/plan.yaml"
+write_plan 'steps: [{op: set, by: peer, after: 1s, key: a.b, value: uint8:1}, {op: service, action: kill, after: 15s}]'
 commands 'print round'
 run 1 --gdb=fault --plan="$work/plan.yaml" -- $client totem.cluster_name
 prints '$1 = 1'
@@ -174,7 +174,7 @@ says 'unknown clause'
 # --- a library and a real corosync
 
 live=(replay --service=corosync "$work/plan.yaml")
-printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: set, key: a.b, value: uint8:1}, {op: dec, key: a.b}]\n' >"$work/plan.yaml"
+write_plan 'steps: [{op: initialize}, {op: set, key: a.b, value: uint8:1}, {op: dec, key: a.b}]'
 if "$cmapsim" "${live[@]}" >"$work/alone"; then
   commands 'break qb_ipcs_response_send' continue 'shell sleep 3' delete 'rewind line=3 process=client' 'info symbol $pc'
   call 0 "${live[@]}" --gdb
@@ -186,7 +186,7 @@ if "$cmapsim" "${live[@]}" >"$work/alone"; then
   printf '#!/bin/sh\nDEFECT=crash LD_PRELOAD="$LD_PRELOAD":%q exec corosync "$@"\n' \
     "$PWD/fixtures/clusters/daemon/defects.so" >"$work/daemon"
   chmod +x "$work/daemon"
-  printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: sleep, duration: 3s}, {op: dec, key: a.b}]\n' >"$work/plan.yaml"
+  write_plan 'steps: [{op: initialize}, {op: sleep, duration: 3s}, {op: dec, key: a.b}]'
   commands bt
   call 0 "${live[@]}" --gdb --corosync="$work/daemon"
   prints '#0  CountAlarm'

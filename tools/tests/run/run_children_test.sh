@@ -8,7 +8,6 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 
 programs=fixtures/programs
-plan() { printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"; }
 
 # --- one service
 
@@ -33,20 +32,20 @@ prints_just "$shared"
 grep -q " request=set key=test.a value=uint8:1" "$work/first" || fail 'sharing' 'the trace lacks what a child set'
 
 # Steps of others happen only once, and children see them.
-plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3"}, {op: inc, by: peer, key: test.peer}]'
+write_plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3"}, {op: inc, by: peer, key: test.peer}]'
 run 0 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g test.peer'
 prints_just 'test.peer (u8) = 4'
 run 0 --plan="$work/plan.yaml" --dump-keys -- sh -c 'corosync-cmapctl -s test.child u8 5'
 prints 'test.child'
 # If the service is dead, it is dead for children too.
-plan 'steps: [{op: service, action: kill}]'
+write_plan 'steps: [{op: service, action: kill}]'
 run 1 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g totem.version'
-plan 'steps: [{op: service, action: kill}, {op: service, action: start}]'
+write_plan 'steps: [{op: service, action: kill}, {op: service, action: start}]'
 run 0 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
 
 # The plan's faults hit the requests of children too.
-plan 'added_keys: [{key: test.a, value: "uint8:1"}]
+write_plan 'added_keys: [{key: test.a, value: "uint8:1"}]
 faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 2}]'
 injected=" \\* 0 service.reply.error nth=2\$"
 for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -g test.a || echo none' \
@@ -71,7 +70,7 @@ says 'cmapsim: deadlock SIGSTOP after 0 of virtual time'
 says 'it was stopped, and nobody sends it SIGCONT'
 run 0 -- sh -c '(sleep 0.1; kill -CONT $$) & kill -STOP $$; echo on'
 prints_just on
-plan 'steps: [{op: signal, signal: SIGSTOP, after: 10ms}, {op: signal, signal: SIGCONT, after: 1h}]'
+write_plan 'steps: [{op: signal, signal: SIGSTOP, after: 10ms}, {op: signal, signal: SIGCONT, after: 1h}]'
 run 0 --plan="$work/plan.yaml" -- $programs/ends sleep
 says 'cmapsim: exit 0 after 1h'
 # A child kills its parent, its parent's parent, and all processes.
@@ -91,7 +90,7 @@ says 'it is not a program: expected an ELF file, or a script that begins with #!
 
 # --- standard input, and many connections
 
-plan 'steps:
+write_plan 'steps:
   - {op: input, value: "string:\"a line\\x0a\""}
   - {op: input, value: "string:\"5 \"", after: 1m}
   - {op: input, value: "string:\"word\\x0alast\\x0a\"", after: 2m}'

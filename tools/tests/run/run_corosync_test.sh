@@ -33,18 +33,18 @@ node1'
 
 # --- first keys and the steps of others
 
-printf 'cmapsim: 1\n%s\n' 'keys: [{key: test.a, value: "uint8:1"}]
+write_plan 'keys: [{key: test.a, value: "uint8:1"}]
 steps:
   - {op: set, by: peer, key: test.b, value: "uint8:2", after: 10s}
   - {op: service, action: kill, after: 20s}
-  - {op: service, action: start, after: 30s}' >"$work/plan.yaml"
+  - {op: service, action: start, after: 30s}'
 run 0 --corosync --plan="$work/plan.yaml" -- sh -c \
   'corosync-cmapctl -g test.a; sleep 11; corosync-cmapctl -g test.b
 sleep 10; corosync-cmapctl -g test.b; sleep 20; corosync-quorumtool -s | grep Quorate:' 2>/dev/null
 prints_just 'test.a (u8) = 1
 test.b (u8) = 2
 Quorate:          Yes'
-printf 'cmapsim: 1\nsteps: [{op: member, node: 7, status: left}]\n' >"$work/plan.yaml"
+write_plan 'steps: [{op: member, node: 7, status: left}]'
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (member): there is no node 7'
 
@@ -54,11 +54,11 @@ says 'open.conf: line 1 opens a section that never closes'
 
 # A reload reaches all nodes, and a restart keeps it.
 configuration knet one two >"$work/two.conf"
-printf 'cmapsim: 1\n%s\n' 'steps:
+write_plan 'steps:
   - {op: reload, after: 10s, keys: [{key: totem.token, value: "uint32:7000"}, {key: a.b, value: string:"c"}]}
   - {op: reload, after: 20s, deleted: [nodelist.node.1.]}
   - {op: service, action: kill, after: 30s}
-  - {op: service, action: start, after: 31s}' >"$work/plan.yaml"
+  - {op: service, action: start, after: 31s}'
 run 0 --corosync --config="$work/two.conf" --plan="$work/plan.yaml" -- sh -c \
   'show() { corosync-cmapctl runtime.config.totem.token a.b nodelist. | grep -e "token " -e a.b -e name; }
 sleep 11; show; sleep 30; show'
@@ -69,13 +69,13 @@ nodelist.node.1.name (str) = two
 runtime.config.totem.token (u32) = 7000
 a.b (str) = c
 nodelist.node.0.name (str) = one'
-printf 'cmapsim: 1\nsteps: [{op: reload, keys: [{key: totem.a, value: "binary:00"}]}]\n' >"$work/plan.yaml"
+write_plan 'steps: [{op: reload, keys: [{key: totem.a, value: "binary:00"}]}]'
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (reload): corosync.conf cannot hold the value of totem.a'
 
 # --- faults of the service are injected as in the simulated one
 
-printf 'cmapsim: 1\n%s\n' 'keys: [{key: test.a, value: "uint8:0"}]
+write_plan 'keys: [{key: test.a, value: "uint8:0"}]
 faults:
   - {fault: service.event.drop, nth: 1}
   - {fault: service.event.duplicate, nth: 2}
@@ -84,7 +84,7 @@ faults:
   - {fault: service.process.pause, nth: 9, delay: 200ms}
   - {fault: service.connection.close, nth: 12}
   - {fault: service.accept.refuse, nth: 7, errno: EACCES}
-  - {fault: service.process.restart, nth: 16, delay: 100ms}' >"$work/plan.yaml"
+  - {fault: service.process.restart, nth: 16, delay: 100ms}'
 script='sleep 7 | corosync-cmapctl -t test.a & sleep 1
 for value in 1 2 3 4 5 6 7 8; do corosync-cmapctl -s test.a u8 $value; sleep 1; done
 corosync-cmapctl -g test.a; wait'
@@ -99,22 +99,20 @@ done
 diff "$work/seen--world" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
 
 # And at the other services. What needs the ring is refused during a synchronisation.
-printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAIN}]\n' \
-  >"$work/plan.yaml"
+write_plan 'faults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAIN}]'
 run 1 --corosync --plan="$work/plan.yaml" -- corosync-quorumtool -s
 says 'Unable to get cluster quorate status: CS_ERR_TRY_AGAIN'
-printf 'cmapsim: 1\nsteps: [{op: sync, duration: 2s}]\n' >"$work/plan.yaml"
+write_plan 'steps: [{op: sync, duration: 2s}]'
 run 0 --corosync --plan="$work/plan.yaml" --dump-keys -- sh -c \
   '! corosync-cfgtool -R && sleep 2 && corosync-cfgtool -R'
 says 'CS_ERR_TRY_AGAIN'
 grep -q 'key: totem.cluster_name, value: string:"cmapsim"' "$work/out" || fail 'no keys' "$(<"$work/out")"
 
 # Faults of the host hit the program, and with `process` the daemon.
-printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/plan.yaml"
+write_plan 'faults: [{fault: host.connect.errno, errno: ECONNREFUSED}]'
 run 1 --corosync --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.version
 says 'Failed to initialize the cmap API'
-printf 'cmapsim: 1\nfaults: [{fault: host.socket.errno, errno: EMFILE, nth: 0, process: corosync}]\n' \
-  >"$work/plan.yaml"
+write_plan 'faults: [{fault: host.socket.errno, errno: EMFILE, nth: 0, process: corosync}]'
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'Too many open files'
 
@@ -130,13 +128,12 @@ Quorate:          Yes
 
 # --- replay, of a program and of a plan's own steps
 
-printf 'cmapsim: 1\nfaults: [{fault: service.connection.close, nth: 5}]\n' >"$work/plan.yaml"
+write_plan 'faults: [{fault: service.connection.close, nth: 5}]'
 replay() { "$cmapsim" replay "$@" >"$work/out" 2>"$work/err" || fail "replay $*" "$(<"$work/err")"; }
 program=(--corosync "$work/plan.yaml" --config="$work/three.conf" -- corosync-quorumtool -s)
 replay --expect='exit 1' "${program[@]}"
 replay --expect="$(sed -n 's/^digest //p' "$work/out")" "${program[@]}"
-printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: set, by: service, key: a.b.c, value: "uint8:1"}]\n' \
-  >"$work/plan.yaml"
+write_plan 'steps: [{op: initialize}, {op: set, by: service, key: a.b.c, value: "uint8:1"}]'
 "$cmapsim" replay --corosync "$work/plan.yaml" 2>&1 | grep -q -- '--corosync: .*only the simulated' ||
   ((PIPESTATUS[1] == 0)) || fail 'replay --corosync is simulated'
 

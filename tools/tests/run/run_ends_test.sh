@@ -85,17 +85,16 @@ says 'it makes calls without end and never waits: more than 300000; --call-limit
 (($(wc -l <"$work/trace") < 260000)) || fail "$last" "the trace has each call"
 
 # The plan's `clock` changes that.
-plan() { printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"; }
-plan 'clock: {reading: 5us}'
+write_plan 'clock: {reading: 5us}'
 run 0 --plan="$work/plan.yaml" -- $clocks differ
 prints_just '5000 10000 10000 10000 15000 1 1'
-plan 'clock: {reading: 0}'
+write_plan 'clock: {reading: 0}'
 run 0 --plan="$work/plan.yaml" -- $clocks differ
 prints_just '0 0 0 0 0 1 1'
-plan 'clock: {reading: 2s}'
+write_plan 'clock: {reading: 2s}'
 run 2 --plan="$work/plan.yaml" -- true
 says 'plan.yaml:2:18: "2s" is out of place; expected a duration of at most 1s'
-plan 'clock: {readings: 1ns}'
+write_plan 'clock: {readings: 1ns}'
 run 2 --plan="$work/plan.yaml" -- true
 says 'did you mean "reading"?'
 
@@ -127,7 +126,7 @@ run 0 --until=3599s -- sleep 3600
 says 'cmapsim: until after 3599s'
 
 # A daemon that waits for others is idle. Without --until nobody ends its wait.
-plan 'steps: []'
+write_plan 'steps: []'
 for bound in '' --until=1h; do
   run $((${#bound} == 0)) $bound --plan="$work/plan.yaml" -- corosync-cmapctl -t test.a
   says "cmapsim: $([[ $bound ]] && echo until after 1h || echo deadlock poll)"
@@ -141,14 +140,14 @@ client=fixtures/programs/reconnecting
 run 0 --until=2h -- $client
 prints_just connected
 says 'it was still running: --until=2h'
-plan $'horizon: 2h\nsteps:\n  - {op: set, by: peer, after: 1h, key: app.a, value: uint8:1}'
+write_plan $'horizon: 2h\nsteps:\n  - {op: set, by: peer, after: 1h, key: app.a, value: uint8:1}'
 run 1 --plan="$work/plan.yaml" --trace="$work/first" -- $client
 prints_just $'connected\nchanged app.a'
 says 'cmapsim: until after 2h of virtual time'
 says "the plan's horizon of 2h"
 run 1 --plan="$work/plan.yaml" --trace="$work/second" -- $client
 cmp -s "$work/first" "$work/second" || fail "$last" "two runs differ"
-plan 'horizon: 1h'
+write_plan 'horizon: 1h'
 run 1 --plan="$work/plan.yaml" -- $client
 says "the plan's horizon of 1h"
 

@@ -19,8 +19,8 @@ prints_just 'totem.version (u32) = 2
 09:00'
 says 'exit 0 after 1h of virtual time'
 
-printf 'cmapsim: 1\n%s\n' 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3", after: 1h}]
-faults: [{fault: service.reply.delay, nth: 1, delay: 2s}, {fault: service.reply.delay, nth: 1000, delay: 2s}]' >"$work/plan.yaml"
+write_plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3", after: 1h}]
+faults: [{fault: service.reply.delay, nth: 1, delay: 2s}, {fault: service.reply.delay, nth: 1000, delay: 2s}]'
 run 0 --plan="$work/plan.yaml" -- sh -c \
   'corosync-cmapctl -s test.a u8 1; date +%S; sleep 3600; corosync-cmapctl -g test.a; corosync-cmapctl -g test.peer'
 prints_just '02
@@ -33,7 +33,7 @@ says 'fault 1, service.reply.delay, never injected'
 client=fixtures/programs/reconnecting
 for plan in 'faults: [{fault: service.process.restart, nth: 3, delay: 100s}, {fault: service.connection.close, nth: 9}]' \
   'steps: [{op: service, action: stop, after: 30s}, {op: service, action: kill, after: 40s}, {op: service, action: start, after: 50s}]'; do
-  printf 'cmapsim: 1\n%s\n' "$plan" >"$work/plan.yaml"
+  write_plan "$plan"
   run 0 --until=1h --plan="$work/plan.yaml" -- "$client"
   [[ $out == *connected*connected* ]] || fail "$last" 'never connects again' "$out"
 done
