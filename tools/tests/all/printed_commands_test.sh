@@ -3,6 +3,8 @@
 # are. The command, the library, the program and all files have blanks and quotes in their names.
 set -uo pipefail
 
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 root=$PWD
 home="${TEST_TMPDIR:?}/it's a \"home\""
 # In a test of Bazel, cmapsim prints no paths of the test's directory.
@@ -22,18 +24,13 @@ plan="it's a plan.yaml"
 printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: get, key: totem.version, buffer: 4}, {op: finalize}]\n' >"$plan"
 printf 'cmapsim: 1\nsteps: []\n' >"it's empty.yaml"
 printf 'target: none\nknown: []\n' >"nothing's known.yaml"
-failures=0
-count=0
 
 # runs PLACE COMMAND: the command, which PLACE printed, does what it is for, from any directory.
 runs() {
   local status=0
   count=$((count + 1))
   (cd elsewhere && eval "$2") >out 2>err </dev/null || status=$?
-  ((status <= 1)) && return
-  printf 'FAILED: %s\n  printed by %s: status %s\n' "$2" "$1" "$status"
-  tail -n 5 out err
-  failures=$((failures + 1))
+  ((status <= 1)) || fail "$2" "printed by $1: status $status" "$(tail -n 5 out err)"
 }
 
 # take WANTED PLACE PATTERN FILE...: runs what follows the pattern on each line. There must be at
@@ -43,10 +40,7 @@ take() {
   local -a commands
   shift 3
   mapfile -t commands < <(sed -nE "s/$pattern//p" "$@")
-  ((${#commands[@]} >= wanted)) || {
-    echo "FAILED: $place: ${#commands[@]} commands, expected at least $wanted"
-    failures=$((failures + 1))
-  }
+  ((${#commands[@]} >= wanted)) || fail "$place: ${#commands[@]} commands, expected at least $wanted"
   for command in "${commands[@]:0:3}"; do runs "$place" "$command"; done
 }
 
@@ -99,10 +93,8 @@ fi
 mapfile -d '' -t found < <(find "it's swept" -name '*.yaml' -print0)
 take 1 'a plan of a sweep' '^# replay: ' "${found[@]}"
 said=$(tail -n 1 swept)
-[[ ${said%% finding*} == "$(grep -c '^finding: ' swept)" ]] || {
-  echo "FAILED: sweep counts other findings than it lists: $said"
-  failures=$((failures + 1))
-}
+[[ ${said%% finding*} == "$(grep -c '^finding: ' swept)" ]] ||
+  fail "sweep counts other findings than it lists: $said"
 
 # --- sweeps and fuzzing of a program
 for search in "sweep --faults=service.connection.close" "fuzz --runs=30"; do
@@ -148,5 +140,4 @@ for word in '' $("$cmapsim" help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z-]*\) 
   done < <("$cmapsim" help ${word:+"$word"} | sed -nE '/^Examples?:/,$s/^  (cmapsim )/\1/p')
 done
 
-((failures == 0)) && echo "$count commands run"
-exit $((failures > 0))
+finish

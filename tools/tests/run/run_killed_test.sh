@@ -3,10 +3,9 @@
 # with and without namespaces.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
-mark=$TEST_TMPDIR/mark
-failures=0
-count=0
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+mark=$work/mark
 
 # The processes of a run have a mark in their arguments: a number of seconds.
 processes() { grep -lsaF -f "$mark" /proc/[0-9]*/cmdline; }
@@ -32,8 +31,7 @@ killed() {
   # Waits without a limit: if the processes never start, the test's time limit ends it.
   until (($(sleepers | wc -l) >= expected)); do
     if [[ ! -d /proc/$pid ]]; then
-      echo "FAILED: $surroundings run $*: ended by itself: $(<"$TEST_TMPDIR/err")" >&2
-      failures=$((failures + 1))
+      fail "$surroundings run $*: ended by itself: $(<"$TEST_TMPDIR/err")"
       return
     fi
     sleep 0.01
@@ -46,13 +44,12 @@ killed() {
     [[ -n $(processes) ]] || return
     sleep 0.01
   done
-  echo "FAILED: $surroundings run $*: after SIG$signal there is still:" >&2
+  fail "$surroundings run $*: after SIG$signal there is still:"
   local file
   for file in $(processes); do
     tr '\0' ' ' <"$file" >&2
     kill -KILL "$(basename "$(dirname "$file")")"
   done
-  failures=$((failures + 1))
 }
 
 seconds=1000000
@@ -69,5 +66,4 @@ for surroundings in with_namespaces without_namespaces; do
   done
 done
 
-echo "$count runs, $failures failures"
-exit $((failures > 0))
+finish

@@ -3,7 +3,8 @@
 # as with corosync (cs_ipcs_connection_accept, 3.1.7).
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 export cmapsim
 export PATH=$PATH:/usr/sbin
 
@@ -40,13 +41,10 @@ while read -r uid gid keys answer; do
   [[ $keys == - ]] || "$cmapsim" serve --tell="{op: delete, $key}" >/dev/null
 done <<<"$cases"'
 
-failures=0
 for transport in shm socket; do
   wrong=$("$cmapsim" serve --transport="$transport" -- bash -c "$try" 2>&1)
   status=$?
-  [[ $status == 0 && -z $wrong ]] && continue
-  printf 'FAILED over %s, status %s:\n%s\n' "$transport" "$status" "$wrong" >&2
-  failures=$((failures + 1))
+  [[ $status == 0 && -z $wrong ]] || fail "over $transport, status $status" "$wrong"
 done
 
 # An ordinary user may serve root, although he can give root no files.
@@ -65,8 +63,7 @@ chmod 777 "$own"
 cp -L "$cmapsim" "$own/cmapsim"
 for transport in shm socket; do
   got=$(unshare --net --mount --ipc bash -c "$serve_root" serve_root "$own" "$transport" 2>&1)
-  [[ $got == 'totem.version (u32) = 2' ]] && continue
-  printf 'FAILED: an ordinary user serves root over %s:\n%s\n' "$transport" "$got" >&2
-  failures=$((failures + 1))
+  [[ $got == 'totem.version (u32) = 2' ]] || fail "an ordinary user serves root over $transport" "$got"
 done
-exit $((failures > 0))
+
+finish
