@@ -1,25 +1,18 @@
 #include "conformance/generate/cases.h"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 #include "conformance/generate/script.h"
+#include "sim/core/fnv.h"
 
 namespace cmapsim {
 inline namespace generate {
 namespace {
 
-// FNV-1a gives the same numbers everywhere, unlike std::hash.
-uint64_t HashName(std::string_view name) {
-  uint64_t hash = 0xcbf29ce484222325;
-  for (const char c : name) hash = (hash ^ static_cast<uint8_t>(c)) * 0x100000001b3;
-  return hash;
-}
-
 rc::Random RandomOfCase(const Property& property, uint64_t seed, int64_t index) {
-  return rc::Random(rc::Random::Key{seed, HashName(property.name), static_cast<uint64_t>(index),
-                                    0x636d617073696d});
+  return rc::Random(
+      rc::Random::Key{seed, Fnv(property.name), static_cast<uint64_t>(index), 0x636d617073696d});
 }
 
 // Beside a real daemon a connection costs thousands of calls, so lists are several times as long

@@ -11,22 +11,14 @@
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/trials/trial_generator.h"
+#include "sim/core/fnv.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// FNV-1a gives the same numbers on every machine, which matters because users share corpora.
-constexpr uint64_t kBasis = 0xcbf29ce484222325;
-constexpr uint64_t kPrime = 0x100000001b3;
-
-uint64_t Hash(std::string_view text, uint64_t from = kBasis) {
-  for (const char c : text) from = (from ^ static_cast<unsigned char>(c)) * kPrime;
-  return from;
-}
-
-uint64_t Mix(uint64_t a, uint64_t b) { return (a ^ std::rotl(b, 29)) * kPrime; }
+uint64_t Mix(uint64_t a, uint64_t b) { return FnvStep(a, std::rotl(b, 29)); }
 
 // Returns an error as it is, and an empty text for every other result.
 std::string_view OutcomeIn(std::string_view rest) {
@@ -44,7 +36,7 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
     if (line.mark != '|') continue;
-    const uint64_t call = Hash(OutcomeIn(line.rest), Hash(line.Word(0)));
+    const uint64_t call = Fnv(OutcomeIn(line.rest), Fnv(line.Word(0)));
     ++pairs[Mix(before, call)];
     before = call;
   }
@@ -53,9 +45,9 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   for (const auto& [pair, count] : pairs) {
     features.push_back(Mix(pair, static_cast<uint64_t>(std::bit_width(count))));
   }
-  for (const std::string& place : run.injected) features.push_back(Hash(place));
-  for (const std::string& edge : run.edges) features.push_back(Hash(edge));
-  features.push_back(Hash(run.ending.text));
+  for (const std::string& place : run.injected) features.push_back(Fnv(place));
+  for (const std::string& edge : run.edges) features.push_back(Fnv(edge));
+  features.push_back(Fnv(run.ending.text));
   return features;
 }
 

@@ -6,25 +6,19 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "sim/core/fnv.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
 inline namespace kernel {
-
-uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size) {
-  const auto* const at = static_cast<const unsigned char*>(bytes);
-  for (uint64_t i = 0; i < size; ++i) hash = (hash ^ at[i]) * 0x100000001b3;
-  return hash;
-}
-
 namespace {
 
 uint64_t HashOfParts(const iovec* parts, uint64_t count, uint64_t size) {
   uint64_t hash = 1;
   for (uint64_t i = 0; i < count && size > 0; ++i) {
     const uint64_t part = std::min<uint64_t>(parts[i].iov_len, size);
-    hash = Hash(hash, parts[i].iov_base, part);
+    hash = Fnv({static_cast<const char*>(parts[i].iov_base), part}, hash);
     size -= part;
   }
   return hash;
@@ -41,7 +35,7 @@ uint64_t DataOf(long call, const std::array<uint64_t, 6>& arguments, long result
     case SYS_pwrite64:
     case SYS_sendto:
     case SYS_recvfrom:
-      return Hash(1, bytes, size);
+      return Fnv({static_cast<const char*>(bytes), size}, 1);
     case SYS_readv:
     case SYS_writev:
       return HashOfParts(static_cast<const iovec*>(bytes), arguments[2], size);

@@ -12,8 +12,5 @@ inline namespace kernel {
 // Records a call of this thread. `arguments` as the program gave them.
 void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
 
-// FNV-1a, starting from `hash`.
-[[nodiscard]] uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size);
-
 }  // namespace kernel
 }  // namespace cmapsim

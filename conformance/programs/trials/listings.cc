@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/core/fnv.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -86,9 +87,9 @@ class LoopReader {
 }  // namespace
 
 uint64_t HashWithoutDigits(std::string_view text) {
-  uint64_t hash = 0xcbf29ce484222325;
+  uint64_t hash = kFnvBasis;
   for (const char c : text) {
-    if (c < '0' || c > '9') hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    if (c < '0' || c > '9') hash = FnvStep(hash, static_cast<unsigned char>(c));
   }
   return hash;
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "sim/core/fnv.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/line.h"
 
@@ -14,7 +15,6 @@ namespace {
 constexpr size_t kFew = 100;   // up to this number, every occurrence is tried
 constexpr size_t kBefore = 8;  // points are alike if these calls before them were
 constexpr int kOfEach = 2;     // points that are tried in each group of alike ones
-constexpr uint64_t kPrime = 0x100000001b3;
 constexpr int64_t kMuch = 1000;
 constexpr std::array kOfClocks = {LibcCall::clock_gettime, LibcCall::gettimeofday, LibcCall::time};
 // CS_ERR_NO_MEMORY. Most programs try again after the other error that a correct service gives.
@@ -70,7 +70,7 @@ void AlikePoints::Read(std::string_view trace, const std::vector<LoopRole>& role
     const auto call = ParseLibcCall(line.Word(0));
     if (!call && line.Word(0) != "service") continue;
     uint64_t hash = 0;
-    for (size_t i = 1; i <= kBefore; ++i) hash = (hash ^ before[(at + i) % kBefore]) * kPrime;
+    for (size_t i = 1; i <= kBefore; ++i) hash = FnvStep(hash, before[(at + i) % kBefore]);
     Point point = {++met[hash] > kOfEach ? Worth::kNone : Worth::kAllFaults};
     const LoopRole role = calls == 0 || roles.empty() ? LoopRole::kNone : roles[calls - 1];
     if (role == LoopRole::kStandsForOthers) {

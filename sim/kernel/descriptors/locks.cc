@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/core/fnv.h"
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/files/copies.h"
-#include "sim/kernel/log.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
@@ -54,7 +54,7 @@ class MachinesLock {
  public:
   MachinesLock(long fd, const FileEntry& entry) : fd_(fd) {
     const Text<64> root = RootOf(*entry.mount, Me().node);
-    first_ = static_cast<off_t>(uint64_t{1} << 62 | (Hash(1, root.c_str(), root.size()) << 4) >> 3);
+    first_ = static_cast<off_t>(uint64_t{1} << 62 | (Fnv(root.view(), 1) << 4) >> 3);
   }
 
   [[nodiscard]] bool Excludes(int operation) const {

@@ -6,8 +6,8 @@
 #include <array>
 #include <string_view>
 
+#include "sim/core/fnv.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/log.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"
@@ -30,7 +30,7 @@ FileChange* ChangeOf(uint64_t file) {
 
 bool IsNew(std::string_view name) {
   ProgramState& state = TheProgram();
-  const uint64_t hash = Hash(1, name.data(), name.size());
+  const uint64_t hash = Fnv(name, 1);
   const auto end = state.written.begin() + state.written_files;
   if (end == state.written.end() || std::find(state.written.begin(), end, hash) != end)
     return false;

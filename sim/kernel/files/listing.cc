@@ -7,8 +7,8 @@
 #include <cstring>
 #include <span>
 
+#include "sim/core/fnv.h"
 #include "sim/kernel/files/layer.h"
-#include "sim/kernel/log.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/snapshot/snapshot.h"
 
@@ -21,8 +21,7 @@ namespace {
 long PositionOf(std::string_view name) {
   constexpr int kBits = 42;  // each file system allows such an offset
   if (name == "." || name == "..") return static_cast<long>(name.size());
-  return 3 +
-         static_cast<long>(Hash(1, name.data(), name.size()) * 0x9e3779b97f4a7c15 >> (64 - kBits));
+  return 3 + static_cast<long>(Fnv(name, 1) * 0x9e3779b97f4a7c15 >> (64 - kBits));
 }
 
 struct Listed {

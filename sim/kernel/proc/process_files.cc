@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <cstring>
 
+#include "sim/core/fnv.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/log.h"
 #include "sim/kernel/proc/machine_files.h"
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/proc/process_table.h"
@@ -147,7 +147,7 @@ void CopyMount(std::string_view line, Contents& to) {
     for (int i = 0; i < 2; ++i) TakeUntil(line, ' ');
     const std::string_view device = TakeUntil(line, ' ');
     constexpr uint64_t kIds = 1'000'000'007;
-    to << Hash(0, line.data(), line.size()) % kIds << " 1 ";
+    to << Fnv(line, 0) % kIds << " 1 ";
     to << (device.starts_with("0:") ? "0:0" : device) << " ";
   }
   to << line << "\n";

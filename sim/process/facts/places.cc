@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "sim/calls/counted/world_client.h"
+#include "sim/core/fnv.h"
 #include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -42,8 +43,7 @@ int64_t SiteAt(uintptr_t address) {
   file.remove_prefix(file.rfind('/') + 1);
   const auto is_it = [file](std::string_view name) { return file.starts_with(name); };
   if (std::ranges::any_of(kPassedOver, is_it)) return 0;
-  uint64_t hash = address - reinterpret_cast<uintptr_t>(info.dli_fbase);
-  for (const char c : file) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+  const uint64_t hash = Fnv(file, address - reinterpret_cast<uintptr_t>(info.dli_fbase));
   return static_cast<int64_t>(hash >> 1 | 1);
 }
 
