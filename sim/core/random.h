@@ -4,8 +4,8 @@
 //   uint64_t n = r.Below(10);        // 0..9, unbiased
 //
 // Whatever can reach a trace takes its random numbers from a seed: the generators of plans, faults
-// with a chance, and client code that asks for random bytes. The kernel has the same generator of
-// its own (sim/kernel/clock.h), because it links no library.
+// with a chance, and client code that asks for random bytes. The kernel keeps its states in shared
+// memory, and calls NextRandom.
 #pragma once
 
 #include <cstdint>
@@ -13,18 +13,20 @@
 namespace cmapsim {
 inline namespace core {
 
+// SplitMix64 (Steele, Lea, Flood 2014).
+inline uint64_t NextRandom(uint64_t& state) {
+  state += 0x9E3779B97F4A7C15ULL;
+  uint64_t z = state;
+  z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9ULL;
+  z = (z ^ (z >> 27)) * 0x94D049BB133111EBULL;
+  return z ^ (z >> 31);
+}
+
 class Random {
  public:
   explicit Random(uint64_t seed) : state_(seed) {}
 
-  // SplitMix64 (Steele, Lea, Flood 2014).
-  uint64_t Next() {
-    state_ += 0x9E3779B97F4A7C15ULL;
-    uint64_t z = state_;
-    z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9ULL;
-    z = (z ^ (z >> 27)) * 0x94D049BB133111EBULL;
-    return z ^ (z >> 31);
-  }
+  uint64_t Next() { return NextRandom(state_); }
 
   // Uniform in [0, bound). Requires bound > 0.
   uint64_t Below(uint64_t bound) {

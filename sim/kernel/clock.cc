@@ -13,6 +13,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/random.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/scheduling/timer_times.h"
@@ -266,13 +267,6 @@ TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
 
 uint64_t RandomNumber() {
   return NextRandom(Me().of_init ? TheScheduler().random_of_init : TheScheduler().random);
-}
-
-uint64_t NextRandom(uint64_t& state) {  // splitmix64
-  uint64_t number = (state += 0x9e3779b97f4a7c15);
-  number = (number ^ (number >> 30)) * 0xbf58476d1ce4e5b9;
-  number = (number ^ (number >> 27)) * 0x94d049bb133111eb;
-  return number ^ (number >> 31);
 }
 
 uint64_t CopyVdso(const char* vdso, uint64_t copy) {

@@ -68,7 +68,6 @@ void AddOverruns(siginfo_t& information);
 
 // A virtual random number: the same numbers in each run.
 [[nodiscard]] uint64_t RandomNumber();
-[[nodiscard]] uint64_t NextRandom(uint64_t& state);
 
 // The vDSO reads the real clocks without a system call. This puts a copy of it at `copy` whose
 // functions jump to ours, and returns its address, or 0 if there is no vDSO.

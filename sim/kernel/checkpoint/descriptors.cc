@@ -13,6 +13,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/text.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/checkpoint/files.h"
 #include "sim/kernel/checkpoint/sockets.h"
@@ -52,7 +53,7 @@ class DescriptorSaver {
     image.first_spare = std::max(image.first_spare, fd_ + 1);
     image.descriptors.Add() = {fd_, Syscall(SYS_fcntl, fd_, F_GETFD) != 0, &WhatItLeadsTo()};
     for (std::string_view lines = facts_; !lines.empty();) {
-      const std::string_view line = TakeUntil(lines, '\n');
+      const std::string_view line = TakeTo(lines, "\n");
       if (line.starts_with("tfd:")) SaveWatch(line);
       if (line.starts_with("lock:")) SaveLock(line);
     }

@@ -7,10 +7,10 @@
 #include <array>
 #include <utility>
 
+#include "sim/core/text.h"
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/checkpoint/borrowed.h"
 #include "sim/kernel/checkpoint/files.h"
-#include "sim/kernel/proc/text.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -70,7 +70,7 @@ void SaveRegion(std::string_view line, long page_map) {
   SavedRegion region = {};
   region.begin = TakeNumber(line, 16);
   region.end = TakeNumber(line, 16);
-  const std::string_view rights = TakeUntil(line, ' ');
+  const std::string_view rights = TakeTo(line, " ");
   region.rights = (rights[0] == 'r' ? PROT_READ : 0) | (rights[1] == 'w' ? PROT_WRITE : 0) |
                   (rights[2] == 'x' ? PROT_EXEC : 0);
   region.shared = rights[3] == 's';
@@ -132,7 +132,7 @@ void SaveMemory(SavedProcess& process) {
       Must(Syscall(SYS_open, "/proc/self/pagemap", O_RDONLY | O_CLOEXEC), "opening the page map");
   const size_t first = TheImage().regions.size;
   for (std::string_view maps = ReadIntoRoom("/proc/self/maps"); !maps.empty();) {
-    SaveRegion(TakeUntil(maps, '\n'), page_map);
+    SaveRegion(TakeTo(maps, "\n"), page_map);
   }
   process.regions = TheImage().regions.From(first);
   Syscall(SYS_close, page_map);

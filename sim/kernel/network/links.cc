@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "sim/core/random.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/arrivals.h"

@@ -3,6 +3,8 @@
 #include <cerrno>
 #include <utility>
 
+#include "sim/core/random.h"
+#include "sim/core/text.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
@@ -68,7 +70,7 @@ long OpenProcessors() {
   const Contents all = ContentsOf("/proc/cpuinfo");
   Contents text;
   std::string_view rest = all.view();
-  for (std::string_view line; !(line = TakeUntil(rest, '\n')).empty();) {
+  for (std::string_view line; !(line = TakeTo(rest, "\n")).empty();) {
     const std::string_view name = line.substr(0, line.find('\t'));
     const std::string_view value = name == "cpu MHz"                           ? "2000.000"
                                    : name == "bogomips"                        ? "4000.00"

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 
+#include "sim/core/text.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
@@ -66,11 +67,11 @@ long ReadProcLink(std::string_view path, Path& target) {
 ProcessFile ProcessFileOf(std::string_view path) {
   if (!path.starts_with(kProc)) return {};
   path.remove_prefix(kProc.size());
-  std::string_view owner = TakeUntil(path, '/');
+  std::string_view owner = TakeTo(path, "/");
   if (owner != "self" && owner != "thread-self" && !IsNumber(owner)) return {};
   if (path.starts_with(kTask)) {
     path.remove_prefix(kTask.size());
-    owner = TakeUntil(path, '/');
+    owner = TakeTo(path, "/");
   }
   return {owner == "self" ? Me().pid : owner == "thread-self" ? Me().tid : NumberIn(owner), path};
 }

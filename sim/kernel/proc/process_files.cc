@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "sim/core/fnv.h"
+#include "sim/core/text.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/machine_files.h"
 #include "sim/kernel/proc/proc_names.h"
@@ -53,7 +54,7 @@ long OpenStat(int pid, std::string_view text) {
   changed << (IsProcessOne(pid) ? " (init)" : text.substr(0, name_end).substr(text.find(' ')));
   text.remove_prefix(std::min(name_end + 1, text.size()));
   for (int field = kState; !text.empty(); ++field) {
-    const std::string_view word = TakeUntil(text, ' ');
+    const std::string_view word = TakeTo(text, " ");
     changed << " ";
     if (field == kState) {
       changed << ShownState(pid, word).substr(0, 1);
@@ -80,8 +81,8 @@ long OpenStatus(int pid, std::string_view text) {
   const Thread* const simulated = TheConfig().simulates_users ? LivingThread(pid) : nullptr;
   Contents changed;
   while (!text.empty()) {
-    std::string_view value = TakeUntil(text, '\n');
-    const std::string_view name = TakeUntil(value, '\t');
+    std::string_view value = TakeTo(text, "\n");
+    const std::string_view name = TakeTo(value, "\t");
     const size_t before = changed.size();
     changed << name << "\t";
     if (name == "Pid:" || name == "Tgid:" || name == "Ngid:") {
@@ -111,15 +112,16 @@ long OpenStatus(int pid, std::string_view text) {
 // /proc/PID/cmdline. Drops the kernel's three arguments (entry.cc), which Linux shows first unless
 // it was told where the program's own are (program.cc).
 long OpenWords(std::string_view text) {
-  if (TakeUntil(text, '\0') != "cmapsim-world") return 0;
-  for (int i = 0; i < 2; ++i) TakeUntil(text, '\0');
+  constexpr std::string_view kNul("\0", 1);
+  if (TakeTo(text, kNul) != "cmapsim-world") return 0;
+  for (int i = 0; i < 2; ++i) TakeTo(text, kNul);
   return FileOf(text);
 }
 
 long OpenChildren(std::string_view text) {
   Contents changed;
   while (!text.empty()) {
-    const int pid = NumberIn(TakeUntil(text, ' '));
+    const int pid = NumberIn(TakeTo(text, " "));
     if (pid != 0 && PidFor(NumberOf(pid)) == pid && !IsProtected(pid))
       changed << ShownNumber(pid) << " ";
   }
@@ -144,8 +146,8 @@ void CopyMount(std::string_view line, Contents& to) {
   if (line.find(" /dev/shm/") != line.npos) return;
   if (line.find_first_of(kDecimalDigits) == 0 &&
       line[line.find_first_not_of(kDecimalDigits)] == ' ') {
-    for (int i = 0; i < 2; ++i) TakeUntil(line, ' ');
-    const std::string_view device = TakeUntil(line, ' ');
+    for (int i = 0; i < 2; ++i) TakeTo(line, " ");
+    const std::string_view device = TakeTo(line, " ");
     constexpr uint64_t kIds = 1'000'000'007;
     to << Fnv(line, 0) % kIds << " 1 ";
     to << (device.starts_with("0:") ? "0:0" : device) << " ";
@@ -168,7 +170,7 @@ long OpenLines(std::string_view name, void (*copy)(std::string_view, Contents&))
     lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
     std::string_view left = lines.view();
     changed.Cut(0);
-    while (left.find('\n') != left.npos) copy(TakeUntil(left, '\n'), changed);
+    while (left.find('\n') != left.npos) copy(TakeTo(left, "\n"), changed);
     Syscall(SYS_write, file, changed.c_str(), changed.size());
     std::memmove(lines.data(), left.data(), left.size());
     lines.Cut(left.size());

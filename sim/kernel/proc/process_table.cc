@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/core/text.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
@@ -42,8 +43,8 @@ bool IsZombieOfProgram(const ProcessName& name) {
   if (name.number != name.process || FindPid(name.pid) != &name) return false;
   const Contents contents = ContentsOf(FileOfProcess(name.pid, "stat").c_str());
   std::string_view fields = contents.view().substr(contents.view().rfind(')') + 1);
-  TakeUntil(fields, ' ');
-  if (TakeUntil(fields, ' ') != "Z") return false;
+  TakeTo(fields, " ");
+  if (TakeTo(fields, " ") != "Z") return false;
   const ProcessName* const parent = FindPid(NumberIn(fields));
   return parent != nullptr && (!parent->is_own || IsOwn(Me()));
 }

@@ -42,13 +42,5 @@ using Contents = Text<16384>;
   return number;
 }
 
-// Returns the text before the first `end`, and removes both from `text`.
-inline std::string_view TakeUntil(std::string_view& text, char end) {
-  const size_t size = std::min(text.find(end), text.size());
-  const std::string_view taken = text.substr(0, size);
-  text.remove_prefix(std::min(size + 1, text.size()));
-  return taken;
-}
-
 }  // namespace kernel
 }  // namespace cmapsim
