@@ -48,8 +48,7 @@ void AppendEscaped(std::string_view bytes, std::string& out);
 [[nodiscard]] std::optional<std::string> Unescape(std::string_view text);
 
 // What stands before the first of `separators`, or all of it. Both are then gone from `text`.
-[[nodiscard]] constexpr std::string_view TakeTo(std::string_view& text,
-                                                std::string_view separators) {
+constexpr std::string_view TakeTo(std::string_view& text, std::string_view separators) {
   const size_t end = std::min(text.find_first_of(separators), text.size());
   const std::string_view taken = text.substr(0, end);
   text.remove_prefix(std::min(end + 1, text.size()));
