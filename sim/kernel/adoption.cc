@@ -141,8 +141,7 @@ void EndOtherThreads() {
   const Thread& me = Me();
   for (Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || thread.pid != me.pid || &thread == &me) continue;
-    thread.go = kHasTurn;
-    Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
+    SendGo(thread, kHasTurn);
     while (Syscall(SYS_tgkill, me.pid, thread.tid, 0) == 0) Syscall(SYS_sched_yield);
   }
 }

@@ -237,9 +237,7 @@ void GiveTurn(int to) {
   if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty())
     GiveUpOnDefect(broken);
   TheScheduler().running = to;
-  std::atomic<uint32_t>& go = ThreadAt(to).go;
-  go = kHasTurn;
-  Syscall(SYS_futex, &go, FUTEX_WAKE, 1);
+  SendGo(ThreadAt(to), kHasTurn);
   // An adopted process that has not entered yet sleeps on this word, and not on its thread's `go`.
   if (TheAdopted().thread != 0 && TheAdopted().pid == 0) {
     Syscall(SYS_futex, &TheAdopted().thread, FUTEX_WAKE, 1);
@@ -370,6 +368,23 @@ int NewThread() {
 void ChangeState(Thread& thread, State next) {
   if (!thread.state.ChangeTo(next))
     GiveUpOnDefect("a thread would enter a state that it cannot reach");
+}
+
+void SendGo(Thread& thread, uint32_t go) {
+  thread.go = go;
+  Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
+}
+
+bool AskAndAwait(Thread& thread, uint32_t request) {
+  SendGo(thread, request);
+  const timespec patience = TimeOf(100 * kMillisecond);
+  while (thread.go != 0) {
+    if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
+        IsOver(thread.pid, thread.tid)) {
+      return false;
+    }
+  }
+  return true;
 }
 
 void MarkForPoll(Thread& thread) {

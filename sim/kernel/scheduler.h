@@ -122,6 +122,10 @@ void AwaitService();
 // Sleeps until another thread gives the turn to this one. In a world with a snapshot it does so on
 // another stack, where it calls `before` first.
 void AwaitTurn(void (*before)() = nullptr);
+// Sets `go` of a thread that sleeps in AwaitTurn, and wakes it.
+void SendGo(Thread& thread, uint32_t go);
+// Sends a request, and waits until the thread has carried it out. False: the thread has ended.
+[[nodiscard]] bool AskAndAwait(Thread& thread, uint32_t request);
 // Makes a waiting thread runnable, so that it tries its call again.
 void MarkForPoll(Thread& thread);
 // All threads that wait for one of these poll again. Data and room concern only the own node.

@@ -32,8 +32,6 @@ greg_t faulting_instruction = 0;  // a fault at another instruction is a new cra
 bool has_reported = false;        // a sanitizer has begun its report
 uint64_t handler_frame = 0;       // the handler of the last fault runs below this address
 
-void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
-
 void StopWith(const ucontext_t& context, StopReason reason) {
   const greg_t* const before = std::exchange(Own().registers, context.uc_mcontext.gregs);
   SignalMask mask = 0;
@@ -96,7 +94,7 @@ void StopFor(StopReason reason, int subject) {
   stops.holder_pid = 0;
   stops.reason = reason;
   ++stops.count;
-  WakeWord(stops.count);
+  Syscall(SYS_futex, &stops.count, FUTEX_WAKE, 1);
   // Only the outside, or the holder, sets `go` now.
   const timespec patience = TimeOf(100 * kMillisecond);
   while (me.go != kEndStop) {
@@ -231,9 +229,7 @@ void ShowRegisters() {
 
 void EndStop() {
   Me().go = 0;
-  std::atomic<uint32_t>& go = ThreadAt(TheStops().stopper).go;
-  go = kEndStop;
-  WakeWord(go);
+  SendGo(ThreadAt(TheStops().stopper), kEndStop);
 }
 
 long SleepOnGo(const timespec* timeout) {

@@ -24,7 +24,6 @@
 #include "sim/kernel/files/resolve.h"
 #include "sim/kernel/files/syncs.h"
 #include "sim/kernel/log.h"
-#include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"

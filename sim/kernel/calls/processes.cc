@@ -32,6 +32,7 @@
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/snapshot.h"
 #include "sim/kernel/stops.h"
@@ -272,8 +273,6 @@ int IndexToTrace(int number) {
   return -1;
 }
 
-long TranslatedNumber(long pid) { return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid; }
-
 }  // namespace
 
 stack_t UseHandlerStack() {
@@ -415,7 +414,7 @@ long WaitForChild(Call& call) {
     if (result != 0 || (options & WNOHANG) != 0) {
       if (auto* const usage = call.Pointer<rusage>(3)) *usage = {};  // real usage would not repeat
       NoteIfLost(static_cast<int>(result));
-      return TranslatedNumber(result);
+      return NumberOrError(result);
     }
     if (WaitInterrupted(call, kChild, kNever, true)) return -EINTR;
   }

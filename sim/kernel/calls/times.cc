@@ -12,7 +12,6 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
-#include "sim/kernel/syscall.h"
 #include "sim/kernel/work.h"
 
 namespace cmapsim {

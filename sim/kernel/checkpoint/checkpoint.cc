@@ -64,15 +64,7 @@ void CarryOut(uint32_t request) {
 // Returns when the thread has carried the request out.
 void Ask(Thread& thread, uint32_t request) {
   if (&thread == &Me()) return CarryOut(request);
-  thread.go = request;
-  Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
-  const timespec patience = TimeOf(100 * kMillisecond);
-  while (thread.go != 0) {
-    if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
-        IsOver(thread.pid, thread.tid)) {
-      Refuse("a process has ended");
-    }
-  }
+  if (!AskAndAwait(thread, request)) Refuse("a process has ended");
 }
 
 // Only the listed calls can resume in a restored world: others keep Linux's old names or numbers.

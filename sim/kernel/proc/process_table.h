@@ -40,6 +40,10 @@ void NoteProgram();
 [[nodiscard]] int PidOf(int number);
 [[nodiscard]] int NumberOf(int pid);
 [[nodiscard]] const ProcessName* NameOfPid(int pid);
+// As NumberOf, for the result of a call: 0 and -errno stay as they are.
+[[nodiscard]] inline long NumberOrError(long pid) {
+  return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid;
+}
 
 // As PidOf, for a number in a call: 1 is the first process, and one out of reach gives 0.
 [[nodiscard]] int PidFor(int number);

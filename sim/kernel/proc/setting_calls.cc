@@ -22,8 +22,6 @@ bool TranslateProcess(Call& call, int argument) {
   return pid != 0 && (IsOwn(Me()) || ProcessExists(pid));
 }
 
-long NumberOrError(long pid) { return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid; }
-
 // For calls that name a process, a group or a user. `kind`: as PRIO_PROCESS and the like.
 long CheckTarget(int kind, int number) {
   if (kind < PRIO_PROCESS || kind > PRIO_USER) return -EINVAL;

@@ -13,6 +13,7 @@
 
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -79,8 +80,7 @@ Obstacle SavedDescriptors::Save() {
     for (long at = 0; at < size && obstacle == Obstacle::kNone;) {
       const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
       at += entry.d_reclen;
-      int number = 0;
-      for (const char digit : std::string_view(entry.d_name)) number = number * 10 + digit - '0';
+      const int number = NumberIn(entry.d_name);
       if (entry.d_name[0] != '.' && number != directory) obstacle = Add(number);
     }
   }

@@ -113,15 +113,9 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
     if (i % kYieldsOfALook == 0 && IsOver(thread.pid, thread.tid)) break;
     Syscall(SYS_sched_yield);
   }
-  thread.go = request;
-  Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
-  const timespec patience = TimeOf(100 * kMillisecond);
-  while (thread.go != 0) {
-    if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
-        IsOver(thread.pid, thread.tid)) {
-      Snapshot().lost = true;
-      return;
-    }
+  if (!AskAndAwait(thread, request)) {
+    Snapshot().lost = true;
+    return;
   }
   while (request == kEndThread && Syscall(SYS_tgkill, thread.pid, thread.tid, 0) == 0) {
     Syscall(SYS_sched_yield);
@@ -169,11 +163,7 @@ void PassOnGoingBack(const Thread* last) {
     for (size_t i = threads.size(); i-- > 0;) {
       Thread& thread = threads[i];
       if (!thread.saved || (thread.tid == thread.pid) != first) continue;
-      if (last == nullptr) {
-        thread.go = kGoBack;
-        Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
-        return;
-      }
+      if (last == nullptr) return SendGo(thread, kGoBack);
       if (last == &thread) last = nullptr;
     }
   }
