@@ -26,7 +26,6 @@ namespace cmapsim::wire {
 inline constexpr size_t kRingHeaderSize = 8252;  // bytes, including 4 for flow control
 inline constexpr size_t kRingSemaphoreOffset = 8208;
 inline constexpr uint32_t kMagicReady = 0xA1A1A1A1;
-inline constexpr uint32_t kMagicAllocated = 0xA110CED0;
 inline constexpr uint32_t kMagicDead = 0xD0D0D0D0;
 inline constexpr size_t kPageSize = 4096;
 

@@ -7,7 +7,6 @@
 #include <cstring>
 
 #include "sim/plan/ending/run_ending.h"
-#include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

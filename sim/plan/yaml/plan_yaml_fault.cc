@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_forms.h"
 

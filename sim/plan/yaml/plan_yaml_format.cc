@@ -2,7 +2,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/core/text.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
