@@ -171,6 +171,14 @@ class ServiceTest : public testing::TestWithParam<Transport> {
   void Run(const std::function<void()>& client) {
     EXPECT_EQ(host_.Run(plan_, client), EndingKind::kFinished) << host_.ending();
   }
+  // The same, with one client that is connected already.
+  void RunConnected(const std::function<void(TestClient&)>& body) {
+    Run([&] {
+      TestClient client(*host_);
+      ASSERT_EQ(client.SetUp(), 0);
+      body(client);
+    });
+  }
   void Break(FaultKind kind, int64_t nth, Nanos delay_ns = 0, int32_t number = 0) {
     Fault fault;
     fault.kind = kind;

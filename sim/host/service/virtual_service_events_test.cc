@@ -36,9 +36,7 @@ TEST_P(ServiceEventsTest, AChangeIsSentToTheClientThatTracksIt) {
 }
 
 TEST_P(ServiceEventsTest, APeersChangesAreSentToo) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     PeerSets("test.a");
     PeerSets("test.a", "y");
@@ -79,9 +77,7 @@ TEST_P(ServiceEventsTest, EventsAreCountedOverAllConnections) {
 
 TEST_P(ServiceEventsTest, ADelayedEventHoldsUpThoseBehindIt) {
   Break(FaultKind::kServiceEventDelay, 1, 2 * kSecond);
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     PeerSets("test.a");
     PeerSets("test.b");
@@ -96,9 +92,7 @@ TEST_P(ServiceEventsTest, ADelayedEventHoldsUpThoseBehindIt) {
 // Events that do not fit wait and keep their order. 64 values of 16 kB fit into a ring of 1 MiB,
 // and 102 into the buffer of a socket.
 TEST_P(ServiceEventsTest, EventsThatFindNoRoomFollowLater) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     EXPECT_FALSE(service().has_queued());
     Fill();
@@ -132,9 +126,7 @@ TEST_P(ServiceEventsTest, AClientThatClosesLosesItsQueuedEvents) {
 }
 
 TEST_P(ServiceEventsTest, AStoppedServiceSendsNoQueuedEvents) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     Fill();
     const size_t queued = Queued();
@@ -158,9 +150,7 @@ INSTANTIATE_TEST_SUITE_P(All, EventsOverSockets, testing::Values(Transport::kSoc
 INSTANTIATE_TEST_SUITE_P(All, EventsOverSharedMemory, testing::Values(Transport::kShm));
 
 TEST_P(EventsOverSockets, TheControlPageCountsWhatWasSent) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     client.c().control[0] = 1;  // as libqb does when it sends
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     EXPECT_EQ(client.c().control[0], 0);
@@ -173,9 +163,7 @@ TEST_P(EventsOverSockets, TheControlPageCountsWhatWasSent) {
 
 // As beside corosync 3.1.7, where the daemon was stopped before the client read anything.
 TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     for (int i = 0; i < 1639; ++i) PeerSets("test.a", std::string(1, static_cast<char>(i)));
     EXPECT_FALSE(service().has_queued());
@@ -190,9 +178,7 @@ TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake
 TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForRoom) {
   // As many messages of one byte as a stream socket holds (descriptors.h).
   constexpr int kFit = 278;
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     for (int i = 0; i < kFit; ++i) PeerSets("test.a", std::to_string(i));
     EXPECT_FALSE(service().has_queued());

@@ -103,9 +103,7 @@ TEST_P(VirtualServiceTest, ConnectionsAreCounted) {
 // --- Requests
 
 TEST_P(VirtualServiceTest, ARequestIsAnswered) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(GetMessage("test.a", 8)), kNotExist);
     EXPECT_EQ(client.Call(SetMessage("test.a", "abc")), kOk);
     EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
@@ -121,9 +119,7 @@ TEST_P(VirtualServiceTest, ARequestIsAnswered) {
 }
 
 TEST_P(VirtualServiceTest, RequestsAreAnsweredInTheirOrder) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
     EXPECT_EQ(client.Send(SetMessage("test.a", "abc")), 0);
     EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
@@ -133,9 +129,7 @@ TEST_P(VirtualServiceTest, RequestsAreAnsweredInTheirOrder) {
 }
 
 TEST_P(VirtualServiceTest, AnUnknownRequestIsAnError) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(Message(static_cast<wire::Operation>(77), 24, "")),
               static_cast<int>(CsError::kInvalidParam));
   });
@@ -178,9 +172,7 @@ TEST_P(VirtualServiceTest, ARequestWithAWrongSizeIsReadAsLibqbReadsIt) {
                              {3990740, kOk, kOk},
                              {3990741, kRefused, kRefused}};
   for (const Case& c : kCases) {
-    Run([&] {
-      TestClient client(*host_);
-      ASSERT_EQ(client.SetUp(), 0);
+    RunConnected([&](TestClient& client) {
       PeerSets("test.a");
       std::string get = GetMessage("test.a", 4);
       wire::Store<int32_t>(get.data(), 8, c.size);
@@ -192,9 +184,7 @@ TEST_P(VirtualServiceTest, ARequestWithAWrongSizeIsReadAsLibqbReadsIt) {
 }
 
 TEST_P(VirtualServiceTest, AShortRequestHasWhatLiesBehindIt) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     PeerSets("test.a");
     std::string get = GetMessage("test.a", 4);
     get.resize(24);
@@ -206,18 +196,14 @@ TEST_P(VirtualServiceTest, AShortRequestHasWhatLiesBehindIt) {
 }
 
 TEST_P(VirtualServiceTest, ARequestToDisconnectEndsTheConnection) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(Message(static_cast<wire::Operation>(-3), 24, "")), 0);
     EXPECT_TRUE(client.stream().ended());
   });
 }
 
 TEST_P(VirtualServiceTest, FlowControlTellsOfASynchronisation) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     const auto flow = [&] {
       return GetParam() == Transport::kSocket
                  ? client.c().control[1]
@@ -254,9 +240,7 @@ TEST_P(VirtualServiceTest, RequestsAreCountedOverAllConnections) {
 
 TEST_P(VirtualServiceTest, AFaultAnswersLaterAndKeepsTheOrder) {
   Break(FaultKind::kServiceReplyDelay, 1, 2 * kSecond);
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(GetMessage("test.a", 8)), 0);
     EXPECT_EQ(client.Call(SetMessage("test.a", "x")), 0);
     host_->Sleep(2 * kSecond);
@@ -356,9 +340,7 @@ TEST_P(VirtualServiceTest, AStoppedServiceAnswersWhenItGoesOn) {
 }
 
 TEST_P(VirtualServiceTest, AStoppedServiceThatIsKilledDoesNotGoOn) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     service().Stop();
     EXPECT_EQ(client.Send(SetMessage("test.a", "x")), 0);
     host_->Sleep(0);
@@ -376,9 +358,7 @@ TEST_P(VirtualServiceTest, FaultsKillPauseAndRestartItAtARequest) {
   Break(FaultKind::kServiceProcessPause, 1, kSecond);
   Break(FaultKind::kServiceProcessRestart, 2, kSecond);
   Break(FaultKind::kServiceProcessKill, 3);
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(SetMessage("test.a", "x")), 0);
     EXPECT_TRUE(service().stopped());
     host_->Sleep(kSecond);
@@ -397,9 +377,7 @@ TEST_P(VirtualServiceTest, FaultsKillPauseAndRestartItAtARequest) {
 }
 
 TEST_P(VirtualServiceTest, AStreamThatIsShutForWritingTakesNoMore) {
-  Run([&] {
-    TestClient client(*host_);
-    EXPECT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.stream().Shutdown(SHUT_WR), 0);
     EXPECT_EQ(client.stream().Write("x"), -EPIPE);
   });
@@ -437,9 +415,7 @@ TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
 // --- Files
 
 TEST_P(VirtualServiceTest, AConnectionHasFilesInADirectory) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     const std::string base = client.c().base;
     const std::string directory(client.c().Directory());
     EXPECT_TRUE(Entry(directory).is_directory());
@@ -470,9 +446,7 @@ INSTANTIATE_TEST_SUITE_P(All, ServiceOverSharedMemory, testing::Values(Transport
 
 // The service connects back when it sends its first reply. Then only the sender's buffer counts.
 TEST_P(ServiceOverSockets, ElevenRequestsFitBeforeTheFirstReplyAndManyAfterIt) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     const auto fill = [&client] {
       int sent = 0;
       while (client.Send(GetMessage("test.a", 8)) == 0) ++sent;
@@ -485,9 +459,7 @@ TEST_P(ServiceOverSockets, ElevenRequestsFitBeforeTheFirstReplyAndManyAfterIt) {
 }
 
 TEST_P(ServiceOverSockets, AClosedConnectionRefusesDatagrams) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request"), 0);
     EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-event-tx"), 0);
     EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-response"), -1);
@@ -498,18 +470,14 @@ TEST_P(ServiceOverSockets, AClosedConnectionRefusesDatagrams) {
 }
 
 TEST_P(ServiceOverSockets, ADatagramTooShortForAHeadEndsTheConnection) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(GetMessage("test.a", 4).substr(0, 15)), 0);
     EXPECT_TRUE(client.stream().ended());
   });
 }
 
 TEST_P(ServiceOverSharedMemory, AnEmptyChunkHoldsUpAllBehindIt) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(GetMessage("test.a", 4).substr(0, 4)), kNotExist);
     EXPECT_EQ(client.Call(""), 0);
     EXPECT_EQ(client.Call(GetMessage("test.a", 4)), 0);
@@ -518,9 +486,7 @@ TEST_P(ServiceOverSharedMemory, AnEmptyChunkHoldsUpAllBehindIt) {
 }
 
 TEST_P(ServiceOverSharedMemory, AByteWithoutARequestIsIgnored) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     service().OnStreamBytes(client.connection(), "xyz");
     host_->Sleep(0);
     EXPECT_EQ(client.c().wakeups, 0U);
@@ -530,9 +496,7 @@ TEST_P(ServiceOverSharedMemory, AByteWithoutARequestIsIgnored) {
 }
 
 TEST_P(ServiceOverSharedMemory, AClosedConnectionReleasesItsRings) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Ring(kRequestRing).References(), 1);
     client.Close();
     host_->Sleep(0);
@@ -544,9 +508,7 @@ TEST_P(ServiceOverSharedMemory, AClosedConnectionReleasesItsRings) {
 }
 
 TEST_P(ServiceOverSharedMemory, CuttingAFileShortKillsTheServiceAtTheNextRequest) {
-  Run([&] {
-    TestClient client(*host_);
-    ASSERT_EQ(client.SetUp(), 0);
+  RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Send(SetMessage("test.a", "x")), 0);
     EXPECT_EQ(Entry(client.c().base + "-request-cmap-data").Truncate(0), 0);
     EXPECT_TRUE(service().alive());

@@ -20,112 +20,101 @@ struct sigaction Handler(void (*handler)(int), int flags = 0) {
 
 // --- By themselves
 
-TEST(Signals, TheLowestComesFirstWhicheverWasRaisedFirst) {
-  Signals signals;
-  ClientThread task;
-  EXPECT_FALSE(signals.Concerns(task));
-  EXPECT_EQ(signals.Take(task), 0);
-  signals.Raise(SIGTERM);
-  signals.RaiseFor(task, SIGUSR2);
-  signals.Raise(SIGHUP);
-  EXPECT_TRUE(signals.Concerns(task));
-  EXPECT_EQ(signals.Take(task), SIGHUP);
-  EXPECT_EQ(signals.Take(task), SIGUSR2);
-  EXPECT_EQ(signals.Take(task), SIGTERM);
-  EXPECT_EQ(signals.Take(task), 0);
+class SignalsTest : public testing::Test {
+ protected:
+  Signals signals_;
+  ClientThread task_;
+};
+
+TEST_F(SignalsTest, TheLowestComesFirstWhicheverWasRaisedFirst) {
+  EXPECT_FALSE(signals_.Concerns(task_));
+  EXPECT_EQ(signals_.Take(task_), 0);
+  signals_.Raise(SIGTERM);
+  signals_.RaiseFor(task_, SIGUSR2);
+  signals_.Raise(SIGHUP);
+  EXPECT_TRUE(signals_.Concerns(task_));
+  EXPECT_EQ(signals_.Take(task_), SIGHUP);
+  EXPECT_EQ(signals_.Take(task_), SIGUSR2);
+  EXPECT_EQ(signals_.Take(task_), SIGTERM);
+  EXPECT_EQ(signals_.Take(task_), 0);
 }
 
-TEST(Signals, OneThatIsPendingTwiceComesOnce) {
-  Signals signals;
-  ClientThread task;
-  signals.Raise(SIGUSR1);
-  signals.Raise(SIGUSR1);
-  EXPECT_EQ(signals.Take(task), SIGUSR1);
-  EXPECT_EQ(signals.Take(task), 0);
+TEST_F(SignalsTest, OneThatIsPendingTwiceComesOnce) {
+  signals_.Raise(SIGUSR1);
+  signals_.Raise(SIGUSR1);
+  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
+  EXPECT_EQ(signals_.Take(task_), 0);
 }
 
-TEST(Signals, ARealTimeSignalComesAsOftenAsItWasSent) {
-  Signals signals;
-  ClientThread task;
-  for (int i = 0; i < 2; ++i) signals.Raise(SIGRTMIN);
-  for (const int taken : {SIGRTMIN, SIGRTMIN, 0}) EXPECT_EQ(signals.Take(task), taken);
+TEST_F(SignalsTest, ARealTimeSignalComesAsOftenAsItWasSent) {
+  for (int i = 0; i < 2; ++i) signals_.Raise(SIGRTMIN);
+  for (const int taken : {SIGRTMIN, SIGRTMIN, 0}) EXPECT_EQ(signals_.Take(task_), taken);
 }
 
-TEST(Signals, OneForTheTaskAndForTheProcessComesTwice) {
-  Signals signals;
-  ClientThread task;
-  signals.Raise(SIGUSR1);
-  signals.RaiseFor(task, SIGUSR1);
-  EXPECT_EQ(signals.Take(task), SIGUSR1);
-  EXPECT_EQ(task.pending_signals, 0U) << "the task's own goes first";
-  EXPECT_EQ(signals.Take(task), SIGUSR1);
-  EXPECT_EQ(signals.Take(task), 0);
+TEST_F(SignalsTest, OneForTheTaskAndForTheProcessComesTwice) {
+  signals_.Raise(SIGUSR1);
+  signals_.RaiseFor(task_, SIGUSR1);
+  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
+  EXPECT_EQ(task_.pending_signals, 0U) << "the task's own goes first";
+  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
+  EXPECT_EQ(signals_.Take(task_), 0);
 }
 
-TEST(Signals, ABlockedOneWaitsUntilItIsUnblocked) {
-  Signals signals;
-  ClientThread task;
-  task.blocked_signals = SignalBit(SIGUSR1);
-  signals.Raise(SIGUSR1);
-  EXPECT_FALSE(signals.Concerns(task));
-  EXPECT_EQ(signals.Take(task), 0);
-  EXPECT_EQ(signals.PendingFor(task), SignalBit(SIGUSR1));
-  task.blocked_signals = 0;
-  EXPECT_TRUE(signals.Concerns(task));
-  EXPECT_EQ(signals.Take(task), SIGUSR1);
+TEST_F(SignalsTest, ABlockedOneWaitsUntilItIsUnblocked) {
+  task_.blocked_signals = SignalBit(SIGUSR1);
+  signals_.Raise(SIGUSR1);
+  EXPECT_FALSE(signals_.Concerns(task_));
+  EXPECT_EQ(signals_.Take(task_), 0);
+  EXPECT_EQ(signals_.PendingFor(task_), SignalBit(SIGUSR1));
+  task_.blocked_signals = 0;
+  EXPECT_TRUE(signals_.Concerns(task_));
+  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
 }
 
-TEST(Signals, OneForATaskDoesNotReachAnother) {
-  Signals signals;
-  ClientThread task;
+TEST_F(SignalsTest, OneForATaskDoesNotReachAnother) {
   ClientThread other;
-  signals.RaiseFor(task, SIGUSR1);
-  EXPECT_FALSE(signals.Concerns(other));
-  EXPECT_EQ(signals.PendingFor(other), 0U);
-  EXPECT_EQ(signals.Take(other), 0);
-  EXPECT_EQ(signals.Take(task), SIGUSR1);
+  signals_.RaiseFor(task_, SIGUSR1);
+  EXPECT_FALSE(signals_.Concerns(other));
+  EXPECT_EQ(signals_.PendingFor(other), 0U);
+  EXPECT_EQ(signals_.Take(other), 0);
+  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
 }
 
-TEST(Signals, OneForTheProcessGoesToTheFirstTaskThatTakesIt) {
-  Signals signals;
+TEST_F(SignalsTest, OneForTheProcessGoesToTheFirstTaskThatTakesIt) {
   ClientThread blocks;
   ClientThread takes;
   blocks.blocked_signals = SignalBit(SIGUSR1);
-  signals.Raise(SIGUSR1);
-  EXPECT_EQ(signals.Take(blocks), 0);
-  EXPECT_EQ(signals.Take(takes), SIGUSR1);
+  signals_.Raise(SIGUSR1);
+  EXPECT_EQ(signals_.Take(blocks), 0);
+  EXPECT_EQ(signals_.Take(takes), SIGUSR1);
   blocks.blocked_signals = 0;
-  EXPECT_EQ(signals.Take(blocks), 0);
+  EXPECT_EQ(signals_.Take(blocks), 0);
 }
 
-TEST(Signals, SomeAreIgnoredByDefaultAndOthersByRequest) {
-  Signals signals;
-  ClientThread task;
-  EXPECT_TRUE(signals.Ignored(SIGCHLD));
-  EXPECT_TRUE(signals.Ignored(SIGWINCH));
-  EXPECT_FALSE(signals.Ignored(SIGTERM));
-  signals.SetAction(SIGTERM, Handler(SIG_IGN));
-  signals.SetAction(SIGCHLD, Handler([](int) {}));
-  EXPECT_TRUE(signals.Ignored(SIGTERM, task));
-  EXPECT_FALSE(signals.Ignored(SIGCHLD));
-  task.blocked_signals = SignalBit(SIGTERM);
-  EXPECT_FALSE(signals.Ignored(SIGTERM, task)) << "who blocks it may wait for it";
+TEST_F(SignalsTest, SomeAreIgnoredByDefaultAndOthersByRequest) {
+  EXPECT_TRUE(signals_.Ignored(SIGCHLD));
+  EXPECT_TRUE(signals_.Ignored(SIGWINCH));
+  EXPECT_FALSE(signals_.Ignored(SIGTERM));
+  signals_.SetAction(SIGTERM, Handler(SIG_IGN));
+  signals_.SetAction(SIGCHLD, Handler([](int) {}));
+  EXPECT_TRUE(signals_.Ignored(SIGTERM, task_));
+  EXPECT_FALSE(signals_.Ignored(SIGCHLD));
+  task_.blocked_signals = SignalBit(SIGTERM);
+  EXPECT_FALSE(signals_.Ignored(SIGTERM, task_)) << "who blocks it may wait for it";
 }
 
-TEST(Signals, ARunBeginsWithoutHandlersAndWithNothingPending) {
-  Signals signals;
-  ClientThread task;
+TEST_F(SignalsTest, ARunBeginsWithoutHandlersAndWithNothingPending) {
   const auto handler = [](int) {};
-  signals.SetAction(SIGUSR1, Handler(handler, SA_RESTART));
-  EXPECT_EQ(signals.action(SIGUSR1).sa_handler, static_cast<void (*)(int)>(handler));
-  EXPECT_EQ(signals.action(SIGUSR1).sa_flags, SA_RESTART);
-  signals.Raise(SIGUSR1);
-  signals.Begin();
-  EXPECT_EQ(signals.action(SIGUSR1).sa_handler, SIG_DFL);
-  EXPECT_FALSE(signals.Concerns(task));
+  signals_.SetAction(SIGUSR1, Handler(handler, SA_RESTART));
+  EXPECT_EQ(signals_.action(SIGUSR1).sa_handler, static_cast<void (*)(int)>(handler));
+  EXPECT_EQ(signals_.action(SIGUSR1).sa_flags, SA_RESTART);
+  signals_.Raise(SIGUSR1);
+  signals_.Begin();
+  EXPECT_EQ(signals_.action(SIGUSR1).sa_handler, SIG_DFL);
+  EXPECT_FALSE(signals_.Concerns(task_));
 }
 
-TEST(Signals, AMaskNeverHasKillOrStop) {
+TEST_F(SignalsTest, AMaskNeverHasKillOrStop) {
   sigset_t set;
   sigfillset(&set);
   EXPECT_EQ(MaskOf(set) & SignalBit(SIGKILL), 0U);
@@ -160,6 +149,11 @@ class DeliveredSignals : public testing::Test {
   void Set(int signal, void (*handler)(int), int flags = 0) {
     host_->signals().SetAction(signal, Handler(handler, flags));
   }
+  // Raises the signal in a call, which then returns.
+  void Deliver(int signal) {
+    host_->delivery().RaiseHere(signal);
+    host_->OnReturn();
+  }
   ClientThread& me() { return host_->tasks().current(); }
   // Waits three seconds, with an alarm after one. Returns how the wait ended, and when.
   std::string WaitBesideAlarm(OnSignal on_signal) {
@@ -192,8 +186,7 @@ TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
 TEST_F(DeliveredSignals, AHandlersOwnSignalWaitsForItsEnd) {
   host_.Run([&] {
     Set(SIGUSR1, TellAgain);
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
     EXPECT_EQ(me().blocked_signals, 0U);
   });
   EXPECT_EQ(g_told, "()()");
@@ -202,8 +195,7 @@ TEST_F(DeliveredSignals, AHandlersOwnSignalWaitsForItsEnd) {
 TEST_F(DeliveredSignals, WithNodeferItInterruptsTheHandler) {
   host_.Run([&] {
     Set(SIGUSR1, TellAgain, SA_NODEFER);
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
   });
   EXPECT_EQ(g_told, "(())");
 }
@@ -218,8 +210,7 @@ TEST_F(DeliveredSignals, AHandlersMaskHoldsWhileItRuns) {
     SetMask(SignalBit(SIGUSR2), action.sa_mask);
     host_->signals().SetAction(SIGUSR1, action);
     Set(SIGUSR2, Tell);
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
   });
   EXPECT_EQ(g_told, "end 12 ");
 }
@@ -227,11 +218,9 @@ TEST_F(DeliveredSignals, AHandlersMaskHoldsWhileItRuns) {
 TEST_F(DeliveredSignals, WithResethandTheNextOneHasTheDefaultAction) {
   const EndingKind ending = host_.Run([&] {
     Set(SIGUSR1, Tell, static_cast<int>(SA_RESETHAND));
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
     EXPECT_EQ(host_->signals().action(SIGUSR1).sa_handler, SIG_DFL);
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
     g_told += "on ";
   });
   EXPECT_EQ(ending, EndingKind::kCrash);
@@ -248,8 +237,7 @@ TEST_F(DeliveredSignals, WithSiginfoTheHandlerLearnsTheSender) {
                std::to_string(info->si_pid);
     };
     host_->signals().SetAction(SIGUSR1, action);
-    host_->delivery().RaiseHere(SIGUSR1);
-    host_->OnReturn();
+    Deliver(SIGUSR1);
   });
   EXPECT_EQ(g_told, "10 10 4242");
 }
