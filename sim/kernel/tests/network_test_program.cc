@@ -21,12 +21,9 @@
 #include <cstring>
 #include <string>
 
-namespace {
+#include "sim/kernel/tests/printing.h"
 
-void Print(const char* what, long result) {
-  std::printf("%s: %ld %s\n", what, result, result < 0 ? std::strerror(errno) : "");
-  std::fflush(stdout);
-}
+namespace {
 
 // An address of either family.
 struct Address {
@@ -336,14 +333,9 @@ void Interfaces() {
   std::strcpy(asked.ifr_name, "nonesuch");
   Print("no such interface", ioctl(fd, SIOCGIFMTU, &asked));
   addrinfo* found = nullptr;
-  const addrinfo hints = {.ai_flags = 0,
-                          .ai_family = AF_INET,
-                          .ai_socktype = SOCK_STREAM,
-                          .ai_protocol = 0,
-                          .ai_addrlen = 0,
-                          .ai_addr = nullptr,
-                          .ai_canonname = nullptr,
-                          .ai_next = nullptr};
+  addrinfo hints = {};
+  hints.ai_family = AF_INET;
+  hints.ai_socktype = SOCK_STREAM;
   Print("localhost", getaddrinfo("localhost", "80", &hints, &found));
   if (found != nullptr) freeaddrinfo(found);
 }
