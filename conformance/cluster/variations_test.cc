@@ -44,6 +44,19 @@ TEST(VariedPlan, MovesAllStepsAlikeAndCanBeSaved) {
   EXPECT_EQ(firsts, (std::set<NodeSet>{Only(0), Only(1)}));
 }
 
+TEST(VariedPlan, WaitsForTheMonitorsOfServicesOnly) {
+  const auto latest = [](const std::string& agent) {
+    ClusterPlan plan = Parsed("cmapsim: 1\nnodes: 2\nsteps: [{cut: node1}]\n");
+    plan.resources.push_back({.id = "r", .agent = agent, .monitor = 50 * kSecond});
+    Nanos most = 0;
+    for (int64_t run = 1; run <= 20; ++run)
+      most = std::max(most, VariedPlan(plan, {}, run).steps[0].after);
+    return most;
+  };
+  EXPECT_GT(latest("ocf:heartbeat:IPaddr2"), 30 * kSecond);
+  EXPECT_LT(latest("stonith:fence_ipmilan"), 10 * kSecond);
+}
+
 TEST(ClusterPlans, ReadBackAsTheyAreWritten) {
   const ClusterPlan odd = Parsed(R"(
 cmapsim: 1

@@ -10,7 +10,7 @@ namespace {
 
 // Programs seed their random numbers with the second, so each range has many of those.
 constexpr Nanos kLeastShift = 10 * kSecond;
-// A fence device may be monitored once an hour, and no step waits for that.
+// A resource may be monitored once an hour, and no step waits for that.
 constexpr Nanos kMostShift = 60 * kSecond;
 // Small enough to stay within a rule of the CIB about the hour.
 constexpr Nanos kMostClockOffset = 600 * kSecond;
@@ -32,8 +32,10 @@ ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
            kMillisecond;
   };
   Nanos period = timing.token;
-  for (const PlannedResource& resource : plan.resources)
-    period = std::max(period, resource.monitor);
+  // Monitors of fence devices are rare and change no outcome, and the wait costs real time.
+  for (const PlannedResource& resource : plan.resources) {
+    if (!resource.is_fence_device()) period = std::max(period, resource.monitor);
+  }
   ShiftSteps(plan, time_below(std::clamp(period, kLeastShift, kMostShift)));
   plan.clock_offset += time_below(kMostClockOffset);
   plan.seed = random.Below(kFormingSeeds);
