@@ -13,27 +13,28 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
+using Settings = std::map<std::string, std::string>;
+
 struct LinkedNode {
-  std::string file;    // as its daemon has read it last
+  Settings settings;   // as its daemon has read them last
   std::string mode;    // at its start. corosync.conf(5) does not say that a reload changes it.
   std::string crypto;  // at its start
   Nanos started_at = 0;
   std::vector<ev::Link> links = {};  // at the last look
 };
 
-std::string SettingIn(const std::string& file, const std::string& key, const std::string& usual) {
-  const auto keys = ConfigurationFile(file).Keys();
-  return keys.contains(key) ? keys.at(key) : usual;
+std::string SettingIn(const Settings& settings, const std::string& key, const std::string& usual) {
+  return settings.contains(key) ? settings.at(key) : usual;
 }
-std::string ModeIn(const std::string& file) {
-  return SettingIn(file, "totem.link_mode", "passive");
+std::string ModeIn(const Settings& settings) {
+  return SettingIn(settings, "totem.link_mode", "passive");
 }
 
 // The cipher and the hash, as corosync.conf(5) derives them.
-std::string CryptoIn(const std::string& file) {
-  const bool is_on = SettingIn(file, "totem.secauth", "off") == "on";
-  return SettingIn(file, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
-         SettingIn(file, "totem.crypto_hash", is_on ? "sha256" : "none");
+std::string CryptoIn(const Settings& settings) {
+  const bool is_on = SettingIn(settings, "totem.secauth", "off") == "on";
+  return SettingIn(settings, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
+         SettingIn(settings, "totem.crypto_hash", is_on ? "sha256" : "none");
 }
 
 class LinkJudge : public EventJudge {
@@ -62,9 +63,9 @@ class LinkJudge : public EventJudge {
       verdicts_.Suspend(0, "links.crypto",
                         "no corosync is known to start with another cipher or hash");
     if (!has_status_)
-      verdicts_.Suspend(
-          0, "links.traffic,links.status",
-          "it needs two links of knet, at most 8 machines, and a cluster that recovers");
+      verdicts_.Suspend(0, has_traffic_ ? "links.status" : "links.traffic,links.status",
+                        "it needs knet's statistics of two steady links, at most 8 machines, and a "
+                        "cluster that recovers");
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
                       why_unknown_.empty() ? "too little data was sent in the end" : why_unknown_);
@@ -81,8 +82,8 @@ class LinkJudge : public EventJudge {
   }
 
   void OnStart(const ClusterEvent& event) {
-    const std::string& file = files_.Of(event.node);
-    nodes_[event.node] = {file, ModeIn(file), CryptoIn(file), event.at};
+    const Settings settings = ConfigurationFile(files_.Of(event.node)).Keys();
+    nodes_[event.node] = {settings, ModeIn(settings), CryptoIn(settings), event.at};
     for (const auto& [index, other] : nodes_)
       has_crypto_ |= knows_crypto_ && other.crypto != nodes_[event.node].crypto;
   }
@@ -105,16 +106,16 @@ class LinkJudge : public EventJudge {
     if (meaning == LogMeaning::kRefusesReload) why_unknown_ = "a daemon refuses its file";
     if (meaning != LogMeaning::kReloads) return;
     LinkedNode& node = nodes_[index];
-    node.file = files_.Of(index);
+    node.settings = ConfigurationFile(files_.Of(index)).Keys();
     node.links.clear();
-    knows_crypto_ = knows_crypto_ && CryptoIn(node.file) == node.crypto;
-    if (ModeIn(node.file) != node.mode) why_unknown_ = "a reload changes `link_mode`";
+    knows_crypto_ = knows_crypto_ && CryptoIn(node.settings) == node.crypto;
+    if (ModeIn(node.settings) != node.mode) why_unknown_ = "a reload changes `link_mode`";
   }
 
   // The states have a character for each node: "n" for its own, and "3" for one that is connected.
   void JudgeStatus(TimeAndNode at, const ev::Link& link) {
-    has_status_ = true;
     if (link.changed != 0) return;
+    has_status_ = true;
     const auto connected = std::popcount(link.connected);
     if (link.name.starts_with(fmt::format("{} ", link.number)) &&
         std::ranges::count(link.states, 'n') == 1 &&
@@ -142,7 +143,7 @@ class LinkJudge : public EventJudge {
     const auto priority = [&](const auto& link) {
       const std::string key = fmt::format("totem.interface.{}.knet_link_priority", link.first);
       // corosync takes 0 for the default.
-      return std::max(ParseNumber<int>(SettingIn(node.file, key, "")).value_or(0), 1);
+      return std::max(ParseNumber<int>(SettingIn(node.settings, key, "")).value_or(0), 1);
     };
     const int best = std::ranges::max_element(uses, {}, priority)->first;
     for (const auto& [number, count] : uses) {

@@ -51,6 +51,17 @@ TEST(LinkJudge, LeavesOutALinkThatIsDownOrHasChanged) {
   EXPECT_EQ(Judged(MadeUpCluster(2, kSecondIsBetter), LinkToB(0, 6), changed), "");
 }
 
+TEST(LinkJudge, DoesNotCallTheStatusHeldIfEachLinkHasChanged) {
+  const auto result = [](NodeSet changed) {
+    ev::Link link = LinkToB(0, 6);
+    link.changed = changed;
+    MadeUpCluster cluster(2, "");
+    return cluster.Event(9, "a", link).OfAll(10, ev::Calm()).ResultOf("links.status");
+  };
+  EXPECT_EQ(result(0), "held");
+  EXPECT_TRUE(result(Only(1)).starts_with("not judged")) << result(Only(1));
+}
+
 TEST(LinkJudge, FollowsAReloadOnceTheDaemonHasReadIt) {
   MadeUpCluster cluster(2, kSecondIsBetter);
   cluster.Step(1, "reload: {totem.interface.1.knet_link_priority: null}");
