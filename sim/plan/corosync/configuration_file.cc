@@ -200,6 +200,7 @@ std::vector<Section> ConfigurationFile::Nodes() const {
 
 std::string WithSections(std::string_view file, std::string_view sections) {
   std::string all = std::string(file).append(sections);
+  if (sections.find(kRemovedValue) == sections.npos) return all;
   std::set<int> removed;
   const ConfigurationFile whole(all);
   AddRemovedLines(whole.top(), whole.top(), 1 + static_cast<int>(std::ranges::count(file, '\n')),
