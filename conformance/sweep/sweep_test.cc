@@ -1,5 +1,5 @@
-// Sweeps the scenarios over both transports, with every fault at every point. Each fault must
-// are injected, and all findings in the installed library must be known.
+// Sweeps the scenarios over both transports, with every fault at every point. All faults must be
+// injected, and all findings in the installed library must be known.
 #include "conformance/sweep/sweep.h"
 
 #include <gtest/gtest.h>
