@@ -130,14 +130,6 @@
   effect: A node whose interface is down never forms a membership of its own, and stays quorate.
   commit: '8b638e98'
 
-- name: udpu-no-merge-when-busy
-  file: totemudpu.c
-  function: timer_function_merge_detect_timeout
-  find: instance->send_merge_detect_message = 1;
-  replace: ''
-  effect: Partitions do not merge after a split as long as they are busy with messages.
-  commit: '2429481b'
-
 - name: config-consensus-stays
   file: totemconfig.c
   function: totem_volatile_config_read
