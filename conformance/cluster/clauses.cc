@@ -26,7 +26,7 @@ std::span<const ClusterClause> ClusterClauses() {
        "On good links, no node calls itself quorate for long without a working membership."},
       {"members.prompt", kOnGoodLinks,
        "On good links, a dead node is detected within `token` and `consensus`, and a leave at "
-       "once."},
+       "once. With udpu, parts merge without waiting for either."},
       {"members.stable", kOnGoodLinks,
        "On good links, no membership ends without a reason, and the membership settles."},
       {"members.return", kAtEnd,

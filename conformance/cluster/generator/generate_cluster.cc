@@ -128,7 +128,7 @@ class Generator {
     return text;
   }
 
-  // A third of the plans begin with an episode that needs a stable cluster, and one made for it.
+  // Two fifths of the plans begin with an episode that needs a stable cluster, and one made for it.
   void GenerateOpening() {
     const uint64_t percent = random_.Below(100);
     if (percent < 16) {
@@ -140,6 +140,8 @@ class Generator {
       opening_ = &Generator::CutLink;
     } else if (percent < 35) {
       opening_ = &Generator::StartWithOtherCrypto;
+    } else if (percent < 39) {
+      opening_ = &Generator::MergeParts;
     }
   }
 
@@ -528,6 +530,22 @@ class Generator {
       Add({.verb = Verb::kStart, .nodes = node, .sections = sections.Text()});
       WaitLong();
     }
+  }
+
+  // Parts that have been stable for a while meet again. Idle and busy parts have different ways to
+  // find each other.
+  void MergeParts() {
+    Add({.verb = Verb::kCut, .nodes = Part()});
+    WaitLong();
+    Wait(timing_.detect);
+    const int64_t messages = Pick({0, 15});
+    if (messages > 0) Mark(all_);
+    Add({.verb = Verb::kHeal});
+    for (int64_t i = 0; i < messages; ++i) {
+      Wait(100 * kMillisecond);
+      Mark(all_);
+    }
+    WaitLong();
   }
 
   // The other links stay, so the cluster does.

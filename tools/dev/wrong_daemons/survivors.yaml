@@ -28,7 +28,7 @@ totemconfig.c-570-57-operator:
   effect: '`crypto_cipher` is ignored. No node started with another cipher; now `links.crypto` judges that.'
 
 totemsrp.c-4440-1-deletion:
-  effect: A merge waits for the consensus timeout. No oracle bounds the time of a merge.
+  effect: A merge waits for the consensus timeout. No oracle timed a merge; now `members.prompt/merge` does.
 
 cfg.c-696-15-operator:
   effect: A reload deletes keys and sets them again. No oracle of clusters tracks keys.

@@ -30,6 +30,7 @@ class Conditions {
   // The links may lose a little.
   [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
   [[nodiscard]] bool loses() const { return loses_; }
+  [[nodiscard]] bool is_udpu() const { return udpu_; }
   // The token's turn through all nodes.
   [[nodiscard]] Nanos turn() const;
   // The shortest timeout of the token that a daemon may have.

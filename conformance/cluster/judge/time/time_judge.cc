@@ -15,6 +15,10 @@ namespace {
 
 constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 
+// With udpu, a busy part tells the others of itself after twice `merge`, and an idle one after
+// `merge`. A part that falls idle just before the former needs both.
+constexpr Nanos kMergeDetection = 3 * 200 * kMillisecond;
+
 // So many memberships without a reason have no end in sight.
 constexpr int kManyRings = 8;
 
@@ -96,6 +100,7 @@ class TimeJudge : public EventJudge {
   void Disturb(Nanos until) {
     if (!formed_) return;
     RemarkOnRings();
+    healed_at_.reset();
     reason_at_ = std::max(reason_at_.value_or(0), until);
     for (TimedNode& node : nodes_) node.rings = 0;
   }
@@ -127,6 +132,7 @@ class TimeJudge : public EventJudge {
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
+    const bool had_loss = conditions_.loses();
     if (step.has(StepRow::kReloadsSections)) unread_ = running_;
     if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
@@ -136,6 +142,10 @@ class TimeJudge : public EventJudge {
       held_until_ = std::max(held_until_, now_ + step.duration);
       if (!is_harmless) Disturb(held_until_);
     }
+    // knet first has to find that its links are back, and its timeouts for that are its own.
+    const bool heals = was_calm && step.has(StepRow::kRestoresLinks) && conditions_.is_udpu() &&
+                       !had_loss && now_ >= held_until_;
+    if (!step.has(StepRow::kNeedsTalk)) healed_at_ = heals ? std::optional(now_) : std::nullopt;
     if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
     notice_.reset();
     // The leave of a second node can come while the others form a ring, and they then drop it.
@@ -222,6 +232,7 @@ class TimeJudge : public EventJudge {
                      "abandons its membership, though no node or link has failed");
     }
     last_phase_ = now_;
+    if (phase > Phase::kGather) healed_at_.reset();
     node.is_synchronising = phase >= Phase::kMembership;
     if (phase == Phase::kReady) return EndStall(event.node);
     if (phase == Phase::kGather && !node.stalled_at) node.stalled_at = now_;
@@ -252,6 +263,7 @@ class TimeJudge : public EventJudge {
     }
     if (std::exchange(is_new_notice_, false) && notice_) BeginNotice();
     if (notice_ && notice_->since) JudgeNotice();
+    if (healed_at_) JudgeMerge(*healed_at_);
     if (!IsOverdue()) return;
     for (int i = 0; i < plan_.size(); ++i) {
       const TimedNode& node = At(i);
@@ -282,10 +294,25 @@ class TimeJudge : public EventJudge {
     if (!notice_->is_leave) notice_->since = reason_at_;
   }
 
+  // Forming takes a few turns of the token, and a join message may have to be sent again.
+  [[nodiscard]] Nanos forming() const { return 300 * kMillisecond + 10 * conditions_.turn(); }
+
+  // Only the first consensus is timed: a node that comes just too late for it may cost a timeout.
+  void JudgeMerge(Nanos since) {
+    const Nanos bound = kMergeDetection + forming();
+    if (now_ <= since + bound) return;
+    healed_at_.reset();
+    const NodeSet apart =
+        running_ & plan_.Where([&](int i) { return (running_ & ~At(i).members) != 0; });
+    if (apart == 0 || !is_good()) return;
+    verdicts_.Find({since + bound, std::countr_zero(apart)}, "members.prompt/merge",
+                   fmt::format("has agreed on no new membership {} after the partition has ended",
+                               FormatTenths(bound)),
+                   apart);
+  }
+
   void JudgeNotice() {
-    // Forming takes a few turns of the token, and a join message may have to be sent again.
-    const Nanos forming = 300 * kMillisecond + 10 * conditions_.turn();
-    const Nanos bound = (notice_->is_leave ? 0 : notice_->longest) + forming;
+    const Nanos bound = (notice_->is_leave ? 0 : notice_->longest) + forming();
     if (now_ <= *notice_->since + bound) return;
     const Notice notice = *std::exchange(notice_, std::nullopt);
     if (notice.owing == 0 || !is_good()) return;
@@ -340,6 +367,7 @@ class TimeJudge : public EventJudge {
   std::optional<Nanos> reread_at_;
   std::optional<Notice> notice_;
   bool is_new_notice_ = false;
+  std::optional<Nanos> healed_at_;   // the parts have not agreed on a membership since
   std::optional<Nanos> bad_since_;   // of the links
   std::optional<Nanos> first_loss_;  // of a member
   bool has_timed_loss_ = false;

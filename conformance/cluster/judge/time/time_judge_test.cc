@@ -34,6 +34,18 @@ TEST(TimeJudge, WantsADeathNoticedWithinTheTimeouts) {
   EXPECT_EQ(Three("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
 }
 
+TEST(TimeJudge, WantsPartsToMergeWithoutATimeout) {
+  const auto healed = [](MadeUpCluster cluster) {
+    cluster.Step(1, "cut: c").Reach(1, "ab").Reach(1, "c").Ring(3, "ab", true).Ring(3, "c", false);
+    return cluster.Step(9, "heal: all").Reach(9, "abc");
+  };
+  EXPECT_EQ(healed(Three()).Ring(9.8, "abc", true).Ids("members."), "");
+  EXPECT_EQ(healed(Three()).Ring(10.4, "abc", true).Ids("members."), "members.prompt/merge");
+  EXPECT_EQ(healed(Three()).Step(9, "freeze: a, for: 1s").Ring(10.4, "abc", true).Ids("members."),
+            "");
+  EXPECT_EQ(Three().Step(9, "heal: all").Ids("members."), "");
+}
+
 TEST(TimeJudge, WantsTheTimeoutsToBeAwaited) {
   EXPECT_EQ(Three().Kill(1, "c").Ring(2.5, "ab", true).Ids("members."), "members.stable/hasty");
 }
