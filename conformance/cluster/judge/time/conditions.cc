@@ -107,7 +107,10 @@ bool Conditions::Take(const ClusterStep& step) {
     longest_delay_ += step.duration;
     if (!step.changes_links() && !udpu_) longest_delay_ = std::max(longest_delay_, kPathDiscovery);
   } else if (step.reloads()) {
+    const bool was_udpu = udpu_;
     Read(step.sections);
+    // Running daemons keep their transport, and those that start take the new one.
+    if (udpu_ != was_udpu) is_known_ = false;
     const auto [token, consensus] = TimeoutsOfFile();
     shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
     longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};

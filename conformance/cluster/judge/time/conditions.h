@@ -39,6 +39,10 @@ class Conditions {
   // have been held, or been under way, for a part of its timeout.
   [[nodiscard]] Nanos earliest_notice() const { return token() * 2 / 3 + shortest_.consensus; }
   [[nodiscard]] Nanos latest_notice() const { return longest_.token + longest_.consensus; }
+  // With udpu, parts hear of each other within this time. A busy part sends its messages to all
+  // nodes. An idle one announces itself `merge` after a token, and holds each token for less than a
+  // fifth of its timeout. A second `merge` is to spare.
+  [[nodiscard]] Nanos latest_meeting() const { return longest_.token / 5 + 400 * kMillisecond; }
   // A standstill of this length lets no timeout expire.
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // What the links have delayed arrives within this time.

@@ -15,10 +15,6 @@ namespace {
 
 constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 
-// With udpu, a busy part tells the others of itself after twice `merge`, and an idle one after
-// `merge`. A part that falls idle just before the former needs both.
-constexpr Nanos kMergeDetection = 3 * 200 * kMillisecond;
-
 // So many memberships without a reason have no end in sight.
 constexpr int kManyRings = 8;
 
@@ -142,12 +138,12 @@ class TimeJudge : public EventJudge {
       held_until_ = std::max(held_until_, now_ + step.duration);
       if (!is_harmless) Disturb(held_until_);
     }
+    if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
+    notice_.reset();
     // knet first has to find that its links are back, and its timeouts for that are its own.
     const bool heals = was_calm && step.has(StepRow::kRestoresLinks) && conditions_.is_udpu() &&
                        !had_loss && now_ >= held_until_;
-    if (!step.has(StepRow::kNeedsTalk)) healed_at_ = heals ? std::optional(now_) : std::nullopt;
-    if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
-    notice_.reset();
+    healed_at_ = heals ? std::optional(now_) : std::nullopt;
     // The leave of a second node can come while the others form a ring, and they then drop it.
     const bool leaves =
         step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & running_);
@@ -299,7 +295,7 @@ class TimeJudge : public EventJudge {
 
   // Only the first consensus is timed: a node that comes just too late for it may cost a timeout.
   void JudgeMerge(Nanos since) {
-    const Nanos bound = kMergeDetection + forming();
+    const Nanos bound = conditions_.latest_meeting() + forming();
     if (now_ <= since + bound) return;
     healed_at_.reset();
     const NodeSet apart =

@@ -43,7 +43,22 @@ TEST(TimeJudge, WantsPartsToMergeWithoutATimeout) {
   EXPECT_EQ(healed(Three()).Ring(10.4, "abc", true).Ids("members."), "members.prompt/merge");
   EXPECT_EQ(healed(Three()).Step(9, "freeze: a, for: 1s").Ring(10.4, "abc", true).Ids("members."),
             "");
+  EXPECT_EQ(healed(Three()).Step(9, "run: date").Ring(10.4, "abc", true).Ids("members."),
+            "members.prompt/merge");
   EXPECT_EQ(Three().Step(9, "heal: all").Ids("members."), "");
+}
+
+TEST(TimeJudge, LetsAMergeWaitForAHeldTokenAndForKnet) {
+  const auto merged = [](MadeUpCluster cluster, double at) {
+    cluster.Step(1, "cut: b").Reach(1, "a").Reach(1, "b").Ring(22, "a", false).Ring(22, "b", false);
+    return cluster.Step(60, "heal: all").Reach(60, "ab").Ring(at, "ab", true).Ids("members.");
+  };
+  const MadeUpCluster udpu(2, "totem.transport: udpu, totem.token: 10000");
+  EXPECT_EQ(merged(udpu, 62.5), "");
+  EXPECT_EQ(merged(udpu, 63), "members.prompt/merge");
+  MadeUpCluster knet(2, "totem.token: 10000");
+  EXPECT_EQ(merged(knet, 63), "");
+  EXPECT_EQ(merged(knet.Step(0.5, "reload: {totem.transport: udpu}"), 63), "");
 }
 
 TEST(TimeJudge, WantsTheTimeoutsToBeAwaited) {
