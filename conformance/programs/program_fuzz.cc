@@ -117,7 +117,7 @@ class Fuzzer {
   std::vector<FuzzCase> GenerateRound() {
     std::vector<FuzzCase> round;
     const int64_t left = options_.runs == 0 ? kRound : options_.runs - report_.state.runs;
-    // The given corpus comes first. It comes in rounds too, so that the bounds hold for it.
+    // The given corpus comes first. It comes in rounds too, so that --runs and --for bound it.
     for (auto i = static_cast<size_t>(report_.state.runs);
          i < options_.corpus.size() && std::cmp_less(round.size(), std::min<int64_t>(kRound, left));
          ++i) {

@@ -164,7 +164,7 @@ std::string Node::Configuration() const {
 void Node::Configure(const std::string& text) const {
   const OnNode here(index_);
   std::ofstream(kConfigurationPath) << text;
-  // The judges take the file of a step for the node's, also after `unsynced: lost`.
+  // The judges assume that a node keeps this file, so it must survive `unsynced: lost`.
   const int fd = open(kConfigurationPath, O_RDONLY | O_CLOEXEC);
   fsync(fd);
   close(fd);

@@ -337,7 +337,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   me.libc_call = 0;
   me.of_init = !me.of_program &&
                (name == TheConfig().init.view() || (me.of_init && name == "/proc/self/exe"));
-  // A first process that is not cmapsim's init has no programs that it must be protected from.
+  // If the first process is another program, such as a live worker, all processes count as init.
   me.runs_init = me.of_init || TheConfig().init.empty();
   RememberProgram(words[1]);
   ProgramState& state = TheProgram();

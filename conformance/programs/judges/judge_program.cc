@@ -166,7 +166,8 @@ class Judge {
     return ProgramFinding{FindingKind::kCrash, std::move(detail)};
   }
 
-  // A failed cmap_get_string may leave a pointer to freed memory (docs/corosync/findings.md).
+  // Tells whether the program has freed the dangling pointer that a failed cmap_get_string may
+  // leave (docs/corosync/findings.md).
   [[nodiscard]] bool FreesLeftovers() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
     const std::vector<Call>& calls = run_.history().calls;

@@ -101,7 +101,7 @@ class LibraryJudge {
   }
 
  private:
-  // Tells whether the program has got more handles than it has finalized.
+  // Tells whether the program itself has left a connection open, which the library cannot close.
   [[nodiscard]] bool KeepsConnections() const {
     const auto left = [](const ProgramOutcome& run) {
       return NumberIn(SummaryIn(run.trace, "left"), "connections").value_or(0);

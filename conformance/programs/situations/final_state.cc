@@ -169,7 +169,8 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (trial.steps.empty() || !last_plan || !usual_plan || baseline.signal_ns < 0) return {};
   const auto deleted = WithoutText(baseline, trial);
   const auto none_plan = deleted ? FromStart(baseline.plan, *deleted) : std::nullopt;
-  // These runs start after the baseline's changes, after the trial's too, and without its key.
+  // What the program shows if it starts on the final keys: of the baseline, of the trial, and of
+  // the trial without the key that it changes.
   const ProgramOutcome* const fresh_usual = twins(*usual_plan);
   const ProgramOutcome* const fresh_last = twins(*last_plan);
   const ProgramOutcome* const fresh_none = none_plan ? twins(*none_plan) : nullptr;

@@ -144,7 +144,7 @@ class GoneJudge {
   }
 
   [[nodiscard]] MaybeFinding JudgeOldValues() const {
-    // A message elsewhere does not make up for output that calls its values current.
+    // An error or log line does not make up for output that calls its values current.
     const auto served = [](const ProgramOutcome& run) {
       return run.output + "\n" + run.files + run.removed;
     };

@@ -104,7 +104,7 @@ class MemberProcess {
     return result == CS_OK ? cpg_.Call("cpg_fd_get", group.handle, &group.descriptor) : result;
   }
 
-  // A message is its number and its group.
+  // The text has a number and the group, so that a receiver can tell which message it has got.
   void Send(const std::string& name, GroupConnection& group) {
     std::string message = std::to_string(sent_ + 1) + " " + name;
     const iovec part = {message.data(), message.size()};
