@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/core/machine_speed.h"
+#include "sim/core/machine/machine_speed.h"
 #include "sim/core/process/proc.h"
 
 namespace cmapsim {

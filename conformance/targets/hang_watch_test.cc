@@ -7,7 +7,7 @@
 #include <csignal>
 #include <functional>
 
-#include "sim/core/machine_speed.h"
+#include "sim/core/machine/machine_speed.h"
 
 namespace cmapsim {
 inline namespace targets {

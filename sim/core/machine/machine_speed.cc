@@ -1,4 +1,4 @@
-#include "sim/core/machine_speed.h"
+#include "sim/core/machine/machine_speed.h"
 
 #include <algorithm>
 
