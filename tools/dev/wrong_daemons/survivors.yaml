@@ -94,3 +94,32 @@ votequorum.c-2842-1-deletion:
 totemsrp.c-3259-19-operator:
   effect: No two nodes have the same id.
   harmless: true
+
+# The second sample.
+
+totemsrp.c-3225-1-deletion:
+  effect: A commit token that is lost is sent again with a wrong size, which costs a timeout. No oracle times a membership under loss.
+
+totemsrp.c-3286-26-constant:
+  effect: The function that fills the list sets its length to 0 first.
+  harmless: true
+
+totemconfig.c-503-7-condition:
+  effect: A right configuration with several links is refused, which gives status 2.
+
+sync.c-341-1-deletion:
+  effect: The id of a barrier is 0, and the message is cleared before.
+  harmless: true
+
+totemknet.c-519-1-deletion:
+  effect: The reply takes the node's id from the request.
+  harmless: true
+
+totemsrp.c-3670-1-deletion:
+  effect: The token lacks the backlog, by which nodes share the window. No oracle compares the shares of senders.
+
+totemconfig.c-2140-61-operator:
+  effect: udpu with a hash but no cipher is accepted. No plan has a configuration that must be refused.
+
+totemknet.c-795-1-deletion:
+  effect: The length of an address is not initialised, which only a build with a sanitizer shows reliably.
