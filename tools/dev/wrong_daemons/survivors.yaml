@@ -123,3 +123,15 @@ totemconfig.c-2140-61-operator:
 
 totemknet.c-795-1-deletion:
   effect: The length of an address is not initialised, which only a build with a sanitizer shows reliably.
+
+totemsrp.c-1634-1-deletion:
+  effect: The log never warns of a late token. No oracle demands that line.
+
+totemsrp.c-2387-27-constant:
+  effect: A recovery sends messages again that all nodes have. No oracle sees memory or work grow.
+
+totemconfig.c-204-5-condition:
+  effect: '`runtime.config.totem.knet_compression_level` is missing. No oracle lists the keys that a daemon must have.'
+
+totemconfig.c-512-8-constant:
+  effect: IPv4 beside IPv6 on the first link is accepted. No plan has a configuration that must be refused.
