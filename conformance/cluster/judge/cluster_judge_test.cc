@@ -187,6 +187,19 @@ TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
   EXPECT_EQ(Found("1 0 got 1 1;3 0 ring 1 8 7;3 1 ring 2 8 7"), Ids{});
 }
 
+TEST(ClusterJudge, KnowsASenderThatIsStuckInALongMessage) {
+  std::string look = kLook;
+  look.erase(look.find("90 2 last 1;"), 12);
+  const auto after = [&](const std::string& first, const std::string& second) {
+    return Found("1 -1 step 0;2 -1 step 1;" + look + kAnswer + kCalm,
+                 "steps: [{" + first + "}, {" + second + "}]");
+  };
+  const std::string in_parts = "say: 1, size: 1200000, on: ";
+  EXPECT_EQ(after(in_parts + "c", "say: 1, on: a"), Ids{"group.flow/in-parts"});
+  EXPECT_EQ(after(in_parts + "c", "say: 1, on: c"), Ids{"group.flow/refused"});
+  EXPECT_EQ(after(in_parts + "a", "say: 1, size: 200000"), Ids{"group.flow/refused"});
+}
+
 TEST(ClusterJudge, WantsAChangeOfTheGroupToAgreeWithItsLists) {
   EXPECT_EQ(Found("1 0 view 1 1000002"), Ids{"group.change"});
   EXPECT_EQ(Found("1 0 view 1 1000002 2000003 2000004"), Ids{"group.change"});

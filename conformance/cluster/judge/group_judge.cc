@@ -59,16 +59,20 @@ struct Hearer {
   std::vector<Stretch> stretches = {};
   NodeSet members = 0;                 // as quorum tells it
   int64_t last_said = 0;               // at the last look
+  bool says_in_parts = false;          // the last `say` has asked it for such long messages
   bool listened = false;               // it was in the group then
   const ClusterEvent* calm = nullptr;  // it has lived to see the cluster come back
 };
 
 class GroupJudge {
  public:
-  GroupJudge(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts)
-      : trace_(trace), recoveries_(recoveries), verdicts_(verdicts) {
+  explicit GroupJudge(Judging& all)
+      : plan_(all.given.plan),
+        trace_(all.trace),
+        recoveries_(all.recoveries),
+        verdicts_(all.verdicts) {
     std::map<int, Process> probes;
-    for (const ClusterEvent& event : trace.events) {
+    for (const ClusterEvent& event : trace_.events) {
       if (const auto* got = event.If<ev::Got>()) {
         delivered_.try_emplace({got->sender, got->message},
                                Delivered{event.at, delivered_.size(), got->size != 0});
@@ -114,6 +118,7 @@ class GroupJudge {
     }
     if (event.kind == EventKind::kBlind) living_.erase(event.node);
     if (event.kind == EventKind::kCalm) JudgeEnd(event);
+    if (const auto* step = event.If<ev::Step>()) OnStep(plan_.steps.at(step->index));
     if (event.kind == EventKind::kLook) {
       for (const auto& [node, hearer] : living_) {
         hearer->last_said = 0;
@@ -154,6 +159,13 @@ class GroupJudge {
       }
       default:
         return;
+    }
+  }
+
+  void OnStep(const ClusterStep& step) {
+    for (const auto& [node, hearer] : living_) {
+      if (step.verb == Verb::kSay && step.is_on(node))
+        hearer->says_in_parts = std::cmp_greater(step.message_bytes, kLongestWhole);
     }
   }
 
@@ -406,13 +418,14 @@ class GroupJudge {
       Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",
            other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
-      Find(at, "group.flow/refused", "the daemon of " + name + " takes no more messages",
-           other.self);
+      Find(at, other.says_in_parts ? "group.flow/in-parts" : "group.flow/refused",
+           "the daemon of " + name + " takes no more messages", other.self);
     } else if (hearer.listened && hearer.highest[other.self] < other.last_said) {
       Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
     }
   }
 
+  const ClusterPlan& plan_;
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
@@ -425,9 +438,7 @@ class GroupJudge {
 
 }  // namespace
 
-void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts) {
-  GroupJudge(trace, recoveries, verdicts).Run();
-}
+void JudgeGroup(Judging& all) { GroupJudge(all).Run(); }
 
 }  // namespace cluster
 }  // namespace cmapsim

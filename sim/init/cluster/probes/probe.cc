@@ -44,9 +44,6 @@ constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // The limit of a message's default size: large enough that some take several datagrams.
 constexpr size_t kLongest = 4000;
 
-// The longest message that libcpg sends in one piece.
-constexpr size_t kLongestWhole = (1 << 20) - 2048;
-
 struct Head {
   uint32_t number;  // among those of its sender, from 1
   uint32_t size;
