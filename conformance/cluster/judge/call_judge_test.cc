@@ -52,6 +52,19 @@ TEST(ReloadJudge, WantsTheKeysOfANewDaemon) {
   EXPECT_EQ(Reloaded("", keys, "entry 'x' cannot be changed at run-time").Ids("reload."), "");
 }
 
+TEST(ReloadJudge, WantsTheNumbersOfTheFileInUse) {
+  const auto ids = [](const std::string& key, int written, int used) {
+    const std::string keys = key + " uint32:" + std::to_string(written) + "\truntime.config." +
+                             key + " uint32:" + std::to_string(used) + "\t";
+    return Reloaded(keys, keys).Ids("reload.");
+  };
+  EXPECT_EQ(ids("totem.join", 60, 60), "");
+  EXPECT_EQ(ids("totem.join", 60, 50), "reload.keys/ignored");
+  EXPECT_EQ(ids("totem.join", 0, 50), "");
+  EXPECT_EQ(ids("totem.token", 1000, 1650), "");
+  EXPECT_EQ(ids("totem.interface.0.knet_ping_interval", 200, 750), "");
+}
+
 TEST(ReloadJudge, RemarksOnPingsThatFollowTheOldToken) {
   const std::string key = "runtime.config.totem.interface.0.knet_ping_timeout uint32:";
   const MadeUpCluster stale = Reloaded(key + "500\t", key + "900\t");

@@ -26,12 +26,20 @@ std::string ValueOf(const KeyValues& keys, const std::string& key) {
   return found == keys.end() ? "missing" : found->second;
 }
 
+constexpr std::string_view kRuntime = "runtime.config.";
+
+// Whether runtime.config must repeat this key of the file. 0 asks for the default, `token` grows
+// with the nodes, and only knet reads the settings of an interface.
+bool IsUsedAsWritten(const std::string& key, const std::string& value, const std::string& used) {
+  return key == "totem." + std::string(NameOfSetting(key)) && key != "totem.token" &&
+         value.starts_with("uint32:") && used.starts_with("uint32:") && value != "uint32:0";
+}
+
 // Whether every corosync up to now has this difference (docs/corosync/findings.md). Each reload
 // would show it, so it is no finding.
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
 Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {
-  constexpr std::string_view kRuntime = "runtime.config.";
   // Only a start puts the node's own address there.
   if (NameOfSetting(key) == "bindnetaddr" && !reloaded.contains(key)) return Habit::kUnused;
   if (!key.starts_with(kRuntime) || !NameOfSetting(key).starts_with("knet_ping_") ||
@@ -67,7 +75,9 @@ class ReloadJudge : public EventJudge {
     if (!read->is_of_new_daemon) {
       if (!node.has_objected && !sets_keys_) node.reloaded.insert_or_assign(read->reload, event);
     } else if (node.reloaded.contains(read->reload)) {
-      Compare(node.reloaded.at(read->reload), KeysIn(read->keys));
+      const KeyValues restarted = KeysIn(read->keys);
+      Compare(node.reloaded.at(read->reload), restarted);
+      JudgeValuesInUse(node.reloaded.at(read->reload), restarted);
     }
   }
   void Finish(Nanos now, bool whole) override {
@@ -99,6 +109,18 @@ class ReloadJudge : public EventJudge {
           verdicts_.Remark(reloaded, text + "; corosync computes it from the old `token`");
         }
       }
+    }
+  }
+
+  // A daemon that ignores a setting does so at a start too, which Compare cannot see.
+  void JudgeValuesInUse(TimeAndNode at, const KeyValues& keys) {
+    for (const auto& [key, value] : keys) {
+      const auto used = keys.find(std::string(kRuntime) + key);
+      if (used == keys.end() || used->second == value) continue;
+      if (!IsUsedAsWritten(key, value, used->second)) continue;
+      verdicts_.Find(
+          at, "reload.keys/ignored",
+          fmt::format("{} is {}, but the file has {}", used->first, used->second, value));
     }
   }
 
