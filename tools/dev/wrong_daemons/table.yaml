@@ -152,6 +152,13 @@
   replace: '(void)('
   effect: A node that a reload has taken out of the nodelist can still be a member.
 
+- name: config-miss-count-ignored
+  file: totemconfig.c
+  function: totem_volatile_config_read
+  find: '"totem.miss_count_const", deleted_key'
+  replace: '"totem.miss_count_const", "totem.miss_count_const"'
+  effect: '`miss_count_const` always has its default.'
+
 - name: sync-barrier-skips-first
   file: sync.c
   function: sync_barrier_handler
@@ -322,6 +329,13 @@
   find: remove_deleted_entries(temp_map, "quorum.");
   replace: ''
   effect: An option of `quorum` that is deleted from the file, such as `two_node`, outlasts the reload.
+
+- name: cfg-wrong-file-applied
+  file: cfg.c
+  function: message_handler_req_exec_cfg_reload_config
+  find: totem_volatile_config_validate(&new_config, temp_map, &error_string) == -1
+  replace: '0'
+  effect: A reload applies a file with values that corosync.conf(5) forbids.
 
 - name: cmap-newest-version-exits
   file: cmap.c
