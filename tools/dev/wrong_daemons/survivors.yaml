@@ -40,7 +40,7 @@ totemconfig.c-1569-5-condition:
   effect: The multicast address does not follow from the name. No plan has the transport udp.
 
 totemconfig.c-2079-2-deletion:
-  effect: IPv6 without a node id is accepted. No plan has a configuration that must be refused.
+  effect: IPv6 without a node id is accepted. No plan has this forbidden file.
 
 totemsrp.c-3578-15-operator:
   effect: Finished callbacks are kept, and run at each token. No oracle sees memory or work grow.
@@ -119,7 +119,7 @@ totemsrp.c-3670-1-deletion:
   effect: The token lacks the backlog, by which nodes share the window. No oracle compares the shares of senders.
 
 totemconfig.c-2140-61-operator:
-  effect: udpu with a hash but no cipher is accepted. No plan has a configuration that must be refused.
+  effect: udpu with a hash but no cipher is accepted. No plan has this forbidden file.
 
 totemknet.c-795-1-deletion:
   effect: The length of an address is not initialised, which only a build with a sanitizer shows reliably.
@@ -134,4 +134,57 @@ totemconfig.c-204-5-condition:
   effect: '`runtime.config.totem.knet_compression_level` is missing. No oracle lists the keys that a daemon must have.'
 
 totemconfig.c-512-8-constant:
-  effect: IPv4 beside IPv6 on the first link is accepted. No plan has a configuration that must be refused.
+  effect: IPv4 beside IPv6 on the first link is accepted. No plan has this forbidden file.
+
+totemconfig.c-2040-22-constant:
+  effect: The transport udp is accepted without a multicast address. No plan has that transport.
+
+totemconfig.c-169-91-constant:
+  effect: A setting of 1 gives the default, and one of 0 does not. No plan has these values.
+
+votequorum.c-2127-3-deletion:
+  effect: A node does not take the votes of the device from a quorate one. In no plan do these differ between nodes.
+
+totemsrp.c-4972-30-operator:
+  effect: A message in an idle cluster waits until the token is no longer held. No oracle times a message.
+
+totempg.c-910-1-deletion:
+  effect: A message of the daemon itself can overflow totem's queue; no generated plan has both at once.
+
+totemsrp.c-4388-2-deletion:
+  effect: A failed allocation crashes the daemon. No plan injects that fault into a daemon.
+
+sync.c-170-1-deletion:
+  effect: A failed allocation at the start is not noticed. No plan injects that fault into a daemon.
+
+totemsrp.c-3046-1-deletion:
+  effect: No receiver reads this field of this message.
+  harmless: true
+
+votequorum.c-2142-12-constant:
+  effect: The variable is only compared with 0.
+  harmless: true
+
+votequorum.c-1229-9-constant:
+  effect: The result is only compared with 0.
+  harmless: true
+
+totempg.c-723-28-constant:
+  effect: The field is set to 0 when the buffer is used again.
+  harmless: true
+
+totemsrp.c-1481-17-constant:
+  effect: A list that is only searched can have one node twice.
+  harmless: true
+
+votequorum.c-2563-21-constant:
+  effect: A timer that has expired is deleted, which libqb refuses.
+  harmless: true
+
+votequorum.c-800-2-deletion:
+  effect: A new file stays empty, with a warning in the log, and an empty file is read as 0 too.
+  harmless: true
+
+totemsrp.c-793-62-constant:
+  effect: The statistics do not read the oldest entry, and it is cleared when it is used again.
+  harmless: true
