@@ -31,8 +31,8 @@ constexpr std::string_view kRuntime = "runtime.config.";
 // Whether runtime.config must repeat this key of the file. 0 asks for the default, `token` grows
 // with the nodes, and only knet reads the settings of an interface.
 bool IsUsedAsWritten(const std::string& key, const std::string& value, const std::string& used) {
-  return key == "totem." + std::string(NameOfSetting(key)) && key != "totem.token" &&
-         value.starts_with("uint32:") && used.starts_with("uint32:") && value != "uint32:0";
+  return SectionOfSetting(key) == "totem" && key != "totem.token" && value.starts_with("uint32:") &&
+         used.starts_with("uint32:") && value != "uint32:0";
 }
 
 // Whether every corosync up to now has this difference (docs/corosync/findings.md). Each reload
