@@ -107,4 +107,5 @@ def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[st
               and results[one.name].status in (MISSED, NOT_JUDGED)]
     return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
             *sample_line(mutants, results).replace('. ', '.\n').splitlines(), '',
-            *(f'- `{one.name}`: {one.effect or "It is not studied."}' for one in missed)]
+            *(f'- `{one.name}`: {one.effect or "It is not studied."}'.replace('. ', '.\n  ')
+              for one in missed)]
