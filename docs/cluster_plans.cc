@@ -135,7 +135,7 @@ Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, whic
 {}
 NODES is a name, a list of names, or `all`; `on` is all by default.
 `and` selects the links between the two sets of nodes, `from` only the direction from the second set to the first, and `ring` a single ring.
-The `size` of a `say` also holds for the messages of an earlier one that are not sent yet.
+A `say` also gives its `size`, or the default, to the messages of an earlier one that are not sent yet.
 NAME is a resource, a fence device, or the path of a disk, and its fault survives a reboot.
 OPERATION is one of its agent's, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
 [CALLS](clusters.md#calls) and [SECTIONS](clusters.md#settings) have several forms.

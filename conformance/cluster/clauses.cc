@@ -44,7 +44,7 @@ std::span<const ClusterClause> ClusterClauses() {
        "A corosync that starts with another cipher or hash than a node does not join that node."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file, and "
-       "runtime.config has the numbers of that file."},
+       "runtime.config has the numbers of that file's totem section, other than 0 and token."},
       {"group.ghost", kAlways,
        "The CPG group has no process that has exited, or whose node is not a member."},
       {"group.absent", kAtEnd, "The CPG group has the process of each member node."},
