@@ -83,7 +83,7 @@ void ClusterJudge::Finish(const RunEnding& ending) {
         {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
   }
   for (const auto& judge : judges_) judge->Finish(now_, whole && !problem());
-  if (case_.plan.talk != Talk::kNone) JudgeGroup(all_);
+  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
   const auto leave_rest = [&](const std::string& why) {
     verdicts_.LeaveOut({now_}, Omission::kAsked, "*", "the rest", why);
   };

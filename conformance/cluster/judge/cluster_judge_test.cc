@@ -190,14 +190,14 @@ TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
 TEST(ClusterJudge, KnowsASenderThatIsStuckInALongMessage) {
   std::string look = kLook;
   look.erase(look.find("90 2 last 1;"), 12);
-  const auto after = [&](const std::string& first, const std::string& second) {
-    return Found("1 -1 step 0;2 -1 step 1;" + look + kAnswer + kCalm,
-                 "steps: [{" + first + "}, {" + second + "}]");
+  const auto found = [&](const std::string& before, const std::string& after) {
+    return Found(before + look + after + kAnswer + kCalm);
   };
-  const std::string in_parts = "say: 1, size: 1200000, on: ";
-  EXPECT_EQ(after(in_parts + "c", "say: 1, on: a"), Ids{"group.flow/in-parts"});
-  EXPECT_EQ(after(in_parts + "c", "say: 1, on: c"), Ids{"group.flow/refused"});
-  EXPECT_EQ(after(in_parts + "a", "say: 1, size: 200000"), Ids{"group.flow/refused"});
+  EXPECT_EQ(found("", "90 2 unsent 1200000;"), Ids{"group.flow/in-parts"});
+  EXPECT_EQ(found("", "90 0 unsent 1200000;"), Ids{"group.flow/refused"});
+  EXPECT_EQ(found("1 2 unsent 1200000;", ""), Ids{"group.flow/refused"});
+  EXPECT_EQ(found("", "90 2 unsent 1200000;90 2 got 2000003 2 1200000;"),
+            Ids{"group.flow/refused"});
 }
 
 TEST(ClusterJudge, WantsAChangeOfTheGroupToAgreeWithItsLists) {

@@ -59,20 +59,17 @@ struct Hearer {
   std::vector<Stretch> stretches = {};
   NodeSet members = 0;                 // as quorum tells it
   int64_t last_said = 0;               // at the last look
-  bool says_in_parts = false;          // the last `say` has asked it for such long messages
+  bool is_stuck_in_parts = false;      // a long message was refused then, and has not come since
   bool listened = false;               // it was in the group then
   const ClusterEvent* calm = nullptr;  // it has lived to see the cluster come back
 };
 
 class GroupJudge {
  public:
-  explicit GroupJudge(Judging& all)
-      : plan_(all.given.plan),
-        trace_(all.trace),
-        recoveries_(all.recoveries),
-        verdicts_(all.verdicts) {
+  GroupJudge(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts)
+      : trace_(trace), recoveries_(recoveries), verdicts_(verdicts) {
     std::map<int, Process> probes;
-    for (const ClusterEvent& event : trace_.events) {
+    for (const ClusterEvent& event : trace.events) {
       if (const auto* got = event.If<ev::Got>()) {
         delivered_.try_emplace({got->sender, got->message},
                                Delivered{event.at, delivered_.size(), got->size != 0});
@@ -118,10 +115,10 @@ class GroupJudge {
     }
     if (event.kind == EventKind::kBlind) living_.erase(event.node);
     if (event.kind == EventKind::kCalm) JudgeEnd(event);
-    if (const auto* step = event.If<ev::Step>()) OnStep(plan_.steps.at(step->index));
     if (event.kind == EventKind::kLook) {
       for (const auto& [node, hearer] : living_) {
         hearer->last_said = 0;
+        hearer->is_stuck_in_parts = false;
         hearer->listened = hearer->view.contains(hearer->self);
       }
     }
@@ -138,6 +135,9 @@ class GroupJudge {
         return;
       case EventKind::kLast:
         hearer.last_said = event.As<ev::Last>().message;
+        return;
+      case EventKind::kUnsent:
+        hearer.is_stuck_in_parts = true;
         return;
       case EventKind::kRing:
         return OnRing(hearer, event);
@@ -159,13 +159,6 @@ class GroupJudge {
       }
       default:
         return;
-    }
-  }
-
-  void OnStep(const ClusterStep& step) {
-    for (const auto& [node, hearer] : living_) {
-      if (step.verb == Verb::kSay && step.is_on(node))
-        hearer->says_in_parts = std::cmp_greater(step.message_bytes, kLongestWhole);
     }
   }
 
@@ -275,6 +268,7 @@ class GroupJudge {
 
   void OnMessage(Hearer& hearer, const ClusterEvent& event) {
     const auto [sender, number, size] = event.As<ev::Got>();
+    if (sender == hearer.self && size != 0) hearer.is_stuck_in_parts = false;
     int64_t& highest = hearer.highest[sender];
     if (number <= highest) {
       return Find(
@@ -418,14 +412,13 @@ class GroupJudge {
       Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",
            other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
-      Find(at, other.says_in_parts ? "group.flow/in-parts" : "group.flow/refused",
+      Find(at, other.is_stuck_in_parts ? "group.flow/in-parts" : "group.flow/refused",
            "the daemon of " + name + " takes no more messages", other.self);
     } else if (hearer.listened && hearer.highest[other.self] < other.last_said) {
       Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
     }
   }
 
-  const ClusterPlan& plan_;
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
@@ -438,7 +431,9 @@ class GroupJudge {
 
 }  // namespace
 
-void JudgeGroup(Judging& all) { GroupJudge(all).Run(); }
+void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts) {
+  GroupJudge(trace, recoveries, verdicts).Run();
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -173,7 +173,7 @@ JudgeMaker MakeJoinJudge;      // the CPG groups of the steps `join` and `leave`
 JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
 JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
-void JudgeGroup(Judging& all);
+void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
 
 // Whether the effect can change which partitions are quorate.
 [[nodiscard]] bool AffectsVotes(const ev::Effect& done);

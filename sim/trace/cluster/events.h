@@ -21,9 +21,6 @@
 namespace cmapsim {
 inline namespace trace {
 
-// The longest message that libcpg sends in one piece.
-inline constexpr size_t kLongestWhole = (1 << 20) - 2048;
-
 enum class PowerCause : uint8_t { kStep, kFenced, kWatchdog, kRestart, kPowerOff, kCrash };
 
 // kNothing: the agent reports success, but does nothing to the node.

@@ -53,6 +53,8 @@ EVENT(View, "view", NUMBERS(processes))          // the whole group, after the t
 // Only a message that libcpg sends in parts has a size.
 EVENT(Got, "got", NUMBER(int64_t, sender) NUMBER(int64_t, message) EXTRA(size_t, size))
 EVENT(Broken, "broken", NUMBER(int64_t, sender))  // a message is not as it was sent
+// After a Look, libcpg has given up a message that it sends in parts. The process tries it again.
+EVENT(Unsent, "unsent", NUMBER(size_t, size))
 // The answers to a Look: the last message, `runtime.members`, and the results of quorum_getquorate
 // and votequorum_getinfo.
 EVENT(Last, "last", NUMBER(int64_t, message))

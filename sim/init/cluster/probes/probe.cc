@@ -43,6 +43,8 @@ constexpr int kMostNodesWithoutPause = 16;
 constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // The limit of a message's default size: large enough that some take several datagrams.
 constexpr size_t kLongest = 4000;
+// The longest message that libcpg sends in one piece: `max_msg_size` in lib/cpg.c.
+constexpr size_t kLongestWhole = (1 << 20) - 1024;
 
 struct Head {
   uint32_t number;  // among those of its sender, from 1
@@ -256,7 +258,10 @@ class Probe {
     own.last_said = number_;
     state_.is_owed = true;
     const iovec part = {message.data(), message.size()};
-    if (cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U) != CS_OK) return false;
+    const auto result = cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U);
+    if (result == CS_ERR_TRY_AGAIN && state_.look != 0 && head.size > kLongestWhole)
+      Note(own.node, ev::Unsent{head.size});
+    if (result != CS_OK) return false;
     if (look != 0) Note(own.node, ev::Last{number_});
     ++number_;
     return true;
