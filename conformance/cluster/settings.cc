@@ -77,6 +77,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const bool by_list = breaker != values.end() && !breaker->second.ends_with("est");
   if (has("auto_tie_breaker")) rules.options = by_list ? "tie-list" : "tie-breaker";
   if (has("last_man_standing")) rules.options += rules.options.empty() ? "last-man" : "-last-man";
+  rules.waits_for_all = has("wait_for_all");
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");
     const bool harmless = key == "totem.config_version" || key.starts_with("logging.") ||
@@ -97,7 +98,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
     rules.device_poll = timeout / 2 * kMillisecond;
   }
   if (has("two_node") && nodes == 2) rules.may_split = "two_node leaves the choice to fencing";
-  if (has("last_man_standing") && !has("wait_for_all")) {
+  if (has("last_man_standing") && !rules.waits_for_all) {
     rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }
   if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
@@ -106,7 +107,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   rules.one_verdict = !device && !by_hand;
   rules.whole_quorate = !device && !by_hand && !expects && !lists_more;
   rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
-                      !has("wait_for_all") && !has("allow_downscale");
+                      !rules.waits_for_all && !has("allow_downscale");
   return rules;
 }
 

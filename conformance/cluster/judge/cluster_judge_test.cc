@@ -120,6 +120,20 @@ TEST(ClusterJudge, KnowsWhichSettingsLetAClusterSplit) {
   EXPECT_EQ(Found(split, "allow: quorum.*"), Ids{});
 }
 
+TEST(ClusterJudge, KnowsTheNodeThatWaitsForAllWhenItsMajorityMoves) {
+  const auto found = [](const std::string& before, int wait_for_all = 1) {
+    const std::string end = "80 0 quorum 1 3;80 1 quorum 0 3;90 -1 look;90 0 cmap 3;90 1 cmap 3;";
+    return Found(
+        "1 2 kill;" + before + end + kCalm,
+        "talk: none\ncorosync: {quorum.wait_for_all: " + std::to_string(wait_for_all) + "}");
+  };
+  const std::string twice = "9 1 phase 3;19 1 phase 3;";
+  EXPECT_EQ(found(twice), Ids{"quorum.agreed/wait-for-all"});
+  EXPECT_EQ(found(twice, 0), Ids{"quorum.agreed"});
+  EXPECT_EQ(found("9 1 phase 3;"), Ids{"quorum.agreed"});
+  EXPECT_EQ(found(twice + "20 1 quorum 0 2;"), Ids{"quorum.agreed"});
+}
+
 TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;90 0 cmap 3;" + kCalm), Ids{"members.cmap"});
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;" + kCalm), Ids{"daemon.hang/no-answer"});
@@ -185,6 +199,15 @@ TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
   EXPECT_EQ(Found("1 0 got 1 1;1 1 got 1 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;2 1 left 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;3 0 ring 1 8 7;3 1 ring 2 8 7"), Ids{});
+}
+
+TEST(ClusterJudge, KnowsThatAHalfSentMessageOutlastsAMembership) {
+  const std::string drops = "1 1 log : fragmented continuation 3;";
+  const std::string next =
+      "3 0 ring 1 8 7;3 1 ring 1 8 7;4 0 got 1 2;5 0 ring 1 9 7;5 1 ring 1 9 7";
+  const std::string both_get = "1 0 got 1 1;1 1 got 1 1;";
+  EXPECT_EQ(Found(both_get + drops + next), Ids{"group.same/fragments"});
+  EXPECT_EQ(Found(drops + both_get + next), Ids{"group.same/together"});
 }
 
 TEST(ClusterJudge, KnowsASenderThatIsStuckInALongMessage) {

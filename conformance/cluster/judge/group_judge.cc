@@ -252,12 +252,21 @@ class GroupJudge {
     const auto end = ended_.find(message.first);
     if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
+    // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
+    bool drops_fragments = false;
     for (const ClusterEvent& event : trace_.events) {
+      if (event.node != node || event.at > to) continue;
+      const auto* const got = event.If<ev::Got>();
+      if (got != nullptr && got->sender == message.first && event.at < from)
+        drops_fragments = false;
       const auto* const says = event.If<ev::Says>();
-      if (says == nullptr || event.node != node || event.at < from || event.at > to) continue;
-      if (says->meaning == LogMeaning::kDropsFragment) return "fragments";
+      if (says == nullptr) continue;
+      drops_fragments |= says->meaning == LogMeaning::kDropsFragment;
+      if (event.at < from) continue;
+      if (says->meaning == LogMeaning::kDropsFragment) break;
       if (says->meaning == LogMeaning::kDropsUnknownSender) return "unknown-sender";
     }
+    if (drops_fragments) return "fragments";
     if (is_unheard) return "nobody-got-it";
     // A sender that stays in the ring has its messages sent again.
     const bool has_lost_sender =

@@ -26,7 +26,8 @@ struct NodeState {
   NodeSet members = 0;
   bool quorate = false;
   Nanos since = 0;
-  bool has_old_vote = false;  // the device has taken its vote back, and at once it was there again
+  bool was_quorate = false;   // before that
+  bool has_old_vote = false;  // the device has taken its vote back, and then it was there again
   int rings = 0;              // since it was last a member with all nodes
   // At the last look.
   std::optional<NodeSet> cmap = {};
@@ -169,8 +170,9 @@ class MembersJudge : public EventJudge {
         const std::pair view(QuorumIn(event).is_quorate, QuorumIn(event).members);
         if (view != std::pair(node.quorate, node.members)) {
           node.has_old_vote = rules_.device_poll != 0 && view == std::pair(true, node.members) &&
-                              !Has(node.members, 0) && event.at - node.since < kLogDelay;
+                              !Has(node.members, 0);
           node.since = event.at;
+          node.was_quorate = node.quorate;
         }
         std::tie(node.quorate, node.members) = view;
         if (node.members == plan_.members()) node.rings = 0;
@@ -301,12 +303,16 @@ class MembersJudge : public EventJudge {
     }
     if (node.answers && node.since < looked_at_) JudgeAnswers(*node.answers, node);
     const int first = std::countr_zero(node.members);
-    if (first < plan_.size() && At(first).quorate != node.quorate) {
-      return verdicts_.Find(at, WithOptions("quorum.agreed"),
-                            "only some members of one partition are quorate: " + members,
-                            node.members);
-    }
     const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
+    if (first < plan_.size() && At(first).quorate != node.quorate) {
+      // The known defect of wait_for_all: a node loses its quorum while its majority moves.
+      const NodeState& loser = node.quorate ? At(first) : node;
+      const bool waits_again = rules_.waits_for_all && rules_.options.empty() && most &&
+                               loser.was_quorate && loser.rings > 1;
+      return verdicts_.Find(
+          at, waits_again ? "quorum.agreed/wait-for-all" : WithOptions("quorum.agreed"),
+          "only some members of one partition are quorate: " + members, node.members);
+    }
     const bool whole = node.members == plan_.members();
     if ((rules_.by_majority || whole) && node.quorate != most) {
       verdicts_.Find(at, WithOptions("quorum.majority"),
