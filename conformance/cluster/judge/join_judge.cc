@@ -41,6 +41,7 @@ class JoinJudge : public EventJudge {
     if (event.kind == kAsks || event.kind == kSees || event.kind == kSends) busy_at_ = event.at;
     if (event.kind == kLook) looked_at_ = event.at;
     if (event.kind == kQuorum) members_[event.node] = QuorumIn(event).members;
+    if (event.kind == kStart) closed_ &= ~Only(event.node);
     // A daemon that stops closes its connections before it ends.
     if (event.kind == kStop || event.kind == kEnd || event.kind == kKill ||
         (event.kind == kSays && ClosesConnections(event.As<ev::Says>())))
@@ -77,7 +78,8 @@ class JoinJudge : public EventJudge {
     if (asks.result == 0) {
       joiner.is_in = asks.joins;
       asks.joins ? joiner.view.clear() : void(joiner.left_at = event.at);
-    } else if (result == CS_ERR_EXIST || result == CS_ERR_NOT_EXIST) {
+    } else if ((result == CS_ERR_EXIST || result == CS_ERR_NOT_EXIST) &&
+               !Has(closed_, event.node)) {
       Find(event.at, "group.change/refused", asks.group, asks.process,
            fmt::format("cannot {}: {}", asks.joins ? "join" : "leave", CsErrorName(result)),
            asks.process);
@@ -85,6 +87,7 @@ class JoinJudge : public EventJudge {
   }
 
   void OnEnd(const ClusterEvent& event) {
+    closed_ |= Only(event.node);
     for (auto& [name, group] : groups_) {
       for (auto& [process, joiner] : group) {
         if (NodeOfProcess(process) != event.node) continue;
@@ -186,6 +189,7 @@ class JoinJudge : public EventJudge {
 
   std::map<std::string, JoinedGroup> groups_;
   std::map<int, NodeSet> members_;  // as quorum tells each node
+  NodeSet closed_ = 0;              // their daemons have ended, or are about to
   Nanos busy_at_ = 0;               // the last call or change
   Nanos looked_at_ = 0;
 };

@@ -85,6 +85,16 @@ TEST_F(JoinJudgeTest, WantsACallToBeTaken) {
   EXPECT_EQ(Ids(), "group.change/refused");
 }
 
+TEST_F(JoinJudgeTest, LetsADaemonThatStopsRefuseACall) {
+  Of(4, kOnB, ev::Stop());
+  Call(4, kOnB, /*joins=*/true, CS_ERR_NOT_EXIST);
+  SeeLeaveOfB();
+  EXPECT_EQ(Ids(), "");
+  Of(6, kOnB, ev::Start());
+  Call(7, kOnB, /*joins=*/true, CS_ERR_NOT_EXIST);
+  EXPECT_EQ(Ids(), "group.change/refused");
+}
+
 TEST_F(JoinJudgeTest, LeavesOutALeaveThatMayBeUnderWay) {
   Call(8.95, kOnB, /*joins=*/false);
   EXPECT_EQ(Ids(), "");
