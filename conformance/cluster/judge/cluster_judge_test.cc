@@ -183,11 +183,18 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
       "1 1 got 1 4;2 0 log : A new membership (1.8) was formed;2 0 got 1 5;3 1 got 1 6";
   EXPECT_EQ(Found(apart), Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 0 phase 3;" + apart), Ids{"group.gap/were-apart"});
+  EXPECT_EQ(
+      Found("2 0 log : A new membership (1.8) was formed;2 1 got 1 4;2 0 got 1 5;3 1 got 1 6"),
+      Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 1 got 1 4;2 1 left 1;3 1 meets 1;3 1 view 1 1000002 2000003;4 1 got 1 6"),
             Ids{});
   const std::string dropped = "1 1 got 1 4;2 1 log : fragmented continuation 3;3 1 got 1 6";
   EXPECT_EQ(Found(dropped), Ids{"group.gap/nobody-got-it"});
   EXPECT_EQ(Found("1 0 blind;" + dropped), Ids{"group.gap/fragments"});
+  const std::string unknown = "1 0 blind;1 1 got 1 4;2 1 log : Unknown node;";
+  EXPECT_EQ(Found(unknown + "3 1 got 1 6"), Ids{"group.gap/unknown-sender"});
+  EXPECT_EQ(Found(unknown + "2 1 log : fragmented continuation 3;3 1 got 1 6"),
+            Ids{"group.gap/fragments"});
 }
 
 TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {

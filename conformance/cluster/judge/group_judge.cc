@@ -254,6 +254,7 @@ class GroupJudge {
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
     // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
     bool drops_fragments = false;
+    bool drops_unknown = false;
     for (const ClusterEvent& event : trace_.events) {
       if (event.node != node || event.at > to) continue;
       const auto* const got = event.If<ev::Got>();
@@ -262,17 +263,17 @@ class GroupJudge {
       const auto* const says = event.If<ev::Says>();
       if (says == nullptr) continue;
       drops_fragments |= says->meaning == LogMeaning::kDropsFragment;
-      if (event.at < from) continue;
-      if (says->meaning == LogMeaning::kDropsFragment) break;
-      if (says->meaning == LogMeaning::kDropsUnknownSender) return "unknown-sender";
+      drops_unknown |= says->meaning == LogMeaning::kDropsUnknownSender && event.at >= from;
     }
     if (drops_fragments) return "fragments";
-    if (is_unheard) return "nobody-got-it";
     // A sender that stays in the ring has its messages sent again.
-    const bool has_lost_sender =
-        WereApart(node, NodeOfProcess(message.first), from, to + kLogDelay);
-    return has_lost_sender && recoveries_.HasMissed(node, from, to + kLogDelay) ? "released-early"
-                                                                                : "together";
+    if (!is_unheard && WereApart(node, NodeOfProcess(message.first), from, to + kLogDelay) &&
+        recoveries_.HasMissed(node, from, to + kLogDelay)) {
+      return "released-early";
+    }
+    // The log names no sender, and rightly has this line for one that has left.
+    if (drops_unknown) return "unknown-sender";
+    return is_unheard ? "nobody-got-it" : "together";
   }
 
   void OnMessage(Hearer& hearer, const ClusterEvent& event) {
@@ -293,10 +294,12 @@ class GroupJudge {
     const auto last = hearer.last.find(sender);
     if (last != hearer.last.end() && number != last->second.first + 1) {
       const int64_t missing = last->second.first + 1;
+      // A process can get the last message of a ring after the daemon has logged the next ring.
+      const Nanos from = last->second.second - kLogDelay;
       Find(
           event,
-          "group.gap/" + HowLost({sender, missing}, event.node, NodeOfProcess(sender),
-                                 last->second.second, event.at),
+          "group.gap/" +
+              HowLost({sender, missing}, event.node, NodeOfProcess(sender), from, event.at),
           fmt::format("misses {} of {}, and was not notified that it left",
                       missing == number - 1 ? fmt::format("message {}", missing)
                                             : fmt::format("messages {} to {}", missing, number - 1),
