@@ -127,11 +127,11 @@ TEST(ClusterJudge, KnowsTheNodeThatWaitsForAllWhenItsMajorityMoves) {
         "1 2 kill;" + before + end + kCalm,
         "talk: none\ncorosync: {quorum.wait_for_all: " + std::to_string(wait_for_all) + "}");
   };
-  const std::string twice = "9 1 phase 3;19 1 phase 3;";
-  EXPECT_EQ(found(twice), Ids{"quorum.agreed/wait-for-all"});
-  EXPECT_EQ(found(twice, 0), Ids{"quorum.agreed"});
-  EXPECT_EQ(found("9 1 phase 3;"), Ids{"quorum.agreed"});
-  EXPECT_EQ(found(twice + "20 1 quorum 0 2;"), Ids{"quorum.agreed"});
+  const std::string with_third = "9 1 quorum 1 6;";
+  EXPECT_EQ(found(with_third), Ids{"quorum.agreed/wait-for-all"});
+  EXPECT_EQ(found(with_third, 0), Ids{"quorum.agreed"});
+  EXPECT_EQ(found(""), Ids{"quorum.agreed"});
+  EXPECT_EQ(found("9 1 quorum 0 2;"), Ids{"quorum.agreed"});
 }
 
 TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
@@ -215,6 +215,8 @@ TEST(ClusterJudge, KnowsThatAHalfSentMessageOutlastsAMembership) {
   const std::string both_get = "1 0 got 1 1;1 1 got 1 1;";
   EXPECT_EQ(Found(both_get + drops + next), Ids{"group.same/fragments"});
   EXPECT_EQ(Found(drops + both_get + next), Ids{"group.same/together"});
+  EXPECT_EQ(Found(both_get + drops + "2 0 got 2 1;2 1 got 2 1;" + next),
+            Ids{"group.same/together"});
 }
 
 TEST(ClusterJudge, KnowsASenderThatIsStuckInALongMessage) {

@@ -252,22 +252,26 @@ class GroupJudge {
     const auto end = ended_.find(message.first);
     if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
+    const int sender = NodeOfProcess(message.first);
     // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
     bool drops_fragments = false;
     bool drops_unknown = false;
     for (const ClusterEvent& event : trace_.events) {
-      if (event.node != node || event.at > to) continue;
+      if (event.at > to) continue;
       const auto* const got = event.If<ev::Got>();
-      if (got != nullptr && got->sender == message.first && event.at < from)
-        drops_fragments = false;
+      const bool is_over =
+          got != nullptr
+              ? event.node == node && NodeOfProcess(got->sender) == sender
+              : event.kind == EventKind::kStart && (event.node == node || event.node == sender);
+      if (is_over && event.at < from) drops_fragments = false;
       const auto* const says = event.If<ev::Says>();
-      if (says == nullptr) continue;
+      if (says == nullptr || event.node != node) continue;
       drops_fragments |= says->meaning == LogMeaning::kDropsFragment;
       drops_unknown |= says->meaning == LogMeaning::kDropsUnknownSender && event.at >= from;
     }
     if (drops_fragments) return "fragments";
     // A sender that stays in the ring has its messages sent again.
-    if (!is_unheard && WereApart(node, NodeOfProcess(message.first), from, to + kLogDelay) &&
+    if (!is_unheard && WereApart(node, sender, from, to + kLogDelay) &&
         recoveries_.HasMissed(node, from, to + kLogDelay)) {
       return "released-early";
     }

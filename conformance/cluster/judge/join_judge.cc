@@ -78,8 +78,8 @@ class JoinJudge : public EventJudge {
     if (asks.result == 0) {
       joiner.is_in = asks.joins;
       asks.joins ? joiner.view.clear() : void(joiner.left_at = event.at);
-    } else if ((result == CS_ERR_EXIST || result == CS_ERR_NOT_EXIST) &&
-               !Has(closed_, event.node)) {
+    } else if (result == CS_ERR_EXIST ||
+               (result == CS_ERR_NOT_EXIST && !Has(closed_, event.node))) {
       Find(event.at, "group.change/refused", asks.group, asks.process,
            fmt::format("cannot {}: {}", asks.joins ? "join" : "leave", CsErrorName(result)),
            asks.process);

@@ -26,8 +26,8 @@ struct NodeState {
   NodeSet members = 0;
   bool quorate = false;
   Nanos since = 0;
-  bool was_quorate = false;   // before that
-  bool has_old_vote = false;  // the device has taken its vote back, and then it was there again
+  bool is_moved_out = false;  // it has lost its quorum in a change that brought other nodes
+  bool has_old_vote = false;  // it has become quorate by a vote that the device does not give it
   int rings = 0;              // since it was last a member with all nodes
   // At the last look.
   std::optional<NodeSet> cmap = {};
@@ -172,7 +172,10 @@ class MembersJudge : public EventJudge {
           node.has_old_vote = rules_.device_poll != 0 && view == std::pair(true, node.members) &&
                               !Has(node.members, 0);
           node.since = event.at;
-          node.was_quorate = node.quorate;
+          // A client does not hear of a membership whose synchronisation is interrupted.
+          node.is_moved_out =
+              node.quorate && !view.first &&
+              ((view.second & ~node.members) != 0 || recoveries_.interrupted_at() <= event.at);
         }
         std::tie(node.quorate, node.members) = view;
         if (node.members == plan_.members()) node.rings = 0;
@@ -306,9 +309,9 @@ class MembersJudge : public EventJudge {
     const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
     if (first < plan_.size() && At(first).quorate != node.quorate) {
       // The known defect of wait_for_all: a node loses its quorum while its majority moves.
-      const NodeState& loser = node.quorate ? At(first) : node;
-      const bool waits_again = rules_.waits_for_all && rules_.options.empty() && most &&
-                               loser.was_quorate && loser.rings > 1;
+      const NodeSet losers = plan_.Where([this](size_t i) { return nodes_[i].is_moved_out; });
+      const bool waits_again =
+          rules_.waits_for_all && rules_.options.empty() && most && (losers & node.members) != 0;
       return verdicts_.Find(
           at, waits_again ? "quorum.agreed/wait-for-all" : WithOptions("quorum.agreed"),
           "only some members of one partition are quorate: " + members, node.members);
