@@ -39,6 +39,7 @@ void QuorumModel::Form() {
 
 void QuorumModel::Start(int node) {
   End(node);
+  stopped_ &= ~Only(node);
   running_ |= Only(node);
   fresh_ |= Only(node);
   counted_ |= Only(node);
@@ -54,6 +55,7 @@ void QuorumModel::Leave(int node) {
 
 void QuorumModel::End(int node) {
   At(node) = {.reach = At(node).reach};
+  stopped_ |= leaving_ & Only(node);
   for (NodeSet* const set : {&running_, &leaving_, &fresh_, &touched_, &unread_}) {
     *set &= ~Only(node);
   }
@@ -233,8 +235,9 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
 void QuorumModel::Judge(Nanos at, int node, const std::optional<Demand>& demand) {
   if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
   // A daemon that ends unloads votequorum first, and may never send its votes to a new membership.
-  if (demand->quorate && (At(node).members & leaving_) != 0) {
-    const auto without = DemandOn(voting_, LooseStanding(At(node).members & ~leaving_));
+  const NodeSet ending = leaving_ | stopped_;
+  if (demand->quorate && (At(node).members & ending) != 0) {
+    const auto without = DemandOn(voting_, LooseStanding(At(node).members & ~ending));
     if (!without || !without->quorate) return;
   }
   breaches_.push_back({at, node, At(node).members, *demand});

@@ -40,6 +40,12 @@ TEST(VotesJudge, SeesAWrongVerdictThatLastsNoTime) {
 
 TEST(VotesJudge, DoesNotCountOnTheVotesOfADaemonThatEnds) {
   EXPECT_EQ(Demanded(MadeUpCluster(3, "").Event(4, "a", ev::Stop()), 5, "ab"), "");
+  EXPECT_EQ(MadeUpCluster(2, "")
+                .Event(4, "a", ev::Stop())
+                .Event(5, "a", ev::End())
+                .Event(5, "b", ev::Quorum{false, 3})
+                .Ids("quorum.votes"),
+            "");
   EXPECT_EQ(Demanded(MadeUpCluster(5, "").Event(4, "a", ev::Stop()), 5, "abcd"), "+majority");
 }
 
