@@ -116,6 +116,9 @@ TEST(ClusterJudge, KnowsWhichSettingsLetAClusterSplit) {
   EXPECT_EQ(with("auto_tie_breaker: 1"), Ids{"quorum.split/tie-breaker"});
   EXPECT_EQ(Found("1 0 phase 3;1 1 phase 3;" + split, "corosync: {quorum.auto_tie_breaker: 1}"),
             Ids{"quorum.split"});
+  EXPECT_EQ(Found("1 0 phase 3;1 1 phase 3;" + split + ";9 0 phase 3",
+                  "corosync: {quorum.auto_tie_breaker: 1}"),
+            Ids{"quorum.split/tie-breaker"});
   EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split"});  // there are three
   EXPECT_EQ(Found(split, "allow: quorum.*"), Ids{});
 }
@@ -158,9 +161,16 @@ TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
 TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
   EXPECT_EQ(Found("89 1 phase 0;90 -1 restless"), Ids{"members.return/forming"});
   EXPECT_EQ(Found("9 1 reach 2;9 1 phase 0;90 -1 restless"), Ids{"members.return/forming-alone"});
+  const std::string down = "9 -1 step 0;9 1 reach 2;9 1 phase 0;";
+  EXPECT_EQ(Found(down + "90 -1 restless", "steps: [{down: b}]"),
+            Ids{"members.return/interface-unchecked"});
+  EXPECT_EQ(Found(down + "9 1 log : A processor failed;90 -1 restless", "steps: [{down: b}]"),
+            Ids{"members.return/forming-alone"});
   EXPECT_EQ(Found("9 1 phase 5;90 -1 restless"), Ids{"members.return/synchronising"});
   EXPECT_EQ(Found("9 1 quorum 0 2;90 -1 restless"), Ids{"members.return/apart"});
   EXPECT_EQ(Found("9 1 kill;90 -1 restless"), Ids{"members.return/stale"});
+  EXPECT_EQ(Found("9 1 stop;9 1 end 0;90 -1 restless"), Ids{"members.return/stale"});
+  EXPECT_EQ(Found("9 1 stop;89 1 end 0;90 -1 restless"), Ids{});
   EXPECT_EQ(Found("9 1 stop;90 -1 restless"), Ids{"daemon.hang/at-stop"});
   EXPECT_EQ(Found("9 1 quorum 0 2;90 -1 restless",
                   R"(steps: [{start: b, corosync: "totem {\ncluster_name: x\n}"}])"),
@@ -217,6 +227,14 @@ TEST(ClusterJudge, KnowsThatAHalfSentMessageOutlastsAMembership) {
   EXPECT_EQ(Found(drops + both_get + next), Ids{"group.same/together"});
   EXPECT_EQ(Found(both_get + drops + "2 0 got 2 1;2 1 got 2 1;" + next),
             Ids{"group.same/together"});
+}
+
+TEST(ClusterJudge, KnowsTheMessagesOfAProcessThatJoinsAfterItsEnd) {
+  const std::string gone = "1 2 blind;2 0 left 2000003;2 0 view 1 1000002;";
+  const std::string back = "3 0 meets 2000003;3 0 view 1 1000002 2000003;";
+  const std::string heard = "4 0 got 2000003 1;5 0 ring 1 8 7;5 1 ring 1 8 7";
+  EXPECT_EQ(Found(gone + back + heard), Ids{"group.same/ended"});
+  EXPECT_EQ(Found("1 2 blind;" + heard), Ids{"group.same/together"});
 }
 
 TEST(ClusterJudge, KnowsASenderThatIsStuckInALongMessage) {

@@ -355,6 +355,12 @@ class GroupJudge {
     return next.ring && next.ring == other.stretches[j + 1].ring ? next.begin : nullptr;
   }
 
+  // Whether the process came into the hearer's group after its end, which is a known defect.
+  [[nodiscard]] bool HasAddedEnded(const Hearer& hearer, Process process) const {
+    return ended_.contains(process) && hearer.added.contains(process) &&
+           hearer.added.at(process) > ended_.at(process);
+  }
+
   void CompareStretches(const Hearer& one, const Hearer& other) {
     for (size_t i = 0; i < one.stretches.size(); ++i) {
       for (size_t j = 0; j < other.stretches.size(); ++j) {
@@ -385,8 +391,9 @@ class GroupJudge {
           const bool is_first =
               *std::ranges::find(shown, message.first, &Message::first) == message;
           const std::string how =
-              is_first && delivered_.at(message).is_in_parts
-                  ? "in-parts"
+              is_first && delivered_.at(message).is_in_parts ? "in-parts"
+              : HasAddedEnded(with, message.first)
+                  ? "ended"
                   : HowLost(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
                             std::min(mine.begin->at, theirs.begin->at), end->at);
           Find({end->at, NodeOfProcess(one.self)}, "group.same/" + how,

@@ -18,6 +18,8 @@ struct NodeState {
   bool runs = false;
   bool stops = false;
   bool has_old_nodelist = false;
+  bool is_down_unchecked =
+      false;  // its interface is down, and the daemon has not looked at it since
   NodeSet reach = 0;
   Nanos held_until = 0;
   Phase phase = Phase::kNone;
@@ -51,6 +53,7 @@ class MembersJudge : public EventJudge {
     }
     if (event.kind == EventKind::kQuorum) LookForSplit(event.at);
   }
+  void Finish(Nanos now, bool /*whole*/) override { LookForSplit(now + 1); }
 
  private:
   NodeState& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
@@ -82,6 +85,8 @@ class MembersJudge : public EventJudge {
         if (rules_.may_split.empty()) {
           // The known defects of the options need a second change of membership.
           const bool is_first = one.rings == 1 && other.rings == 1;
+          // The log of that change may follow at the same instant.
+          if (is_first && !rules_.options.empty() && now == begin) continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
           if (one.has_old_vote || other.has_old_vote) id = "quorum.split/old-vote";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -100,6 +105,8 @@ class MembersJudge : public EventJudge {
       case EventKind::kUnformed:
         return TellUnformed();
       case EventKind::kStep:
+        for (int i = 0; i < plan_.size(); ++i)
+          At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
         if (!StepOf(event).changes_nodelist()) return;
         for (NodeState& node : nodes_) node.has_old_nodelist = node.runs;
         return;
@@ -152,10 +159,12 @@ class MembersJudge : public EventJudge {
         node = {.reach = node.reach};
         return;
       case EventKind::kEnd:
+        ended_at_ = event.at;
         node = {.reach = node.reach, .held_until = node.held_until};
         return;
       case EventKind::kReach:
         node.reach = event.As<ev::Reach>().nodes;
+        if (node.reach != Only(event.node)) node.is_down_unchecked = false;
         return;
       case EventKind::kHeld:
         node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
@@ -192,6 +201,8 @@ class MembersJudge : public EventJudge {
                                  "a part of the final quorum");
       case EventKind::kSays:
         if (event.As<ev::Says>().meaning == LogMeaning::kReloads) node.has_old_nodelist = false;
+        if (event.As<ev::Says>().meaning == LogMeaning::kChecksInterface)
+          node.is_down_unchecked = false;
         return;
       case EventKind::kCmap:
         node.cmap = event.As<ev::Cmap>().members;
@@ -258,6 +269,10 @@ class MembersJudge : public EventJudge {
     if (std::ranges::any_of(nodes_, is_behind)) {
       return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
     }
+    // A request to end can wait behind other messages until the run's time is over.
+    if (ended_at_ && event.at < *ended_at_ + 2 * rules_.timing.detect) {
+      return LeaveOutEnd(event, "a daemon has only just ended");
+    }
     LeaveOutEnd(event, "the cluster has not recovered", /*knows_return=*/true);
     const NodeSet running = Running();
     const std::string late =
@@ -277,6 +292,7 @@ class MembersJudge : public EventJudge {
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
           const std::string how = recoveries_.keeps_node_out() ? "failed-list"
+                                  : node.is_down_unchecked     ? "interface-unchecked"
                                   : alone                      ? "forming-alone"
                                                                : "forming";
           return find(i, "members.return/" + how, "still forms memberships");
@@ -349,6 +365,7 @@ class MembersJudge : public EventJudge {
 
   ClusterRules rules_ = case_.rules;
   std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
+  std::optional<Nanos> ended_at_;  // of the last daemon that has ended
   Nanos looked_at_ = 0;
 };
 

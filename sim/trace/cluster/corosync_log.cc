@@ -39,6 +39,7 @@ constexpr LogPhrase kLogPhrases[] = {
     {"entering OPERATIONAL state", kOperational},
     {"fragmented continuation", kDropsFragment},
     {"Unknown node", kDropsUnknownSender},
+    {"A processor failed", kChecksInterface},
     {"Config reload requested", kReloads},
     {"Unable to reload config file", kRefusesReload},
     {"onfiguration is not valid", kRefusesReload},

@@ -89,10 +89,11 @@ enum class LogMeaning : uint8_t {
   kRefusesReload,  // with CS_ERR_INVALID_PARAM
   kIgnoresSetting,
   kLacksLink,
-  kAssertionFails,  // in the function `name`
-  kNodeShutsDown,   // on request; each daemon logs it, and `name` is the node's id
-  kMustEnd,         // another node has killed it, or its configuration is outdated
-  kCloses,          // the connections of its clients
+  kAssertionFails,   // in the function `name`
+  kNodeShutsDown,    // on request; each daemon logs it, and `name` is the node's id
+  kMustEnd,          // another node has killed it, or its configuration is outdated
+  kCloses,           // the connections of its clients
+  kChecksInterface,  // which a daemon does only when it loses the token of a working ring
 };
 
 // Why a clause has no full verdict.
