@@ -18,8 +18,8 @@ struct NodeState {
   bool runs = false;
   bool stops = false;
   bool has_old_nodelist = false;
-  bool is_down_unchecked =
-      false;  // its interface is down, and the daemon has not looked at it since
+  // Its interface is down, and the daemon has not checked it since.
+  bool is_down_unchecked = false;
   NodeSet reach = 0;
   Nanos held_until = 0;
   Phase phase = Phase::kNone;
