@@ -162,9 +162,11 @@ TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
   EXPECT_EQ(Found("89 1 phase 0;90 -1 restless"), Ids{"members.return/forming"});
   EXPECT_EQ(Found("9 1 reach 2;9 1 phase 0;90 -1 restless"), Ids{"members.return/forming-alone"});
   const std::string down = "9 -1 step 0;9 1 reach 2;9 1 phase 0;";
-  EXPECT_EQ(Found(down + "90 -1 restless", "steps: [{down: b}]"),
-            Ids{"members.return/interface-unchecked"});
-  EXPECT_EQ(Found(down + "9 1 log : A processor failed;90 -1 restless", "steps: [{down: b}]"),
+  const std::string knet = "steps: [{down: b}]";
+  const std::string udpu = "corosync: {totem.transport: udpu}\n" + knet;
+  EXPECT_EQ(Found(down + "90 -1 restless", udpu), Ids{"members.return/interface-unchecked"});
+  EXPECT_EQ(Found(down + "90 -1 restless", knet), Ids{"members.return/forming-alone"});
+  EXPECT_EQ(Found(down + "9 1 log : A processor failed;90 -1 restless", udpu),
             Ids{"members.return/forming-alone"});
   EXPECT_EQ(Found("9 1 phase 5;90 -1 restless"), Ids{"members.return/synchronising"});
   EXPECT_EQ(Found("9 1 quorum 0 2;90 -1 restless"), Ids{"members.return/apart"});

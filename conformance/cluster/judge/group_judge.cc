@@ -252,6 +252,7 @@ class GroupJudge {
     const auto end = ended_.find(message.first);
     if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
+    if (recoveries_.HasEndedEarly(from, to + kLogDelay)) return "old-count";
     const int sender = NodeOfProcess(message.first);
     // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
     bool drops_fragments = false;

@@ -291,14 +291,16 @@ class MembersJudge : public EventJudge {
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
-          const std::string how = recoveries_.keeps_node_out() ? "failed-list"
-                                  : node.is_down_unchecked     ? "interface-unchecked"
-                                  : alone                      ? "forming-alone"
-                                                               : "forming";
-          return find(i, "members.return/" + how, "still forms memberships");
+          const std::string how = node.is_down_unchecked && rules_.has_udpu ? "interface-unchecked"
+                                  : alone                                   ? "forming-alone"
+                                                                            : "forming";
+          return find(i, recoveries_.IdOfStall("members.return").value_or("members.return/" + how),
+                      "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return find(i, "members.return/synchronising", "still synchronises");
+          return find(
+              i, recoveries_.IdOfStall("members.return").value_or("members.return/synchronising"),
+              "still synchronises");
         }
         if (reason == "apart" && node.members != (node.reach & running)) {
           const bool more = (node.members & ~(node.reach & running)) != 0;

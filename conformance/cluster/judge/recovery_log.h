@@ -2,11 +2,12 @@
 //
 //   RecoveryLog log;
 //   log.Take(event);                       // each one
-//   if (log.keeps_node_out()) ...
+//   log.IdOfStall("quorum.stale")          // "quorum.stale/failed-list"
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -21,11 +22,13 @@ class RecoveryLog {
  public:
   void Take(const ClusterEvent& event);
 
-  // Join messages have broken off one recovery after the other, without any timeout in between.
-  [[nodiscard]] bool keeps_node_out() const { return broken_off_ >= kManyRecoveries; }
+  // The clause with the name of the known defect that now keeps nodes from a working membership.
+  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause) const;
   // Whether the node has ended a recovery in this time without a message that another one from its
   // ring had delivered, and so had released.
   [[nodiscard]] bool HasMissed(int node, Nanos from, Nanos to) const;
+  // Whether a node has in this time ended a recovery early, after it had broken one off.
+  [[nodiscard]] bool HasEndedEarly(Nanos from, Nanos to) const;
   // When a daemon first had a new membership before it had synchronised in the one before.
   [[nodiscard]] Nanos interrupted_at() const { return interrupted_at_; }
   // Whether the node's ring with this id has ended a synchronisation in cpg's part.
@@ -35,8 +38,10 @@ class RecoveryLog {
 
  private:
   void FollowSynchronisation(const ClusterEvent& event);
+  void FollowForming(const ClusterEvent& event);
 
   static constexpr int kManyRecoveries = 10;
+  static constexpr int kManyJoins = 200;
 
   struct OldRing {
     uint32_t received = UINT32_MAX;  // all its nodes have the messages up to this one
@@ -48,9 +53,18 @@ class RecoveryLog {
     std::set<uint32_t> recovered = {};
   };
 
+  struct Forming {
+    Phase phase = Phase::kNone;
+    int joins = 0;                 // that have restarted the gathering, since its last timeout
+    bool has_broken_off = false;   // a recovery, since it was last operational
+    bool has_ended_early = false;  // the recovery of a ring that has not begun to work
+  };
+
+  std::map<int, Forming> forming_;
   std::map<int, Recovery> recoveries_;
   std::map<int, std::vector<Nanos>> misses_;
-  int broken_off_ = 0;
+  std::vector<Nanos> early_ends_;
+  int broken_off_ = 0;  // recoveries that join messages have ended, since the last timeout or step
   bool has_formed_ = false;
   std::map<int, Phase> synchronised_;  // how far each daemon has come in its last membership
   std::set<std::pair<int, std::string>> after_abort_;

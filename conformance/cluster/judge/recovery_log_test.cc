@@ -35,12 +35,43 @@ TEST(RecoveryLog, FindsAMessageThatNobodySentAgain) {
 TEST(RecoveryLog, CountsBrokenRecoveriesUpToATimeout) {
   RecoveryLog log;
   for (int i = 0; i < 10; ++i) {
-    EXPECT_FALSE(log.keeps_node_out());
+    EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
     Log(log, {"entering GATHER state from 14(join during recovery)."});
   }
-  EXPECT_TRUE(log.keeps_node_out());
+  EXPECT_EQ(log.IdOfStall("a"), "a/failed-list");
   Log(log, {"entering GATHER state from 0(consensus timeout)."});
-  EXPECT_FALSE(log.keeps_node_out());
+  EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+}
+
+TEST(RecoveryLog, CountsJoinsUpToATimeoutOrACommit) {
+  for (const char* const end : {"entering GATHER state from 0(", "entering COMMIT state."}) {
+    RecoveryLog log;
+    for (int i = 0; i < 200; ++i) {
+      EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+      Log(log, {"entering GATHER state from 11(merge during join)."});
+    }
+    EXPECT_EQ(log.IdOfStall("a"), "a/join-storm");
+    Log(log, {end});
+    EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+  }
+}
+
+TEST(RecoveryLog, KnowsAnEarlyEndOnlyAfterABrokenRecovery) {
+  const char* const early = "retrans flag count 7 token aru 0 install seq 0 aru b 17";
+  const char* const right = "retrans flag count 4 token aru 17 install seq 17 aru 17 17";
+  for (const bool has_broken_off : {false, true}) {
+    for (const char* const end : {early, right}) {
+      RecoveryLog log;
+      if (has_broken_off) Log(log, {"entering RECOVERY state.", "entering GATHER state from 5("});
+      Log(log, {"entering RECOVERY state.", end, "A new membership"});
+      const bool is_known = has_broken_off && end == early;
+      EXPECT_EQ(log.IdOfStall("a").value_or(""), is_known ? "a/old-count" : "");
+      EXPECT_EQ(log.HasEndedEarly(0, 9), is_known);
+      EXPECT_FALSE(log.HasEndedEarly(6, 9));
+      Log(log, {"Completed service synchronization"});
+      EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+    }
+  }
 }
 
 }  // namespace

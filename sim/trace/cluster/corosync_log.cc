@@ -36,6 +36,7 @@ constexpr LogPhrase kLogPhrases[] = {
     {"previous ringid (", kOldRing},
     {"high delivered ", kOldMessages},
     {"old ring seqno ", kRecovers},
+    {"retrans flag count ", kEndsRecovery},
     {"entering OPERATIONAL state", kOperational},
     {"fragmented continuation", kDropsFragment},
     {"Unknown node", kDropsUnknownSender},
@@ -56,12 +57,29 @@ constexpr LogPhrase kLogPhrases[] = {
     {"Unloading all Corosync service engines", kCloses},
     {"Corosync Cluster Engine exiting", kCloses}};
 
+// "retrans flag count 4 token aru 0 install seq 1c aru 1b 1d"
+ev::Says EndOfRecovery(std::string_view line) {
+  constexpr std::string_view kInstall = "install seq ";
+  std::string_view rest = line.substr(std::min(line.find(kInstall), line.size()));
+  rest.remove_prefix(std::min(kInstall.size(), rest.size()));
+  const auto number = [](std::string_view word) {
+    return ParseNumber<uint32_t>(word, 16).value_or(0);
+  };
+  const uint32_t awaited = number(TakeTo(rest, " "));
+  return {.meaning = kEndsRecovery,
+          .phase = Phase::kNone,
+          .message = number(rest.substr(rest.rfind(' ') + 1)),
+          .received = awaited,
+          .line = std::string(line)};
+}
+
 }  // namespace
 
 std::optional<ev::Says> MeaningOfLog(std::string_view line) {
   for (const auto& [words, meaning, phase] : kLogPhrases) {
     const size_t at = line.find(words);
     if (at == line.npos) continue;
+    if (meaning == kEndsRecovery) return EndOfRecovery(line);
     // The details are the words on both sides of the phrase.
     std::string_view before = line.substr(0, at);
     if (before.ends_with(' ')) before.remove_suffix(1);

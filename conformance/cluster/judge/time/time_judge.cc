@@ -25,6 +25,7 @@ struct TimedNode {
   bool is_synchronising = false;
   Nanos held_until = 0;
   std::optional<Nanos> stalled_at = {};  // since then it has no working membership
+  bool is_stale = false;                 // this stall is a finding
   int rings = 0;                         // since the last reason
 };
 
@@ -244,10 +245,9 @@ class TimeJudge : public EventJudge {
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
-      verdicts_.Find(
-          event,
-          recoveries_.keeps_node_out() ? "members.stable/failed-list" : "members.stable/endless",
-          RingsOf(node));
+      verdicts_.Find(event,
+                     recoveries_.IdOfStall("members.stable").value_or("members.stable/endless"),
+                     RingsOf(node));
     }
   }
 
@@ -262,12 +262,13 @@ class TimeJudge : public EventJudge {
     if (healed_at_) JudgeMerge(*healed_at_);
     if (!IsOverdue()) return;
     for (int i = 0; i < plan_.size(); ++i) {
-      const TimedNode& node = At(i);
+      TimedNode& node = At(i);
       if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
         continue;
       }
-      verdicts_.Find({now_, i},
-                     recoveries_.keeps_node_out() ? "quorum.stale/failed-list" : "quorum.stale",
+      // The signs of its cause vanish just before the stall ends.
+      if (std::exchange(node.is_stale, true)) continue;
+      verdicts_.Find({now_, i}, recoveries_.IdOfStall("quorum.stale").value_or("quorum.stale"),
                      StallOf(node) + ", though its links are good");
     }
   }
@@ -338,6 +339,7 @@ class TimeJudge : public EventJudge {
       verdicts_.Remark({now_, index}, StallOf(node));
     }
     node.stalled_at.reset();
+    node.is_stale = false;
   }
 
   void RemarkOnRings() {
