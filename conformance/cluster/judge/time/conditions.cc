@@ -12,7 +12,7 @@ namespace {
 // Larger clusters spend a notable time on their own work.
 constexpr int kMostTimedNodes = 8;
 
-// After an interface was down, knet may use a link only when it has discovered its MTU again.
+// After a link was down, knet may use it only when it has discovered its MTU again.
 constexpr Nanos kPathDiscovery = 30 * kSecond;
 
 // Whether the setting leaves the times as `token` and `consensus` make them.
@@ -82,6 +82,8 @@ Nanos Conditions::turn() const {
   return (plan_.latency + plan_.jitter) * std::popcount(plan_.members());
 }
 
+Nanos Conditions::longest_disuse() const { return udpu_ ? 0 : kPathDiscovery; }
+
 // The token is sent again. knet, however, gives a link up if two of its pings are lost.
 bool Conditions::IsLittle(int64_t loss) const {
   constexpr int64_t kOnePercent = 10'000;
@@ -105,7 +107,7 @@ bool Conditions::Take(const ClusterStep& step) {
     if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm)) return false;
     spoiled_ = true;
     longest_delay_ += step.duration;
-    if (!step.changes_links() && !udpu_) longest_delay_ = std::max(longest_delay_, kPathDiscovery);
+    if (!step.changes_links()) longest_delay_ = std::max(longest_delay_, longest_disuse());
   } else if (step.reloads()) {
     const bool was_udpu = udpu_;
     Read(step.sections);

@@ -45,6 +45,8 @@ class Conditions {
   [[nodiscard]] Nanos latest_meeting() const { return longest_.token / 5 + 400 * kMillisecond; }
   // A standstill of this length lets no timeout expire.
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
+  // A link that has come back may stay unused for this time.
+  [[nodiscard]] Nanos longest_disuse() const;
   // What the links have delayed arrives within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 

@@ -274,7 +274,9 @@ class TimeJudge : public EventJudge {
   }
 
   [[nodiscard]] bool IsOverdue() const {
-    return is_good() && !conditions_.loses() && undisturbed() > timing_.patience / 2;
+    const Nanos allowed =
+        std::max(timing_.patience / 2, conditions_.longest_disuse() + 3 * timing_.detect);
+    return is_good() && !conditions_.loses() && undisturbed() > allowed;
   }
 
   void BeginNotice() {

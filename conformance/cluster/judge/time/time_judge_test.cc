@@ -144,6 +144,18 @@ TEST(TimeJudge, TellsAQuorumWithoutAWorkingMembership) {
             "has called itself quorate for 38.0 s without a working membership");
 }
 
+TEST(TimeJudge, WaitsUntilKnetUsesALinkAgain) {
+  const auto ids = [](const std::string& transport, double end) {
+    return MadeUpCluster(3, "totem.token: 1000, totem.transport: " + transport)
+        .Step(1, "heal: all")
+        .Enter(2, "a", Phase::kGather)
+        .Ids("quorum.", end);
+  };
+  EXPECT_EQ(ids("udpu", 35), "quorum.stale");
+  EXPECT_EQ(ids("knet", 35), "");
+  EXPECT_EQ(ids("knet", 50), "quorum.stale");
+}
+
 TEST(Outages, AreTheLongestOfEachNode) {
   EXPECT_EQ(FormatOutages(Three().Judged(9)), "");
   const MadeUpCluster cluster =
