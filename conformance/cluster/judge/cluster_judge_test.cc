@@ -198,6 +198,9 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
   EXPECT_EQ(
       Found("2 0 log : A new membership (1.8) was formed;2 1 got 1 4;2 0 got 1 5;3 1 got 1 6"),
       Ids{"group.gap/not-told"});
+  EXPECT_EQ(Found("1 0 log : A new membership (1.4);1 1 log : A new membership (1.4);"
+                  "2 0 log : A new membership (1.8);4 1 got 1 4;4 0 got 1 5;5 1 got 1 6"),
+            Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 1 got 1 4;2 1 left 1;3 1 meets 1;3 1 view 1 1000002 2000003;4 1 got 1 6"),
             Ids{});
   const std::string dropped = "1 1 got 1 4;2 1 log : fragmented continuation 3;3 1 got 1 6";

@@ -235,8 +235,14 @@ class GroupJudge {
     return recoveries_.interrupted_at() <= until + kLogDelay;
   }
 
-  // Whether one of the two nodes was in a membership without the other.
+  // Whether one of the two nodes was in a membership without the other. What `one` gets at `from`
+  // can be as old as its ring, so the time counts from when that ring began.
   bool WereApart(int one, int other, Nanos from, Nanos to) {
+    std::optional<Nanos> began;
+    for (const auto& [ring, at] : rings_[one]) {
+      if (at <= from) began = std::max(began.value_or(at), at);
+    }
+    from = began.value_or(from);
     const auto alone = [&](int node, int without) {
       return std::ranges::any_of(rings_[node], [&](const auto& ring) {
         return ring.second > from && ring.second <= to && !rings_[without].contains(ring.first);
