@@ -258,7 +258,6 @@ class GroupJudge {
     const auto end = ended_.find(message.first);
     if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
-    if (recoveries_.HasEndedEarly(from, to + kLogDelay)) return "old-count";
     const int sender = NodeOfProcess(message.first);
     // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
     bool drops_fragments = false;
@@ -282,6 +281,9 @@ class GroupJudge {
         recoveries_.HasMissed(node, from, to + kLogDelay)) {
       return "released-early";
     }
+    if (recoveries_.HasEndedEarly(Only(node) | Only(with) | Only(sender), from - kLogDelay,
+                                  to + kLogDelay))
+      return "old-count";
     // The log names no sender, and rightly has this line for one that has left.
     if (drops_unknown) return "unknown-sender";
     return is_unheard ? "nobody-got-it" : "together";

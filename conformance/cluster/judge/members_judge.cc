@@ -286,6 +286,8 @@ class MembersJudge : public EventJudge {
         const NodeState& node = At(i);
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
+        const auto known = recoveries_.IdOfStall("members.return", node.reach,
+                                                 event.at - 2 * rules_.timing.detect);
         if (reason == "stop" && node.stops) {
           return find(i, "daemon.hang/at-stop", "has not ended after SIGTERM");
         }
@@ -294,13 +296,10 @@ class MembersJudge : public EventJudge {
           const std::string how = node.is_down_unchecked && rules_.has_udpu ? "interface-unchecked"
                                   : alone                                   ? "forming-alone"
                                                                             : "forming";
-          return find(i, recoveries_.IdOfStall("members.return").value_or("members.return/" + how),
-                      "still forms memberships");
+          return find(i, known.value_or("members.return/" + how), "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return find(
-              i, recoveries_.IdOfStall("members.return").value_or("members.return/synchronising"),
-              "still synchronises");
+          return find(i, known.value_or("members.return/synchronising"), "still synchronises");
         }
         if (reason == "apart" && node.members != (node.reach & running)) {
           const bool more = (node.members & ~(node.reach & running)) != 0;

@@ -26,28 +26,37 @@ void RecoveryLog::FollowForming(const ClusterEvent& event) {
   if (says->meaning == LogMeaning::kGathersInRecovery) ++broken_off_;
   if (says->meaning == LogMeaning::kGathersAtTimeout) broken_off_ = 0;
   Forming& node = forming_[event.node];
-  if (says->meaning == LogMeaning::kEndsRecovery) {
-    node.has_ended_early =
-        std::exchange(node.has_broken_off, false) && says->received < says->message;
-    if (node.has_ended_early) early_ends_.push_back(event.at);
+  const auto stalls_by = [&](std::string_view cause) {
+    node.cause = cause;
+    node.stalls_until = INT64_MAX;
+  };
+  if (says->meaning == LogMeaning::kEndsRecovery && std::exchange(node.has_broken_off, false) &&
+      says->received < says->message) {
+    stalls_by("old-count");
+    early_ends_.push_back(event);
   }
+  if (says->meaning == LogMeaning::kMergesJoin && ++node.joins >= kManyJoins)
+    stalls_by("join-storm");
   if (says->phase == Phase::kNone) return;
   const bool gathers = says->phase == Phase::kGather;
-  node.joins = gathers && says->meaning == LogMeaning::kPhase ? node.joins + 1 : 0;
+  if (!gathers || says->meaning == LogMeaning::kGathersAtTimeout) node.joins = 0;
   node.has_broken_off |= gathers && node.phase == Phase::kRecovery;
-  if (gathers || says->phase == Phase::kReady) node.has_ended_early = false;
+  if (says->phase == Phase::kReady) node.stalls_until = std::min(node.stalls_until, event.at);
   node.phase = says->phase;
 }
 
-bool RecoveryLog::HasEndedEarly(Nanos from, Nanos to) const {
-  return std::ranges::any_of(early_ends_, [&](Nanos at) { return at >= from && at <= to; });
+bool RecoveryLog::HasEndedEarly(NodeSet nodes, Nanos from, Nanos to) const {
+  return std::ranges::any_of(early_ends_, [&](TimeAndNode end) {
+    return Has(nodes, end.node) && end.at >= from && end.at <= to;
+  });
 }
 
-std::optional<std::string> RecoveryLog::IdOfStall(const std::string& clause) const {
+std::optional<std::string> RecoveryLog::IdOfStall(const std::string& clause, NodeSet nodes,
+                                                  Nanos since) const {
   if (broken_off_ >= kManyRecoveries) return clause + "/failed-list";
   for (const auto& [index, node] : forming_) {
-    if (node.joins >= kManyJoins) return clause + "/join-storm";
-    if (node.has_ended_early) return clause + "/old-count";
+    if (Has(nodes, index) && !node.cause.empty() && node.stalls_until >= since)
+      return clause + "/" + std::string(node.cause);
   }
   return std::nullopt;
 }

@@ -2,7 +2,7 @@
 //
 //   RecoveryLog log;
 //   log.Take(event);                       // each one
-//   log.IdOfStall("quorum.stale")          // "quorum.stale/failed-list"
+//   log.IdOfStall("quorum.stale", nodes, since) // "quorum.stale/failed-list"
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -22,13 +23,15 @@ class RecoveryLog {
  public:
   void Take(const ClusterEvent& event);
 
-  // The clause with the name of the known defect that now keeps nodes from a working membership.
-  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause) const;
+  // The clause with the name of the known defect that has kept one of these nodes from a working
+  // membership, at some time from `since` on.
+  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause, NodeSet nodes,
+                                                     Nanos since) const;
   // Whether the node has ended a recovery in this time without a message that another one from its
   // ring had delivered, and so had released.
   [[nodiscard]] bool HasMissed(int node, Nanos from, Nanos to) const;
-  // Whether a node has in this time ended a recovery early, after it had broken one off.
-  [[nodiscard]] bool HasEndedEarly(Nanos from, Nanos to) const;
+  // Whether one of the nodes has in this time ended a recovery early, after it had broken one off.
+  [[nodiscard]] bool HasEndedEarly(NodeSet nodes, Nanos from, Nanos to) const;
   // When a daemon first had a new membership before it had synchronised in the one before.
   [[nodiscard]] Nanos interrupted_at() const { return interrupted_at_; }
   // Whether the node's ring with this id has ended a synchronisation in cpg's part.
@@ -55,15 +58,16 @@ class RecoveryLog {
 
   struct Forming {
     Phase phase = Phase::kNone;
-    int joins = 0;                 // that have restarted the gathering, since its last timeout
-    bool has_broken_off = false;   // a recovery, since it was last operational
-    bool has_ended_early = false;  // the recovery of a ring that has not begun to work
+    int joins = 0;                // that have restarted the gathering, since its last timeout
+    bool has_broken_off = false;  // a recovery, since it was last operational
+    std::string_view cause = {};  // of its last stall that a known defect explains
+    Nanos stalls_until = 0;
   };
 
   std::map<int, Forming> forming_;
   std::map<int, Recovery> recoveries_;
   std::map<int, std::vector<Nanos>> misses_;
-  std::vector<Nanos> early_ends_;
+  std::vector<TimeAndNode> early_ends_;
   int broken_off_ = 0;  // recoveries that join messages have ended, since the last timeout or step
   bool has_formed_ = false;
   std::map<int, Phase> synchronised_;  // how far each daemon has come in its last membership

@@ -35,24 +35,23 @@ TEST(RecoveryLog, FindsAMessageThatNobodySentAgain) {
 TEST(RecoveryLog, CountsBrokenRecoveriesUpToATimeout) {
   RecoveryLog log;
   for (int i = 0; i < 10; ++i) {
-    EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+    EXPECT_EQ(log.IdOfStall("a", Only(0), 6), std::nullopt);
     Log(log, {"entering GATHER state from 14(join during recovery)."});
   }
-  EXPECT_EQ(log.IdOfStall("a"), "a/failed-list");
+  EXPECT_EQ(log.IdOfStall("a", Only(0), 6), "a/failed-list");
   Log(log, {"entering GATHER state from 0(consensus timeout)."});
-  EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+  EXPECT_EQ(log.IdOfStall("a", Only(0), 6), std::nullopt);
 }
 
 TEST(RecoveryLog, CountsJoinsUpToATimeoutOrACommit) {
-  for (const char* const end : {"entering GATHER state from 0(", "entering COMMIT state."}) {
+  const char* const join = "entering GATHER state from 11(merge during join).";
+  for (const char* const last : {join, "entering GATHER state from 0(", "entering COMMIT state."}) {
     RecoveryLog log;
-    for (int i = 0; i < 200; ++i) {
-      EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
-      Log(log, {"entering GATHER state from 11(merge during join)."});
-    }
-    EXPECT_EQ(log.IdOfStall("a"), "a/join-storm");
-    Log(log, {end});
-    EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+    for (int i = 0; i < 199; ++i) Log(log, {join, "entering GATHER state from 3("});
+    EXPECT_EQ(log.IdOfStall("a", Only(0), 6), std::nullopt);
+    Log(log, {last, join});
+    EXPECT_EQ(log.IdOfStall("a", Only(0), 6).value_or(""), last == join ? "a/join-storm" : "");
+    EXPECT_EQ(log.IdOfStall("a", Only(1), 6), std::nullopt);
   }
 }
 
@@ -65,11 +64,13 @@ TEST(RecoveryLog, KnowsAnEarlyEndOnlyAfterABrokenRecovery) {
       if (has_broken_off) Log(log, {"entering RECOVERY state.", "entering GATHER state from 5("});
       Log(log, {"entering RECOVERY state.", end, "A new membership"});
       const bool is_known = has_broken_off && end == early;
-      EXPECT_EQ(log.IdOfStall("a").value_or(""), is_known ? "a/old-count" : "");
-      EXPECT_EQ(log.HasEndedEarly(0, 9), is_known);
-      EXPECT_FALSE(log.HasEndedEarly(6, 9));
+      EXPECT_EQ(log.IdOfStall("a", Only(0), 6).value_or(""), is_known ? "a/old-count" : "");
+      EXPECT_EQ(log.HasEndedEarly(Only(0), 0, 9), is_known);
+      EXPECT_FALSE(log.HasEndedEarly(Only(0), 6, 9));
+      EXPECT_FALSE(log.HasEndedEarly(Only(1), 0, 9));
       Log(log, {"Completed service synchronization"});
-      EXPECT_EQ(log.IdOfStall("a"), std::nullopt);
+      EXPECT_EQ(log.IdOfStall("a", Only(0), 5).has_value(), is_known);
+      EXPECT_EQ(log.IdOfStall("a", Only(0), 6), std::nullopt);
     }
   }
 }

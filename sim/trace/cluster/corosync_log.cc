@@ -22,6 +22,7 @@ constexpr LogPhrase kLogPhrases[] = {
     {"entering GATHER state from 0(", kGathersAtTimeout, Phase::kGather},
     {"entering GATHER state from 2(", kGathersAtTimeout, Phase::kGather},
     {"entering GATHER state from 4(", kGathersAtTimeout, Phase::kGather},
+    {"entering GATHER state from 11(", kMergesJoin, Phase::kGather},
     {"entering GATHER state", kPhase, Phase::kGather},
     {"entering COMMIT state", kPhase, Phase::kCommit},
     {"entering RECOVERY state", kPhase, Phase::kRecovery},

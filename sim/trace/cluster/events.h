@@ -95,6 +95,7 @@ enum class LogMeaning : uint8_t {
   kCloses,           // the connections of its clients
   kChecksInterface,  // which a daemon does only when it loses the token of a working ring
   kEndsRecovery,     // it has waited for the messages up to `received`; the last one is `message`
+  kMergesJoin,
 };
 
 // Why a clause has no full verdict.

@@ -25,7 +25,6 @@ struct TimedNode {
   bool is_synchronising = false;
   Nanos held_until = 0;
   std::optional<Nanos> stalled_at = {};  // since then it has no working membership
-  bool is_stale = false;                 // this stall is a finding
   int rings = 0;                         // since the last reason
 };
 
@@ -245,8 +244,7 @@ class TimeJudge : public EventJudge {
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
-      verdicts_.Find(event,
-                     recoveries_.IdOfStall("members.stable").value_or("members.stable/endless"),
+      verdicts_.Find(event, IdOfStall("members.stable", node).value_or("members.stable/endless"),
                      RingsOf(node));
     }
   }
@@ -262,15 +260,18 @@ class TimeJudge : public EventJudge {
     if (healed_at_) JudgeMerge(*healed_at_);
     if (!IsOverdue()) return;
     for (int i = 0; i < plan_.size(); ++i) {
-      TimedNode& node = At(i);
+      const TimedNode& node = At(i);
       if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
         continue;
       }
-      // The signs of its cause vanish just before the stall ends.
-      if (std::exchange(node.is_stale, true)) continue;
-      verdicts_.Find({now_, i}, recoveries_.IdOfStall("quorum.stale").value_or("quorum.stale"),
+      verdicts_.Find({now_, i}, IdOfStall("quorum.stale", node).value_or("quorum.stale"),
                      StallOf(node) + ", though its links are good");
     }
+  }
+
+  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause,
+                                                     const TimedNode& node) const {
+    return recoveries_.IdOfStall(clause, node.reach, now_ - 2 * timing_.detect);
   }
 
   [[nodiscard]] bool IsOverdue() const {
@@ -341,7 +342,6 @@ class TimeJudge : public EventJudge {
       verdicts_.Remark({now_, index}, StallOf(node));
     }
     node.stalled_at.reset();
-    node.is_stale = false;
   }
 
   void RemarkOnRings() {
