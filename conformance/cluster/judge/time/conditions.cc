@@ -56,6 +56,7 @@ bool KeepsTimes(const Setting& setting) {
 Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) : plan_(plan) {
   Read(configuration);
   TakeReloaded();
+  token_of_pings_ = token();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
               std::popcount(plan.members()) <= kMostTimedNodes && plan.unlisted() == 0;
   Heal();
@@ -110,10 +111,13 @@ bool Conditions::Take(const ClusterStep& step) {
     if (!step.changes_links()) longest_delay_ = std::max(longest_delay_, longest_disuse());
   } else if (step.reloads()) {
     const bool was_udpu = udpu_;
+    const Nanos old_token = TimeoutsOfFile().token;
     Read(step.sections);
     // Running daemons keep their transport, and those that start take the new one.
     if (udpu_ != was_udpu) is_known_ = false;
     const auto [token, consensus] = TimeoutsOfFile();
+    has_late_pings_ = !udpu_ && old_token > token_of_pings_;
+    token_of_pings_ = old_token;
     shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
     longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};
     if (step.changes_nodelist() || !ConfigurationFile(step.sections).Nodes().empty())

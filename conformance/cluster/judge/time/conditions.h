@@ -47,6 +47,8 @@ class Conditions {
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // A link that has come back may stay unused for this time.
   [[nodiscard]] Nanos longest_disuse() const;
+  // The last reload has given knet the ping times of a token that an earlier reload had raised.
+  [[nodiscard]] bool has_late_pings() const { return has_late_pings_; }
   // What the links have delayed arrives within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
@@ -65,6 +67,8 @@ class Conditions {
   TokenTimeouts shortest_;
   TokenTimeouts longest_;
   Nanos longest_delay_ = 0;
+  Nanos token_of_pings_ = 0;  // a reload takes knet's ping times from the token before it
+  bool has_late_pings_ = false;
   bool udpu_ = false;
   bool is_known_ = true;
   bool spoiled_ = false;  // until all links are healed

@@ -132,6 +132,7 @@ class TimeJudge : public EventJudge {
     if (step.has(StepRow::kReloadsSections)) unread_ = running_;
     if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
+    if (step.reloads() && conditions_.has_late_pings()) late_pings_until_ = now_ + timing_.detect;
     if (step.has(StepRow::kSuspends)) {
       const bool is_harmless = was_calm && step.duration <= conditions_.harmless_hold() &&
                                (held_until_ == 0 || now_ >= held_until_ + timing_.token);
@@ -224,8 +225,10 @@ class TimeJudge : public EventJudge {
   void OnPhase(const ClusterEvent& event, TimedNode& node) {
     const auto phase = event.As<ev::Phase>().phase;
     if (phase == Phase::kGather && IsCalm()) {
-      verdicts_.Find(event, "members.stable/no-reason",
+      const bool is_known = now_ < late_pings_until_;
+      verdicts_.Find(event, is_known ? "members.stable/late-pings" : "members.stable/no-reason",
                      "abandons its membership, though no node or link has failed");
+      if (is_known) Disturb(now_);
     }
     last_phase_ = now_;
     if (phase > Phase::kGather) healed_at_.reset();
@@ -361,6 +364,7 @@ class TimeJudge : public EventJudge {
   NodeSet unread_ = 0;  // of the last reload
   Nanos now_ = 0;
   Nanos last_phase_ = 0;
+  Nanos late_pings_until_ = 0;  // knet may give up a good link, and the token be lost
   Nanos held_until_ = 0;
   std::optional<Nanos> formed_;
   std::optional<Nanos> reason_at_;

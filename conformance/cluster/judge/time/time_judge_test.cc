@@ -156,6 +156,20 @@ TEST(TimeJudge, WaitsUntilKnetUsesALinkAgain) {
   EXPECT_EQ(ids("knet", 50), "quorum.stale");
 }
 
+TEST(TimeJudge, KnowsLatePingsOnlySoonAfterTheReloadThatFollowsALongerToken) {
+  const auto ids = [](const std::string& transport, const std::string& token, double at) {
+    return MadeUpCluster(3, "totem.token: 1500, totem.transport: " + transport)
+        .Step(1, "reload: {totem.token: " + token + "}")
+        .Step(9, "reload: {totem.token: 1500}")
+        .Enter(at, "a", Phase::kGather)
+        .Ids("members.stable");
+  };
+  EXPECT_EQ(ids("knet", "2500", 11), "members.stable/late-pings");
+  EXPECT_EQ(ids("knet", "2500", 30), "members.stable/no-reason");
+  EXPECT_EQ(ids("knet", "1500", 11), "members.stable/no-reason");
+  EXPECT_EQ(ids("udpu", "2500", 11), "members.stable/no-reason");
+}
+
 TEST(Outages, AreTheLongestOfEachNode) {
   EXPECT_EQ(FormatOutages(Three().Judged(9)), "");
   const MadeUpCluster cluster =
