@@ -165,30 +165,37 @@ bool IsRandomDevice(const struct stat& status) {
          (minor(status.st_rdev) == 8 || minor(status.st_rdev) == 9);
 }
 
-// After a read from a signalfd: puts in the world's process numbers, and zeroes the CPU times.
-void TranslateSignals(int fd, void* bytes, uint64_t size) {
-  if (!IsSignalDescriptor(fd)) return;
-  auto* const signals = static_cast<signalfd_siginfo*>(bytes);
-  for (uint64_t i = 0; i < size / sizeof *signals; ++i) {
-    signals[i].ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signals[i].ssi_pid)));
-    signals[i].ssi_utime = signals[i].ssi_stime = 0;
+// Visits the buffers that a read of `size` bytes has filled, by any call.
+template <typename Visit>
+void ForEachFilled(const Call& call, uint64_t size, Visit visit) {
+  if (call.number == SYS_read || call.number == SYS_pread64)
+    return visit(call.Pointer<void>(1), size);
+  for (const iovec* part = call.Pointer<iovec>(1); size > 0; ++part) {
+    const uint64_t filled = std::min<uint64_t>(part->iov_len, size);
+    visit(part->iov_base, filled);
+    size -= filled;
   }
+}
+
+// After a read from a signalfd: puts in the world's process numbers, and zeroes the CPU times.
+void TranslateSignals(const Call& call, uint64_t size) {
+  if (!IsSignalDescriptor(call.Int(0))) return;
+  // Some versions of Linux split a record between two buffers. Such a record, and each later one,
+  // stays as it is.
+  bool is_split = false;
+  ForEachFilled(call, size, [&](void* bytes, uint64_t filled) {
+    auto* const signals = static_cast<signalfd_siginfo*>(bytes);
+    for (uint64_t i = 0; i < filled / sizeof *signals && !is_split; ++i) {
+      signals[i].ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signals[i].ssi_pid)));
+      signals[i].ssi_utime = signals[i].ssi_stime = 0;
+    }
+    is_split = is_split || filled % sizeof *signals != 0;
+  });
 }
 
 void FillWithRandom(void* to, uint64_t size) {
   auto* const bytes = static_cast<unsigned char*>(to);
   for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(RandomNumber());
-}
-
-// After a read of `size` bytes from /dev/random or /dev/urandom, by any call.
-void ReplaceRandom(const Call& call, uint64_t size) {
-  if (call.number == SYS_read || call.number == SYS_pread64)
-    return FillWithRandom(call.Pointer<void>(1), size);
-  for (const iovec* part = call.Pointer<iovec>(1); size > 0; ++part) {
-    const uint64_t filled = std::min<uint64_t>(part->iov_len, size);
-    FillWithRandom(part->iov_base, filled);
-    size -= filled;
-  }
 }
 
 }  // namespace
@@ -242,15 +249,14 @@ long Read(Call& call) {
   struct stat status = {};
   if (result > 0) status = StatusForTransfer(call.Int(0));
   const auto size = static_cast<uint64_t>(result);
-  if (IsRandomDevice(status)) ReplaceRandom(call, size);
+  if (IsRandomDevice(status)) ForEachFilled(call, size, &FillWithRandom);
   if (result > 0 && call.number == SYS_read) {
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (S_ISSOCK(status.st_mode)) NoteWork();
-    // Anonymous inodes, such as a signalfd, have no file type.
-    if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
-      TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
-    }
   }
+  // Anonymous inodes, such as a signalfd, have no file type.
+  if (result > 0 && (status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo))
+    TranslateSignals(call, size);
   if (result == sizeof(uint64_t)) {
     const iovec first = call.number == SYS_read ? iovec{call.Pointer<void>(1), sizeof(uint64_t)}
                                                 : *call.Pointer<iovec>(1);
@@ -299,7 +305,7 @@ long Write(Call& call) {
 long ReadAt(Call& call) {
   const long result = call.number == SYS_pread64 ? UseOffset(call) : TransferAt(call);
   if (result > 0 && IsRandomDevice(StatusOfDescriptor(call.Int(0))))
-    ReplaceRandom(call, static_cast<uint64_t>(result));
+    ForEachFilled(call, static_cast<uint64_t>(result), &FillWithRandom);
   return result;
 }
 

@@ -14,6 +14,7 @@
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
+#include <sys/uio.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -137,6 +138,11 @@ void Signals() {
   Print("signalfd", read(fd, &got, sizeof got));
   Print("from the child", got.ssi_pid == static_cast<uint32_t>(sender));
   StatusOf(sender);
+  const pid_t second = Child([] { return kill(getppid(), SIGUSR1); });
+  const iovec part = {&got, sizeof got};
+  Print("readv of a signalfd", readv(fd, &part, 1));
+  Print("from the child", got.ssi_pid == static_cast<uint32_t>(second));
+  StatusOf(second);
   // A handler interrupts a wait, but not a read with SA_RESTART.
   caught = 0;
   sigset_t none;
