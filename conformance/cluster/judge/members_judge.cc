@@ -286,8 +286,7 @@ class MembersJudge : public EventJudge {
         const NodeState& node = At(i);
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
-        const auto known = recoveries_.IdOfStall("members.return", node.reach,
-                                                 event.at - 2 * rules_.timing.detect);
+        const auto known = IdOfStall("members.return", node.reach, event.at);
         if (reason == "stop" && node.stops) {
           return find(i, "daemon.hang/at-stop", "has not ended after SIGTERM");
         }

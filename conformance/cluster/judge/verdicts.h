@@ -150,6 +150,12 @@ class EventJudge {
   [[nodiscard]] const ClusterStep& StepOf(const ClusterEvent& event) const {
     return plan_.steps.at(event.As<ev::Step>().index);
   }
+  // The id of the known defect that explains why one of `nodes` has no working membership. A defect
+  // still counts shortly after its stall, which may have ended just before the verdict.
+  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause, NodeSet nodes,
+                                                     Nanos now) const {
+    return recoveries_.IdOfStall(clause, nodes, now - 2 * case_.rules.timing.detect);
+  }
 
   const ClusterCase& case_;
   const ClusterPlan& plan_ = case_.plan;

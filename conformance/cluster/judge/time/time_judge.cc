@@ -247,8 +247,8 @@ class TimeJudge : public EventJudge {
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
-      verdicts_.Find(event, IdOfStall("members.stable", node).value_or("members.stable/endless"),
-                     RingsOf(node));
+      const auto known = IdOfStall("members.stable", node.reach, now_);
+      verdicts_.Find(event, known.value_or("members.stable/endless"), RingsOf(node));
     }
   }
 
@@ -267,14 +267,10 @@ class TimeJudge : public EventJudge {
       if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
         continue;
       }
-      verdicts_.Find({now_, i}, IdOfStall("quorum.stale", node).value_or("quorum.stale"),
+      verdicts_.Find({now_, i},
+                     IdOfStall("quorum.stale", node.reach, now_).value_or("quorum.stale"),
                      StallOf(node) + ", though its links are good");
     }
-  }
-
-  [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause,
-                                                     const TimedNode& node) const {
-    return recoveries_.IdOfStall(clause, node.reach, now_ - 2 * timing_.detect);
   }
 
   [[nodiscard]] bool IsOverdue() const {
