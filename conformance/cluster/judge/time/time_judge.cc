@@ -78,6 +78,10 @@ class TimeJudge : public EventJudge {
   [[nodiscard]] Nanos undisturbed() const {
     return now_ - reason_at_.value_or(formed_.value_or(0));
   }
+  // Whether no pause or freeze can still contribute to a timeout of the token.
+  [[nodiscard]] bool is_past_hold() const {
+    return held_until_ == 0 || now_ >= held_until_ + timing_.token;
+  }
 
   // Whatever has happened before has had its effect.
   bool IsCalm() {
@@ -134,8 +138,8 @@ class TimeJudge : public EventJudge {
     FollowConditions();
     if (step.reloads() && conditions_.has_late_pings()) late_pings_until_ = now_ + timing_.detect;
     if (step.has(StepRow::kSuspends)) {
-      const bool is_harmless = was_calm && step.duration <= conditions_.harmless_hold() &&
-                               (held_until_ == 0 || now_ >= held_until_ + timing_.token);
+      const bool is_harmless =
+          was_calm && step.duration <= conditions_.harmless_hold() && is_past_hold();
       held_until_ = std::max(held_until_, now_ + step.duration);
       if (!is_harmless) Disturb(held_until_);
     }
@@ -155,9 +159,8 @@ class TimeJudge : public EventJudge {
 
   void ExpectNotice(bool is_leave) {
     if (now_ < held_until_ || conditions_.loses()) return;
-    const bool had_token = held_until_ == 0 || now_ >= held_until_ + timing_.token;
     notice_ = {.is_leave = is_leave,
-               .earliest = had_token ? now_ + conditions_.earliest_notice() : 0,
+               .earliest = is_past_hold() ? now_ + conditions_.earliest_notice() : 0,
                .longest = conditions_.latest_notice()};
     is_new_notice_ = true;
   }
