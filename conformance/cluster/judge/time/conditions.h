@@ -42,7 +42,7 @@ class Conditions {
   // With udpu, parts hear of each other within this time. A busy part sends its messages to all
   // nodes. An idle one announces itself `merge` after a token, and holds each token for less than a
   // fifth of its timeout. A second `merge` is to spare.
-  [[nodiscard]] Nanos latest_meeting() const { return longest_.token / 5 + 400 * kMillisecond; }
+  [[nodiscard]] Nanos latest_meeting() const { return longest_.token / 5 + 2 * kDefaultMerge; }
   // A standstill of this length lets no timeout expire.
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // A link that has come back may stay unused for this time.
@@ -53,6 +53,9 @@ class Conditions {
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
  private:
+  // corosync's default of `totem.merge`. With a file that sets it, the times are not known.
+  static constexpr Nanos kDefaultMerge = 200 * kMillisecond;
+
   void Read(std::string_view sections);
   [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
