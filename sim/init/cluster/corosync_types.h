@@ -53,5 +53,7 @@ inline constexpr uint32_t kMemberState = 1;  // VOTEQUORUM_NODESTATE_MEMBER
 inline constexpr uint32_t kQuorateFlag = 2;  // VOTEQUORUM_INFO_QUORATE
 inline constexpr uint32_t kTrackCurrentAndChanges = CS_TRACK_CURRENT | CS_TRACK_CHANGES;
 
+inline constexpr int kMostLinks = 8;  // KNET_MAX_LINK of libknet.h
+
 }  // namespace init
 }  // namespace cmapsim

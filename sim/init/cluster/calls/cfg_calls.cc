@@ -4,13 +4,13 @@
 #include <cstring>
 
 #include "sim/init/cluster/calls/connection.h"
+#include "sim/init/cluster/corosync_types.h"
 
 namespace cmapsim {
 inline namespace init {
 namespace {
 
 // Copies of the types in corosync/cfg.h.
-constexpr size_t kMostLinks = 8;
 struct LinkStatus {
   uint8_t enabled;
   uint8_t connected;
@@ -40,7 +40,7 @@ std::string StatusOfNode(Connection& cfg, uint32_t node) {
   const cs_error_t result = cfg.Call("corosync_cfg_node_status_get", node, 1, &status);
   std::vector<std::string> enabled;
   std::vector<std::string> connected;
-  for (size_t i = 0; i < kMostLinks; ++i) {
+  for (size_t i = 0; i < status.links.size(); ++i) {
     if (status.links[i].enabled != 0) enabled.push_back(std::to_string(i));
     if (status.links[i].connected != 0) connected.push_back(std::to_string(i));
   }

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/init/cluster/corosync_types.h"
 #include "sim/init/corosync_library.h"
 #include "sim/kernel/shared/memory.h"
 
@@ -14,7 +15,6 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-constexpr int kMostLinks = 8;  // of knet
 // Between two messages. On usual links the token comes by in this time, so each gets its own
 // packet.
 constexpr Nanos kBetweenMessages = 5 * kMillisecond;
