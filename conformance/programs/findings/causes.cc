@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
 

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judge_program.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {

@@ -7,9 +7,9 @@
 #include <span>
 #include <system_error>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/findings/divergence.h"
 #include "conformance/programs/findings/source_places.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/between.h"
 #include "conformance/programs/trials/steps.h"

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/responses.h"

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"

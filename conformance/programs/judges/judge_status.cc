@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/waits.h"
 
 namespace cmapsim {
 inline namespace programs {

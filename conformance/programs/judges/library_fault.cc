@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"

@@ -3,8 +3,8 @@
 #include <csignal>
 #include <string_view>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/expected.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/vocabulary.h"
 #include "conformance/search/findings/finding.h"

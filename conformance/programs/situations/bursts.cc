@@ -7,8 +7,8 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/subject.h"
-#include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/waits.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <set>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"

@@ -9,9 +9,9 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/subject.h"
-#include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/waits.h"
 #include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 

@@ -7,8 +7,8 @@
 
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
-#include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/waits.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 

@@ -8,12 +8,12 @@
 
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/responses.h"
-#include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/between.h"
 #include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/waits.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 

@@ -1,4 +1,4 @@
-#include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/runs/call_site.h"
 
 #include <algorithm>
 #include <array>

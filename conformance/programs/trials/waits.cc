@@ -1,4 +1,4 @@
-#include "conformance/programs/situations/waits.h"
+#include "conformance/programs/trials/waits.h"
 
 #include <algorithm>
 #include <array>
