@@ -104,7 +104,7 @@ pid_t AdoptProcess() {
   thread.waited = TheProgram().last_event = TheClock().now;
   thread.of_program = true;
   thread.process = thread.number = ++TheProcesses().last_number;
-  if (!thread.state.ChangeTo(State::kReady)) std::abort();
+  if (!thread.state.ChangeTo(State::kReady)) GiveUp("the adopted process gets no thread");
   TheAdopted().thread = static_cast<uint32_t>(TheScheduler().top);
   return thread.number;
 }
