@@ -31,7 +31,8 @@ bool SpinGuard::Check() {
   const Nanos used_ns = ProcessCpuTime(thread.pid);
   const bool same = std::exchange(turn_, turn) == turn;
   if (std::exchange(calls_, calls) != calls || !same) since_ns_ = used_ns;
-  // A service that has looped once will do so again. Clients are forks of the first process.
+  // A service that has looped once is likely to do so again, and so gets less time. Clients are
+  // forks of the first process, so a thread of another program belongs to the service.
   const bool of_service = thread.program != scheduler_.threads[0].program;
   if (used_ns - since_ns_ <= limit_ns_ / (of_service && service_looped_ ? 8 : 1)) return true;
   if (turn_ == 0) return false;
@@ -50,7 +51,7 @@ void SpinGuard::TakeTurnFrom(Thread& busy) {
   for (Thread& thread : scheduler_.threads) {
     if (thread.state != State::kFree && thread.pid == busy.pid) thread.stopped = true;
   }
-  // It has the turn, and a thread that runs can always become ready.
+  // The busy thread is in kRuns, from which each transition is allowed.
   static_cast<void>(busy.state.ChangeTo(State::kReady));
   scheduler_.running = 0;
   scheduler_.threads[0].go = kHasTurn;

@@ -5,6 +5,8 @@
 //   kFree ──> kReady <──> kRuns <──> kWaits
 //               ^           ↕
 //               └──────── kLends
+//
+// The exception is execve: it frees the other threads first, and restores their states if it fails.
 #pragma once
 
 #include <array>
