@@ -57,7 +57,7 @@ class CallJudge : public EventJudge {
     std::vector<ClientCall> calls;
     size_t answered = 0;
 
-    // An answer that the plan expects.
+    // Whether the plan expects something of a call that has not answered yet.
     [[nodiscard]] bool owes() const {
       return std::any_of(calls.begin() + static_cast<ptrdiff_t>(answered), calls.end(),
                          [](const ClientCall& call) { return !call.expected.empty(); });
@@ -90,7 +90,7 @@ class CallJudge : public EventJudge {
       if (HasWord(answer, word)) continue;
       verdicts_.Find(event, "command.expected/" + call.function,
                      fmt::format("{} answers {}; expected {}", Quoted(call.text()), answer, word));
-      // The later calls rest on this one.
+      // The later calls depend on this one, so their answers are not judged.
       caller.answered = caller.calls.size();
       return;
     }

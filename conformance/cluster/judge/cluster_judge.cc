@@ -62,7 +62,8 @@ void ClusterJudge::Take(const ClusterEvent& event) {
   for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
 }
 
-// Each comes as early as it can, since it only excuses what follows.
+// In real time, the effects of commands come from a simulated run. Each is taken right at the step
+// before it, which is safe because an effect only excuses later events.
 void ClusterJudge::TakeSimulatedEffects(const ClusterEvent& event) {
   const auto* const step = event.If<ev::Step>();
   if (step == nullptr && event.kind != EventKind::kFormed) return;
@@ -98,7 +99,7 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
 }
 
-// The judges read an event as it is, but nobody else does.
+// The judges read the original event, but the trace that users see must not contain secrets.
 void ClusterJudge::Keep(ClusterEvent event) {
   if (!case_.secrets.empty())
     event.ChangeTexts([&](std::string& text) { text = WithoutSecrets(text, case_.secrets); });

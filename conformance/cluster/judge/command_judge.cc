@@ -137,13 +137,14 @@ class CommandJudge : public EventJudge {
     auto operator<=>(const Key&) const = default;
   };
   struct Command {
-    int running = 0;       // a program may still run when its corosync starts again
+    // A count, because a program may still run when it is started again with its corosync.
+    int running = 0;
     bool excused = false;  // its corosync has gone, or it found itself running already
-    bool blamed = false;   // for a crash or a sanitizer's report
+    bool blamed = false;   // it already has a finding for a crash or a sanitizer's report
     std::set<int> signals = {};
     std::string output = {};
-    std::vector<std::string> last_lines = {};    // of an oracle
-    std::optional<MissingProgram> missing = {};  // the last one
+    std::vector<std::string> last_lines = {};    // the end of an oracle's output
+    std::optional<MissingProgram> missing = {};  // the last program that it could not start
     SanitizerLines sanitizer = {};
   };
 
@@ -160,7 +161,7 @@ class CommandJudge : public EventJudge {
     return key.source == Source::kOracle ? plan_.oracles.at(key.index).command
                                          : plan_.steps.at(key.index).command;
   }
-  // With `prints` and `status`.
+  // A step whose `prints` and `status` say what the plan expects of the command.
   [[nodiscard]] ClusterStep WantedOf(const Key& key) const {
     if (key.source == Source::kStep) return plan_.steps.at(key.index);
     return {.status = key.source == Source::kOracle ? 0 : -1};
@@ -188,7 +189,8 @@ class CommandJudge : public EventJudge {
     verdicts_.Remark(event, "stays out: " + why);
   }
 
-  // `unnoticed`: programs may have noticed it before the first process did.
+  // Excuses the node's programs for failing from now on. `unnoticed`: they may have noticed the
+  // loss before the first process did, so their failures that wait for a verdict are excused too.
   void LoseDaemon(int node, bool unnoticed) {
     for (auto& [key, command] : commands_) command.excused = command.excused || key.node == node;
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
@@ -287,13 +289,15 @@ class CommandJudge : public EventJudge {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
     if (!IsProgram(key)) return JudgeExpected(event, key, status);
-    // That is cmapsim's own question, and a DC that has just failed cannot answer it.
+    // This service is cmapsim's own query of the scheduler. Its failure is no finding, because a DC
+    // that has just failed cannot answer.
     if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kSimulation)
       return;
-    // pacemaker takes its corosync with it then, so that excuses nothing.
+    // When pacemaker decides to stay down, it stops corosync too. So the loss of corosync does not
+    // excuse this status.
     const bool stays_down = key.source == Source::kService && status == kPacemakerStaysDown;
     if (stays_down && !Has(fenced_alive_, key.node)) {
-      // That is its decision and no defect, so its call stack explains nothing.
+      // pacemaker has exited on purpose, so its call stack explains nothing.
       verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
       return Blame(event);
     }
@@ -343,8 +347,8 @@ class CommandJudge : public EventJudge {
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
   std::map<int, std::vector<std::string>> errors_logged_;  // in the system log of each node
   NodeSet rebooted_ = 0;
-  NodeSet fenced_alive_ = 0;  // as from the storage
-  bool has_oracles_ = false;  // one has begun
+  NodeSet fenced_alive_ = 0;  // nodes that were fenced without a reset, as from the storage
+  bool has_oracles_ = false;  // at least one oracle has started
 };
 
 }  // namespace

@@ -79,11 +79,11 @@ struct DaemonLife {
   bool joined = false;  // it has had a membership, if only with itself
   bool served = false;  // its services have been ready
   bool stops = false;
-  bool has_reason = false;       // to end
-  bool was_asked = false;        // to reload
-  bool was_down = false;         // its interface
-  bool was_told_to_end = false;  // by a command
-  std::set<int> signals = {};    // from commands
+  bool has_reason = false;       // it has logged a reason why it must end
+  bool was_asked = false;        // a step has asked for a reload during its life
+  bool was_down = false;         // its interface has been down during its life
+  bool was_told_to_end = false;  // a command has asked it to end
+  std::set<int> signals = {};    // those that commands or steps have sent it
   std::optional<ev::Says> assertion = {};
   SanitizerLines sanitizer = {};
   std::optional<Nanos> reported = {};  // when a sanitizer's last report ended
@@ -93,8 +93,9 @@ struct DaemonLife {
 struct DaemonHome {
   DaemonLife daemon;
   bool down = false;
-  bool has_edited_files = false;  // the last untried change in /etc/corosync was a command's
-  bool has_other_daemon = false;  // a command has started one
+  // A command has changed /etc/corosync, and no daemon has started with that change yet.
+  bool has_edited_files = false;
+  bool has_other_daemon = false;  // a command has started a corosync of its own
   bool unproven = true;           // no daemon has started with this file and build
 };
 
@@ -104,7 +105,8 @@ class DaemonJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     JudgeRefusals(event.at - kLogDelay);
-    // The plan's time begins only when pacemaker has done its first work.
+    // With a CIB, kFormed comes only after pacemaker's first work. Its first line in the log
+    // already shows that corosync has formed the cluster.
     if (event.kind == EventKind::kFormed ||
         (event.kind == EventKind::kSystemLog && IsLineOfPacemaker(event.As<ev::SystemLog>().line)))
       formed_ = true;
@@ -186,12 +188,12 @@ class DaemonJudge : public EventJudge {
 
   void OnEffect(const ev::Effect& done, DaemonHome& home) {
     using enum CommandEffect;
-    // What corosync says to a command's own reload is for the step to expect.
+    // A command's own reload is not judged here: its step can say which result it expects.
     if (done.effect == kReloads) reloads_ = false;
     if (done.effect == kWritesFile) home.has_edited_files = true;
     if (done.effect == kStartsDaemon) home.has_other_daemon = true;
     if (done.effect == kSignalsDaemon) home.daemon.signals.insert(done.signal);
-    // Without its log, a request to end would go unnoticed.
+    // If a command changes the logging, a request to end could go unnoticed, so one is assumed.
     if (AsksDaemonToEnd(done) || AffectsLog(done)) home.daemon.was_told_to_end = true;
   }
 
@@ -318,7 +320,7 @@ class DaemonJudge : public EventJudge {
   std::vector<DaemonHome> homes_ = std::vector<DaemonHome>(plan_.nodes.size());
   std::deque<ClusterEvent> refusals_;
   bool formed_ = false;
-  bool reloads_ = false;  // the last reload was a step's
+  bool reloads_ = false;  // the last reload came from a step, and not from a command
 };
 
 }  // namespace

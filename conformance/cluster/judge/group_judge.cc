@@ -28,14 +28,15 @@ struct Stretch {
   std::optional<Ring> ring;
   const ClusterEvent* begin;
   std::vector<Message> got = {};
-  std::map<Process, size_t> joins = {};  // by their own calls, after so many messages
+  // For each process that joins by its own call: how many messages of `got` came before that.
+  std::map<Process, size_t> joins = {};
   std::set<Process> left = {};
 };
 
 // A message that somebody got.
 struct Delivered {
-  Nanos at;      // first
-  size_t index;  // among all of them
+  Nanos at;      // when the first process got it
+  size_t index;  // its position in the order of first deliveries
   bool is_in_parts;
 };
 
@@ -48,20 +49,22 @@ struct Receipt {
 struct Hearer {
   Process self = 0;
   std::set<Process> view = {};
-  std::set<Process> arriving = {};      // the callback that is being read says that they join
+  std::set<Process> arriving = {};      // processes that join in the callback that is being read
   std::map<Process, Nanos> added = {};  // when each last came into the view
-  Nanos synchronised_at = 0;            // cpg's part
-  bool is_synchronising = false;        // its daemon, in any part
-  // The last message of each member, and when somebody first got it. 0: it has just joined.
+  Nanos synchronised_at = 0;            // when cpg last reported a ring to it
+  bool is_synchronising = false;        // its daemon synchronises, in any service
+  // For each member: the number of its last message, and when that was first delivered anywhere.
+  // The number is 0 if the member has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
   std::map<Process, int64_t> highest = {};
   std::vector<Receipt> got = {};
   std::vector<Stretch> stretches = {};
-  NodeSet members = 0;                 // as quorum tells it
-  int64_t last_said = 0;               // at the last look
-  bool is_stuck_in_parts = false;      // a long message was refused then, and has not come since
-  bool listened = false;               // it was in the group then
-  const ClusterEvent* calm = nullptr;  // it has lived to see the cluster come back
+  NodeSet members = 0;    // the membership that the quorum service reports
+  int64_t last_said = 0;  // its last message at the last look; 0: it could send none
+  // libcpg gave up its long message after that look, and the message has not come since.
+  bool is_stuck_in_parts = false;
+  bool listened = false;               // it was in the group at the last look
+  const ClusterEvent* calm = nullptr;  // set if it still ran when the cluster had recovered
 };
 
 class GroupJudge {
@@ -98,7 +101,8 @@ class GroupJudge {
   }
 
  private:
-  // By Delivered::index: as which one a process got the message, from 1. 0: it did not.
+  // For each Delivered::index: the position, from 1, at which a process got that message. 0: it
+  // never got it.
   using Positions = std::vector<size_t>;
 
   [[nodiscard]] std::string NameOf(Process process) const {
@@ -202,8 +206,8 @@ class GroupJudge {
   void LookForGhosts(TimeAndNode at, const Hearer& hearer, NodeSet members) {
     const Ring ring =
         hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring.value_or(Ring());
-    // Two known defects leave such a process after an interrupted synchronisation. Only one needs
-    // that to be in cpg's part.
+    // Two known defects leave the process of a departed node in the group, both after an
+    // interrupted synchronisation. "of-no-member" needs the interruption to be in cpg's part.
     const bool aborted =
         recoveries_.HasAbortedCpg(at.node, fmt::format("{:x}.{:x}", ring.first, ring.second));
     const std::string how = aborted                 ? "of-no-member"
@@ -251,7 +255,8 @@ class GroupJudge {
     return alone(one, other) || alone(other, one);
   }
 
-  // Different defects lose messages in different ways. `node` misses the message.
+  // The end of the id for a message that `node` has missed, though `with` has sent or got it. Each
+  // known defect that loses messages has its own signs (findings.md, "What an id needs").
   std::string HowLost(Message message, int node, int with, Nanos from, Nanos to) {
     // A sender that lives gets its own messages, whoever else drops them.
     const bool is_unheard = !delivered_.contains(message);
@@ -276,7 +281,7 @@ class GroupJudge {
       drops_unknown |= says->meaning == LogMeaning::kDropsUnknownSender && event.at >= from;
     }
     if (drops_fragments) return "fragments";
-    // A sender that stays in the ring has its messages sent again.
+    // This defect needs a sender that has left, because one that stays retransmits its messages.
     if (!is_unheard && WereApart(node, sender, from, to + kLogDelay) &&
         recoveries_.HasMissed(node, from, to + kLogDelay)) {
       return "released-early";
@@ -284,7 +289,8 @@ class GroupJudge {
     if (recoveries_.HasEndedEarly(Only(node) | Only(with) | Only(sender), from - kLogDelay,
                                   to + kLogDelay))
       return "old-count";
-    // The log names no sender, and rightly has this line for one that has left.
+    // This sign comes last because it is weak: the log line names no sender, and is also correct
+    // for a sender that has left.
     if (drops_unknown) return "unknown-sender";
     return is_unheard ? "nobody-got-it" : "together";
   }
@@ -364,7 +370,8 @@ class GroupJudge {
     return next.ring && next.ring == other.stretches[j + 1].ring ? next.begin : nullptr;
   }
 
-  // Whether the process came into the hearer's group after its end, which is a known defect.
+  // Whether the process certainly came into the hearer's group after its end, which is a known
+  // defect. The opposite is not certain if the end is unknown, or came at the same instant.
   [[nodiscard]] bool HasAddedEnded(const Hearer& hearer, Process process) const {
     return ended_.contains(process) && hearer.added.contains(process) &&
            hearer.added.at(process) > ended_.at(process);
@@ -426,7 +433,7 @@ class GroupJudge {
         const int home = NodeOfProcess(process);
         if (Has(hearer->members, home) &&
             (!living_.contains(home) || living_[home]->self != process)) {
-          // The known defect adds a process that has ended before.
+          // The known defect adds a process after its end. One added before is a new defect.
           const bool stayed = ended_.contains(process) && hearer->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
                "has a process of " + NameOf(process) + " in the CPG group that has ended", process);
@@ -455,7 +462,7 @@ class GroupJudge {
   const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
   std::map<Message, Delivered> delivered_;
-  std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
+  std::map<int, std::map<std::string, Nanos>> rings_;  // when each daemon has logged each ring
   std::map<Process, Nanos> ended_;
   std::deque<Hearer> hearers_;
   std::map<int, Hearer*> living_;

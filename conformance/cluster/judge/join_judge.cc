@@ -20,7 +20,7 @@ using Process = int64_t;
 
 // One process in one group.
 struct Joiner {
-  bool is_in = false;  // by its last call
+  bool is_in = false;  // its last successful call was a join, and its daemon has not ended since
   bool is_calling = false;
   std::optional<Nanos> left_at = {};   // when it last asked to leave, or lost its daemon
   std::map<Process, Nanos> view = {};  // the members, and when each came in
@@ -30,8 +30,8 @@ struct Joiner {
 };
 using JoinedGroup = std::map<Process, Joiner>;
 
-// GroupJudge follows one process of each node through all known defects of cpg. This judge follows
-// any processes and groups, and leaves out what those defects can break.
+// GroupJudge follows one process on each node, and tells the known defects of cpg apart. This judge
+// follows any processes and groups, and does not judge what those defects can break.
 class JoinJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
@@ -169,7 +169,7 @@ class JoinJudge : public EventJudge {
             if (HasJoined(member))
               find("group.ghost/never-joined", "has {}, which joined only other groups", member);
           } else if (!known->second.is_in && !known->second.is_calling) {
-            // The known defect adds a process that has left before.
+            // The known defect adds a process after its leave. One added before is a new defect.
             find(since < known->second.left_at ? "group.ghost/never-left" : "group.ghost/ended",
                  "has {}, which has left it", member);
           }
@@ -188,9 +188,9 @@ class JoinJudge : public EventJudge {
   }
 
   std::map<std::string, JoinedGroup> groups_;
-  std::map<int, NodeSet> members_;  // as quorum tells each node
-  NodeSet closed_ = 0;              // their daemons have ended, or are about to
-  Nanos busy_at_ = 0;               // the last call or change
+  std::map<int, NodeSet> members_;  // the membership that quorum reports on each node
+  NodeSet closed_ = 0;              // nodes whose daemons have ended, or are about to
+  Nanos busy_at_ = 0;               // the time of the last call or change in any group
   Nanos looked_at_ = 0;
 };
 

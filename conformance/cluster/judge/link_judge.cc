@@ -16,9 +16,10 @@ namespace {
 using Settings = std::map<std::string, std::string>;
 
 struct LinkedNode {
-  Settings settings;   // as its daemon has read them last
-  std::string mode;    // at its start. corosync.conf(5) does not say that a reload changes it.
-  std::string crypto;  // at its start
+  Settings settings;  // as its daemon has read them last
+  // The `link_mode` at the daemon's start. corosync.conf(5) does not say that a reload changes it.
+  std::string mode;
+  std::string crypto;  // the cipher and the hash at the daemon's start
   Nanos started_at = 0;
   std::vector<ev::Link> links = {};  // at the last look
 };
@@ -88,7 +89,8 @@ class LinkJudge : public EventJudge {
       has_crypto_ |= knows_crypto_ && other.crypto != nodes_[event.node].crypto;
   }
 
-  // The other daemon may still count an earlier one of this node among its members.
+  // Only the daemon that started later is judged, because the other one may still count an earlier
+  // daemon of this node among its members.
   void JudgeCrypto(const ClusterEvent& event) {
     const LinkedNode& node = nodes_[event.node];
     for (const auto& [index, other] : nodes_) {
@@ -129,15 +131,15 @@ class LinkJudge : public EventJudge {
   }
 
   void JudgeTraffic(TimeAndNode at, const LinkedNode& node, int peer) {
-    std::map<int, int64_t> uses;  // of each connected link
+    std::map<int, int64_t> uses;  // in how many intervals each connected link carried data
     int64_t total = 0;
     for (const ev::Link& link : node.links) {
       if (Has(link.changed, peer)) return;
       if (Has(link.connected, peer))
         total += uses[link.number] = link.uses.at(static_cast<size_t>(peer));
     }
-    // The links are read one after the other, so the first and the last use may lack their
-    // partners.
+    // The counters of the links are read one after the other, so the first and the last message may
+    // show on only some of them. A mode that uses all links therefore needs two more uses.
     if (total == 0 || (node.mode != "passive" && total < std::ssize(uses) + 2)) return;
     has_traffic_ = true;
     const auto priority = [&](const auto& link) {
@@ -159,8 +161,9 @@ class LinkJudge : public EventJudge {
   }
 
   std::map<int, LinkedNode> nodes_;
-  std::string why_unknown_;   // what the daemons have been told of their links
-  bool knows_crypto_ = true;  // no reload or command has changed it
+  // Why the daemons' settings of the links are unknown. Empty: they are known.
+  std::string why_unknown_;
+  bool knows_crypto_ = true;  // no reload or command has changed the cipher or the hash
   // Whether the run has had a case for each clause.
   bool has_crypto_ = false;
   bool has_status_ = false;

@@ -24,14 +24,14 @@ struct NodeState {
   Nanos held_until = 0;
   Phase phase = Phase::kNone;
   Nanos phase_at = 0;
-  // What it tells its clients. 0: nothing is known.
+  // The quorum that the daemon reports to its clients. `members` is 0 if nothing is known.
   NodeSet members = 0;
   bool quorate = false;
   Nanos since = 0;
   bool is_moved_out = false;  // it has lost its quorum in a change that brought other nodes
   bool has_old_vote = false;  // it has become quorate by a vote that the device does not give it
-  int rings = 0;              // since it was last a member with all nodes
-  // At the last look.
+  int rings = 0;              // its memberships since it last had all nodes as members
+  // What the daemon answered at the last look.
   std::optional<NodeSet> cmap = {};
   std::optional<ClusterEvent> answers = {};
 };
@@ -64,8 +64,9 @@ class MembersJudge : public EventJudge {
     return rules_.options.empty() ? clause : clause + "/" + rules_.options;
   }
 
-  // A node that was cut off or stood still needs time to notice it. So a part counts when it is
-  // just what its node reaches, or when it has lasted longer than noticing takes.
+  // A node that was cut off or stood still needs time to notice it. So two quorate partitions are a
+  // split brain at once only if each has just the nodes that it reaches. Otherwise they must last
+  // longer than noticing takes.
   void LookForSplit(Nanos now) {
     const NodeSet running = Running();
     for (int i = 0; i < plan_.size(); ++i) {
@@ -83,9 +84,10 @@ class MembersJudge : public EventJudge {
             "split brain: two partitions are quorate: " + trace_.NamesOf(one.members) + " | " +
             trace_.NamesOf(other.members);
         if (rules_.may_split.empty()) {
-          // The known defects of the options need a second change of membership.
+          // The known defects of votequorum's options need a second change of membership, so a
+          // split at the first change gets the plain id.
           const bool is_first = one.rings == 1 && other.rings == 1;
-          // The log of that change may follow at the same instant.
+          // Wait, because the log may still show a second change at this instant.
           if (is_first && !rules_.options.empty() && now == begin) continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
           if (one.has_old_vote || other.has_old_vote) id = "quorum.split/old-vote";
@@ -124,7 +126,7 @@ class MembersJudge : public EventJudge {
             plan_.once.at(index) + " is on several nodes: " + trace_.NamesOf(nodes), nodes);
       }
       case EventKind::kStorm: {
-        // The known storm is one of join messages.
+        // The known storm consists of join messages, so it needs a node that forms a membership.
         const bool forms = std::ranges::any_of(nodes_, [&](const NodeState& node) {
           return node.runs &&
                  (node.phase < Phase::kMembership || event.at - node.phase_at < kSecond);
@@ -231,7 +233,8 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  // `knows_return`: it is certain that the cluster has failed to recover.
+  // Records that the clauses about the final state are not judged. `knows_return`: it is certain
+  // that the cluster has failed to recover, so `members.return` keeps its verdict.
   void LeaveOutEnd(TimeAndNode at, const std::string& why, bool knows_return = false) {
     std::string clauses;
     for (const auto& [id, when, promise] : ClusterClauses()) {
@@ -280,7 +283,7 @@ class MembersJudge : public EventJudge {
     const auto find = [&](int node, const std::string& id, const std::string& text) {
       verdicts_.FindIn(AnyNode::kBlockedDaemon, {event.at, node}, id, late + text);
     };
-    // The first reason that any node has is the likely cause of the others.
+    // Only one reason is reported, because an earlier one in this list likely causes the others.
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
       for (int i = 0; i < plan_.size(); ++i) {
         const NodeState& node = At(i);
@@ -365,7 +368,7 @@ class MembersJudge : public EventJudge {
 
   ClusterRules rules_ = case_.rules;
   std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
-  std::optional<Nanos> ended_at_;  // of the last daemon that has ended
+  std::optional<Nanos> ended_at_;  // when a daemon last ended
   Nanos looked_at_ = 0;
 };
 

@@ -54,7 +54,7 @@ std::optional<std::string_view> StartedByTool(std::string_view tool, std::string
 struct SimpleCommand {
   std::vector<std::string> words;  // without assignments in front
   int line = 0;
-  std::string function;  // in whose body it stands
+  std::string function;  // the function that contains it; empty: there is none
   Handling handling = Handling::kNone;
   bool quiet = false;  // it runs in the foreground, with 2>/dev/null
 };
@@ -142,7 +142,7 @@ class CodeReader {
     if (!word.empty() && (in_command_ || !TakeKeyword(word))) Add(word);
   }
 
-  // Behind a quote. Text that has commands stays, and is read as code.
+  // Reads what follows a quote. Quoted text that has commands is not taken, and so is read as code.
   std::string_view TakeQuoted(char quote) {
     if (std::erase(closing_quotes_, rest_.size()) > 0) return {};
     const std::string_view text = rest_.substr(0, rest_.find(quote));
@@ -225,17 +225,18 @@ class CodeReader {
   int line_ = 1;
   std::vector<SimpleCommand> commands_;
   std::vector<Block> blocks_ = std::vector<Block>(1);
-  std::string function_;     // whose body comes next
+  std::string function_;     // the function whose body comes next
   bool in_command_ = false;  // the next word is an argument
   bool continues_ = false;   // the list goes on in the next line
   bool code_follows_ = false;
   bool in_backquotes_ = false;
-  std::vector<size_t> closing_quotes_;  // the size of the rest behind each
+  // For each open quote around code: the size that `rest_` will have behind its closing quote.
+  std::vector<size_t> closing_quotes_;
 };
 
 class Code {
  public:
-  // `is_script`: it may be somebody else's, who silences an error that is expected.
+  // `is_script`: the text is a script, whose author may silence an expected error with 2>/dev/null.
   Code(std::string_view text, bool is_script)
       : commands_(CodeReader(text).Read()), is_script_(is_script) {}
 
@@ -286,7 +287,7 @@ class Code {
   static bool IsFirstWord(const SimpleCommand& command, std::string_view program) {
     return BaseNameOf(command.words.front()) == BaseNameOf(program);
   }
-  // Of a tool that starts it.
+  // Whether the program is the argument of a tool that starts it, such as `env` or `sudo`.
   static bool IsArgument(const SimpleCommand& command, std::string_view program) {
     const std::string_view tool = BaseNameOf(command.words.front());
     const bool starts =
@@ -300,7 +301,7 @@ class Code {
     return BaseNameOf(command.words[first]).starts_with('$');
   }
 
-  // A function's caller can test it.
+  // A command in a function also counts as handled if a caller tests the function's result.
   [[nodiscard]] Handling WithCallers(const SimpleCommand& command, int depth) const {
     constexpr int kDeepest = 4;
     Handling best = is_script_ && command.quiet ? Handling::kTested : command.handling;
@@ -361,7 +362,8 @@ Handling HandlingOf(const MissingProgram& missing, std::string_view command,
                     const ScriptReader& read) {
   const Code own(command, /*is_script=*/false);
   if (missing.script.empty()) {
-    // Each program that calls system(3) has such a shell.
+    // The message may come from the shell of any program that calls system(3). So it counts only if
+    // the command names the missing program.
     return Contains(command, BaseNameOf(missing.name)) ? own.Of(missing.name, missing.line)
                                                        : Handling::kUnrelated;
   }

@@ -26,8 +26,8 @@ class NodeFiles {
  private:
   struct OfNode {
     std::string file;
-    std::string next_sections;   // of a `start` that has not happened yet
-    bool keeps_running = false;  // its daemon, so a `start` changes nothing
+    std::string next_sections;   // the settings of a `start` that has not happened yet
+    bool keeps_running = false;  // its daemon runs on, so a `start` changes nothing
   };
 
   const ClusterPlan& plan_;

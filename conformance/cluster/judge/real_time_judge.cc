@@ -26,7 +26,8 @@ class RealTimeJudge : public EventJudge {
       verdicts_.Doubt("resource.outage", "in real time it depends on this machine's processors");
     }
     if (!is_real_) return;
-    // Starting all nodes at once keeps any small machine busy.
+    // Delays before the cluster has formed are ignored, because starting all nodes at once keeps
+    // any small machine busy.
     if (event.kind == EventKind::kFormed && !may_lose_token_) verdicts_.EndDoubt(kOfTime);
     if (const auto* const delayed = event.If<ev::Delayed>()) OnDelay(delayed->duration);
     const auto* const runs = event.If<ev::Runs>();
@@ -36,7 +37,7 @@ class RealTimeJudge : public EventJudge {
       verdicts_.Suspend(event.at, "program.crash",
                         "in real time only the status of a command is seen", "program.crash");
     }
-    // Commands run with LC_ALL=C.
+    // The message is always in English, because commands run with LC_ALL=C.
     if (const auto* const output = event.If<ev::Output>();
         output != nullptr && output->line.find("Read-only file system") != std::string::npos) {
       verdicts_.Doubt("command.expected,program.exit",

@@ -27,14 +27,14 @@ class RecoveryLog {
   // membership, at some time from `since` on.
   [[nodiscard]] std::optional<std::string> IdOfStall(const std::string& clause, NodeSet nodes,
                                                      Nanos since) const;
-  // Whether the node has ended a recovery in this time without a message that another one from its
-  // ring had delivered, and so had released.
+  // Whether the node has, in this time, ended a recovery without a message that another node of its
+  // old ring had already delivered and released.
   [[nodiscard]] bool HasMissed(int node, Nanos from, Nanos to) const;
   // Whether one of the nodes has in this time ended a recovery early, after it had broken one off.
   [[nodiscard]] bool HasEndedEarly(NodeSet nodes, Nanos from, Nanos to) const;
   // When a daemon first had a new membership before it had synchronised in the one before.
   [[nodiscard]] Nanos interrupted_at() const { return interrupted_at_; }
-  // Whether the node's ring with this id has ended a synchronisation in cpg's part.
+  // Whether the node's ring with this id has interrupted a synchronisation during cpg's part.
   [[nodiscard]] bool HasAbortedCpg(int node, const std::string& ring) const {
     return after_abort_.contains({node, ring});
   }
@@ -58,9 +58,9 @@ class RecoveryLog {
 
   struct Forming {
     Phase phase = Phase::kNone;
-    int joins = 0;                // that have restarted the gathering, since its last timeout
-    bool has_broken_off = false;  // a recovery, since it was last operational
-    std::string_view cause = {};  // of its last stall that a known defect explains
+    int joins = 0;                // join messages merged since the last timeout or commit
+    bool has_broken_off = false;  // it has aborted a recovery, and has completed none since
+    std::string_view cause = {};  // the known defect that explains its last stall
     Nanos stalls_until = 0;
   };
 
@@ -68,7 +68,7 @@ class RecoveryLog {
   std::map<int, Recovery> recoveries_;
   std::map<int, std::vector<Nanos>> misses_;
   std::vector<TimeAndNode> early_ends_;
-  int broken_off_ = 0;  // recoveries that join messages have ended, since the last timeout or step
+  int broken_off_ = 0;  // recoveries that join messages have aborted since the last timeout or step
   bool has_formed_ = false;
   std::map<int, Phase> synchronised_;  // how far each daemon has come in its last membership
   std::set<std::pair<int, std::string>> after_abort_;

@@ -40,7 +40,7 @@ bool IsUsedAsWritten(const std::string& key, const std::string& value, const std
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
 Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {
-  // Only a start puts the node's own address there.
+  // corosync derives bindnetaddr only at its start, and a reload deletes it.
   if (NameOfSetting(key) == "bindnetaddr" && !reloaded.contains(key)) return Habit::kUnused;
   if (!key.starts_with(kRuntime) || !NameOfSetting(key).starts_with("knet_ping_") ||
       restarted.contains(key.substr(kRuntime.size()))) {
@@ -125,8 +125,8 @@ class ReloadJudge : public EventJudge {
   }
 
   std::vector<Reloader> nodes_ = std::vector<Reloader>(plan_.nodes.size());
-  bool is_owed_ = false;    // a comparison
-  bool sets_keys_ = false;  // a command or a call has, since the last reload
+  bool is_owed_ = false;    // the keys have not been compared since the last reload
+  bool sets_keys_ = false;  // a command or a call may have set keys since the last reload
 };
 
 }  // namespace

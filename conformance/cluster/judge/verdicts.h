@@ -96,7 +96,7 @@ class Verdicts {
     return found != ids_.end() && found->starts_with(clause);
   }
   [[nodiscard]] const std::optional<ClusterProblem>& problem() const { return problem_; }
-  // Those since the last call.
+  // Returns the verdicts that were added since the last call.
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
@@ -115,8 +115,9 @@ struct ClusterCase {
   ClusterPlan plan;
   ClusterRules rules;
   PlanSource source = {};
-  std::vector<std::string> files = {};    // the corosync.conf with which each node begins
-  int own_lines = 0;                      // of those, how many are from the plan's `configuration`
+  std::vector<std::string> files = {};  // the corosync.conf with which each node begins
+  // How many lines of each file come from the plan's `configuration`.
+  int own_lines = 0;
   std::vector<std::string> secrets = {};  // of the CIB
   ScriptReader read_script = [](const std::string&) { return std::nullopt; };
   // For a run in real time, where no kernel records what commands do: the effects and signals of

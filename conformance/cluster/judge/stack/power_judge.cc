@@ -21,7 +21,7 @@ class PowerJudge : public EventJudge {
       MarkOutvoted();
     if (event.kind == EventKind::kFormed) has_changed_ = has_formed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
-    // A command ends a loop only by an effect.
+    // A step `run` restarts the count of resets only if its command may have caused a failure.
     if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
     if (event.node == kNoNode) return;
     const NodeSet self = Only(event.node);
@@ -96,7 +96,7 @@ class PowerJudge : public EventJudge {
     if (step.one_way) suspects_ = plan_.all();
     if (!step.has(StepRow::kJustifiesFencing) || (part != nullptr && part->is_fence_device()))
       return;
-    // A bad link has two ends.
+    // Either end of a bad link may be fenced, and without `others` each node is such an end.
     suspects_ |= step.changes_links() && step.others == 0 ? plan_.all() : nodes;
   }
 
@@ -157,17 +157,17 @@ class PowerJudge : public EventJudge {
   }
 
   std::vector<NodeSet> reach_ = std::vector<NodeSet>(plan_.nodes.size());
-  NodeSet running_ = 0;  // their corosync runs, and has never stood still
+  NodeSet running_ = 0;  // nodes whose corosync runs, and has not stood still since its start
   NodeSet off_ = plan_.members();
-  NodeSet suspects_ = 0;  // at some time there was a reason to fence them
+  NodeSet suspects_ = 0;  // nodes that there has ever been a reason to fence
   std::map<int, int> resets_;
   std::map<int, int> fenced_by_;
   std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect
-  bool has_new_command_ = false;  // since the last reset
+  bool has_new_command_ = false;  // the last step was a command, and no node was reset since
   size_t steps_ = 0;
   Nanos now_ = 0;
   bool has_formed_ = false;
-  bool has_changed_ = false;  // who reaches whom, at this instant
+  bool has_changed_ = false;  // who runs or who reaches whom has changed at this instant
 };
 
 }  // namespace

@@ -21,13 +21,14 @@ inline namespace cluster {
 namespace {
 
 struct NodeView {
-  bool quorate = false;  // or in the end, pacemaker acts as if it were
+  bool quorate = false;  // in the end also true if pacemaker ignores quorum
   NodeSet members = 0;
   std::string output = {};  // of Service::kSimulation
   SchedulerAnswer answer = {};
-  std::set<std::string> failed_starts = {};  // or promotions, since the node has booted
+  // Resources whose start or promotion has failed since the node booted.
+  std::set<std::string> failed_starts = {};
   std::set<std::string> failed_stops = {};
-  std::set<std::string> noticed = {};  // a monitor has failed since its last start
+  std::set<std::string> noticed = {};  // resources with a failed operation since their last start
 };
 
 struct FencingFailures {
@@ -82,7 +83,8 @@ class ResourceJudge : public EventJudge {
     verdicts_.GiveUp({why, details});
   }
 
-  // Between two steps, a loop may be what the plan is about.
+  // Gives up if pacemaker starts a resource again and again. Starts count only before the cluster
+  // has formed and after the plan's end, because a loop in between may be what the plan tests.
   void CountStart(const ClusterEvent& event) {
     constexpr int kMostAtFirst = 20;
     constexpr int kMostAtEnd = 200;
@@ -204,7 +206,7 @@ class ResourceJudge : public EventJudge {
         verdicts_.LeaveOut(at, Omission::kPartial, "fencing.fails", "the failed fencing",
                            "pacemaker's scheduler does not answer");
       if (failures.count == 0 || !node.answer.Fences(target)) continue;
-      if (Has(without_storage_, ends.first)) continue;  // it has lost the race
+      if (Has(without_storage_, ends.first)) continue;  // this node was fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
                      fmt::format("still has to fence {}, after {} failed attempt{}: {}", target,
@@ -219,7 +221,7 @@ class ResourceJudge : public EventJudge {
     verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
   }
 
-  // With those that commands have enabled or added.
+  // The plan's resources, including those that commands have enabled or added.
   [[nodiscard]] std::vector<PlannedResource> PresentResources() const {
     std::vector<PlannedResource> resources = plan_.resources;
     for (PlannedResource& one : resources)
@@ -253,7 +255,7 @@ class ResourceJudge : public EventJudge {
       verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
     if (shutting_down_ != 0)
       verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(shutting_down_) + " has not ended");
-    // The resources, by id and sentence of their finding. Without an id it is a remark.
+    // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
       if (resource.is_fence_device()) {
@@ -304,7 +306,7 @@ class ResourceJudge : public EventJudge {
                            : "; " + ids[0] + " runs nowhere" + reason.second));
   }
 
-  // It has been so from the start, so it is no outage.
+  // A resource that was disabled from the start is no outage, so it gets only a remark.
   void TellOfDisabled(TimeAndNode at, const std::string& id) {
     if (Answer().exists())
       verdicts_.Remark(at, id + " stays stopped: " + Answer().WhyStopped(id, false));
@@ -349,7 +351,7 @@ class ResourceJudge : public EventJudge {
       if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
         return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
     }
-    // No DC may have been there to ask.
+    // An unstable cluster may have had no DC, so this reason needs no answer of the scheduler.
     if (is_unstable_ && resource.is_enabled && state.placements.size() > 1)
       return {"unstable", ": the membership does not settle"};
     const bool has_quorum = std::ranges::any_of(nodes_, &NodeView::quorate);
@@ -362,7 +364,7 @@ class ResourceJudge : public EventJudge {
       const std::string though = ", though it could on " + trace_.NamesOf(node.members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
       if (node.quorate) return {"blocked", though + ": pacemaker does not execute its transition"};
-      // Quorum is meant to be lost with several nodes, but hardly with one.
+      // Losing quorum is intended if several nodes are missing, but hardly if only one is.
       if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
         return {"no-quorum", though + ": there is no quorum"};
     }
@@ -395,7 +397,7 @@ class ResourceJudge : public EventJudge {
       nodes |= At(key.first).failed_stops.contains(id) ? Only(key.first) : 0;
     return nodes;
   }
-  // That of a quorate DC, if there is one.
+  // The scheduler's answer, from a quorate DC if there is one.
   [[nodiscard]] const SchedulerAnswer& Answer() const {
     const auto rank = [](const NodeView& node) {
       return std::pair(node.answer.exists(), node.quorate);
@@ -417,7 +419,8 @@ class ResourceJudge : public EventJudge {
 
   ResourceStates states_;
   std::vector<NodeView> nodes_ = std::vector<NodeView>(plan_.nodes.size());
-  std::map<std::pair<int, int>, FencingFailures> fencing_;  // by who has heard of them, and target
+  // Failed attempts, by the node that has heard of them and by their target.
+  std::map<std::pair<int, int>, FencingFailures> fencing_;
   std::vector<std::string> errors_;  // the first ones that pacemaker has logged
   std::map<std::tuple<int, std::string, int64_t>, int> starts_;  // by node, id and instance
   std::optional<Nanos> formed_;

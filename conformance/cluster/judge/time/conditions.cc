@@ -85,7 +85,8 @@ Nanos Conditions::turn() const {
 
 Nanos Conditions::longest_disuse() const { return udpu_ ? 0 : kPathDiscovery; }
 
-// The token is sent again. knet, however, gives a link up if two of its pings are lost.
+// udpu tolerates a small loss, because totem sends a lost token again. knet does not, because it
+// gives a link up if two of its pings are lost.
 bool Conditions::IsLittle(int64_t loss) const {
   constexpr int64_t kOnePercent = 10'000;
   return loss == 0 || (udpu_ && loss <= kOnePercent);

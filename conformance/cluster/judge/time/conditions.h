@@ -27,11 +27,11 @@ class Conditions {
 
   // Whether the settings, the nodes and the jitter are such that the times are known.
   [[nodiscard]] bool are_known() const { return is_known_; }
-  // The links may lose a little.
+  // Whether the times are known, and all links are good or cleanly cut. A small loss is good too.
   [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
   [[nodiscard]] bool loses() const { return loses_; }
   [[nodiscard]] bool is_udpu() const { return udpu_; }
-  // The token's turn through all nodes.
+  // How long the token takes for one turn through all nodes.
   [[nodiscard]] Nanos turn() const;
   // The shortest timeout of the token that a daemon may have.
   [[nodiscard]] Nanos token() const { return shortest_.token; }
@@ -47,9 +47,10 @@ class Conditions {
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // A link that has come back may stay unused for this time.
   [[nodiscard]] Nanos longest_disuse() const;
-  // The last reload has given knet the ping times of a token that an earlier reload had raised.
+  // Whether knet's pings have just become rarer. A reload derives their interval from the `token`
+  // before it, so this happens at the next reload after one that raised `token` (findings.md).
   [[nodiscard]] bool has_late_pings() const { return has_late_pings_; }
-  // What the links have delayed arrives within this time.
+  // Datagrams that the links have delayed arrive within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
  private:
@@ -66,16 +67,16 @@ class Conditions {
   const ClusterPlan& plan_;
   std::string file_;
   TokenSettings settings_;
-  // They differ while a reload is under way.
+  // The bounds of the daemons' timeouts. They differ only while a reload is under way.
   TokenTimeouts shortest_;
   TokenTimeouts longest_;
   Nanos longest_delay_ = 0;
-  Nanos token_of_pings_ = 0;  // a reload takes knet's ping times from the token before it
+  Nanos token_of_pings_ = 0;  // the `token` from which knet's present ping times are derived
   bool has_late_pings_ = false;
   bool udpu_ = false;
   bool is_known_ = true;
-  bool spoiled_ = false;  // until all links are healed
-  bool uneven_ = false;   // or until a new partition
+  bool spoiled_ = false;  // links are slow, lossy or down; only healing all links ends that
+  bool uneven_ = false;   // the cuts are no clean partition; a new partition ends that too
   bool loses_ = false;
 };
 

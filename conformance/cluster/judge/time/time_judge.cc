@@ -15,7 +15,7 @@ namespace {
 
 constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 
-// So many memberships without a reason have no end in sight.
+// A node that forms so many memberships without a fault is taken to go on for ever.
 constexpr int kManyRings = 8;
 
 struct TimedNode {
@@ -24,19 +24,20 @@ struct TimedNode {
   bool quorate = false;
   bool is_synchronising = false;
   Nanos held_until = 0;
-  std::optional<Nanos> stalled_at = {};  // since then it has no working membership
-  int rings = 0;                         // since the last reason
+  std::optional<Nanos> stalled_at = {};  // when it lost its working membership
+  int rings = 0;                         // its memberships since the last disturbance
 };
 
 // The nodes of `owing` must have a membership without those of `lost` in time.
 struct Notice {
   bool is_leave = false;
-  // After a death, as the timeouts were then.
-  Nanos earliest = 0;  // an instant
+  // The bounds for noticing a death, by the timeouts that were in force when it happened.
+  Nanos earliest = 0;  // the first instant at which the new membership may form
   Nanos longest = 0;
   NodeSet lost = 0;
   NodeSet owing = 0;
-  std::optional<Nanos> since = {};  // nothing: a daemon that leaves has not ended yet
+  // When the time for noticing began. Nothing: a daemon that leaves has not ended yet.
+  std::optional<Nanos> since = {};
 };
 
 class TimeJudge : public EventJudge {
@@ -83,7 +84,8 @@ class TimeJudge : public EventJudge {
     return held_until_ == 0 || now_ >= held_until_ + timing_.token;
   }
 
-  // Whatever has happened before has had its effect.
+  // Whether the cluster is stable: all earlier faults have had their effect, and each running node
+  // has just the members that it reaches.
   bool IsCalm() {
     // After a fault, a token that was lost shows only when its timeout is over.
     const Nanos quiet = reason_at_ ? timing_.token * 6 / 5 : conditions_.token() / 10;
@@ -96,7 +98,7 @@ class TimeJudge : public EventJudge {
     return (unsettled & running_) == 0;
   }
 
-  // Something is a reason for new memberships, until this instant.
+  // Records a disturbance, such as a fault, which justifies new memberships until `until`.
   void Disturb(Nanos until) {
     if (!formed_) return;
     RemarkOnRings();
@@ -145,11 +147,12 @@ class TimeJudge : public EventJudge {
     }
     if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
     notice_.reset();
-    // knet first has to find that its links are back, and its timeouts for that are its own.
+    // A merge is timed only with udpu, because knet finds a healed link by timeouts of its own.
     const bool heals = was_calm && step.has(StepRow::kRestoresLinks) && conditions_.is_udpu() &&
                        !had_loss && now_ >= held_until_;
     healed_at_ = heals ? std::optional(now_) : std::nullopt;
-    // The leave of a second node can come while the others form a ring, and they then drop it.
+    // Only the leave of a single node is timed. A second leave can come while the others form a
+    // ring, and they then drop its message.
     const bool leaves =
         step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & running_);
     const bool parts =
@@ -177,7 +180,7 @@ class TimeJudge : public EventJudge {
       case EventKind::kPower:
         return notice_.reset();
       case EventKind::kStop:
-        // With a CIB, corosync stops long after its step.
+        // With a CIB, corosync stops long after its step, so the leave is expected only now.
         if (!plan_.cib.empty()) IsCalm() ? ExpectNotice(/*is_leave=*/true) : notice_.reset();
         stopping_ |= self;
         return Disturb(now_);
@@ -255,7 +258,8 @@ class TimeJudge : public EventJudge {
     }
   }
 
-  // The clock has moved, so all events of the last step are known.
+  // Checks the deadlines. It runs when the clock has moved, because only then are all events of the
+  // last instant known.
   void Pass() {
     if (reread_at_ && unread_ == 0 && now_ >= *reread_at_ + conditions_.token()) {
       conditions_.TakeReloaded();
@@ -287,7 +291,7 @@ class TimeJudge : public EventJudge {
     for (int i = 0; i < plan_.size(); ++i) {
       if (!Has(staying, i)) continue;
       const NodeSet now = At(i).reach & staying;
-      // Nodes that meet begin the count of `consensus` again.
+      // If the node also meets new nodes, its `consensus` timeout starts again, and no bound holds.
       if ((now & ~At(i).members) != 0) return notice_.reset();
       if (now == At(i).members) continue;
       notice_->owing |= Only(i);
@@ -336,7 +340,8 @@ class TimeJudge : public EventJudge {
                        node.rings, FormatTenths(undisturbed()));
   }
 
-  // On bad links corosync promises nothing, but an administrator wants to know.
+  // A long stall that is no finding becomes a remark: on bad links corosync promises nothing, but
+  // an administrator wants to know.
   void EndStall(int index) {
     TimedNode& node = At(index);
     if (node.stalled_at && node.quorate && !verdicts_.HasClause("quorum.stale") &&
@@ -360,19 +365,21 @@ class TimeJudge : public EventJudge {
   std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
   NodeSet running_ = 0;
   NodeSet stopping_ = 0;
-  NodeSet unread_ = 0;  // of the last reload
+  NodeSet unread_ = 0;  // nodes that have not read the file of the last reload yet
   Nanos now_ = 0;
   Nanos last_phase_ = 0;
-  Nanos late_pings_until_ = 0;  // knet may give up a good link, and the token be lost
+  // Until then, a lost token counts as the known defect of Conditions::has_late_pings.
+  Nanos late_pings_until_ = 0;
   Nanos held_until_ = 0;
   std::optional<Nanos> formed_;
   std::optional<Nanos> reason_at_;
   std::optional<Nanos> reread_at_;
   std::optional<Notice> notice_;
   bool is_new_notice_ = false;
-  std::optional<Nanos> healed_at_;   // the parts have not agreed on a membership since
-  std::optional<Nanos> bad_since_;   // of the links
-  std::optional<Nanos> first_loss_;  // of a member
+  // When a partition was healed. It is reset as soon as some nodes agree on a membership.
+  std::optional<Nanos> healed_at_;
+  std::optional<Nanos> bad_since_;   // since when the conditions have not been good
+  std::optional<Nanos> first_loss_;  // the time of the fault by which a node first lost a member
   bool has_timed_loss_ = false;
 };
 

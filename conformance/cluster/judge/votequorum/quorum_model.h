@@ -92,7 +92,7 @@ class QuorumModel {
   Nanos now_ = 0;
   NodeSet running_ = 0;
   NodeSet leaving_ = 0;
-  NodeSet stopped_ = 0;  // they were leaving, and have ended
+  NodeSet stopped_ = 0;  // nodes that have ended after a clean shutdown
   NodeSet fresh_ = 0;
   NodeSet touched_ = 0;  // nodes that have changed since they were last judged as settled
   NodeSet counted_ = 0;  // nodes whose votes somebody may expect
