@@ -23,7 +23,7 @@ constexpr std::array kHarmlessCalls = std::to_array<std::string_view>({
     "quorum_trackstart 3; quorum_getquorate; sleep 3s",
     "corosync_cfg_trackstart; corosync_cfg_node_status_get {0}; corosync_cfg_get_node_addrs {0}",
 });
-// After these the model of votequorum says nothing.
+// These calls change the votes, so the model of votequorum judges nothing after them.
 constexpr std::array kVotingCalls = std::to_array<std::string_view>(
     {"votequorum_setexpected {1}", "votequorum_setexpected {0}", "votequorum_setvotes {0} 2"});
 
@@ -68,7 +68,8 @@ class CallGenerator {
     step.verb = Verb::kCall;
   }
 
-  // One vote suits only an even number of nodes. The default is one less than the nodes have.
+  // A device with one vote suits only an even number of nodes. With an odd number it gets the
+  // default, which is one vote less than there are nodes.
   void AddDevice() {
     plan_.corosync += fmt::format("quorum {{\n  device {{\n    model: cmapsim\n{}  }}\n}}\n",
                                   plan_.size() % 2 == 0 ? "    votes: 1\n" : "");

@@ -20,7 +20,7 @@ inline namespace cluster {
 namespace {
 
 // Defects hide where one fault meets the change of membership that another has caused, and where
-// messages are under way. So most episodes have a second blow, at a phase of that change.
+// messages are under way. So most episodes inject a second fault at a phase of that change.
 //
 // Each random choice is a statement of its own: C++ leaves the order of arguments open.
 class Generator {
@@ -40,7 +40,7 @@ class Generator {
     plan_.seed = 1 + random_.Below(1'000'000);
     all_ = plan_.members();
     const bool has_own_jitter = plan_.jitter != 0;
-    // Without any, daemons can get into cycles that no real network would keep up.
+    // Without jitter, daemons can get into cycles that no real network would keep up.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
       GenerateOrder(has_own_jitter);
@@ -49,12 +49,14 @@ class Generator {
       random_ = Random(seed_);
     }
     if (opening_ != nullptr) (this->*opening_)();
-    // Some oracles look only at the end, and further faults would take their case away.
+    // Most openings get no further faults, because some clauses are judged only by the final state,
+    // which those faults would change.
     if (opening_ == nullptr || Chance(35)) {
       for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
       if (Chance(85)) Add({.verb = Verb::kHeal});
     }
-    // Oracles see what a program does without its corosync only if that stays away.
+    // With oracles, dead nodes more often stay dead. Only then can an oracle see what a program
+    // does without its corosync.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);
@@ -70,7 +72,8 @@ class Generator {
  private:
   using Episode = void (Generator::*)();
 
-  // Few real links reorder, and on those a cluster need not come back.
+  // Most plans keep datagrams in order: few real links reorder them, and on those a cluster need
+  // not recover.
   void GenerateOrder(bool has_own_jitter) {
     if (!has_own_jitter && Chance(85)) plan_.ordered = true;
   }
@@ -83,7 +86,7 @@ class Generator {
   T Pick(std::initializer_list<T> choices) {
     return choices.begin()[random_.Below(choices.size())];
   }
-  // In whole steps of `unit`, so that plans are easy to read.
+  // Returns a multiple of `unit`, so that plans are easy to read.
   Nanos Between(Nanos least, Nanos most, Nanos unit = kMillisecond) {
     const auto steps = static_cast<uint64_t>((most - least) / unit) + 1;
     return (least / unit + static_cast<Nanos>(random_.Below(steps))) * unit;
@@ -102,7 +105,7 @@ class Generator {
     return chosen;
   }
   NodeSet One() { return Some(all_, 1); }
-  // At least one node, and not all of several.
+  // Chooses at least one node, and never all of them unless there is only one.
   NodeSet Part() {
     const auto most = static_cast<uint64_t>(std::max(std::popcount(all_) - 1, 1));
     return Some(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
@@ -120,7 +123,7 @@ class Generator {
       if (!which.empty()) text += "  auto_tie_breaker_node: " + which + "\n";
     }
     if (stands) text += "  last_man_standing: 1\n  last_man_standing_window: 2000\n";
-    // votequorum(5) demands it with these.
+    // last_man_standing needs wait_for_all, and so does a tie breaker with an odd number of nodes.
     if (stands || (breaks_ties && nodes % 2 == 1) || Chance(breaks_ties ? 20 : 70)) {
       text += "  wait_for_all: 1\n";
     }
@@ -128,7 +131,8 @@ class Generator {
     return text;
   }
 
-  // Two fifths of the plans begin with an episode that needs a stable cluster, and one made for it.
+  // About two fifths of the plans begin with an opening: an episode that needs a stable cluster. It
+  // is chosen first, so that the cluster can be generated to suit it.
   void GenerateOpening() {
     const uint64_t percent = random_.Below(100);
     if (percent < 16) {
@@ -157,7 +161,7 @@ class Generator {
     }
   }
 
-  // In the file with which the nodes begin. An empty value removes the setting.
+  // Sets a key in the corosync.conf with which the nodes begin. An empty value removes it.
   void Configure(std::string_view key, const std::string& value) {
     ConfigurationFile file(plan_.corosync);
     value.empty() ? file.Delete(key) : file.Set(key, value);
@@ -178,11 +182,12 @@ class Generator {
       plan_.nodes.push_back({"node" + std::to_string(i)});
       if (options_.has_other && Chance(40)) plan_.nodes.back().build = 1;
     }
-    // It costs a third of knet, and most of corosync is the same with both.
+    // udpu is preferred: a run costs about a third of one with knet, and most of corosync is the
+    // same with both.
     udpu_ = Chance(opening_ != nullptr ? 85 : 70) && options_.has_udpu && !needs_knet;
     std::string totem = "  config_version: 2\n";
     if (udpu_) totem += "  transport: udpu\n";
-    // Both make a run much cheaper. 1000 was the default before corosync 3.1.
+    // The next two choices make a run much cheaper. 1000 was the default before corosync 3.1.
     if (Chance(85)) totem += "  token: 1000\n  token_coefficient: 100\n";
     if (Chance(60)) totem += "  seqno_unchanged_const: 5\n";
     if (Chance(15)) totem += "  fail_recv_const: 50\n";
@@ -209,7 +214,7 @@ class Generator {
         fmt::format("totem {{\n  crypto_cipher: {}\n  crypto_hash: {}\n}}\n", cipher, hash);
   }
 
-  // A later nodelist changes the nodes of the first one.
+  // Appends a second nodelist, whose entries add their votes to the nodes of the first one.
   void GenerateVotes() {
     plan_.corosync += "nodelist {\n";
     for (int i = 0; i < plan_.size(); ++i) {
@@ -239,7 +244,7 @@ class Generator {
       at_ = 0;
       return;
     }
-    // As the reader of plans has it.
+    // The parser stores "all links" as 0. Do the same, so that the plan equals its parsed text.
     if (step.changes_links() && step.nodes == plan_.all() && step.others == 0) step.nodes = 0;
     step.wait = std::exchange(wait_, 0);
     step.when = std::exchange(when_, Phase::kNone);
@@ -250,9 +255,9 @@ class Generator {
   // The time that the token needs for a turn.
   Nanos Turn() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
   void WaitBriefly() { Wait(Between(0, 2 * Turn(), 10 * kMicrosecond)); }
-  // Until all have noticed what happened.
+  // Waits until all nodes have noticed the last fault.
   void WaitLong() { Wait(Between(timing_.detect * 5 / 4, timing_.detect * 3 / 2)); }
-  // Often just as long as a timeout.
+  // The duration of a fault. It is mostly close to a timeout, so that the two race.
   Nanos Lasting() {
     const Nanos near = Pick({timing_.token, timing_.detect, timing_.detect * 3 / 2});
     if (Chance(25)) return Between(kMillisecond, 2 * timing_.detect);
@@ -291,8 +296,8 @@ class Generator {
          .duration = duration});
   }
 
-  // The last step changes the membership: another fault may come in the midst of it. Returns
-  // whether it does.
+  // Call it after a step that changes the membership. With a chance of `percent`, it injects
+  // another fault at a phase of that change, mostly on a node of `near`. Returns whether it did.
   bool MaybeInject(NodeSet near, uint64_t percent) {
     using enum Phase;
     if (!Chance(percent)) return false;
@@ -338,7 +343,7 @@ class Generator {
         Add({.verb = Verb::kCut, .nodes = third, .others = all_ & ~third});
       }
       WaitLong();
-      if (Chance(40)) Wait(3 * kSecond);  // for last_man_standing
+      if (Chance(40)) Wait(3 * kSecond);  // outlasts last_man_standing_window
       if (Chance(12)) Restart();
     }
   }
@@ -377,8 +382,8 @@ class Generator {
     Heal(all_);
   }
 
-  // A node takes messages with it that nobody has got. The next membership has to recover those
-  // that others have sent behind them.
+  // A node disappears with messages that nobody has got. The next membership has to recover the
+  // messages that others have sent after them.
   void LoseAndEnd() {
     const NodeSet victim = One();
     Add({.verb = Verb::kSay,
@@ -414,15 +419,15 @@ class Generator {
     if (!MaybeInject(all_, 60)) Wait(Lasting());
   }
 
-  // A step waits for its phase first, and then for its time. So a wait before a phase needs a step
-  // of its own.
+  // Adds a harmless step that uses up the pending wait. A step waits for its phase first and then
+  // for its time, so a wait before a phase needs a step of its own.
   void Mark(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .messages = 3}); }
 
   void Restart() {
     const NodeSet nodes = Part();
     End(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
     if (!MaybeInject(all_, 20)) Wait(Chance(40) ? Between(0, kSecond) : Lasting());
-    // Cut off, it has a process in the group before it meets the others.
+    // A node that starts while it is cut off has a process in the group before it meets the others.
     const bool alone = Chance(35);
     if (alone) Add({.verb = Verb::kCut, .nodes = nodes});
     Start(nodes);
@@ -431,7 +436,7 @@ class Generator {
     if (!MaybeInject(nodes, 50)) Wait(Lasting());
   }
 
-  // What a unit with `Restart=` does at once, an administrator does later, or never.
+  // Restarts the node soon, as a unit with `Restart=` does, or later or never, as a person does.
   void MaybeRestart(NodeSet node) {
     Wait(Chance(40) ? Between(0, kSecond) : Lasting());
     if (Chance(50)) return;
@@ -460,7 +465,8 @@ class Generator {
     End(Pick({Verb::kKill, Verb::kStop}), node);
     WaitLong();
     outdated_ |= node;
-    // It ends by itself as soon as it notices, and systemd starts it again.
+    // A daemon with an older config_version exits when it meets the others. The loop starts it
+    // again, as a unit with `Restart=` would.
     for (int64_t left = Pick({1, 2, 3}); left > 0; --left) {
       Add({.verb = Verb::kCut, .nodes = node});
       Add({.verb = Verb::kStart, .nodes = node, .sections = "totem {\nconfig_version: 1\n}\n"});
@@ -493,7 +499,8 @@ class Generator {
     timing_ = RulesOf(plan_, plan_.corosync).timing;
   }
 
-  // The oracles know which value is in force only if all nodes have had it for a while.
+  // Reloads a setting, and then injects the fault that shows its effect. It waits in between,
+  // because the judges know which value is in force only when all nodes have had it for a while.
   void Reconfigure() {
     const auto [before, after] = GenerateChange(reloaded_);
     AddReload(reloaded_.key, after, Pick({0, 0, 1, 3}));
@@ -514,7 +521,8 @@ class Generator {
     if (fault == kRestart) Start(dead_);
   }
 
-  // The node must stay alone, until it starts once more with the right settings.
+  // Restarts a node with another cipher or hash. It must stay alone until it starts once more with
+  // the right settings.
   void StartWithOtherCrypto() {
     const bool is_cipher = Chance(60);
     const std::string key = is_cipher ? "totem.crypto_cipher" : "totem.crypto_hash";
@@ -548,7 +556,7 @@ class Generator {
     WaitLong();
   }
 
-  // The other links stay, so the cluster does.
+  // Cuts one link of a node. The other links remain, so the membership should not change.
   void CutLink() {
     for (int64_t left = Pick({0, 1, 1, 2}); left > 0; --left) {
       const NodeSet node = One();
@@ -562,7 +570,8 @@ class Generator {
     Mark(One());
   }
 
-  // One name is the beginning of another, and they are not joined in the order of their names.
+  // Adds joins and leaves. To test how corosync compares group names, "app" is a prefix of "apple",
+  // and the groups are joined in any order.
   void ChangeGroups(int64_t count) {
     for (; count > 0; --count) {
       ClusterStep step = {.verb = Verb::kJoin};
@@ -617,7 +626,7 @@ class Generator {
     Wait(Lasting());
   }
 
-  // It comes last, because the rules on time do not hold afterwards.
+  // This episode comes last, because the rules on time do not hold after a change of the nodelist.
   void ChangeNodelist() {
     const NodeSet node = One();
     WaitLong();
@@ -647,7 +656,8 @@ class Generator {
     (this->*episode)();
   }
 
-  // Takes back the episodes in which only kinds are injected that the user has left out.
+  // Plays one episode. If the user has left out all kinds of faults that it would inject, it is
+  // undone and another one is tried.
   void PlayWithFault() {
     constexpr int kMostTries = 2000;
     const auto before = std::tuple(plan_.steps, wait_, dead_);
@@ -667,13 +677,13 @@ class Generator {
   const GeneratorOptions& options_;
   ClusterPlan plan_;
   Timing timing_;
-  size_t given_ = 0;  // steps of the user's
+  size_t given_ = 0;  // how many steps come from the user's plan
   NodeSet all_ = 0;
   NodeSet dead_ = 0;
   NodeSet outdated_ = 0;
   Episode opening_ = nullptr;
-  ReloadedSetting reloaded_ = {};   // by the opening
-  std::vector<ClusterStep> joins_;  // so far
+  ReloadedSetting reloaded_ = {};   // the setting that the opening reloads
+  std::vector<ClusterStep> joins_;  // the steps `join` generated so far
   bool udpu_ = false;
   bool has_options_ = false;
   // The moment of the next step.

@@ -10,12 +10,13 @@ inline namespace cluster {
 
 // What a cluster must have for a setting.
 enum class Needs : uint8_t { kNothing, kKnet, kLinks, kPlainQuorum, kTwoNodes };
-// The fault in which a daemon behaves otherwise if it has missed the change.
+// The fault that reveals a daemon that has missed the change.
 enum class ShownBy : uint8_t { kNone, kDeath, kPartition, kRestart, kLoss, kOneWayCut, kLinkCut };
 
 struct ReloadedSetting {
   std::string_view key;
-  // {0} and {1} are the least and the most votes, beyond its own, with which a cluster is quorate.
+  // {0} and {1} stand for the least and the most expected votes that exceed the number of nodes,
+  // and still let the whole cluster be quorate.
   std::string_view values[2];
   Needs needs = Needs::kNothing;
   ShownBy fault = ShownBy::kNone;
