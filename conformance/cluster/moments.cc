@@ -27,7 +27,7 @@ std::vector<ClusterStep> FaultStepsOf(const ClusterPlan& plan) {
 }  // namespace
 
 std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace& baseline) {
-  // What commands must print holds for the plan's own course only.
+  // The expected results of commands hold only without further faults, so they are removed.
   ClusterPlan calm = plan;
   for (ClusterStep& step : calm.steps) {
     step.prints.clear();

@@ -56,7 +56,7 @@ class CutFollower {
     }
     for (const auto& [earlier, ways] : fresh_) {
       const auto left = std::ranges::count_if(ways, [&](auto& way) { return cut_.contains(way); });
-      // A heal of some of its links is a way to say which ones are meant.
+      // Healing only some links of a cut gets no note, because that is a way to select links.
       if (step.is_partition() && left < std::ssize(ways)) {
         notes_.try_emplace(earlier,
                            "this cut lasts no time, because the next partition ends it at once; "
@@ -124,7 +124,7 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
     }
     const auto keys = ConfigurationFile(step.reloads() ? step.sections : "").Keys();
     for (int node = 0; node < std::popcount(plan.members()); ++node) {
-      // The first of these that both files have says whether it is the same node.
+      // The first of these keys that both files have decides whether it is the same node.
       for (const char* const name : {".name", ".nodeid", ".ring0_addr"}) {
         const std::string key = "nodelist.node." + std::to_string(node) + name;
         if (!keys.contains(key) || !first.contains(key)) continue;

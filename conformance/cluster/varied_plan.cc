@@ -44,7 +44,7 @@ ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
     const PlannedNode& node = plan.nodes[static_cast<size_t>(i)];
     if (node.member && node.listed && !node.later) starting.push_back(i);
   }
-  // In turns, so that a few runs have each of them.
+  // The nodes take turns at starting first, so that a few runs cover all of them.
   if (plan.first == 0 && starting.size() > 1)
     plan.first = Only(starting[static_cast<size_t>(run) % starting.size()]);
   return plan;

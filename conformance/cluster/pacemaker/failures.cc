@@ -24,7 +24,7 @@ void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& f
       failures.push_back({fmt::format("link {} of {} fails", ring, plan.NameOf(node)),
                           {.verb = Verb::kCut, .nodes = Only(node), .ring = ring}});
     }
-    // Between two machines, that is the same as to cut one off.
+    // With only two machines, cutting their link is the same as cutting one of them off.
     for (int other = node + 1; other < plan.size() && plan.size() > 2; ++other) {
       failures.push_back({fmt::format("{} loses {}", plan.NameOf(node), plan.NameOf(other)),
                           {.verb = Verb::kCut, .nodes = Only(node), .others = Only(other)}});

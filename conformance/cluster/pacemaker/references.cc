@@ -73,7 +73,8 @@ class ReferenceResolver {
     for (const XmlElement& child : kind->second->children) {
       XmlElement copy = CopyOf(child);
       Replace(copy);
-      // Which of two sets wins differs between the versions of pacemaker, but its own always do.
+      // The primitive's own values override the template's. Remove the latter, because the versions
+      // of pacemaker differ in which of two sets wins.
       for (const XmlElement& set : own.children) {
         if (set.name != copy.name || set.Child("rule") != nullptr) continue;
         std::erase_if(copy.children, [&](const XmlElement& pair) {

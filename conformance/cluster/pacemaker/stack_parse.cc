@@ -270,13 +270,13 @@ class StackReader {
         if (const std::string path(TakeTo(left, ",; ")); !path.empty()) AddDisk(place, path);
       }
     }
-    // Whatever the machines call theirs, the nodes have this one.
+    // A node's watchdog is always /dev/watchdog, whatever the user's machines call theirs.
     if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
       variables["SBD_WATCHDOG_DEV"] = "/dev/watchdog";
     std::string& options = variables["SBD_OPTS"];
     options = WithoutOptionsOfNode(options);
     std::string& seconds = variables["SBD_WATCHDOG_TIMEOUT"];
-    // It may have a unit, and an empty one is the default.
+    // The timeout may have a unit. If it is empty, the default applies.
     const Nanos timeout = seconds.empty() ? 5 : ParseInterval(seconds) / kSecond;
     if (timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
     seconds = std::to_string(timeout);

@@ -31,7 +31,7 @@ std::vector<std::string> SecretsWithin(std::string_view value) {
         name.size() < word.size() &&
         std::ranges::any_of(std::array{"pass", "pwd", "secret", "token"},
                             [&](auto sign) { return name.find(sign) != name.npos; });
-    // A quote has ended the word before its value.
+    // In `password="x"` the quote has ended the word, so the secret is the text that follows.
     if (is_named)
       secrets.emplace_back(word.ends_with('=') ? TakeTo(value, "'\"")
                                                : word.substr(name.size() + 1));
@@ -141,7 +141,8 @@ class CibRewriter {
     }
   }
 
-  // Whose parameters those of the element are. Of a group, one that keeps its agent goes first.
+  // The resource to which the element's parameters belong. In a group, a member that keeps its real
+  // agent is preferred.
   const PlannedResource* OwnerOf(const XmlElement& element, const PlannedResource* outer) const {
     static const PlannedResource nobody;  // a template that no primitive has
     if (element.name == "template") return &nobody;
@@ -187,7 +188,8 @@ class CibRewriter {
             : !is_secret || in_constraints_.contains(name) || name.starts_with("master-");
     if (!is_needed) return pair.Set("value", std::string(kHidden));
     if (!is_secret || owner == nullptr || !owner->is_real) return;
-    // A line of output has a part of it, or has it as XML does.
+    // Output may show only one line or part of the secret, or escape it for XML. So each of these
+    // forms is a secret too.
     const std::string all = fmt::format("{}\n{}", value, fmt::join(SecretsWithin(value), "\n"));
     for (std::string_view lines = all; !lines.empty();) {
       const std::string line(TakeTo(lines, "\n"));
@@ -334,7 +336,7 @@ std::string WithoutSecrets(std::string text, const std::vector<std::string>& sec
   const auto is_in_word = [&](size_t at) {
     return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
   };
-  constexpr size_t kDistinct = 6;  // so long a secret is no part of another word
+  constexpr size_t kDistinct = 6;  // a shorter secret is hidden only where it is a whole word
   for (const std::string& secret : secrets) {
     for (size_t at = 0; (at = text.find(secret, at)) != text.npos; ++at) {
       if (secret.size() < kDistinct && (is_in_word(at - 1) || is_in_word(at + secret.size())))

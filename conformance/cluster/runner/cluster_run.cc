@@ -129,7 +129,7 @@ ErrorOr<CorosyncBuild> WithLibraries(CorosyncBuild build, const std::string& opt
   }
   build.libraries = fmt::format("{}{}{}", fmt::join(all, ":"), build.libraries.empty() ? "" : ":",
                                 build.libraries);
-  // Otherwise the machine's libraries would pass in their place.
+  // Check that the daemon loads from each directory, or the machine's libraries would be tested.
   const auto loaded =
       OutputOf({build.daemon}, {"LD_TRACE_LOADED_OBJECTS=1", "LD_LIBRARY_PATH=" + build.libraries});
   for (const std::string& directory : all) {
@@ -170,7 +170,7 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
 }  // namespace
 
 std::string NameOfDaemon(const Builds& builds) {
-  // Such as that of libtool.
+  // A wrapper script, such as that of libtool, does not have the name of the daemon's process.
   std::array<char, 2> begin = {};
   std::ifstream(builds.first.daemon).read(begin.data(), begin.size());
   if (begin == std::array{'#', '!'}) return kDaemonProgram;

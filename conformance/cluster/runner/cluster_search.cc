@@ -59,7 +59,7 @@ class Searcher {
   [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan,
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
-    // People repeat a run from nothing, so that is how it counts.
+    // Users replay a run without a checkpoint, so a new finding must show without one too.
     if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
     if (run->problem && run->trace.findings(settings_.clause).empty()) {
@@ -75,7 +75,7 @@ class Searcher {
     CheckpointStore store;
     const auto run = [&](int64_t number) {
       const ClusterPlan plan = search_.plan_of(number);
-      // Those between may have begun already.
+      // The checkpoint is for the run `jobs` places later, since those before it may have begun.
       const int64_t later = limits.shard.Nth(limits.shard.Count(0, number) + limits.jobs);
       const auto common =
           later < search_.runs ? CommonCheckpoint(plan, search_.plan_of(later)) : std::nullopt;
@@ -96,7 +96,7 @@ class Searcher {
                     result.substr(0, result.size() - 1));
       results_.problem = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
-      // A build or a plan that never works.
+      // If none of the first runs can be judged, the build or the plan probably never works.
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.runs > 0 || unjudged_ < kEnough);
     }

@@ -76,7 +76,7 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
   auto written = WriteFindingFile(path + ".trace", text);
   if (!written) return written;
   if (text.size() == both.size()) {
-    // Those of an earlier run would show a finding that is gone.
+    // Remove the log and the page of an earlier run, which would show a finding that is gone.
     for (const char* const ending : {".log", ".html"}) std::remove((path + ending).c_str());
     return {};
   }

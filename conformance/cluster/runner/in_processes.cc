@@ -44,7 +44,7 @@ class ChildSignal {
   ChildSignal& operator=(const ChildSignal&) = delete;
 
   void Unblock() const { sigprocmask(SIG_SETMASK, &before_, nullptr); }
-  // The bound is for a signal that comes just before the wait.
+  // The wait has a timeout, so that a signal that came just before it is still noticed.
   void Await() const {
     const timespec bound = {.tv_sec = 1, .tv_nsec = 0};
     sigtimedwait(&child_, nullptr, &bound);

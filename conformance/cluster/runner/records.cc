@@ -167,7 +167,7 @@ RecordedTarget MergeClusters(const std::vector<RecordedTarget>& shards,
   if (!CheckClauseGlob(sum.glob)) sum.glob = "*";
   std::map<std::string, ClusterCause> causes;
   for (const RecordedTarget& shard : shards) {
-    // Each shard of a table says so, if the cluster has findings without any failure.
+    // If the cluster has findings without any failure, each shard reports that row. It counts once.
     const std::vector<FailureRow>& rows = shard.table.rows;
     if (!sum.table.rows.empty() && !rows.empty() && rows.front().number == 0) continue;
     AddTable(shard.table, sum.table);

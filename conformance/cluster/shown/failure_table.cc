@@ -37,7 +37,7 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
       if (!Has(std::exchange(fenced, fenced | Only(fence->target)), fence->target))
         sentence = node + " fences " + trace.NameOf(fence->target);
     } else if (result != nullptr && !result->succeeds) {
-      // Each node reports it, so it is not counted.
+      // Each node reports a failed fencing, so the sentence appears once and without a count.
       AddIfNew("fencing of " + trace.NameOf(result->target) + " fails", sentences);
     } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest) {
       sentence = told;

@@ -111,7 +111,7 @@ std::vector<std::string> FormatSelectedClauses(const ClusterResults& results) {
 
 std::string FormatClusterCauses(const ClusterResults& results) {
   std::string text;
-  // What counts stands last, beside the outcome.
+  // The causes that count are printed last, next to the outcome.
   std::vector<ClusterCause> causes = results.causes;
   std::ranges::stable_sort(causes, std::less(), &ClusterCause::counts);
   for (const ClusterCause& cause : causes) {

@@ -230,7 +230,7 @@ std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
   bool shows = false;
   for (const XmlElement* const ban : run.files.cib.All("rsc_location")) {
     if (!ban->Get("id").starts_with("cli-ban-")) continue;
-    // One with a lifetime has a rule.
+    // A ban with a lifetime names its node in a rule, and not in the attribute `node`.
     const auto names = ban->All("expression", "attribute", "#uname");
     const std::string node = names.empty() ? ban->Get("node") : names[0]->Get("value");
     const NodeSet nodes = run.plan.Where([&](int i) { return run.plan.NameOf(i) == node; });
@@ -455,7 +455,7 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
     const auto found = states.all().find(resource.id);
     const bool has_run = found != states.all().end();
     const ResourceState state = has_run ? found->second : ResourceState();
-    // What never starts is the matter of a run without steps.
+    // A resource that never starts is diagnosed in the run without steps, and not in each row.
     const bool counts = has_run || plan.steps.empty() || states.all().empty();
     if (counts && state.Wanted(state.now()) == 0 && resource.is_enabled &&
         !resource.is_fence_device())

@@ -82,7 +82,7 @@ void Move(const Subject& one, PlannedRow& row) {
 }
 
 void FailStop(const Subject& one, PlannedRow& row) {
-  // Only a recovery stops it.
+  // Without a monitor, pacemaker never notices the crash, and so never tries the stop.
   if (one.resource->monitor == 0) return;
   ClusterStep crash = one.Step(Verb::kFail);
   crash.part = one.resource->id;

@@ -172,7 +172,7 @@ class ClusterReader {
       const FieldMap map(child, kNames, "an oracle");
       const YamlNode* const named = map["name"];
       const std::string name = named == nullptr ? "" : ReadText(*named, "a name");
-      // It is a part of an id, and the numbers are those of the oracles without a name.
+      // The name becomes part of an id. It begins with a letter, since unnamed oracles get numbers.
       if (named != nullptr && (WordForId(name) != name || name.size() > kLongestName ||
                                std::isalpha(static_cast<unsigned char>(name[0])) == 0)) {
         FailExpected(
@@ -239,7 +239,7 @@ class ClusterReader {
     Fail(node, "does nothing; expected one of " + JoinWords(names.first(StepRows().size())));
   }
 
-  // Into the last step.
+  // Reads the fields into the last step of the plan.
   void ReadFields(const FieldMap& map, std::span<const NamedField> fields) {
     for (const NamedField& one : fields) {
       if (map[one.name] == nullptr) continue;

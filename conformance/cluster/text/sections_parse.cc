@@ -148,8 +148,8 @@ class SectionsReader {
     if (!own.empty()) text_ += InSections(path, own);
   }
 
-  // corosync reads one item a line, and so would refuse `totem { token: 1 }` with a riddle. It
-  // would take the number of a dotted name for a string, and ignore it.
+  // corosync reads one item a line, and so would refuse `totem { token: 1 }` with an obscure
+  // message. It would take the number of a dotted name for a string, and ignore it.
   void AddText(const YamlNode& node, const SectionPath& outer) {
     std::string text;
     std::string dotted;

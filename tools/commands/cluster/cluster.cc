@@ -288,7 +288,7 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
     Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
   auto status = Conclude(options, plan, run, builds, {builds.words, saved ? path : "-"});
   if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
-  // The search has seen something that this run lacks.
+  // The search had a finding in this run, so a repetition without one is an error.
   if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
   return status;
 }

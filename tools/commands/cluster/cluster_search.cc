@@ -153,7 +153,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     if (Interrupted()) results.problem = kInterrupted;
   }
   Identity identity = IdentityOfClusters(options, builds, plan);
-  // The same runs again, however long they take.
+  // The printed command must repeat the same runs, so it gets their number and no duration.
   const Shard& shard = options.limits.shard;
   const bool has_runs_left = shard.From(end.begun) < search.runs;
   if (search.is_open_ended && end.begun > 0 && has_runs_left) {

@@ -108,7 +108,7 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
 
 // False only if a whole run shows that no command does.
 bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
-  builds.real_time = false;  // only the simulator sees it
+  builds.real_time = false;  // only the simulator records the effects of commands
   const auto run = RunCluster(plan, builds);
   return !run || run->problem ||
          std::ranges::any_of(run->trace.events, [](const ClusterEvent& event) {
@@ -122,7 +122,7 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
 
 ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
                                          const ErrorOr<Builds>& builds) {
-  // What an example names stands beside it.
+  // A shipped example is read by its full path, because the files that it names are next to it.
   for (std::string& path : paths) {
     if (std::error_code error; !std::filesystem::exists(path, error))
       path = FindShippedFile(path).value_or(path);

@@ -26,7 +26,7 @@ class Bisection {
             const SearchLimits& limits)
       : files_(files), nodes_(nodes), builds_(builds), limits_(limits) {}
 
-  // To a twentieth. The middle is geometric, since margins range from a second to minutes.
+  // Bisects to within 5 %. The middle is geometric, since margins range from a second to minutes.
   ErrorOr<Margin> Find(const std::string& what, const Fault& fault) {
     Margin margin = {what};
     for (int64_t value = kLargestMs; value > margin.safe_ms && value != margin.fenced_ms;) {

@@ -98,7 +98,7 @@ class TableRun {
         results_.table.remedies.push_back(TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
     }
-    // Each shard needs this run, and the first one has its row.
+    // Each shard needs the run without a failure, but only the first reports it if it is sound.
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
     if (is_sound) {
