@@ -4,8 +4,6 @@
 
 #include <atomic>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <mutex>
 #include <set>
 #include <thread>
@@ -14,6 +12,8 @@
 #include "conformance/generate/script.h"
 #include "conformance/report/results/result_file.h"
 #include "conformance/search/evidence.h"
+#include "conformance/search/made_up_observations.h"
+#include "conformance/targets/simulated/test_support.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 
@@ -90,15 +90,6 @@ class FakeTarget : public Target {
   std::string trace_;
 };
 
-Observation Seen(std::string_view clause, Conformity conformity, std::string outcome) {
-  return {.clause = clause,
-          .situation = {},
-          .outcome = std::move(outcome),
-          .conformity = conformity,
-          .step = 0,
-          .detail = {}};
-}
-
 // A sleep of 77 or more fails, and ten sleeps fail in another way.
 std::vector<Observation> JudgeSleeps(const Plan& plan, std::string_view, const JudgeOptions&) {
   Nanos longest = 0;
@@ -130,10 +121,20 @@ class Runs : public testing::Test {
     };
   }
 
-  TargetReport Check() {
-    auto report = CheckTarget(TestProperties(), options_);
+  TargetReport Check(const std::vector<Property>& properties = TestProperties()) {
+    auto report = CheckTarget(properties, options_);
     EXPECT_TRUE(report) << report.error();
-    return std::move(*report);
+    return report.value_or(TargetReport());
+  }
+
+  // Returns the report without the durations, which differ from run to run.
+  std::string JsonWith(int threads, bool jitter,
+                       const std::vector<Property>& properties = TestProperties()) {
+    options_.threads = threads;
+    behaviour_->jitter = jitter;
+    TargetReport report = Check(properties);
+    report.search_time = report.shrink_time = milliseconds{0};
+    return FormatJson(RecordsOf({{report}}));
   }
 
   static const Result& Find(const TargetReport& report, std::string_view clause,
@@ -147,9 +148,9 @@ class Runs : public testing::Test {
   }
 
   static std::string Read(const std::string& path) {
-    std::ifstream file(path);
-    EXPECT_TRUE(file) << path;
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+    const auto text = ReadWhole(path);
+    EXPECT_TRUE(text) << path;
+    return text.value_or("");
   }
 
   RunnerOptions options_;
@@ -159,25 +160,12 @@ class Runs : public testing::Test {
   int opened_ = 0;
 };
 
-TEST_F(Runs, OpenOneTargetForEachThread) {
-  options_.threads = 3;
-  Check();
-  EXPECT_EQ(opened_, 3);
-}
-
 TEST_F(Runs, GiveTheSameReportForAnyNumberOfThreadsAndAnyTiming) {
-  const auto report_with = [this](int threads, bool jitter) {
-    options_.threads = threads;
-    behaviour_->jitter = jitter;
-    TargetReport report = Check();
-    report.search_time = report.shrink_time = milliseconds{0};
-    return FormatJson(RecordsOf({{report}}));
-  };
-  const std::string one = report_with(1, false);
-  EXPECT_EQ(report_with(2, true), one);
-  EXPECT_EQ(report_with(5, true), one);
+  const std::string one = JsonWith(1, false);
+  EXPECT_EQ(JsonWith(2, true), one);
+  EXPECT_EQ(JsonWith(5, true), one);
   options_.seed = 2;
-  EXPECT_NE(report_with(1, false), one);
+  EXPECT_NE(JsonWith(1, false), one);
 }
 
 TEST_F(Runs, CountWhatWasObserved) {
@@ -210,16 +198,6 @@ class Steers : public Runs {
     options_.cases = 12;
   }
 
-  TargetReport CheckRare() {
-    static const std::vector<Property> properties = {
-        {"never", {"cmap_get.no_value"}, "", true, &GenSleeps},
-        {"rare/a", {std::string(kRare)}, "", true, &GenSleeps},
-        {"rare/b", {std::string(kRare)}, "", true, &GenSleeps}};
-    auto report = CheckTarget(properties, options_);
-    EXPECT_TRUE(report) << report.error();
-    return std::move(*report);
-  }
-
   // Returns how often the part was seen that these plans show.
   static int64_t PartSeen(const TargetReport& report) {
     int64_t seen = 0;
@@ -228,10 +206,14 @@ class Steers : public Runs {
     }
     return seen;
   }
+
+  const std::vector<Property> rare_ = {{"never", {"cmap_get.no_value"}, "", true, &GenSleeps},
+                                       {"rare/a", {std::string(kRare)}, "", true, &GenSleeps},
+                                       {"rare/b", {std::string(kRare)}, "", true, &GenSleeps}};
 };
 
 TEST_F(Steers, ReportLackingEvidenceIfNoMoreCasesAreAllowed) {
-  const TargetReport report = CheckRare();
+  const TargetReport report = Check(rare_);
   EXPECT_EQ(report.cases, 12);
   ASSERT_EQ(report.lacking.size(), 1U) << "of what was asked for alone";
   EXPECT_EQ(report.lacking[0].clause, kRare);
@@ -240,7 +222,7 @@ TEST_F(Steers, ReportLackingEvidenceIfNoMoreCasesAreAllowed) {
 
 TEST_F(Steers, GenerateMoreUntilThereIsEnoughAndReportTheRest) {
   options_.steered_cases = 3000;
-  const TargetReport report = CheckRare();
+  const TargetReport report = Check(rare_);
   EXPECT_GE(PartSeen(report), kShownWanted);
   // No plan here shows the other parts of the clause, so the search reached its bound.
   EXPECT_EQ(report.cases_steered, 3000);
@@ -254,22 +236,14 @@ TEST_F(Steers, GenerateMoreUntilThereIsEnoughAndReportTheRest) {
 
 TEST_F(Steers, GenerateTheSameForAnyNumberOfThreadsAndAnyTiming) {
   options_.steered_cases = 400;
-  const auto report_with = [this](int threads, bool jitter) {
-    options_.threads = threads;
-    behaviour_->jitter = jitter;
-    TargetReport report = CheckRare();
-    report.search_time = report.shrink_time = milliseconds{0};
-    return FormatJson(RecordsOf({{report}}));
-  };
-  const std::string one = report_with(1, false);
-  EXPECT_EQ(report_with(4, true), one);
+  EXPECT_EQ(JsonWith(4, true, rare_), JsonWith(1, false, rare_));
 }
 
 // The genuine library also hangs in some cases.
 TEST_F(Steers, GenerateMoreEvenIfSimulatedCasesWereLeftOut) {
   options_.steered_cases = 400;
   behaviour_->ending = "hang";
-  const TargetReport report = CheckRare();
+  const TargetReport report = Check(rare_);
   EXPECT_GT(report.cases_left_out, 0);
   EXPECT_GT(report.cases_steered, 0);
 }
@@ -277,7 +251,7 @@ TEST_F(Steers, GenerateMoreEvenIfSimulatedCasesWereLeftOut) {
 TEST_F(Steers, LeaveEvidenceToTheFirstShard) {
   options_.steered_cases = 400;
   options_.shard = {.index = 1, .total = 2};
-  const TargetReport report = CheckRare();
+  const TargetReport report = Check(rare_);
   EXPECT_EQ(report.cases_steered, 0);
   EXPECT_TRUE(report.lacking.empty());
 }
@@ -290,13 +264,11 @@ TEST_F(Steers, AnnounceFindingsOfSteeredCases) {
     for (Observation& one : seen) one.conformity = Conformity::kDeparts;
     return seen;
   };
-  const TargetReport report = CheckRare();
+  const TargetReport report = Check(rare_);
   EXPECT_TRUE(IsBad(report));
   ASSERT_FALSE(said_.empty());
-  const std::string& path = report.results.front().plan;
-  const auto plan = ParsePlan(Read(path), path);
-  ASSERT_TRUE(plan) << plan.error();
-  EXPECT_FALSE(JudgeRarely(*plan, "", {}).empty()) << "the plan that was written shows it";
+  const Plan plan = ReadPlan(report.results.front().plan);
+  EXPECT_FALSE(JudgeRarely(plan, "", {}).empty()) << "the plan that was written shows it";
 }
 
 TEST_F(Runs, ReportClausesThatWereNotReached) {
@@ -350,10 +322,8 @@ TEST_F(Runs, SayEachFindingOnceAndWriteItsPlanAtOnce) {
   for (const std::string& line : said_) {
     EXPECT_NE(line.find(kSleeps), std::string::npos) << line;
     EXPECT_NE(line.find("seed 1"), std::string::npos) << line;
-    const std::string path = line.substr(line.rfind(' ') + 1);
-    const auto plan = ParsePlan(Read(path), path);
-    ASSERT_TRUE(plan) << plan.error();
-    EXPECT_EQ(JudgeSleeps(*plan, "", {})[0].conformity, Conformity::kDeparts);
+    const Plan plan = ReadPlan(line.substr(line.rfind(' ') + 1));
+    EXPECT_EQ(JudgeSleeps(plan, "", {})[0].conformity, Conformity::kDeparts);
   }
 }
 
@@ -364,14 +334,13 @@ TEST_F(Runs, ShrinkFindingsAsLongAsTheyFailInTheSameWay) {
     const Result& result = Find(report, kSleeps, property);
     EXPECT_EQ(result.verdict, Verdict::kFail);
     const std::string text = Read(result.plan);
-    const auto plan = ParsePlan(text, result.plan);
-    ASSERT_TRUE(plan) << plan.error();
+    const Plan plan = ReadPlan(result.plan);
     if (result.detail == "too long") {
-      ASSERT_EQ(plan->steps.size(), 1u) << text;
-      EXPECT_EQ(plan->steps[0].duration_ns, 77);
+      ASSERT_EQ(plan.steps.size(), 1u) << text;
+      EXPECT_EQ(plan.steps[0].duration_ns, 77);
     } else {
-      ASSERT_EQ(plan->steps.size(), 10u) << text;
-      EXPECT_EQ(plan->steps[0].duration_ns, 0);
+      ASSERT_EQ(plan.steps.size(), 10u) << text;
+      EXPECT_EQ(plan.steps[0].duration_ns, 0);
     }
     EXPECT_NE(text.find("# replay: cmapsim replay --library=" + kFakeLibrary), std::string::npos)
         << text;
@@ -414,13 +383,7 @@ TEST_F(Runs, WriteNothingWithoutAFinding) {
 }
 
 TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
-  known_.Add({.clause = std::string(kSleeps),
-              .situation = {},
-              .accept = {"too long", "too many"},
-              .versions = {},
-              .reason = "it sleeps well",
-              .evidence = "evidence.yaml",
-              .shows = {}});
+  known_.Add(Accepting(kSleeps, {"too long", "too many"}));
   const TargetReport report = Check();
   const Result& result = Find(report, kSleeps, "sleeps/a");
   EXPECT_EQ(result.verdict, Verdict::kExpectedFail);
@@ -432,12 +395,11 @@ TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
 TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {
   options_.threads = 1;  // with more, the target may break down in another property
   behaviour_->runs_until_breakdown = 20;
-  const auto report = CheckTarget(TestProperties(), options_);
-  ASSERT_TRUE(report) << report.error();
-  EXPECT_NE(report->problem.find("worn out"), std::string::npos) << report->problem;
-  EXPECT_NE(report->problem.find("sleeps/a"), std::string::npos) << report->problem;
-  EXPECT_EQ(report->cases_left_out, 0) << "they are not left out for being dear";
-  EXPECT_EQ(Find(*report, kSleeps, "sleeps/b").detail, "the check did not complete");
+  const TargetReport report = Check();
+  EXPECT_NE(report.problem.find("worn out"), std::string::npos) << report.problem;
+  EXPECT_NE(report.problem.find("sleeps/a"), std::string::npos) << report.problem;
+  EXPECT_EQ(report.cases_left_out, 0) << "they are not left out for being dear";
+  EXPECT_EQ(Find(report, kSleeps, "sleeps/b").detail, "the check did not complete");
 }
 
 TEST_F(Runs, EndWithAMessageIfATargetCannotBeOpened) {
@@ -449,9 +411,8 @@ TEST_F(Runs, EndWithAMessageIfATargetCannotBeOpened) {
 
 TEST_F(Runs, EndWithAMessageIfAGeneratorThrows) {
   const std::vector<Property> broken = {{"broken", {std::string(kSleeps)}, "", true, &GenBroken}};
-  const auto report = CheckTarget(broken, options_);
-  ASSERT_TRUE(report) << report.error();
-  EXPECT_NE(report->problem.find("no plan today"), std::string::npos) << report->problem;
+  const TargetReport report = Check(broken);
+  EXPECT_NE(report.problem.find("no plan today"), std::string::npos) << report.problem;
 }
 
 TEST_F(Runs, StopTryingALibraryThatHangsCrashesOrLoops) {
@@ -481,13 +442,7 @@ TEST_F(Runs, LeaveNothingOutAfterCrashesThatAnExpectationRecords) {
     return std::vector{Seen(kSleeps, Conformity::kDeparts, kCrash)};
   };
   EXPECT_GT(Check().cases_left_out, 0);
-  known_.Add({.clause = std::string(kSleeps),
-              .situation = {},
-              .accept = {"crash"},
-              .versions = {},
-              .reason = "it sleeps no more",
-              .evidence = "evidence.yaml",
-              .shows = {}});
+  known_.Add(Accepting(kSleeps, {"crash"}));
   EXPECT_EQ(Check().cases_left_out, 0);
 }
 
@@ -620,7 +575,7 @@ TEST_F(Runs, RunFixedCasesInTheFirstShardOnly) {
   EXPECT_EQ(calls, 1);
 }
 
-TEST_F(Runs, GiveAllTargetsToTheFixedCases) {
+TEST_F(Runs, OpenOneTargetForEachThreadAndGiveAllToTheFixedCases) {
   options_.judge = &JudgeLeniently;
   options_.threads = 4;
   size_t others = 0;
@@ -629,6 +584,7 @@ TEST_F(Runs, GiveAllTargetsToTheFixedCases) {
     return ErrorOr<FixedCases>();
   };
   Check();
+  EXPECT_EQ(opened_, 4);
   EXPECT_EQ(others, 3);
 }
 
@@ -702,9 +658,7 @@ TEST_F(Runs, ReportFixedCasesThatCannotRun) {
   options_.fixed_cases = [](Target&, const FixedCaseOptions&) {
     return ErrorOr<FixedCases>(Error("worn out"));
   };
-  const auto report = CheckTarget(TestProperties(), options_);
-  ASSERT_TRUE(report) << report.error();
-  EXPECT_EQ(report->problem, "worn out");
+  EXPECT_EQ(Check().problem, "worn out");
 }
 
 }  // namespace

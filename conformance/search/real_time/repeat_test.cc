@@ -5,20 +5,13 @@
 
 #include <algorithm>
 
+#include "conformance/search/made_up_observations.h"
+
 namespace cmapsim {
 inline namespace search {
 namespace {
 
 constexpr std::string_view kClause = "test.clause";
-
-Observation Seen(std::string_view clause, std::string outcome) {
-  return {.clause = clause,
-          .situation = {},
-          .outcome = std::move(outcome),
-          .conformity = Conformity::kDeparts,
-          .step = 0,
-          .detail = {}};
-}
 
 class Repeats : public testing::Test {
  protected:
@@ -31,16 +24,17 @@ class Repeats : public testing::Test {
     jobs_[job].tally.Add(index, seen, live_);
   }
   // `fails` decides by a run's number whether it fails.
-  void Repeat(const std::function<bool(int run)>& fails) {
+  void Repeat(const std::function<bool(int run)>& fails, bool costly = false,
+              const std::string& asked = "*") {
     const auto done = RepeatFindings(
         jobs_,
         [&](const SearchJob&, int64_t index) -> ErrorOr<Rerun> {
           cases_.push_back(index);
-          Rerun rerun;
+          Rerun rerun = {.failing = {}, .costly = costly};
           if (fails(static_cast<int>(cases_.size()) - 1)) rerun.failing = {seen_};
           return rerun;
         },
-        ClauseFilter("*"));
+        ClauseFilter(asked));
     EXPECT_TRUE(done);
   }
   [[nodiscard]] const ClauseTally& Of(size_t job) const {
@@ -52,7 +46,7 @@ class Repeats : public testing::Test {
   Weighing live_;
   std::vector<SearchJob> jobs_;
   std::vector<int64_t> cases_;
-  Observation seen_ = Seen(kClause, "not called");
+  Observation seen_ = Seen(kClause, Conformity::kDeparts, "not called");
 };
 
 TEST_F(Repeats, EvidenceOfTimeCountsOnlyAfterItIsSeenAgain) {
@@ -113,7 +107,7 @@ TEST_F(Repeats, OneRepeatedCaseConfirmsTheClauseInAllProperties) {
 }
 
 TEST_F(Repeats, HardEvidenceFailsAtFirstSight) {
-  See(0, 1, Seen(kClause, "crash SIGSEGV"));
+  See(0, 1, Seen(kClause, Conformity::kDeparts, "crash SIGSEGV"));
   EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
   Repeat([](int) { return false; });
   EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
@@ -133,18 +127,10 @@ TEST_F(Repeats, AfterSlowRepetitionsOtherFailuresCountAtOnce) {
     return names;
   }();
   for (size_t i = 0; i < clauses.size(); ++i) {
-    See(0, static_cast<int64_t>(i), Seen(clauses[i], "stall"));
+    See(0, static_cast<int64_t>(i), Seen(clauses[i], Conformity::kDeparts, "stall"));
   }
-  int runs = 0;
-  const auto done = RepeatFindings(
-      jobs_,
-      [&](const SearchJob&, int64_t) -> ErrorOr<Rerun> {
-        ++runs;
-        return Rerun{.failing = {seen_}, .costly = true};
-      },
-      ClauseFilter("*"));
-  EXPECT_TRUE(done);
-  EXPECT_EQ(runs, 8);
+  Repeat([](int) { return true; }, /*costly=*/true);
+  EXPECT_EQ(cases_.size(), 8U);
   for (const std::string& clause : clauses) {
     EXPECT_EQ(jobs_[0].tally.clauses().at(clause).result.verdict, Verdict::kFail) << clause;
   }
@@ -152,14 +138,8 @@ TEST_F(Repeats, AfterSlowRepetitionsOtherFailuresCountAtOnce) {
 
 TEST_F(Repeats, ClausesThatWereNotRequestedAreNotRepeated) {
   See(0, 1, seen_);
-  const auto done = RepeatFindings(
-      jobs_,
-      [](const SearchJob&, int64_t) -> ErrorOr<Rerun> {
-        ADD_FAILURE() << "run again";
-        return Rerun{};
-      },
-      ClauseFilter("test.other"));
-  EXPECT_TRUE(done);
+  Repeat([](int) { return true; }, /*costly=*/false, /*asked=*/"test.other");
+  EXPECT_TRUE(cases_.empty());
 }
 
 }  // namespace

@@ -2,18 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/search/made_up_observations.h"
+
 namespace cmapsim {
 inline namespace search {
 namespace {
-
-Observation Departs(std::string_view clause) {
-  return {.clause = clause,
-          .situation = {},
-          .outcome = "wrong",
-          .conformity = Conformity::kDeparts,
-          .step = 1,
-          .detail = ""};
-}
 
 Result Failing(const std::string& clause) {
   return {clause,  "property/of/" + clause,  Verdict::kFail, Verdict::kFail, 1,
@@ -30,8 +23,7 @@ class Causes : public testing::Test {
   void Case(std::initializer_list<std::string_view> clauses) {
     std::vector<Observation> seen;
     for (const std::string_view clause : clauses) {
-      seen.push_back(Departs(clause));
-      seen.back().situation = situation_;
+      seen.push_back(Seen(clause, Conformity::kDeparts, "wrong", situation_));
     }
     std::vector<const Observation*> findings;
     for (const Observation& one : seen) {

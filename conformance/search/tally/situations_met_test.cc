@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/search/made_up_observations.h"
+
 namespace cmapsim {
 inline namespace search {
 namespace {
@@ -12,15 +14,10 @@ constexpr std::string_view kClause = "cmap_dec.decreases";
 // kept the promise with the outcome "kept".
 bool IsMendedAfterTenKept(std::vector<std::string> accepted) {
   Expectations expectations;
-  Expectation known;
-  known.clause = kClause;
-  known.accept = std::move(accepted);
-  expectations.Add(std::move(known));
+  expectations.Add(Accepting(kClause, std::move(accepted)));
   FixedCase kept;
   kept.clause = kClause;
-  kept.seen = Observation{};
-  kept.seen->clause = kClause;
-  kept.seen->outcome = "kept";
+  kept.seen = Seen(kClause, Conformity::kConforms, "kept");
   const auto met = SituationsMet({}, std::vector(10, kept), Weighing(expectations, {}), {});
   return met.size() == 1 && met[0].mended;
 }

@@ -2,31 +2,18 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/search/made_up_observations.h"
+
 namespace cmapsim {
 inline namespace search {
 namespace {
 
 constexpr std::string_view kClause = "cmap_dispatch.one";
 
-Observation Seen(Conformity conformity, std::string outcome, Situation situation = {}) {
-  return {.clause = kClause,
-          .situation = std::move(situation),
-          .outcome = std::move(outcome),
-          .conformity = conformity,
-          .step = 3,
-          .detail = ""};
-}
-
 Expectations Known() {
   Expectations known;
   known.target = "test";
-  known.Add({.clause = std::string(kClause),
-             .situation = SituationId::kAfterFault,
-             .accept = {"CS_ERR_BUSY"},
-             .versions = {},
-             .reason = "it is busy",
-             .evidence = "fixtures/plans/busy.yaml",
-             .shows = {}});
+  known.Add(Accepting(kClause, {"CS_ERR_BUSY"}, SituationId::kAfterFault));
   return known;
 }
 
@@ -40,20 +27,21 @@ class Tallies : public testing::Test {
 
   const Expectations known_ = Known();
   const Weighing weighing_{known_, {}};
-  const Observation pass_ = Seen(Conformity::kConforms, "CS_OK");
-  const Observation fail_ = Seen(Conformity::kDeparts, "CS_ERR_LIBRARY");
-  const Observation other_fail_ = Seen(Conformity::kDeparts, "CS_ERR_ACCESS");
-  const Observation expected_ = Seen(Conformity::kDeparts, "CS_ERR_BUSY", SituationId::kAfterFault);
+  const Observation pass_ = Seen(kClause, Conformity::kConforms, "CS_OK");
+  const Observation fail_ = Seen(kClause, Conformity::kDeparts, "CS_ERR_LIBRARY");
+  const Observation other_fail_ = Seen(kClause, Conformity::kDeparts, "CS_ERR_ACCESS");
+  const Observation expected_ =
+      Seen(kClause, Conformity::kDeparts, "CS_ERR_BUSY", SituationId::kAfterFault);
 };
 
 TEST_F(Tallies, CarryReasonAndEvidenceOfExpectedFailures) {
   const Tally tally = Of(0, {pass_, expected_});
   const ClauseTally& clause = tally.clauses().at(kClause);
-  EXPECT_EQ(clause.evidence, "fixtures/plans/busy.yaml");
+  EXPECT_EQ(clause.evidence, "evidence.yaml");
   EXPECT_NE(clause.result.detail.find("after a fault: "), std::string::npos)
       << clause.result.detail;
   EXPECT_EQ(clause.result.situation, Situation(SituationId::kAfterFault).Id());
-  EXPECT_EQ(clause.result.reason, "it is busy");
+  EXPECT_EQ(clause.result.reason, "it is so");
 }
 
 TEST_F(Tallies, RememberTheFirstFailure) {
@@ -104,12 +92,12 @@ TEST_F(Tallies, CountTheCasesOfEachSituationAndNotItsObservations) {
 TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
   Tally tally;
   for (int i = 0; i < 100; ++i)
-    tally.Add(i, Seen(Conformity::kConforms, std::to_string(i)), weighing_);
+    tally.Add(i, Seen(kClause, Conformity::kConforms, std::to_string(i)), weighing_);
   const SituationTally& met = tally.clauses().at(kClause).situations.at(0);
   EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
   EXPECT_EQ(met.outcomes.front().outcome, "0");
   EXPECT_EQ(met.cases.count, 100);
-  tally.Add(100, Seen(Conformity::kDeparts, "wrong"), weighing_);
+  tally.Add(100, Seen(kClause, Conformity::kDeparts, "wrong"), weighing_);
   EXPECT_EQ(met.outcomes.back().outcome, "wrong") << "but each finding";
   EXPECT_EQ(met.outcomes.back().cases.count, 1);
 }
