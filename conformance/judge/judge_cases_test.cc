@@ -31,7 +31,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <map>
 #include <numeric>
 #include <ostream>
@@ -42,6 +41,7 @@
 #include "conformance/judge/judge.h"
 #include "conformance/judge/observation_text.h"
 #include "conformance/spec/yaml_fields.h"
+#include "sim/core/process/files.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -83,8 +83,7 @@ std::string EachLine(std::string_view text, Change change) {
 
 void ReadCases(const std::filesystem::path& path, std::vector<JudgeCase>& cases) {
   const std::string file = path;
-  std::ifstream stream(file);
-  const auto root = ReadYaml(std::string(std::istreambuf_iterator<char>(stream), {}), file);
+  const auto root = ReadYaml(ReadWhole(file).value_or(""), file);
   if (!root) return cases.push_back({.file = file, .mistake = root.error()});
   std::map<std::string, std::string> parts;
   const auto expand = [&parts](const std::string& text) {

@@ -6,6 +6,7 @@
 
 #include "conformance/report/made_up_reports.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -186,13 +187,7 @@ TEST(Summary, FitsANarrowTerminal) {
   other.situations.clear();
   const std::string text =
       FormatSummary({{Named("libcmap, simulated, shm"), other}}, {.width = 80});
-  size_t longest = 0;
-  size_t line = 0;
-  for (const char c : text) {
-    line = c == '\n' ? 0 : line + 1;
-    longest = std::max(longest, line);
-  }
-  EXPECT_LE(longest, 80U) << text;
+  for (const std::string_view line : SplitAt(text, '\n')) EXPECT_LE(line.size(), 80U) << line;
   EXPECT_TRUE(Has(text, "ONE             ALL             BLOCKING        ONE_NONBLOCKING\n"));
 }
 

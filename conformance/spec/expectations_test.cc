@@ -2,10 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include <fstream>
-#include <iterator>
-
 #include "conformance/spec/versions.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -134,8 +132,8 @@ std::string SituationsIn(const std::string& clause, const std::string& sentence)
 }
 
 TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
-  std::ifstream file("fixtures/stored/expectations-with-sentences.yaml");
-  const std::string text((std::istreambuf_iterator<char>(file)), {});
+  const std::string text =
+      ReadWhole("fixtures/stored/expectations-with-sentences.yaml").value_or("");
   const auto stored = LoadExpectations(text, "stored.yaml");
   ASSERT_TRUE(stored.has_value()) << stored.error();
   EXPECT_EQ(stored->list().size(), 159U);

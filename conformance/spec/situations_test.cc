@@ -7,6 +7,7 @@
 #include <string>
 
 #include "conformance/spec/clause.h"
+#include "sim/core/text.h"
 #include "sim/plan/fault.h"
 
 namespace cmapsim {
@@ -84,12 +85,8 @@ TEST(SituationTableTest, HasUniqueIdsThatAreEasyToType) {
 
 TEST(SituationTableTest, NamesExistingClauses) {
   for (const SituationRow& row : SituationTable()) {
-    std::string globs(row.clauses);
-    for (size_t begin = 0; begin <= globs.size();) {
-      const size_t end = std::min(globs.find(' ', begin), globs.size());
-      const std::string glob = globs.substr(begin, end - begin);
+    for (const std::string_view glob : SplitAt(row.clauses, ' ')) {
       EXPECT_FALSE(ClauseRegister::Get().Match(glob).empty()) << row.id << ": " << glob;
-      begin = end + 1;
     }
   }
 }

@@ -1,9 +1,7 @@
 // The examples in docs/reference/plans.md and docs/reference/traces.md are plans and traces.
 #include <gtest/gtest.h>
 
-#include <fstream>
-#include <sstream>
-
+#include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan_fields.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -14,11 +12,9 @@ inline namespace plan {
 namespace {
 
 std::string ReadDocument(const std::string& name) {
-  std::ifstream file("docs/reference/" + name);
-  std::stringstream text;
-  text << file.rdbuf();
-  EXPECT_FALSE(text.str().empty()) << name;
-  return text.str();
+  std::string text = ReadWhole("docs/reference/" + name).value_or("");
+  EXPECT_FALSE(text.empty()) << name;
+  return text;
 }
 
 // What stands between ```language and ```.

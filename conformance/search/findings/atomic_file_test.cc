@@ -1,11 +1,12 @@
 #include "conformance/search/findings/atomic_file.h"
 
 #include <gtest/gtest.h>
-#include <sys/stat.h>
 
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -20,10 +21,7 @@ class AtomicFile : public testing::Test {
     fs::create_directory(directory_);
   }
   [[nodiscard]] std::string Path(const char* name) const { return directory_ / name; }
-  static std::string Read(const std::string& path) {
-    std::ifstream file(path);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-  }
+
   [[nodiscard]] size_t Files() const {
     return static_cast<size_t>(
         std::distance(fs::directory_iterator(directory_), fs::directory_iterator()));
@@ -35,18 +33,14 @@ class AtomicFile : public testing::Test {
 TEST_F(AtomicFile, HoldsTheTextAndLeavesNoOtherFile) {
   ASSERT_TRUE(WriteFileAtomically(Path("a"), "one"));
   ASSERT_TRUE(WriteFileAtomically(Path("a"), "two"));
-  EXPECT_EQ(Read(Path("a")), "two");
+  EXPECT_EQ(ReadWhole(Path("a")).value_or(""), "two");
   EXPECT_EQ(Files(), 1u);
 }
 
 TEST_F(AtomicFile, HasTheModeOfAnOrdinaryNewFile) {
   ASSERT_TRUE(WriteFileAtomically(Path("a"), "text"));
   std::ofstream(Path("b")) << "text";
-  struct stat a = {};
-  struct stat b = {};
-  ASSERT_EQ(stat(Path("a").c_str(), &a), 0);
-  ASSERT_EQ(stat(Path("b").c_str(), &b), 0);
-  EXPECT_EQ(a.st_mode, b.st_mode);
+  EXPECT_EQ(fs::status(Path("a")).permissions(), fs::status(Path("b")).permissions());
 }
 
 TEST_F(AtomicFile, ThatFailsSaysWhyAndLeavesNoFile) {

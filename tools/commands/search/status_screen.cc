@@ -1,11 +1,12 @@
 #include "tools/commands/search/status_screen.h"
 
-#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
+
+#include "conformance/report/terminal/wrap.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -43,8 +44,8 @@ std::string FindingsText(const std::map<FindingKind, int64_t>& findings) {
 }
 
 size_t WidthOf(std::FILE* out) {
-  winsize size = {};
-  return ioctl(fileno(out), TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : kUsualWidth;
+  const size_t width = TerminalWidth(fileno(out));
+  return width > 0 ? width : kUsualWidth;
 }
 
 }  // namespace
