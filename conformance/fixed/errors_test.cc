@@ -128,12 +128,12 @@ FixedCase Shown(const std::string& trace) {
   return JudgeErrorWitness(*pair, witness, trace);
 }
 
-constexpr char kConnected[] = "0 > 0 initialize connection=0\n0 < 0 CS_OK handle=h1\n";
+const std::string kInSet =
+    "0 > 0 initialize connection=0\n0 < 0 CS_OK handle=h1\n0 > 1 set connection=0\n";
+const std::string kInjected = kInSet + "0 * 0 host.send.errno nth=2\n";
 
 TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
-  const FixedCase shown = Shown(std::string(kConnected) +
-                                "0 > 1 set connection=0\n0 * 0 host.send.errno nth=2\n"
-                                "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
+  const FixedCase shown = Shown(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->conformity, Conformity::kConforms);
   EXPECT_EQ(shown.detail, "A signal.");
@@ -141,9 +141,7 @@ TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
 
 TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
   for (const std::string result : {"CS_OK", "CS_ERR_LIBRARY"}) {
-    const FixedCase shown = Shown(std::string(kConnected) +
-                                  "0 > 1 set connection=0\n0 * 0 host.send.errno nth=2\n0 < 1 " +
-                                  result + "\n0 = finished\n");
+    const FixedCase shown = Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
     ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
     EXPECT_EQ(shown.seen->outcome, result);
@@ -153,18 +151,14 @@ TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
 }
 
 TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
-  const FixedCase shown =
-      Shown(std::string(kConnected) +
-            "0 > 1 set connection=0\n0 * 0 host.send.errno nth=2\n0 = crash SIGSEGV\n");
+  const FixedCase shown = Shown(kInjected + "0 = crash SIGSEGV\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->outcome, "crash SIGSEGV");
   EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
-  EXPECT_EQ(Shown(std::string(kConnected) +
-                  "0 > 1 set connection=0\n0 < 1 CS_ERR_INTERRUPT\n0 = finished\n")
-                .detail,
+  EXPECT_EQ(Shown(kInSet + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n").detail,
             "the fault matched no call in cmap_set");
   const FixedCase early = Shown(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
@@ -174,8 +168,7 @@ TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheLibraryLacksTheFunction) {
-  const FixedCase lacking =
-      Shown(std::string(kConnected) + "0 > 1 set connection=0\n0 < 1 NOT_OFFERED\n0 = finished\n");
+  const FixedCase lacking = Shown(kInSet + "0 < 1 NOT_OFFERED\n0 = finished\n");
   EXPECT_FALSE(lacking.seen.has_value());
   EXPECT_EQ(lacking.detail, "not offered: cmap_set");
 }

@@ -89,13 +89,15 @@ TEST_P(Reach, EveryExercisedClauseIsNamedByAProperty) {
   for (const auto& [clause, property] : unnamed) ADD_FAILURE() << clause << ", by " << property;
 }
 
-// The genuine library may crash if two tasks use one handle at once, or after a request that was
-// cut off (docs/corosync/findings.md).
+// The genuine library may crash if two tasks use one handle at once, after a request that was cut
+// off, if an output is NULL, or if a buffer has no bytes (docs/corosync/findings.md).
 bool MayCrash(const std::string& property) {
-  return property.starts_with("threads/") || property.starts_with("faults/");
+  return property.starts_with("threads/") || property.starts_with("faults/") ||
+         property.starts_with("anything/") || property == "typed/null-output" ||
+         property == "values/round-trip";
 }
 
-// A genuine library does not crash or compute for ever, with the exceptions below. It waits for
+// A genuine library does not crash or compute for ever, except as MayCrash says. It waits for
 // ever only in plans that ask for it.
 TEST_P(Reach, PlansEndAndMostOfThemFinish) {
   std::map<std::string, int> endings;
@@ -104,11 +106,6 @@ TEST_P(Reach, PlansEndAndMostOfThemFinish) {
     for (const auto& [ending, count] : (*reached_)[i].endings) {
       endings[ending] += count;
       all += count;
-      // corosync 3.1.7 crashes if an output is NULL or a buffer has no bytes.
-      const std::string& name = AllProperties()[i].name;
-      const bool may_crash = name == "typed/null-output" || name.starts_with("anything/") ||
-                             name == "values/round-trip";
-      if (may_crash && ending == "crash") continue;
       const bool known = ending == "finished" || ending == "deadlock" || ending == "stall" ||
                          (ending == "crash" && MayCrash(AllProperties()[i].name));
       EXPECT_TRUE(known) << AllProperties()[i].name << " ends by " << ending;

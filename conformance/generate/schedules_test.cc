@@ -15,17 +15,10 @@ namespace {
 
 constexpr int kSeeds = 20;
 
-std::vector<std::string> TaskPlans() {
-  std::vector<std::string> files;
-  for (const std::string& file : PlanFiles()) {
-    if (file.find("/tasks/") != std::string::npos) files.push_back(file);
-  }
-  return files;
-}
-
 template <typename Fn>
 void ForEverySchedule(Fn fn) {
-  for (const std::string& file : TaskPlans()) {
+  for (const std::string& file : PlanFiles()) {
+    if (file.find("/tasks/") == std::string::npos) continue;
     Plan plan = ReadPlan(file);
     if (plan.tasks.empty()) continue;
     for (int i = 0; i < kSeeds; ++i) {

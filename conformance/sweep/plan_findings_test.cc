@@ -25,7 +25,13 @@ std::string Names(const std::vector<PlanFinding>& findings) {
 
 class PlanFindings : public testing::Test {
  protected:
-  void Open(const std::string& library = kLibraryForTest) {
+  void SetUp() override {
+    CMAPSIM_NEEDS_LIBCMAP();
+    Open(kLibraryForTest);
+  }
+
+  void Open(const std::string& library) {
+    judge_.reset();
     target_ = OpenForTest(Transport::kShm, library);
     judge_.emplace(*target_, CorosyncExpectations());
   }
@@ -68,15 +74,12 @@ steps:
 }
 
 TEST_F(PlanFindings, OfACorrectPlanAreOnlyKnownOnes) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  Open();
   const auto findings = Judge(Busy());
   for (const PlanFinding& finding : findings) EXPECT_NE(finding.known, "") << finding.id;
   EXPECT_LE(CountSteps(Shrink(Busy())), 5U);
 }
 
 TEST_F(PlanFindings, OfAWrongLibraryNameTheClauseAndShrinkToFewSteps) {
-  CMAPSIM_NEEDS_LIBCMAP();
   Open("fixtures/wrong/one_ok_without_callback.so");
   const auto findings = Judge(Busy());
   ASSERT_FALSE(findings.empty());
@@ -86,8 +89,6 @@ TEST_F(PlanFindings, OfAWrongLibraryNameTheClauseAndShrinkToFewSteps) {
 
 // The genuine library crashes here, and no fault excuses that.
 TEST_F(PlanFindings, OfACrashShrinkToTheFaultThatCausesIt) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  Open();
   Plan plan = Busy();
   plan.faults = PlanOf(R"(
 faults:
@@ -109,8 +110,6 @@ steps: []
 
 // Effects that a fault does not excuse are found by comparison with the run without it.
 TEST_F(PlanFindings, OfSweepsAreFoundAgain) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  Open();
   Plan plan = Busy();
   plan.faults =
       PlanOf("faults: [{fault: host.malloc.errno, errno: ENOMEM, from: 12}]\nsteps: []\n").faults;

@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -99,7 +100,7 @@ TEST(CmapApiTest, EveryFunctionThatTheInstalledLibraryExportsIsAnOperation) {
   EXPECT_EQ(exported.size(), 39U);
 }
 
-TEST(ClientTaskTest, EveryOperationCallsTheFunctionOfItsName) {
+TEST(ClientTaskTest, EveryOperationCallsTheFunctionOfItsNameOrIsNotOffered) {
   const CmapApi api = FailingLibrary();
   std::set<Op> called;
   for (const std::string_view function : kFunctions) {
@@ -111,19 +112,11 @@ TEST(ClientTaskTest, EveryOperationCallsTheFunctionOfItsName) {
     const std::string trace = TraceOf(plan, api);
     EXPECT_EQ(g_called, std::vector{function});
     EXPECT_NE(trace.find("< 0 CS_ERR_BAD_OPERATION\n"), trace.npos) << trace;
+    const std::string lacking = TraceOf(plan, CmapApi());
+    EXPECT_NE(lacking.find("< 0 NOT_OFFERED\n"), lacking.npos) << lacking;
     called.insert(*op);
   }
   EXPECT_EQ(called.size(), std::size(kFunctions));
-}
-
-TEST(ClientTaskTest, AMissingFunctionIsNotOffered) {
-  for (const std::string_view function : kFunctions) {
-    Plan plan;
-    plan.steps.resize(1);
-    plan.steps[0].op = *OperationOf(function);
-    const std::string trace = TraceOf(plan, CmapApi());
-    EXPECT_NE(trace.find("< 0 NOT_OFFERED\n"), trace.npos) << trace;
-  }
 }
 
 std::string g_key;
@@ -247,10 +240,11 @@ TEST(ClientTaskTest, BytesWrittenBeyondAValueAreCounted) {
             "CS_OK type=uint8 len=0 value=uint8!\n");
 }
 
-template <typename T>
-cs_error_t WriteAndFail(cmap_handle_t /*handle*/, T* output) {
-  *output = {};
-  return CS_ERR_LIBRARY;
+// A function of any signature that writes 0 to its last argument, and fails.
+template <cs_error_t kError, typename... Args>
+cs_error_t WriteAndFail(Args... args) {
+  *std::get<sizeof...(Args) - 1>(std::tuple(args...)) = {};
+  return kError;
 }
 
 cs_error_t InitializeAndFail(cmap_handle_t* handle) {
@@ -266,38 +260,16 @@ cs_error_t NextAndFail(cmap_handle_t /*handle*/, cmap_iter_handle_t /*iter*/, ch
   return CS_ERR_NO_SECTIONS;
 }
 
-cs_error_t IterInitAndFail(cmap_handle_t /*handle*/, const char* /*prefix*/,
-                           cmap_iter_handle_t* iter) {
-  *iter = 0;
-  return CS_ERR_LIBRARY;
-}
-
-cs_error_t TrackAndFail(cmap_handle_t /*handle*/, const char* /*key*/, int32_t /*track*/,
-                        cmap_notify_fn_t /*notify*/, void* /*data*/, cmap_track_handle_t* track) {
-  *track = 0;
-  return CS_ERR_LIBRARY;
-}
-
-cs_error_t StringAndFail(cmap_handle_t /*handle*/, const char* /*key*/, char** string) {
-  *string = nullptr;
-  return CS_ERR_NO_MEMORY;
-}
-
-cs_error_t NumberAndFail(cmap_handle_t /*handle*/, const char* /*key*/, int16_t* number) {
-  *number = 0;
-  return CS_ERR_INVALID_PARAM;
-}
-
 TEST(ClientTaskTest, OutputsOfEveryFunctionAreWatched) {
   CmapApi api;
   api.cmap_initialize = &InitializeAndFail;
-  api.cmap_fd_get = &WriteAndFail<int>;
-  api.cmap_context_get = &WriteAndFail<const void*>;
-  api.cmap_iter_init = &IterInitAndFail;
+  api.cmap_fd_get = &WriteAndFail<CS_ERR_LIBRARY>;
+  api.cmap_context_get = &WriteAndFail<CS_ERR_LIBRARY>;
+  api.cmap_iter_init = &WriteAndFail<CS_ERR_LIBRARY>;
   api.cmap_iter_next = &NextAndFail;
-  api.cmap_track_add = &TrackAndFail;
-  api.cmap_get_string = &StringAndFail;
-  api.cmap_get_int16 = &NumberAndFail;
+  api.cmap_track_add = &WriteAndFail<CS_ERR_LIBRARY>;
+  api.cmap_get_string = &WriteAndFail<CS_ERR_NO_MEMORY>;
+  api.cmap_get_int16 = &WriteAndFail<CS_ERR_INVALID_PARAM>;
   EXPECT_EQ(ReturnsOf("{op: initialize}, {op: fd_get}, {op: context_get}, {op: iter_init}, "
                       "{op: iter_next}, {op: iter_next, type: null}, "
                       "{op: track_add, key: a, track: [add]}, "

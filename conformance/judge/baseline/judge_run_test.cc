@@ -51,18 +51,20 @@ const std::string kEnd = "0 = finished\n";
 const std::string kStart = kOpened + kTracked + kSet + kOne;
 const std::string kRest = kGet + kGot + kFinalize + kFinalized + kAgain + kCounts + kLeft + kEnd;
 
-Fault Interrupt(LibcCall call = LibcCall::poll) {
-  Fault fault;
-  fault.kind = FaultKind::kHostErrno;
-  fault.call = call;
-  fault.number = 4;
-  return fault;
-}
-
 Fault OfKind(FaultKind kind) {
   Fault fault;
   fault.kind = kind;
   return fault;
+}
+
+Fault Failing(LibcCall call, int error) {
+  return {.kind = FaultKind::kHostErrno, .call = call, .number = error};
+}
+
+Fault Interrupt(LibcCall call = LibcCall::poll) { return Failing(call, EINTR); }
+
+std::string Replaced(std::string text, std::string_view from, std::string_view to) {
+  return text.replace(text.find(from), from.size(), to);
 }
 
 // Returns the kinds of the findings, joined by commas.
@@ -97,8 +99,7 @@ TEST(Judge, FindsLostEventsThatNoErrorReports) {
   const std::string dead = "0 * 0 host.poll.errno nth=1\n0 < 3 CS_ERR_LIBRARY\n";
   EXPECT_EQ(Kinds(kStart + dead + kNext + kEmpty + kRest), "event lost in cmap_dispatch ONE")
       << "the connection is said to be lost, and works on";
-  std::string gone = kRest;
-  gone.replace(gone.find("0 < 5 CS_OK"), 11, "0 < 5 CS_ERR_LIBRARY");
+  const std::string gone = Replaced(kRest, "0 < 5 CS_OK", "0 < 5 CS_ERR_LIBRARY");
   EXPECT_EQ(Kinds(kStart + dead + kNext + "0 < 4 CS_ERR_LIBRARY\n" + gone), "");
   EXPECT_EQ(Kinds(kStart + kInterrupted + kNext + "0 < 4 CS_ERR_NO_MEMORY\n" + kRest), "")
       << "nothing says that the queue was empty";
@@ -110,26 +111,21 @@ TEST(Judge, FindsDoubledEvents) {
 }
 
 TEST(Judge, FindsValuesThatNeverExisted) {
-  std::string other = kTold;
-  other.replace(other.find("uint8:1"), 7, "uint8:7");
+  const std::string other = Replaced(kTold, "uint8:1", "uint8:7");
   EXPECT_EQ(Kinds(kStart + kInterrupted + kNext + other + kEmpty + kRest),
             "event lost in cmap_dispatch ONE, event doubled in cmap_dispatch ONE, "
             "wrong value in cmap_dispatch ONE_NONBLOCKING");
-  std::string got = kRest;
-  got.replace(got.find("value=uint8:1"), 13, "value=uint8:3");
+  const std::string got = Replaced(kRest, "value=uint8:1", "value=uint8:3");
   EXPECT_EQ(Kinds(kStart + kInterrupted + kNext + kTold + kEmpty + got), "wrong value in cmap_get");
 }
 
 TEST(Judge, FindsWhatIsLeftOpen) {
   const std::string before = kStart + kInterrupted + kNext + kTold + kEmpty;
   for (const char* what : {"fds=", "maps=", "files=", "heap_blocks=", "connections="}) {
-    std::string trace = before;
-    trace += kRest;
-    trace.insert(trace.find(what) + std::string(what).size(), "9");
+    const std::string trace = Replaced(before + kRest, what, std::string(what) + "9");
     EXPECT_TRUE(Kinds(trace).starts_with("left open")) << what;
   }
-  std::string rest = kRest;
-  rest.replace(rest.find("fds=0"), 5, "fds=1");
+  const std::string rest = Replaced(kRest, "fds=0", "fds=1");
   const std::string closed = before + rest;
   EXPECT_EQ(Kinds(closed), "left open: descriptors in cmap_dispatch ONE");
   EXPECT_EQ(Kinds(closed, Interrupt(LibcCall::close)), "") << "it is close that failed";
@@ -147,8 +143,7 @@ TEST(Judge, FindsLostAndKeptHandles) {
 }
 
 TEST(Judge, FindsLaterConnectionsThatFail) {
-  std::string rest = kRest;
-  rest.replace(rest.find("0 < 7 CS_OK"), 11, "0 < 7 CS_ERR_LIBRARY");
+  const std::string rest = Replaced(kRest, "0 < 7 CS_OK", "0 < 7 CS_ERR_LIBRARY");
   const std::string trace = kStart + kInterrupted + kNext + kTold + kEmpty + rest;
   EXPECT_EQ(Kinds(trace), "stays broken in cmap_dispatch ONE");
   EXPECT_EQ(Kinds(trace, OfKind(FaultKind::kServiceProcessKill)), "");
@@ -188,13 +183,6 @@ std::string KindsAfterDeath(const std::string& left, const std::vector<Fault>& o
   return KindsOf(trace, faults);
 }
 
-Fault Failing(LibcCall call, int error) {
-  Fault fault = OfKind(FaultKind::kHostErrno);
-  fault.call = call;
-  fault.number = error;
-  return fault;
-}
-
 TEST(Judge, ExcusesFilesOfADeadServiceOnlyWhereTheCleanUpFailed) {
   const auto files = [](const std::string& count, const std::string& more = "") {
     return "files=" + count + " heap_blocks=8 connections=0" + more;
@@ -216,8 +204,7 @@ TEST(Judge, ExcusesFilesOfADeadServiceOnlyWhereTheCleanUpFailed) {
 
 TEST(Judge, FindsDamageToALivingService) {
   const std::string damaged = " connections=0 damaged=6\n";
-  std::string rest = kRest;
-  rest.replace(rest.find(" connections=0\n"), 15, damaged);
+  const std::string rest = Replaced(kRest, " connections=0\n", damaged);
   const std::string trace = kStart + kInterrupted + kNext + kTold + kEmpty + rest;
   EXPECT_EQ(KindsOf(trace, {Interrupt()}), "damages files in cmap_dispatch ONE");
   // If kill(2) told the library that the service's process is gone, the fault misled it.
@@ -225,8 +212,7 @@ TEST(Judge, FindsDamageToALivingService) {
 }
 
 TEST(Judge, DoesNotJudgeConnectionsThatAStoppedServiceCannotRemove) {
-  std::string rest = kRest;
-  rest.replace(rest.find("connections=0\n"), 14, "connections=1\n");
+  const std::string rest = Replaced(kRest, "connections=0\n", "connections=1\n");
   const std::string stopped = "0 * 0 service.process.stop nth=3\n";
   const std::string trace = kStart + kTold + kOneBack + kNext + stopped + kEmpty + rest;
   EXPECT_EQ(Kinds(trace, OfKind(FaultKind::kServiceProcessStop)), "");
@@ -239,8 +225,7 @@ TEST(Judge, ExcusesWaitingForAStoppedServiceOnlyIfItOwesAReply) {
       kStart + kTold + kOneBack + "0 * 0 service.process.stop nth=3\n" + kNext;
   EXPECT_EQ(Kinds(before + "0 = stall poll\n", stop), "waits in cmap_dispatch ONE_NONBLOCKING");
   EXPECT_EQ(Kinds(before + kEmpty + kGet + "0 = stall sem_timedwait\n", stop), "");
-  std::string plan = kPlan;
-  plan.replace(plan.find("get, key: test.a, buffer: 8"), 27, "get_uint8, key: test.a");
+  const std::string plan = Replaced(kPlan, "get, key: test.a, buffer: 8", "get_uint8, key: test.a");
   const std::string shortcut = "0 > 5 get_uint8 connection=0 key=test.a\n";
   EXPECT_EQ(Kinds(before + kEmpty + shortcut + "0 = stall sem_timedwait\n", stop, plan), "");
 }

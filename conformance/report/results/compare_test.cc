@@ -150,16 +150,11 @@ TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
             std::string::npos);
 }
 
-TEST(Compare, SaysWhichTargetsWereNotCompared) {
-  const Comparison comparison = Compare({Target({})}, {});
-  EXPECT_NE(FormatComparison(comparison).find("only in the old file; not compared"),
-            std::string::npos);
-}
-
 TEST(Compare, SaysThatNoTargetIsInBoth) {
   const Comparison comparison = Compare({Target({})}, {});
   EXPECT_EQ(comparison.problem, "no target is in both files: nothing was compared");
-  EXPECT_NE(FormatComparison(comparison).find("\nno target is in both files"), std::string::npos);
+  EXPECT_TRUE(Has(FormatComparison(comparison), "only in the old file; not compared"));
+  EXPECT_TRUE(Has(FormatComparison(comparison), "\nno target is in both files"));
   EXPECT_EQ(Compare({Target({})}, {Target({})}).problem, "");
 }
 

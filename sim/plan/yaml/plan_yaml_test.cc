@@ -303,39 +303,38 @@ TEST(PlanMistake, IsNamedWithItsPlace) {
   EXPECT_EQ(ErrorOf("cmapsim: 1\nsteps: {").substr(0, 4), "p:2:");
 }
 
+std::string ErrorOfFault(std::string_view fault) {
+  return ErrorOf("cmapsim: 1\nfaults: [" + std::string(fault) + "]");
+}
+
 TEST(FaultMistake, IsNamedWithItsPlace) {
-  const auto error = [](std::string_view fault) {
-    return ErrorOf("cmapsim: 1\nfaults: [" + std::string(fault) + "]");
-  };
-  EXPECT_EQ(error("{fault: service.reply.dely, delay: 1s}"),
+  EXPECT_EQ(ErrorOfFault("{fault: service.reply.dely, delay: 1s}"),
             "p:2:18: unknown fault \"service.reply.dely\"; did you mean \"service.reply.delay\"?");
-  EXPECT_EQ(error("{fault: service.reply.delay}"),
+  EXPECT_EQ(ErrorOfFault("{fault: service.reply.delay}"),
             "p:2:10: the field \"delay\" is missing; expected it in this map");
   EXPECT_EQ(
-      error("{fault: service.process.kill, delay: 1s}"),
+      ErrorOfFault("{fault: service.process.kill, delay: 1s}"),
       "p:2:40: service.process.kill takes no field \"delay\"; expected one of fault, nth, from, "
       "one_in");
-  EXPECT_NE(error("{fault: service.process.kill, nth: -1}"), "no error");
+  EXPECT_NE(ErrorOfFault("{fault: service.process.kill, nth: -1}"), "no error");
 }
 
 TEST(FaultMistake, IsAnUnknownCallOrErrno) {
-  const auto error = [](std::string_view fault) {
-    return ErrorOf("cmapsim: 1\nfaults: [" + std::string(fault) + "]");
-  };
-  EXPECT_EQ(error("{fault: host.pol.errno, errno: EINTR}"),
+  EXPECT_EQ(ErrorOfFault("{fault: host.pol.errno, errno: EINTR}"),
             "p:2:18: unknown fault \"host.pol.errno\"; did you mean \"host.poll.errno\"?");
-  EXPECT_EQ(error("{fault: host.poll.errno, errno: EINTER}"),
+  EXPECT_EQ(ErrorOfFault("{fault: host.poll.errno, errno: EINTER}"),
             "p:2:42: unknown errno \"EINTER\"; did you mean \"EINTR\"?");
-  EXPECT_NE(error("{fault: host.poll.errno, errno: 4}"), "no error");
-  EXPECT_EQ(error("{fault: host.signal, signal: SIGUSR1, call: pol}"),
+  EXPECT_NE(ErrorOfFault("{fault: host.poll.errno, errno: 4}"), "no error");
+  EXPECT_EQ(ErrorOfFault("{fault: host.signal, signal: SIGUSR1, call: pol}"),
             "p:2:54: unknown call \"pol\"; did you mean \"poll\"?");
-  EXPECT_EQ(error("{fault: host.signal, signal: SIGUSR}").substr(0, 22), "p:2:39: unknown signal");
-  EXPECT_EQ(error("{fault: host.poll.errno, errno: EINTR, nth: 2, one_in: 3}"),
+  EXPECT_EQ(ErrorOfFault("{fault: host.signal, signal: SIGUSR}").substr(0, 22),
+            "p:2:39: unknown signal");
+  EXPECT_EQ(ErrorOfFault("{fault: host.poll.errno, errno: EINTR, nth: 2, one_in: 3}"),
             "p:2:57: expected only one of nth, from and one_in");
-  EXPECT_NE(error("{fault: host.poll.errno, errno: EINTR, from: 0}"), "no error");
-  EXPECT_NE(error("{fault: host.clock.jump, jump: 0s}"), "no error");
-  EXPECT_EQ(error("{fault: host.clock.jump, jump: -2h}"), "no error");
-  EXPECT_EQ(error("{fault: host.poll.ready, revents: [HUP, ERR]}"), "no error");
+  EXPECT_NE(ErrorOfFault("{fault: host.poll.errno, errno: EINTR, from: 0}"), "no error");
+  EXPECT_NE(ErrorOfFault("{fault: host.clock.jump, jump: 0s}"), "no error");
+  EXPECT_EQ(ErrorOfFault("{fault: host.clock.jump, jump: -2h}"), "no error");
+  EXPECT_EQ(ErrorOfFault("{fault: host.poll.ready, revents: [HUP, ERR]}"), "no error");
 }
 
 TEST(TaskMistake, IsATaskThatNeverStartsOrDoesNotExist) {
