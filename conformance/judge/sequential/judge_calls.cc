@@ -88,6 +88,10 @@ void JudgeAnswer(const Call& call) {
                SituationId::kAnsweredWithError);
 }
 
+void RecordNullOutput(const Call& call) {
+  call.Records("undocumented.null_output", call.result, InFunction(call.step->op));
+}
+
 void RecordOutputsAfterError(const Call& call) {
   if (call.Ok()) return;
   const std::string_view touched = call.Output("touched");

@@ -78,9 +78,7 @@ void NotReadyThoughGone(const RunState& state, const Call& call) {
 
 void JudgeInitialize(RunState& state, const Call& call) {
   const Step& step = *call.step;
-  if (step.null_output) {
-    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
-  }
+  if (step.null_output) return RecordNullOutput(call);
   if (JudgedWithoutService(state, call)) return;
   const bool by_map = step.op == Op::kInitializeMap;
   const int32_t map = by_map ? step.mode : 0;
@@ -117,9 +115,7 @@ void JudgeContext(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   const bool sets = step.op == Op::kContextSet;
-  if (!sets && step.null_output) {
-    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
-  }
+  if (!sets && step.null_output) return RecordNullOutput(call);
   JudgeOk(call);
   // The context is not a valid pointer, so the library must not follow it.
   if (sets && call.Ok()) {
@@ -145,9 +141,7 @@ void JudgeContext(RunState& state, const Call& call) {
 }
 
 void JudgeFdGet(RunState& state, const Call& call) {
-  if (call.step->null_output) {
-    return call.Records("undocumented.null_output", call.result, InFunction(Op::kFdGet));
-  }
+  if (call.step->null_output) return RecordNullOutput(call);
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeOk(call);
   if (call.Ok() && !call.Output("fd").starts_with("fd")) {

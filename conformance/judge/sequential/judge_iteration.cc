@@ -134,9 +134,7 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
 void JudgeIterInit(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
-  if (step.null_output) {
-    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
-  }
+  if (step.null_output) return RecordNullOutput(call);
   const std::string prefix = step.key.value_or("");
   const bool long_prefix = prefix.size() > kLongestKey;
   const bool may_be_gone = call.Ok() || call.result == "CS_ERR_LIBRARY";
@@ -173,7 +171,7 @@ void JudgeIterNext(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (step.null_output) {
     if (call.Ok()) state.iterators.Distrust(call.connection);
-    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
+    return RecordNullOutput(call);
   }
   RecordOutputsAfterError(call);
   if (JudgedWithoutService(state, call)) return;

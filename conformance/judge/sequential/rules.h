@@ -99,6 +99,8 @@ void JudgeOk(const Call& call);
 // function must return that error.
 void JudgeAnswer(const Call& call);
 
+// Records the result of a call that got NULL in place of an output.
+void RecordNullOutput(const Call& call);
 // Records whether a failed call touched its outputs.
 void RecordOutputsAfterError(const Call& call);
 
