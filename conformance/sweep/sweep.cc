@@ -210,10 +210,6 @@ void UnitReport::Add(UnitReport other) {
   }
 }
 
-bool UnitReport::HasNewFinding() const {
-  return std::ranges::any_of(found, [](const auto& one) { return one.second.known.empty(); });
-}
-
 ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
                               const SweepOptions& options) {
   UnitReport report;

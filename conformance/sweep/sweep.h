@@ -63,7 +63,6 @@ struct UnitReport : Swept {
   std::map<std::string, SweptFinding> found;   // by id
 
   void Add(UnitReport other);
-  [[nodiscard]] bool HasNewFinding() const;
 };
 
 // Sweeps one plan on one target, over the target's transport. The error says why the plan cannot be

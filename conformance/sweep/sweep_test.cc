@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <string>
@@ -30,7 +31,9 @@ ErrorOr<UnitReport> Swept(const std::vector<Scenario>& scenarios) {
   testing::Test::RecordProperty("runs", std::to_string(report->singles.runs));
   EXPECT_GT(report->singles.runs, 4'000 * static_cast<int64_t>(scenarios.size()));
   EXPECT_EQ(report->problem, "");
-  EXPECT_TRUE(report->singles.Complete() && !report->HasNewFinding()) << FormatSweep(*report);
+  const auto is_new = [](const auto& one) { return one.second.known.empty(); };
+  EXPECT_TRUE(report->singles.Complete() && std::ranges::none_of(report->found, is_new))
+      << FormatSweep(*report);
   return report;
 }
 
