@@ -43,7 +43,7 @@ void Renumber(const NewInodes& inodes, uint64_t device, WorldMemory& memory) {
 
 ErrorOr<void> FinishCheckpoint(const std::string& directory, WorldMemory& memory, int checkpoint) {
   const off_t end = lseek(checkpoint, 0, SEEK_END);
-  // Linux would end this process at the limit.
+  // Check first, because a write beyond RLIMIT_FSIZE would kill this process with SIGXFSZ.
   if (rlimit size = {}; getrlimit(RLIMIT_FSIZE, &size) != 0 ||
                         size.rlim_cur < static_cast<rlim_t>(end) + kLargestCheckpoint) {
     return Error("the limit on the size of files is too low");
@@ -53,7 +53,7 @@ ErrorOr<void> FinishCheckpoint(const std::string& directory, WorldMemory& memory
 }
 
 ErrorOr<void> LoadCheckpoint(int checkpoint, const HostFacts& host, WorldMemory& memory) {
-  // With the trace, but without the plan.
+  // Copy the world's memory and its trace. The faults and the plan behind them are this run's own.
   const auto read = ForEachData(checkpoint, kFaultsAt, [&](off_t at, std::string_view bytes) {
     bytes.copy(reinterpret_cast<char*>(&memory) + at, bytes.size());
   });

@@ -97,7 +97,7 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
 bool ChildHost::Ended(IsolatedEnd& end, int timeout_ms) {
   pollfd polled = {end_, POLLIN, 0};
   const bool waits = timeout_ms < 0 || poll(&polled, 1, timeout_ms) > 0;
-  // A user's program may wait for all its children itself.
+  // An error counts as an end too: a user's program that waits for any child may have reaped ours.
   return TEMP_FAILURE_RETRY(waitpid(child_, &end.status, waits ? 0 : WNOHANG)) != 0;
 }
 

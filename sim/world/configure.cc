@@ -82,7 +82,7 @@ ErrorOr<void> PutFiles(const WorldSpec& spec, const std::string& directory, Worl
 
 SchedulingPolicy PolicyOf(const WorldSpec& spec) {
   SchedulingPolicy policy = HasDaemons(spec) ? kDaemonPolicy : SchedulingPolicy();
-  // The service may need some time to tell its keys.
+  // After the program is stopped, the service may need some time to report its last keys.
   if (Enters<ExecEntry>(spec) || Enters<AdoptEntry>(spec)) policy.grace_ns = 10 * kSecond;
   policy.charges_busy_threads = Enters<ExecEntry>(spec);
   // corosync polls a ready socket for as long as it synchronises, which can be many seconds.
@@ -112,9 +112,11 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.has_disks = cluster != nullptr && !cluster->disks.empty();
   config.real_time = spec.real_time;
   config.large_pages = config.outlives_program = HasDaemons(spec);
-  // A live check makes many short connections, whose rings are cheaper by the shim.
+  // Only clusters need the kernel's lazy zeros. For the many short connections of a live check,
+  // those of the shim are cheaper (service_shim_memory.cc).
   config.lazy_zeros = cluster != nullptr;
-  // Their epoll instance would not go back to a snapshot, and an adopted process does not have it.
+  // Exact wakeups need an epoll instance of the whole world. A snapshot could not restore it, and
+  // an adopted process has not inherited it.
   config.exact_wakeups =
       HasDaemons(spec) && adopt == nullptr && spec.snapshot.place == SnapshotPoint::kNone;
   config.ignores_full_shm = adopt != nullptr;  // its plans and tests have hundreds of connections
@@ -126,8 +128,8 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.plans_input = exec != nullptr && exec->own_input;
   config.call_limit = spec.bounds.call_limit;
   config.idle_limit = spec.bounds.idle_limit;
-  // There the outside keeps the real limit. With any limit the first process watches the one that
-  // has the turn, and so notices its crash after 50 ms, not after a second.
+  // With OwnInitEntry, SpinGuard enforces the limit from outside. kNever, unlike 0, still makes the
+  // first process watch the running one, and so notice a crash after 50 ms, not after a second.
   config.processor_limit = Enters<OwnInitEntry>(spec) ? kNever : spec.bounds.cpu_limit_ns;
   config.memory_limit = spec.bounds.memory_limit;
   config.output_limit = spec.bounds.output_limit;

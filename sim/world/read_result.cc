@@ -37,7 +37,7 @@ bool IdlesUntilBound(const WorldMemory& world, const RunBounds& bounds) {
 
 ErrorOr<std::string> EndingOfProgram(const WorldMemory& world, const RunBounds& bounds, int status,
                                      CallNamer name) {
-  // The service has done nothing since the program's start.
+  // A run can be a stall only if the service's last event came this soon after the program's start.
   constexpr Nanos kStart = 10 * kMillisecond;
   const bool stalls = bounds.until_by != UntilBy::kUser && !HasCorosync(world) &&
                       world.program.last_event - world.init.program_start < kStart;

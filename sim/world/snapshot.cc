@@ -109,7 +109,7 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string directory,
     entry.size = static_cast<off_t>(file.file_size(error));
     if (entry.size <= kLargestCopied) entry.bytes = ReadWhole(file.path()).value_or("");
   }
-  // The first name of a spare file is enough to look at it.
+  // A spare file has two names. Its size and bytes are checked under `path`, so not under `kept`.
   for (const auto& [path, kept] : spare_files_) entries_[kept] = {.mode = S_IFREG, .bytes = {}};
   for (const int fd : outputs) {
     struct stat status = {};
@@ -152,7 +152,8 @@ bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
 }
 
 bool WorldSnapshot::IsEarlyFor(const StopRequest& request) const {
-  // For kOutput a program gets other buffering. A stop at a line may come before it is written.
+  // kOutput changes the program's buffering from its start. kLine may stop before its line is
+  // written, so the snapshot must be more than one line earlier.
   return !request.Has(StopReason::kOutput) && !request.Has(StopReason::kTime) &&
          (!request.Has(StopReason::kLine) || request.line > lines_ + 1);
 }
@@ -178,14 +179,15 @@ void WorldSnapshot::RemoveNew(const std::string& directory) const {
 }
 
 bool WorldSnapshot::PutFilesBack(bool all) const {
-  // Backwards, so that a spare file brings its directory back before that is looked at.
+  // Go backwards: putting a spare file back also restores its directory, which is checked after it.
   return std::all_of(entries_.rbegin(), entries_.rend(), [&](const auto& named) {
     const auto& [path, entry] = named;
     if (!all && entry.size < 0) return true;
     struct stat status = {};
     const auto is_there = [&] { return lstat(named.first.c_str(), &status) == 0; };
     if (!is_there() && !(PutSpareFileBack(path) && is_there())) return false;
-    // A client of libqb cuts the word for flow control off two of the rings' headers.
+    // A file that has shrunk has lost data. Spare files are exempt: a client of libqb always cuts
+    // the word for flow control off two of the rings' headers.
     if (status.st_size < entry.size && !spare_files_.contains(path)) return false;
     if ((status.st_mode & S_IFMT) != (entry.mode & S_IFMT)) return false;
     if (entry.size < 0) return true;

@@ -118,7 +118,7 @@ ErrorOr<void> World::Fill() {
   auto filled = checkpoint.from >= 0 ? LoadCheckpoint(checkpoint.from, host_->facts(), *memory_)
                                      : Configure(spec_, host_->facts(), *memory_);
   memory_->checkpoint.wanted = checkpoint.into >= 0 ? checkpoint.place + 1 : 0;
-  // A checkpoint has the stops of the run that has saved it.
+  // Replace the requested stops, since a checkpoint brings those of the run that saved it.
   Watch(spec_.watcher);
   return filled;
 }
@@ -142,7 +142,8 @@ ErrorOr<void> World::Load(const Plan& plan) {
   } else if (spec_.corosync && std::ranges::any_of(plan.faults, &HitsCorosync)) {
     memory.config.counted_service = spec_.corosync->build.daemon;
   }
-  // Else the steps are the same, and the program may have made calls.
+  // The trace numbers the program's calls after the plan's steps. Keep the count if the snapshot
+  // was taken past the gate: its steps are the same, and the program may have made calls.
   if (memory.scenario.plans++ == 0 || memory.scheduler.gate == Gate::kShut) {
     memory.program.next_call = static_cast<int64_t>(plan.steps.size());
   }
@@ -238,7 +239,8 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 // Returns whether it has waited for one.
 bool World::AttendToStop() {
   StopState& stops = memory_->stops;
-  // Those are many. Other stops are rare and can wait for the next look, but may come in bursts.
+  // Stops are frequent with kExit or in runs from a snapshot, so wait for them here. Other stops
+  // are rare and can wait for the next look, but one may begin a burst (`quick_looks_`).
   const bool waits = stops.request.Has(StopReason::kExit) || snapshot_ || quick_looks_ > 0;
   quick_looks_ = std::max(quick_looks_ - 1, 0);
   const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};

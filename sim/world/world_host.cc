@@ -15,7 +15,8 @@ inline namespace world {
 ErrorOr<std::string> MakeWorldDirectory() {
   std::string path = "/dev/shm/cmapsim-XXXXXX";
   if (mkdtemp(path.data()) == nullptr) return SystemError("making a directory in /dev/shm");
-  // Only root's programs can become other users. The layers have copies of the caller's files.
+  // Root's programs may become other users, who must be able to enter. For any other caller the
+  // directory stays private, because its layers hold copies of the caller's files.
   if (geteuid() == 0) chmod(path.c_str(), 0755);
   return path;
 }

@@ -74,7 +74,7 @@ class ArchiveReader {
  public:
   ArchiveReader(int archive, off_t at) : archive_(archive), at_(at) {}
 
-  // False at the end.
+  // Returns false at the end of the archive.
   template <typename Head>
   bool Take(Head& head) {
     return Take(reinterpret_cast<char*>(&head), sizeof head);
@@ -85,7 +85,7 @@ class ArchiveReader {
     return text;
   }
 
-  // Without its owner, mode and times.
+  // Creates the file. GiveStatus sets its owner, mode and times later.
   bool Make(const std::string& path, const ArchivedFile& file) {
     const mode_t kind = file.status.st_mode & S_IFMT;
     ArchivedPiece piece = {};
@@ -163,7 +163,7 @@ ErrorOr<NewInodes> ReadArchive(int archive, off_t at, const std::string& directo
     made.emplace_back(path, file.status);
   }
   NewInodes inodes;
-  // A directory may allow no change.
+  // Go backwards, so that a directory gets its mode, which may forbid changes, after its files.
   for (auto file = made.rbegin(); file != made.rend(); ++file) {
     const std::optional<uint64_t> inode = GiveStatus(file->first, file->second);
     if (!inode) return SystemError("restoring " + file->first);

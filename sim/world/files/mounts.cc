@@ -20,7 +20,8 @@ class Table {
   void Add(Mount::Kind kind, const std::string& path, const std::string& source = {}) {
     rows_.try_emplace(path == "/" ? "" : path, kind, source);
   }
-  // As the kernel finds it: without symbolic links, and only if no row has a claim on it.
+  // Adds a user's path with its symbolic links resolved, as the kernel will look it up. Skips a
+  // path in a mount that is persistent, read-only or /proc.
   void AddOfUser(Mount::Kind kind, const std::string& path) {
     std::error_code error;
     std::string whole =
@@ -38,7 +39,7 @@ class Table {
     if (rows_.size() >= kMostMounts)
       return Error("too many directories are shared or writable; expected at most 16");
     std::vector<Mount> mounts;
-    // A path comes before those that it begins with.
+    // In reverse order /a/b comes before /a, so the first mount that matches a path is the closest.
     for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
       Mount& mount = mounts.emplace_back();
       if (row->first.size() >= mount.path.bytes.size())
@@ -73,7 +74,7 @@ void AddDevices(const ClusterEntry& cluster, Table& table) {
 void AddOwn(const WorldSpec& spec, Table& table) {
   if (const auto* const cluster = std::get_if<ClusterEntry>(&spec.entry))
     AddDevices(*cluster, table);
-  // The machine's hardware: it would restart the machine, or show its network.
+  // Hide the files through which a program could restart the real machine or see its network.
   for (const char* const path :
        {"/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"})
     table.Add(Mount::kHidden, path);
@@ -84,7 +85,7 @@ void AddOwn(const WorldSpec& spec, Table& table) {
   if (std::holds_alternative<ExecEntry>(spec.entry) && !spec.corosync)
     table.Add(Mount::kVolatile, std::string(kSpareDirectory));
   AddStateOfClusters("/var", table);
-  // What Debian's packages make there.
+  // pacemaker expects these directories, which Debian's packages create.
   for (const std::string name : {"blackbox", "cib", "cores", "pengine"})
     table.Add(Mount::kPersistent, "/var/lib/pacemaker/" + name);
   std::vector<std::string> daemons = spec.files.daemons;
@@ -97,7 +98,7 @@ void AddOwn(const WorldSpec& spec, Table& table) {
     if (run.parent_path().has_relative_path())
       AddStateOfClusters(std::filesystem::weakly_canonical(run.parent_path(), error), table);
   }
-  // pacemaker looks for fence agents only there.
+  // pacemaker looks for fence agents only in /usr/sbin.
   if (std::holds_alternative<ClusterEntry>(spec.entry))
     table.Add(Mount::kAlias, "/usr/sbin/fence_nothing", "/bin/true");
 }

@@ -132,7 +132,7 @@ ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
     const Thread& thread = all[static_cast<size_t>(one.index)];
     if (thread.pid != pid) continue;
     ProcessView::Registers registers = {one.number, thread.registers, {}, thread.own_data};
-    // A new thread may not have got so far.
+    // Skip a new thread that has not saved its registers yet.
     if (pread(memory, registers.values.data(), sizeof registers.values,
               static_cast<off_t>(thread.registers)) > 0) {
       view.threads.insert(one.index == wanted.index ? view.threads.begin() : view.threads.end(),
