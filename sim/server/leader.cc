@@ -290,7 +290,8 @@ void Leader::Tell(const Question& question, std::string_view answer) {
   const std::string name = CsErrorName(result);
   if (question.step != nullptr) {
     if (options_.surroundings != nullptr) {
-      // A living service has told the result itself, before its clients could act on it.
+      // Report the result only if the service died. A living one has reported it itself, before its
+      // clients could act on it.
       if (answer.empty()) options_.surroundings->OnStep(*question.step, name);
     } else if (result != static_cast<int32_t>(cmap::CsError::kOk)) {
       Say(NameOf(*question.step) + ": " + name);
@@ -404,7 +405,7 @@ void Leader::TellLastKeys() {
   if (!service_.alive()) return;
   if (service_.stopped()) service_.Continue();
   service_.Ask("L");
-  // The answers to older questions come first.
+  // The service answers in order, so first skip its answers to the questions that are still open.
   for (size_t left = asked_.size() + 1; left > 0; --left) {
     for (bool has_ended = false; !service_.Answer();) {
       if (has_ended) return;

@@ -117,7 +117,7 @@ tl::expected<void, std::string> Server::Bind() {
   if (Surroundings* const around = options_.surroundings) {
     faults_.OnInjection([around](size_t fault, int64_t nth) { around->OnInjection(fault, nth); });
   }
-  // The descriptors above and those that the process was started with.
+  // Count the descriptors that belong to no client: the inherited ones and those opened above.
   other_descriptors_ = static_cast<size_t>(signals_) + 1;
   return {};
 }
@@ -134,8 +134,8 @@ void Server::Run() {
   std::array<epoll_event, 64> events;
   begun_ns_ = stats_ns_ = RealNow();
   if (options_.has_guest) stats_ns_ -= stats_ns_ % cmap::kStatsPeriod;
-  // Without steps only clients change keys. To tell them when the first one leaves, which mostly is
-  // the last one too, spares a world five switches.
+  // Without steps only clients change keys. So report the keys when the first client leaves, which
+  // mostly is the only one. Asking for them later would cost a world five process switches.
   const bool tells_keys =
       options_.tells_last_keys && !options_.has_guest && options_.plan->steps.empty();
   while (!ending_) {
@@ -195,7 +195,7 @@ int Server::Wait(std::span<epoll_event> events) const {
     return epoll_wait(epoll_, events.data(), most, wait_ms);
   }
   const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
-  // A world has this call on every kernel.
+  // Old kernels lack epoll_pwait2, but a guest runs in a world, which always provides it.
   return static_cast<int>(
       syscall(SYS_epoll_pwait2, epoll_, events.data(), most, &wait, nullptr, 0));
 }
@@ -222,9 +222,8 @@ void Server::ReadSignals() {
 // Over shared memory a client sends a byte here for each request. The bytes only wake the server;
 // their number is not used.
 void Server::ReadStream(Client& client) {
-  // As corosync does, it answers first and takes the byte while the client wakes up. But a service
-  // that dies with an unread byte gives its client another error, so not where a fault may be
-  // injected.
+  // Like corosync, answer first and read the byte while the client wakes up. Do not if a fault may
+  // be injected: a service that dies with an unread byte gives its client another error.
   if (client.channel->wakes_by_stream() && faults_.empty() && options_.surroundings == nullptr) {
     const cmap::ConnectionId id = client.id;
     ReadRequests(client);

@@ -192,7 +192,8 @@ int Server::Connect(Client& client, std::string& response) {
   if (chmod(client.directory.c_str(), 0770) != 0) return errno;
   GiveTo(client.owner, AT_FDCWD, client.directory.c_str());
   client.channel = std::move(*channel);
-  // Over sockets the client removes the one file when it finalizes.
+  // Disconnect checks whether the files have shrunk. Not so over sockets, where a correct client
+  // removes the only file when it finalizes.
   if (options_.has_guest && shm) client.directory_size = SizeOfDirectory(client.directory);
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};

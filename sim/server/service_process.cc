@@ -54,7 +54,7 @@ ServiceProcess::ServiceProcess(ServerOptions options) : options_(std::move(optio
   void* const memory = mmap(nullptr, sizeof(LastingState), PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) throw std::bad_alloc();
-  // It is all zeros at first. Pages that nobody has touched need not go back to a snapshot.
+  // The mapping is all zeros. Leave it untouched, so that a snapshot need not restore its pages.
   state_ = static_cast<LastingState*>(memory);
   options_.state = state_;
 }

@@ -61,7 +61,7 @@ char* MapCopies(int fd, size_t size, int copies) {
 }  // namespace
 
 void GiveTo(const Owner& owner, int directory, const char* path) {
-  // An ordinary user may not do this. Root can use the file all the same, and others cannot.
+  // Ignore a failure: only root may give a file away, and a client that is root can use it anyway.
   static_cast<void>(fchownat(directory, path, owner.uid, owner.gid, AT_EMPTY_PATH) == 0);
 }
 
