@@ -134,7 +134,8 @@ cs_error_t CountCall(std::string_view name, const char* key, Real real) {
   if (!HasFailed(result, key) || work.idle <= before.idle) return result;
   const uint64_t busy = before.busy + (work.idle - before.idle);
   const bool was_work = std::exchange(work.busy, busy) != busy;
-  // The kernel looks at this count at the end of a turn, which may always be inside a call.
+  // The kernel checks `busy` only at the end of a turn. If turns always end inside a call, it never
+  // sees this count, so end one here.
   const bool is_due = busy > kMostIdleCalls && busy / kCallsOfATurn != before.busy / kCallsOfATurn;
   if (was_work && is_due) CallKernel(kEndTurn);
   return result;
@@ -175,7 +176,7 @@ void* FindBeside(const void* address, const char* name) {
   if (dladdr(address, &module) == 0) return nullptr;
   void* const handle = dlopen(module.dli_fname, RTLD_LAZY | RTLD_NOLOAD);
   void* const found = handle == nullptr ? nullptr : dlsym(handle, name);
-  // If dlsym returned this library's own function, it has remembered libcmap's.
+  // If dlsym returned this library's wrapper, it has put libcmap's own function in Remembered().
   const auto at = Remembered().find(name);
   return at == Remembered().end() ? found : at->second;
 }

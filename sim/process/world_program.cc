@@ -111,7 +111,7 @@ void HookFunction() {
 bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
-  // env only starts the program.
+  // If the command begins with env, the program that matters is the one that env starts.
   if (IsFirstProcess() && !TheAdopted().expected &&
       program_invocation_short_name != std::string_view("env")) {
     if (TheProgram().takes_notes) FindEdges();

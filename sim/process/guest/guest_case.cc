@@ -73,7 +73,7 @@ void GiveTrace(std::string_view trace, char* mapping) {
 // While it exists, this thread waits for the plan: others may run, and so may handlers of signals.
 class Waiting {
  public:
-  // `call` names it in the ending, if it waits in vain.
+  // If the wait never ends, the trace's ending says that the thread is blocked in `call`.
   explicit Waiting(LibcCall call) : me_(RunningThread()) {
     me_.keeps_turn = false;
     me_.libc_call = static_cast<int>(call) + 1;
@@ -106,14 +106,14 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
     static_cast<void>(world->release());  // its end would make calls in the world
     return true;
   }
-  // The world watches for hangs. The command takes calls for a sign of life.
+  // The world detects hangs. Keep the count of calls rising, or the command would report one.
   const auto lives = [&](std::string_view /*trace*/) { return ++shared.calls != 0; };
   const auto end = child ? (*world)->Run(lives) : Error(child.error());
   if (end) {
     GiveTrace(end->trace, worker.mapping);
     shared.calls = (*world)->shared().calls.load();
   }
-  // The command finds out whether somebody else has done that (killed_worker.h).
+  // Die of SIGKILL too, so that the command checks whether it came from outside (killed_worker.h).
   if (end && end->ending.signal == SIGKILL) raise(SIGKILL);
   static_cast<void>(worker.command.Send(end ? "D" : "E" + end.error()));
   return false;
@@ -238,7 +238,7 @@ bool GuestCase::StartTask(int32_t number, std::function<void()> body) {
 bool GuestCase::JoinTask(int32_t number) {
   const auto found = tasks_.find(number);
   if (found == tasks_.end()) return false;
-  // Only one thread runs, so the flag needs no lock. Several tasks may wait for it.
+  // Several tasks may join the same task, so each waits for its flag `ended`.
   const Waiting waiting(LibcCall::pthread_join);
   Real().pthread_mutex_lock(&mutex_);
   while (!found->second.ended) Real().pthread_cond_wait(&task_ended_, &mutex_);

@@ -26,7 +26,7 @@ inline namespace process {
 
 // Tells the command that this process is ready, and forks for each plan. Returns only in the new
 // process, which has joined a new world. `own_file` is the caller's, in a directory of sim/.
-// `preload` is as in GuestOptions.
+// `preload` is the path of WorldFiles::preload, relative to sim/.
 [[nodiscard]] Plan ServeCases(const std::string& own_file, const std::string& preload,
                               const std::string& information);
 

@@ -15,7 +15,7 @@ void SleepInWorld(Nanos duration_ns) {
   const Nanos until_ns =
       TheClock().now + std::clamp<Nanos>(duration_ns, 0, kNever - 1 - TheClock().now);
   ExpectWait(until_ns - TheClock().now);
-  // A wait without a system call of its own would not let others do what is due.
+  // Sleep at least once, even for no time: only a system call lets others do what is due.
   do {
     const Nanos left_ns = until_ns - TheClock().now;
     const timespec left = {left_ns / kSecond, left_ns % kSecond};
@@ -47,7 +47,7 @@ void NoteLeft(std::optional<int64_t> heap_blocks) {
   add("files", left.files);
   add("heap_blocks", heap_blocks.value_or(0));
   add("connections", left.connections);
-  // Both are rare, so traces leave out a 0.
+  // Empty directories and damaged files are rare, so traces leave out a count of 0.
   if (left.empty_directories > 0) add("empty_folders", left.empty_directories);
   if (left.damaged > 0) add("damaged", left.damaged);
   fields.copy(TheAdopted().left.data(), TheAdopted().left.size() - 1);

@@ -22,7 +22,7 @@ int main(int argc, char** argv) {
   std::setvbuf(stdout, printed, _IOLBF, sizeof printed);
   dup2(kWorkerLogFd, STDOUT_FILENO);
   dup2(kWorkerLogFd, STDERR_FILENO);
-  // A library that returns bytes of its stack returns the same addresses as on the virtual host.
+  // Use the virtual host's stack, so that addresses which a library leaks are the same as there.
   return (new StackMemory)->Run([&] {
     void* const library = dlopen(LibraryAmong(argc, argv), RTLD_NOW | RTLD_LOCAL);
     CmapApi api;

@@ -85,7 +85,7 @@ std::vector<FirstKey> LastKeys() { return KeysOf(TheMemory()).value_or(std::vect
 
 ServiceLeft LeftInService() {
   ServiceLeft left;
-  // The daemon has other clients, and files of its own.
+  // With a real corosync, count no files: some belong to the daemon or to its other clients.
   if (HasCorosync()) return {.connections = SharedOf(TheMemory()).connections_left};
   std::sscanf(Ask({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);
   std::error_code error;
