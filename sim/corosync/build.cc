@@ -18,10 +18,10 @@ inline namespace corosync {
 namespace {
 
 std::string EncryptionFor(const std::string& daemon, const std::string& libraries) {
-  // `corosync -v` prints this word among its features.
+  // Only a daemon that enforces encryption contains this word, which `corosync -v` prints.
   if (ReadWhole(daemon).value_or("").find(" enforce_encryption") == std::string::npos) return {};
   std::string lines(kWithEncryption);
-  // corosync's default is nss, which its knet may lack.
+  // corosync's default crypto model is nss. If its knet lacks that, name the first one it has.
   const std::string said = OutputOf({daemon, "-v"}, {"LD_LIBRARY_PATH=" + libraries}).value_or("");
   constexpr std::string_view kModels = "Available crypto models: ";
   const size_t at = said.find(kModels);

@@ -31,7 +31,7 @@ NodeAddress AddressOf(const std::string& text, size_t ring, size_t number, bool 
     return {{0xfd, 0, 0, 0, 0, 0, 0, static_cast<uint8_t>(ring), 0, 0, 0, 0, 0, 0, 0,
              static_cast<uint8_t>(number)},
             text};
-  // None for the 256th node: there are too many, as the caller says.
+  // From the 256th node on this is no valid address. A cluster of so many nodes is refused anyway.
   return {ReadIp("10.0." + std::to_string(ring) + "." + std::to_string(number)).value_or(IpBytes()),
           text};
 }

@@ -192,7 +192,7 @@ std::string Daemon::Configuration() const {
     encryption.append(kCryptos[crypto_]).append(kWithEncryption);
     encryption += "  keyfile: " + options_.directory + "/authkey\n";
   }
-  // Root inside the sandbox has root's rights outside, so the daemon gets no real-time priority.
+  // Root in the sandbox may be the machine's root, so forbid the daemon a real-time priority.
   std::string system = TransportLine(options_.transport) + "  sched_rr: no\n";
   if (options_.shim.empty() && !GrantsKnetsBuffers())
     system += "  allow_knet_handle_fallback: yes\n";
@@ -301,7 +301,7 @@ ErrorOr<void> Daemon::WaitUntilReady() {
     }
     last = Handshake("cmap", static_cast<int>(left.count()));
     if (IsReady({.accepts_clients = last == HandshakeResult::kAccepted}, kAlone)) return {};
-    // In a world it is the looks that cost, and not the time between them.
+    // In a world a sleep takes no real time but each handshake does, so try less often there.
     std::this_thread::sleep_for(std::chrono::milliseconds(options_.in_world ? 100 : 2));
   }
   return Error(WithLog(name() + " ended with " + ended_by_));
@@ -341,7 +341,8 @@ bool Daemon::running() {
 }
 
 void Daemon::RemoveLeftovers() const {
-  // qb-SERVER-CLIENT-DESCRIPTOR-RANDOM, and qb-corosync-SERVER-blackbox-...
+  // Keep the running daemon's files. libqb's names have its pid: qb-SERVER-CLIENT-DESCRIPTOR-RANDOM
+  // and qb-corosync-SERVER-blackbox-...
   const std::string of_this =
       "-" + std::to_string(process_.running() ? process_.listener() : -1) + "-";
   std::error_code error;

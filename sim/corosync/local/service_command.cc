@@ -39,7 +39,7 @@ pid_t ListenerPid() {
 }
 
 void EndGroupOf(pid_t leader) {
-  // The sandbox's first process reaps them, so kill fails once all are gone.
+  // The sandbox's first process reaps the group's processes, so kill fails once all are gone.
   while (kill(-leader, SIGKILL) == 0) WaitABit();
 }
 
