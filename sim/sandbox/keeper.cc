@@ -56,7 +56,8 @@ void KeepUntilEnd(pid_t tenant, pid_t caller, int link) {
 // Returns only in its child. So the parent of a program is never process 1, which some daemons take
 // for a sign.
 void BecomeKeeper(Tenant tenant, NamespaceKind kind, int link) {
-  // If the caller dies, a namespace of processes ends whatever state its keeper is in.
+  // If the caller dies, SIGKILL ends a pid namespace with all in it, whatever the keeper is doing.
+  // Without one the keeper must survive to end the processes itself.
   prctl(PR_SET_PDEATHSIG, HasOwnProcesses(kind) ? SIGKILL : SIGCHLD);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t caller = getppid();
@@ -79,7 +80,7 @@ void BecomeKeeper(Tenant tenant, NamespaceKind kind, int link) {
     return;
   }
   if (ready && inside < 0) ready = SystemError("fork");
-  // Neither `pkill cmapsim` nor a signal to its group may end the one who ends what they left.
+  // The keeper cleans up after cmapsim, so `pkill cmapsim` or a signal to its group must miss it.
   prctl(PR_SET_NAME, "sandbox-keeper");
   setsid();
   link = KeepOnly(link);
@@ -131,7 +132,7 @@ ErrorOr<Sandbox> ForkIntoSandbox(Tenant tenant, bool or_without) {
   for (const NamespaceKind kind : KindsFor(tenant)) {
     auto sandbox = ForkInto(tenant, kind);
     if (sandbox) return sandbox;
-    // The last kind with a user namespace needs the fewest rights.
+    // Report why the last kind with a user namespace failed, because it needs the fewest rights.
     if (HasOwnUsers(kind)) refusal = sandbox.error();
   }
   if (!or_without) return Error(refusal);

@@ -132,7 +132,7 @@ MemoryRead ReadString(pid_t process, uint64_t address, std::string& to) {
 }
 
 std::string ResolveFor(pid_t process, int directory, const std::string& path, bool follow) {
-  // In this process, /proc/self would mean this process.
+  // /proc/self must mean `process`, not the process that resolves the path.
   constexpr std::string_view kSelf = "/proc/self/";
   if (path.starts_with(kSelf)) {
     const std::string of_process = ProcPath(process, "");

@@ -48,7 +48,7 @@ int AddRules(scmp_filter_ctx context, const CallFilterOptions& options) {
       if (const int error = seccomp_rule_add(context, SCMP_ACT_NOTIFY, call, 0)) return error;
     }
   }
-  // A pid_t; the kernel ignores the rest of the register.
+  // Compare only the 32 bits of a pid_t, because the kernel ignores the rest of the register.
   constexpr uint64_t kPid = 0xffffffff;
   for (const pid_t target : {options.launcher, pid_t{-1}}) {
     if (options.launcher == 0) break;
@@ -58,7 +58,7 @@ int AddRules(scmp_filter_ctx context, const CallFilterOptions& options) {
       return error;
     }
   }
-  // Only messages with an address.
+  // The supervisor needs to see a sendto only if it names an address.
   return seccomp_rule_add(context, SCMP_ACT_NOTIFY, SCMP_SYS(sendto), 1,
                           SCMP_A4_64(SCMP_CMP_NE, 0, 0));
 }

@@ -91,7 +91,8 @@ bool Supervisor::Serve() {
   response.id = call.id;
   response.error = -answer.error;
   response.flags = answer.error == 0 && !answer.done ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0;
-  // If this fails, the call is gone, and what was read may have been another process's.
+  // Record a refusal only if the answer arrives. Otherwise the caller is gone, and the memory that
+  // was read may have been another process's.
   if (ioctl(listener_, SECCOMP_IOCTL_NOTIF_SEND, response_.data()) == 0 && answer.why) {
     record_.Refuse(*answer.why, answer.what, program);
   }
@@ -149,7 +150,7 @@ Supervisor::Answer Supervisor::DecideAddress(pid_t process, uint64_t address, ui
   size = std::min<uint64_t>(size, sizeof name);
   const MemoryRead read = ReadMemory(process, address, &name, size);
   if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, Refused::kUnreadable};
-  // The kernel cannot read an address that is not mapped either.
+  // An address that is not mapped can pass, because the kernel will fail the call itself.
   if (read == MemoryRead::kNotMapped || name.sun_family != AF_UNIX) return {};
   const std::string path(name.sun_path, size - offsetof(sockaddr_un, sun_path));
   if (path[0] == '\0') {
