@@ -73,7 +73,7 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
     return 0;
   }
   if (!name.empty() && IsBound(host, name)) host.NeedWorld();
-  // A library that listens is in a world, so here nobody does.
+  // A library that listens on a socket is run in a world instead, so no listener exists here.
   const std::string path(NameIn(address, size));
   if (path.empty()) return -EINVAL;
   return path[0] != '\0' && access(path.c_str(), F_OK) != 0 ? -errno : -ECONNREFUSED;

@@ -53,7 +53,7 @@ Nanos Timeline::ReadingStep() const {
   auto step = static_cast<uint64_t>(reading_ns_) * (busy * busy + 1);
   if (calls_.idle > kExactCalls && step < kLongestJump) {
     const uint64_t doublings = (calls_.idle - kExactCalls) / kReadingsOfADoubling;
-    // Both factors are below 2^30.
+    // This cannot overflow: `step` is below 2^30, and is shifted by at most 30 bits.
     step <<= std::min<uint64_t>(doublings, 30);
   }
   return std::clamp<Nanos>(static_cast<Nanos>(step), reading_ns_, kLongestJump);

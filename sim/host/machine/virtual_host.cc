@@ -130,7 +130,7 @@ void VirtualHost::OtherStep(const Step& step) {
 }
 
 void VirtualHost::CarryOut(const Step& step) {
-  // The work for steps of others is no hang of the client.
+  // Count the step as a call, so that the time spent on it is not taken for a hang of the client.
   shared_->calls.fetch_add(1, std::memory_order_relaxed);
   const bool of_map = step.op != Op::kInput && step.op != Op::kSignal && step.op != Op::kService;
   const cmap::CsError result = of_map ? service_.CarryOut(step) : cmap::CsError::kOk;

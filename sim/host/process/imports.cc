@@ -83,7 +83,7 @@ constexpr std::string_view kHarmless[] = {
     "_ZTVN10__cxxabiv117__class_type_infoE _ZTVN10__cxxabiv120__si_class_type_infoE",
     // The identity of a thread.
     "pthread_self pthread_equal",
-    // Of use only after a call that needs a world.
+    // These are of use only after another call, which has already moved the case to a world.
     "seekdir eventfd_read "
     "eventfd_write timerfd_settime timerfd_gettime timer_settime timer_gettime timer_getoverrun "
     "timer_delete pthread_setcancelstate pthread_setcanceltype pthread_testcancel",

@@ -66,7 +66,7 @@ void WriteLeft(VirtualHost& host) {
       .Field("files", files)
       .Field("heap_blocks", arena == nullptr ? 0 : static_cast<int64_t>(arena->live_blocks()))
       .Field("connections", connections);
-  // Both are rare, so traces leave out a 0.
+  // Empty directories and damaged files are rare, so traces leave out a count of 0.
   if (empty > 0) line.Field("empty_folders", empty);
   if (damaged > 0) line.Field("damaged", damaged);
   line.End();

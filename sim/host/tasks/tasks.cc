@@ -154,7 +154,7 @@ void Tasks::EndOthers() {
   while (tasks_.size() > 1) {
     ClientThread& task = *tasks_.back();
     // A finished task may wait too, if the run ended while it looked for the next task
-    // (FinishTask).
+    // (Waits::Finish).
     if (!task.ended) {
       task.leave = true;
       Real().sem_post(task.turn);
