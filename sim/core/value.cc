@@ -214,8 +214,8 @@ std::optional<Value> ParseValue(std::string_view text) {
 }
 
 void AppendTraceValue(ValueType type, std::string_view bytes, std::string& out) {
-  // A text is at least as long as its payload, except for a run. So do not write megabytes only to
-  // drop them.
+  // Only a run has a text that is shorter than its bytes. Any other long value ends up as a
+  // fingerprint, so do not format megabytes only to drop them.
   if (bytes.size() > kLongValue && !IsRun(bytes)) return AppendFingerprint(type, bytes, out);
   const size_t start = out.size();
   AppendValue(type, bytes, out);

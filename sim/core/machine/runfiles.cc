@@ -79,7 +79,7 @@ class PlainNames {
       owner_ = getpid();
       chmod(directory_.c_str(), 0755);  // a program may become another user
     }
-    // The link is to the library's directory, from which the library finds others.
+    // Link the whole directory, because the library finds other files relative to its own path.
     const std::string name = path.substr(path.rfind('/'));
     const std::string link = directory_ + name + ".in";
     if (symlink(DirectoryOf(path).c_str(), link.c_str()) != 0 && errno != EEXIST)

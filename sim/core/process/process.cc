@@ -33,7 +33,7 @@ std::vector<std::string> OwnVariables(std::vector<std::string> changes) {
 }
 
 ErrorOr<pid_t> Spawn(const ProcessStart& start) {
-  // Copies above all new numbers come first, so that no dup2 overwrites one that is still needed.
+  // Copy each descriptor above all target numbers first, so that no dup2 overwrites a source.
   int above = 0;
   for (const auto& [fd, number] : start.descriptors) above = std::max(above, number + 1);
   std::vector<int> copies;
