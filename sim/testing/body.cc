@@ -62,7 +62,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   body_frame_ = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
   CountCalls();
   SetClient(Caller::kHarness);
-  // It runs before the exit handlers that the test program has. Those are not the body's.
+  // Registered last, this handler ends the process before the test program's own exit handlers run.
   on_exit(
       [](int status, void* /*unused*/) {
         if (g_current != nullptr) g_current->EndProcess(status);
@@ -104,11 +104,11 @@ void Body::CheckLeaks() {
                      (threads == 1 ? " thread" : " threads") +
                      " running; join them, or call cmapsim_allow_leaks");
   }
-  // A script may have left one behind, which is no child of the body.
+  // Ask the world as well as waitid: a script may leave a process that is no child of the body.
   const bool runs = std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program && thread.process != me.process;
   });
-  // A test program that is the body has other children, too.
+  // Without a fork the test program has other children too, so only one that has ended counts.
   siginfo_t child = {};
   const bool has_child = waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
                          (forked() || child.si_pid != 0);
@@ -122,7 +122,7 @@ void Body::CheckLeaks() {
 // Ends of a body other than a return -------------------------------------------------------------
 
 bool Body::Leaves(uintptr_t stack) const {
-  // The stacks of other threads may be anywhere.
+  // Only the body's own thread can be compared: the stacks of others may be anywhere.
   return IsFirstProcess() && RunningThread().task == 0 && stack > body_frame_;
 }
 

@@ -44,9 +44,9 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
     corosync->AdmitCaller();
     corosync->UseTransport(plan.transport);
   }
-  // The real corosync is never idle, so its time is not free.
+  // The real corosync is never idle, so its virtual time costs real time: give it a nearer horizon.
   const Nanos horizon_ns = corosync ? 2 * kHour : 30 * kDay;
-  // Programs wait longer than a plan's steps, and read clocks while they work.
+  // Unlike a plan's steps, test code reads clocks while it works, so by default a call takes 1 ns.
   const WorldSpec spec = {.entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(1)},
                           .variables = {"LC_ALL=C", "TZ=UTC"},
                           .corosync = std::move(corosync),
@@ -67,7 +67,7 @@ void PrepareEnvironment() {
   const char* const preload = std::getenv("LD_PRELOAD");
   const std::string libraries = preload == nullptr ? "" : preload;
   if (const size_t own = libraries.find(OwnFile()); own != libraries.npos) {
-    // What comes before is the library of the test program's sanitizer.
+    // Drop this library and what is listed before it, which is the test program's sanitizer.
     setenv("LD_PRELOAD", libraries.substr(own + OwnFile().size()).c_str(), 1);
   }
   const char* const leaks = std::getenv("LSAN_OPTIONS");
@@ -107,7 +107,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
   const auto child = world->Fork([errors] {
     dup2(errors, STDERR_FILENO);
     close(errors);
-    // A framework's handlers would go on with the next test.
+    // Remove the test framework's crash handlers, which would run the next test in this child.
     for (const int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGSYS, SIGTRAP}) {
       std::signal(crash, SIG_DFL);
     }
@@ -147,7 +147,7 @@ BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), voi
   if (auto joined = world->Join(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
   std::jmp_buf again;
   {
-    // The body has called nothing before, so only memory of its frames is lost.
+    // A body that ends early jumps back here. That skips its destructors, so its memory may leak.
     Body own(reports, plan, [&again] { std::longjmp(again, 1); });
     if (setjmp(again) == 0) own.Run(body, context);
   }
