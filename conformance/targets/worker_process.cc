@@ -50,7 +50,7 @@ ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions optio
   NoteOutOfMemoryKills();
   std::unique_ptr<WorkerProcess> worker(new WorkerProcess(std::move(options)));
   ErrorOr<void> launched = worker->Launch();
-  // Try again: somebody else is more likely to have killed the worker than the library.
+  // Try again after SIGKILL, which more likely came from outside than from the library.
   if (!launched && worker->died_of() == SIGKILL) launched = worker->Launch();
   if (!launched && worker->died_of() == SIGKILL) {
     return Error(

@@ -149,7 +149,8 @@ int PipedDriver::Import(int fd) {
   close(process);
   // If the number is no descriptor of the driver, return one that is none here either.
   if (own < 0) return INT32_MAX;
-  // A number stays the same here too, but the driver may have reused it for another connection.
+  // The same number of the driver always gives the same number here. The driver may have reused its
+  // number for another connection, so the new copy replaces the old one.
   const auto [at, is_new] = imported_.try_emplace(fd, own);
   if (!is_new && dup3(own, at->second, O_CLOEXEC) >= 0) close(own);
   return at->second;

@@ -79,7 +79,7 @@ LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, RunningCase& run
       clock_(clock),
       peer_(peer) {
   if (!options_.in_world) return;
-  // A child that ends or stops ends the wait in Listen, and no other one.
+  // Only Listen unblocks SIGCHLD, so a child that ends or stops interrupts no other wait.
   sigset_t of_children;
   sigemptyset(&of_children);
   sigaddset(&of_children, SIGCHLD);

@@ -136,9 +136,9 @@ ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
 ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
   const Aside as_client(false);
   if (auto learnt = Learn(plan_bytes); !learnt) return learnt;
-  // Statistics show this connection. If there is none, the requests below find that out.
+  // Connect now, since the statistics show this connection. The requests below report a failure.
   static_cast<void>(Connect());
-  // Includes the steps of tasks, callbacks, handlers and others.
+  // The keys that any step may change, also in tasks, callbacks, handlers and other processes.
   std::set<std::string> keys;
   for (const Step* step : steps_) {
     if (step->key && ChangesKey(step->op)) keys.insert(*step->key);

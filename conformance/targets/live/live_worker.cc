@@ -187,7 +187,7 @@ class Worker {
     return information;
   }
 
-  // The lines of the greeting behind those of Start.
+  // Returns the rest of the greeting, after Start's lines: what the target does not offer.
   std::string Lacks() {
     const Aside aside;
     is_new_ = false;
@@ -217,7 +217,8 @@ class Worker {
     }
     NumberSteps(*plan);
     const bool in_world = options_.daemon.in_world;
-    // A daemon that has ended by itself is counted, and replaced, in this world.
+    // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
+    // if the daemon has ended by itself, this world must first count that and replace it.
     if (!std::exchange(is_new_, false) && in_world && ReadsStatistics(*plan) &&
         !case_.HasLostDaemon()) {
       return Next::kNewWorldAnswers;
@@ -313,7 +314,8 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   }
   WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());
   const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
-  // No calls are counted by it.
+  // A live world counts no calls, so it needs no preloaded library. With a watcher the shim takes
+  // that place, to have a name under which a debugger finds it (NameOfPreload).
   files.preload = is_watched ? ShimPath() : "/dev/null";
   WatcherLink link(options.watcher_fd);
   const WorldSpec spec = {
@@ -362,7 +364,8 @@ int Main(int argc, char** argv) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     MoveLinkFromInput(*options);
   }
-  // Otherwise libqb's buffer of a megabyte comes from the heap, and each of its pages is written.
+  // A fixed threshold keeps glibc from raising it. Otherwise libqb's buffer of a megabyte would
+  // come from the heap, and each of its pages would be written.
   constexpr int kUsualThreshold = 128 << 10;
   mallopt(M_MMAP_THRESHOLD, kUsualThreshold);
   // A start takes at most a second on an idle machine.

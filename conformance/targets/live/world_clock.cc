@@ -98,7 +98,7 @@ class WorldClock final : public CaseClock {
  public:
   explicit WorldClock(const RunningCase& running) : case_(running) {}
 
-  // Time passes only if the daemon does nothing.
+  // Virtual time passes only while the daemon is idle, so a slow machine cannot cause a timeout.
   bool AwaitAnswer(const MessageChannel& peer) override {
     constexpr int kSilentMs = 5'000;
     return peer.WaitReadable(kSilentMs);
@@ -128,7 +128,7 @@ class WorldClock final : public CaseClock {
     if (!case_.daemon.stopped()) stopped_at_ns_ = MonotonicNow();
   }
 
-  // Otherwise it would form its cluster anew during the next case.
+  // Hides the stop from the daemon's clocks, or it would form its cluster anew in the next case.
   void DaemonGoesOn() override {
     HideTime(MonotonicNow() - stopped_at_ns_, case_.daemon.proc_id());
   }
@@ -159,7 +159,8 @@ class WorldClock final : public CaseClock {
     if (!pending && case_.client > 0 && client.left_ns < 0) return "deadlock";
     if (only_wakes && client.busy) return "hang";
     if (only_wakes && !pending) return "stall";
-    // A client that waits in slices until others act sleeps through most of them.
+    // Skip the time until something is due. If the client only wakes to wait again, that time may
+    // span many of its timeouts.
     Nanos left_ns = case_.TimeUntilOthers();
     if (wakes_ns != 0) left_ns = std::min(left_ns, wakes_ns - MonotonicNow());
     if (!only_wakes && client.left_ns >= 0) left_ns = std::min(left_ns, client.left_ns);
@@ -175,7 +176,7 @@ class WorldClock final : public CaseClock {
 
   Nanos TimeUntilNextLook() const override {
     const Nanos tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
-    // The shim sends what is due within a millisecond, and does not tell.
+    // The shim sends a due message within a millisecond but does not report it, so look again then.
     const Nanos due_ns = NextMessageDue();
     return due_ns != 0 && due_ns <= MonotonicNow() ? std::min(tick_ns, kMillisecond) : tick_ns;
   }

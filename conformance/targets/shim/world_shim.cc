@@ -99,7 +99,7 @@ class WorldShim : public ServiceShim {
     const std::string_view bytes(static_cast<const char*>(data), size);
     auto id = wire::Load<int32_t>(bytes.data(), 0);
     std::string_view name = RequestName(client.service, id);
-    // It has no reply, and is neither counted nor subject to faults.
+    // A multicast has no reply, and is neither counted nor subject to faults.
     if (name == "mcast") return own_.msg_process(c, data, size);
     const auto endpoints = reinterpret_cast<server::Endpoint::ClientId>(c);
     if (closing_.contains(c) || !endpoint_.Admit(endpoints)) return -ESHUTDOWN;
@@ -183,7 +183,7 @@ class WorldShim : public ServiceShim {
     return faults_->Inject(kind, occurrence);
   }
 
-  // Errors that are no answer to the question get a line.
+  // Traces a reply that has an error, unless the error only says that nothing was found.
   void SendReply(server::Endpoint::ClientId client, std::string_view bytes) override {
     using enum cmap::CsError;
     const auto to = clients_.find(reinterpret_cast<qb_ipcs_connection_t*>(client));
@@ -208,8 +208,8 @@ class WorldShim : public ServiceShim {
     return true;
   }
 
-  // Lets the daemon answer a request that nobody has sent (docs/corosync/wire.md). `body`: behind
-  // the head.
+  // Lets the daemon answer a request that no client has sent (docs/corosync/wire.md). `body` is
+  // what follows the request's head.
   bool Ask(wire::Operation operation, std::string_view body) {
     std::string request(wire::kRequestHead, '\0');
     request += body;
@@ -221,8 +221,8 @@ class WorldShim : public ServiceShim {
            wire::Load<int32_t>(answer_.data(), kErrorAt) == static_cast<int>(cmap::CsError::kOk);
   }
 
-  // A client would need two switches of processes for each of hundreds of requests, which is more
-  // than a short program's whole run.
+  // Reads all keys inside the daemon. A client would need two process switches for each of hundreds
+  // of requests, which is more than a short program's whole run.
   void StoreAllKeys(qb_ipcs_connection_t* c) {
     constexpr size_t kName = 264;  // its length, and from 8 on its characters
     constexpr size_t kBody = 24;

@@ -88,7 +88,7 @@ Nanos ProcessCpuTimeInProc(pid_t proc_id) {
 }
 
 bool StuckDaemonWatch::IsStuck(pid_t proc_id, bool known_to_get_stuck) {
-  // An idle daemon wakes several times a second, for its token.
+  // An idle daemon wakes several times a second for its token, so one that sleeps on is stuck.
   constexpr int kLooks = 200;
   constexpr Nanos kMostComputing = 2 * kSecond;
   const ProcessState daemon = ReadProcess(proc_id);

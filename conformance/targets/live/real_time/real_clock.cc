@@ -115,7 +115,8 @@ class RealClock final : public CaseClock {
   void PeerBegins() override { stuck_ = {}; }
   void StepIsDone() override { looks_quiet_ = 0; }
 
-  // If a signal came before the daemon stops itself, it would stop again when it goes on.
+  // Waits until a daemon that stops itself has done so. If a signal stopped it first, it would stop
+  // a second time after it is continued.
   void DaemonStops(bool by_itself) override {
     constexpr int kMostLooks = 1000;
     for (int look = 0; by_itself && look < kMostLooks; ++look) {
@@ -132,7 +133,7 @@ class RealClock final : public CaseClock {
     const std::string ending = case_.client < 0 ? "" : EndingOfQuiet();
     const Nanos taken_ns = MonotonicNow() - case_.state.begin_ns;
     if (!ending.empty() || taken_ns <= ToNanos(patience_.given_up) * case_.repeat) return ending;
-    // A client that neither sleeps nor computes gets no processor.
+    // The client neither sleeps nor has it computed much, so the machine gives it no processor.
     return Error("this machine is too slow: after " + FormatDuration(taken_ns) +
                  " a case is still in " + std::string(OperationUnderWay(case_.Trace())) +
                  ", its client having computed for no more than " +
@@ -203,7 +204,7 @@ class RealClock final : public CaseClock {
     if (!daemon || !daemon->polls) return false;
     // corosync tries every 50 ms to send the events for which it had no room.
     if (daemon->timeout_ms >= 0 && daemon->timeout_ms <= patience_.grace.count()) return false;
-    // It may have done so since the last look at the client.
+    // The daemon may have sent such events since the last look at the client, so look again.
     const ProcessState now = ReadProcess(case_.state.proc_id);
     return now.state == 'S' && now.wakeups == seen_wakeups_;
   }
