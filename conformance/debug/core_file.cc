@@ -197,7 +197,7 @@ class CoreWriter {
     constexpr uint64_t kLongestGap = 16 * kPageSize;
     const bool is_of_file = !mapping.path.empty() && !mapping.is_shared;
     if (is_of_file) {
-      // gdb takes the rest from the file, which it knows by its first page.
+      // gdb reads unchanged pages from the mapped file. It needs the first page to identify it.
       if (!mapping.is_changed && mapping.offset != 0) return;
       const uint64_t size = mapping.is_changed ? mapping.end - mapping.begin : kPageSize;
       BeginSegment(mapping.begin, mapping.begin + size, mapping.flags);
@@ -220,8 +220,9 @@ class CoreWriter {
     }
   }
 
-  // The dynamic linker knows cmapsim's library by a descriptor. Without its path gdb could not
-  // unwind its frames. An entry of the linker's list begins with an address and a name.
+  // The dynamic linker names cmapsim's library /proc/self/fd/N, which gdb cannot open to unwind its
+  // frames. So this puts the real path into the linker's list, where each entry begins with the
+  // library's address and a pointer to its name.
   void NamePreload() {
     constexpr uint64_t kUnusedAddress = 0x7e7f00000000;
     constexpr std::string_view kByDescriptor = "/proc/self/fd/";

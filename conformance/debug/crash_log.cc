@@ -49,7 +49,7 @@ const CrashSignal* CrashLog::Find(const Filter& fits) const {
   const CrashSignal* found = nullptr;
   for (const CrashSignal& one : signals_) {
     if (fits && !fits(one.thread)) continue;
-    // A parent may only raise the signal that has killed its child.
+    // Prefer the program's own crash, unless it may only repeat the signal that killed its child.
     if (found == nullptr || one.effect < found->effect ||
         (one.effect == found->effect && ProcessOf(one) == first_process_ &&
          (one.is_fault || one.signal != found->signal))) {

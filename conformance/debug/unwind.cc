@@ -164,7 +164,7 @@ std::string PackageOf(const std::string& path) {
   const std::filesystem::path lists = "/var/lib/dpkg/info";
   std::error_code error;
   const std::string real = std::filesystem::canonical(path, error);
-  // A package may name it without /usr.
+  // A package's list may name the file without the leading /usr.
   const std::string line = real.substr(real.starts_with("/usr/") ? 4 : 0) + "\n";
   if (!real.starts_with("/usr/") && !real.starts_with("/lib") && !real.starts_with("/opt/"))
     return {};
@@ -172,7 +172,7 @@ std::string PackageOf(const std::string& path) {
     const std::string files = ReadWhole(list).value_or("");
     return files.find("\n" + line) != files.npos || files.find("\n/usr" + line) != files.npos;
   };
-  // Many programs begin with the name of their package, as corosync-cmapctl does.
+  // Try the likely package first: many programs are named after theirs, as corosync-cmapctl is.
   std::string_view file = BaseNameOf(real);
   if (std::string name(TakeTo(file, "-")); has_it(lists / (name + ".list"))) return name;
   for (const auto& entry : std::filesystem::directory_iterator(lists, error)) {
@@ -291,7 +291,8 @@ class Unwinder {
     std::vector<Dwarf_Word> words;
     for (const int name : kInOrderOfDwarf)
       words.push_back(static_cast<Dwarf_Word>(view_.threads[0].values[static_cast<size_t>(name)]));
-    // The program has called a wrong address, or the world's code for clocks.
+    // If no module has the instruction, the program has called a wrong address or the world's code
+    // for clocks. Neither can be unwound, so pop the return address and begin at the caller.
     Dwarf_Word& stack_pointer = words[7];
     if (dwfl_addrmodule(session_.get(), words.back()) == nullptr &&
         ReadWord(stack_pointer, words.back())) {
@@ -318,7 +319,7 @@ class Unwinder {
     const bool is_main = !stack_.frames.empty() && stack_.frames.back().function == "main";
     if (!stack_.frames.empty() && stack_.frames.back().function == "__libc_start_main") {
       const bool exits = std::ranges::count(stack_.frames, "exit", &CallFrame::function) != 0;
-      // A program without symbols has no `main`.
+      // Without symbols the walk misses `main` and goes on into libc's start-up. Drop those frames.
       while (!stack_.frames.empty() && IsSystemLibrary(BaseNameOf(stack_.frames.back().module)))
         stack_.frames.pop_back();
       stack_.has_left_main = exits && stack_.frames.empty();
@@ -335,7 +336,7 @@ class Unwinder {
   const std::string code_;
   Session session_{dwfl_begin(&kFiles), &dwfl_end};
   bool is_attached_ = false;
-  // Of the stack that is being read.
+  // The members below belong to the stack that is being read.
   ProcessView view_ = {};
   int memory_ = -1;
   CallStack stack_;
