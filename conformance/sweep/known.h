@@ -3,9 +3,9 @@
 //   target: corosync
 //   version: 3.1.7
 //   known:
-//     - signature: "spins: cmap_dispatch *: host.poll.errno EFAULT: *"
+//     - signature: "crash: cmap_get: host.send.errno *: shm"
 //       reason: ...
-//       evidence: fixtures/plans/sweep/poll-efault.yaml
+//       evidence: fixtures/plans/sweep/late-reply-crashes-get.yaml
 //
 // A signature is a glob (sim/core/match/glob.h).
 #pragma once
