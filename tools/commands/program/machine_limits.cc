@@ -30,7 +30,7 @@ constexpr std::array kNeeds = {
     Need{RLIMIT_STACK, "the stack", "KiB", 8 * kMebi, kKibi, "-s", true},
     // Virtual descriptors are the numbers 64 to 575 of a worker.
     Need{RLIMIT_NOFILE, "open files", "descriptors", 1024, 1, "-n"},
-    // A worker reserves addresses for large blocks (sim/host/arena), and uses little of them.
+    // A worker reserves addresses for large blocks (sim/host/memory/arena.h), and uses few of them.
     Need{RLIMIT_AS, "the address space", "KiB", 8'192 * kMebi, kKibi, "-v"},
     Need{RLIMIT_DATA, "the data segment", "KiB", 2'048 * kMebi, kKibi, "-d"},
     // Traces are files in memory.
