@@ -19,7 +19,7 @@ struct OperationClauses {
 OperationClauses FindClauses(Op op) {
   OperationClauses found;
   if (!IsOfLibrary(op)) return found;
-  // Shortcuts come after the operation that gives their page its name.
+  // The first operation with this page gives the function's name; its typed shortcuts come later.
   size_t first = 0;
   while (kOperations[first].page != PageOf(op)) ++first;
   const std::string function = "cmap_" + std::string(kOperations[first].name);

@@ -11,7 +11,8 @@ namespace {
 // Returns the task of a line. It is the first task, unless the line ends with another number.
 int32_t TaskOf(const TraceEvent& event) {
   if (event.fields.empty() || event.fields.back().name != "task") return 0;
-  // These calls also have an argument named `task`, which comes first.
+  // The calls `start` and `join` have an argument named `task`. If it is the only field, the line
+  // itself belongs to the first task.
   const bool argument = event.mark == '>' && (event.word == "start" || event.word == "join");
   if (argument && event.fields.size() == 1) return 0;
   return ParseNumber<int32_t>(event.fields.back().value).value_or(0);

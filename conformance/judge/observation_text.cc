@@ -8,7 +8,7 @@ namespace cmapsim {
 inline namespace judge {
 
 std::string ObservationText(const Observation& seen, const Judgement& judgement) {
-  // By Conformity.
+  // The words are in the order of the enumerators of Conformity.
   constexpr std::string_view kWords[] = {"conforms", "departs", "undocumented", "unknown"};
   return fmt::format("{}\t{}\t{}\t{}\t{}\t{}\t{}", seen.clause, seen.situation.Id(), seen.outcome,
                      seen.step, kWords[static_cast<size_t>(seen.conformity)],

@@ -133,7 +133,8 @@ void ShowPlaced(const std::string& name, size_t at, std::string_view kind, const
 // If the service accepted a name, it allows each of its characters.
 void Allowed(const Observation& seen, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key || seen.outcome != kOk) return;
-  if (step->key->size() > 16) return;  // shorter names give enough evidence
+  // Long names are skipped, because short ones give enough evidence.
+  if (step->key->size() > 16) return;
   for (size_t i = 0; i < step->key->size(); ++i) {
     const std::string_view kind = KindOfAllowed((*step->key)[i]);
     if (!kind.empty()) ShowPlaced(*step->key, i, kind, show);

@@ -43,7 +43,7 @@ TEST(Parts, BelongToClausesOfTheRegister) {
     std::sort(sorted.begin(), sorted.end());
     EXPECT_EQ(std::unique(sorted.begin(), sorted.end()), sorted.end()) << clause.id;
   }
-  // The table has one more row, because one clause has two.
+  // kDimensions has 38 rows, because cmap_set.returns has two.
   EXPECT_EQ(clauses, 37U);
   EXPECT_TRUE(PartsOf("cmap_set.no_such_clause").empty());
 }

@@ -41,7 +41,8 @@ Verdict WeighCompatible(const Observation& seen, const Known& own, const Known& 
     case Conformity::kDeparts:
       return failure;
     case Conformity::kConforms:
-      // A target whose own expectations do not list the departure may keep the promise.
+      // Keeping a promise is unexpected only if both corosync's expectations and the target's own
+      // say that this build breaks it.
       return corosync.required && own.required ? Verdict::kUnexpectedPass : Verdict::kPass;
     default:
       // If nobody recorded what corosync does in this situation, there is no verdict.

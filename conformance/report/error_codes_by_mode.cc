@@ -56,7 +56,7 @@ std::string CodesByMode(std::span<const TargetReport> reports, std::string_view 
   });
   for (const std::string_view code : kDispatchErrorCodes) {
     add_row(code.substr(kCodePrefix.size()), [&](int32_t mode, size_t width) {
-      // What a target did counts more than what libcmap cannot do.
+      // A code that a target returned is shown as seen, even if libcmap cannot return it.
       const CasesOfCode cases = CasesThatReturned(reports, mode, code);
       const bool impossible = !cases.seen() && !WhyImpossible(mode, code).empty();
       has_impossible = has_impossible || impossible;

@@ -88,7 +88,8 @@ class Budget {
   void Spend(size_t job, const Cost& cost) {
     spent_ms_ += cost.ms;
     costly_[job] += cost.costly;
-    // No genuine daemon ends when a second client puts its keys back.
+    // Between cases a second client only restores the keys. No genuine daemon ends or hangs then,
+    // so a lost daemon counts as a finding.
     if (cost.lost_daemons > 0) NoteFinding();
   }
   // Notes that something failed. Before that, a live target may be slow for another reason, such as

@@ -61,7 +61,8 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
   double best = 0;
   for (size_t i = 0; i < jobs.size(); ++i) {
     const SearchJob& job = jobs[i];
-    if (job.property->table > 0) continue;  // it has no more cases
+    // A property with a fixed table has no further cases to generate.
+    if (job.property->table > 0) continue;
     const int64_t met = want.MetBy(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
     const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));
@@ -79,8 +80,8 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
                                  const TargetInfo& target, bool live,
                                  const std::vector<FixedCase>& fixed, bool hopes) {
   std::set<std::string_view> exercised;
-  std::set<std::string_view>
-      offered;  // by a property that calls no function which the target lacks
+  // The clauses of properties whose cases call only functions that the target has.
+  std::set<std::string_view> offered;
   std::map<std::string_view, std::vector<const ClauseTally*>> tallies;
   for (const SearchJob& job : jobs) {
     exercised.insert(job.property->clauses.begin(), job.property->clauses.end());
@@ -131,7 +132,8 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
   for (int64_t cases_run = 0;;) {
     const std::vector<Lacking> now = lacking();
     std::vector<SearchJob> round;
-    std::vector<size_t> places;  // of the round's jobs in `jobs`
+    // For each job of the round, the index of the job in `jobs` that it continues.
+    std::vector<size_t> places;
     for (const Want& want : WantsOf(now, jobs)) {
       const std::optional<size_t> place = JobFor(want, jobs, generated);
       if (!place || most == 0 || !AddIfNew(*place, places)) continue;

@@ -33,7 +33,7 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   judged.upkeep = target.AwaitUpkeep();
   if (options.interrupted()) return Error(std::string(kInterrupted));
   const std::string_view how = LostBy(judged.upkeep, where.in_world);
-  // If the run itself shows a failure, that is nearer to the cause.
+  // A lost service is reported only if the trace shows no failure, which would be nearer the cause.
   const auto fails = [&](const Observation& seen) { return weighing.Fails(weighing.Of(seen)); };
   if (!how.empty() && std::ranges::none_of(judged.observations, fails)) {
     judged.observations.push_back(JudgeLostService(plan, how));

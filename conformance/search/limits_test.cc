@@ -31,7 +31,7 @@ TEST(FileNames, DifferForDifferentTexts) {
   EXPECT_EQ(names.Of("a/b"), "a-b");
   EXPECT_NE(names.Of("a b"), "a-b");
   EXPECT_EQ(names.Of("a/b"), "a-b");
-  // Another shard has other names.
+  // Each shard has its own FileNames, so names that lose letters must differ without its memory.
   EXPECT_NE(FileNames().Of("vip.ö fails"), FileNames().Of("vip.ü fails"));
   EXPECT_LT(names.Of(std::string(300, 'a')).size(), 240U);
 }

@@ -128,12 +128,14 @@ class CheckRun {
     const auto generate = [&](int64_t i, int64_t count) {
       return GenerateCase(property, options_.generate, options_.seed, i, count);
     };
-    // Properties that need a world generate their faults: one in three is of the service.
+    // The target cannot inject faults of the service, so some cases are searched for one.
+    // Properties that need a world choose their faults at random, so more of their cases are
+    // searched.
     const int64_t looks = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
     for (int64_t i = 0; i < looks; ++i) {
       if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;
     }
-    // Perhaps only some cases of the property need the missing feature.
+    // The property is skipped only if each of several cases needs something that the target lacks.
     std::string why = WhyBeyond(generate(0, kLooks), info_.not_offered);
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
       why = WhyBeyond(generate(i, kLooks), info_.not_offered);
@@ -150,7 +152,7 @@ class CheckRun {
     if (!done) problem_ = options_.interrupted() ? kInterrupted : done.error();
   }
 
-  // Says if a file could not be written. The check then has no answer.
+  // Prints the error if a file could not be written. The check then counts as not complete.
   bool Note(const ErrorOr<void>& written) const {
     if (written) return true;
     options_.say(written.error());
@@ -207,23 +209,26 @@ class CheckRun {
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
   ErrorOr<void> GenerateMore() {
     if (options_.steered_cases == 0 || !IsFirstShard() || IsBeyondHelp()) return {};
-    // A wrong daemon withholds evidence, and more of it would not change the result.
+    // A daemon that has failed may never give the lacking evidence, and more cases would not change
+    // the result.
     if (options_.generate.in_world && AnythingFails()) return {};
-    // A live case mostly waits, and each thread has a daemon: a batch is small, so that all threads
-    // have something to do.
+    // Live cases mostly wait, and each thread has its own daemon. Small batches give each thread
+    // some work.
     const int64_t batch = live() ? 2 : 8;
     CaseOptions search = options_;
     search.shard = {};
     search.progress = {};
     const auto lacking = [this] {
       auto owed = FindLacking(jobs_, asked_, info_, live());
-      // What seems to need a lacking function may only have been rare.
+      // When no other evidence is owed, clauses that seem to need a function which the target lacks
+      // get cases too, because they may only have been rare.
       return owed.empty() ? FindLacking(jobs_, asked_, info_, live(), {}, /*hopes=*/true) : owed;
     };
     const auto run = [&](std::vector<SearchJob>& round) {
       return RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
     };
-    // The first shard may need as many cases for its evidence as the whole check has.
+    // The first shard gathers the evidence alone, so it may add as many cases as the other shards
+    // run.
     const int64_t of_others = options_.cases - options_.shard.Count(0, options_.cases);
     const auto cases =
         Steer(jobs_, options_.steered_cases + of_others, batch, lacking, run, announce_);
@@ -262,7 +267,8 @@ class CheckRun {
 
   ErrorOr<void> Repeat() {
     if (!real_time() || !AnythingFails()) return {};
-    // Nothing else of this check may run meanwhile, so one patient target replaces all.
+    // No other target may load the machine while cases are repeated. So all are closed, and one
+    // that waits longer replaces them.
     targets_.clear();
     auto opened = options_.open_patient ? options_.open_patient() : options_.open();
     if (!opened) return Error(opened.error());
@@ -396,9 +402,10 @@ class CheckRun {
     ShrinkFindings(findings, shrinking, deadline, [this](const ShrunkFinding& shrunk) {
       Failing failing = *shrunk.finding.failing;
       const SearchJob& job = *shrunk.finding.job;
-      // In live runs, one more run of a plan that hangs its daemon takes seconds.
+      // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
+      // first few findings run again for their trace.
       const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
-      // The words about a finding must be those of the plan that is shown.
+      // The report shows the shrunk plan, so the description must come from a run of that plan.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
         const JudgeOptions judging = {.live = live(), .in_world = options_.generate.in_world};
         const auto observations = options_.judge(shrunk.plan.plan, *trace, judging);
@@ -439,7 +446,7 @@ class CheckRun {
                        std::filesystem::absolute(path).replace_extension(".c").lexically_normal(),
                        info_.is_driver ? "" : info_.library);
     if (program) Note(WriteBeside(small, ".c", *program));
-    // One defect often breaks several clauses.
+    // Only the first few plans are shown, and each once: one defect often breaks several clauses.
     if (std::ssize(shown_) >= kFindingsShown || IsListed(plan, shown_)) return;
     shown_.push_back(plan);
     const std::string debug = DebugCommand(info_, path, "clause=" + small.id);

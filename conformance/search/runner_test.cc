@@ -198,7 +198,7 @@ class Steers : public Runs {
     options_.cases = 12;
   }
 
-  // Returns how often the part was seen that these plans show.
+  // Returns how often "int8 least" was seen, the only part that JudgeRarely reports.
   static int64_t PartSeen(const TargetReport& report) {
     int64_t seen = 0;
     for (const Result& result : report.results) {

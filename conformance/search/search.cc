@@ -65,7 +65,7 @@ class Searcher {
   // Runs the shard's cases of `run`.
   ErrorOr<Finished> RunCases(Target& target, const CaseRun& run) {
     const SearchJob& job = jobs_[run.job];
-    // The host level of a simulated trace ends with the resources that the client left behind.
+    // Simulated runs are traced at the host level, which shows the judge what the client left open.
     const TraceLevel level = options_.generate.live ? TraceLevel::kApi : TraceLevel::kHost;
     Finished done;
     const int64_t end = run.first + run.count;
@@ -122,8 +122,8 @@ class Searcher {
 
   void Merge(const CaseRun& run, Finished done) {
     const std::lock_guard lock(mutex_);
-    // These cases may have run before the budget was spent. They do not count then, so that the
-    // same cases count for every timing.
+    // A thread may have run these cases before the budget was spent. They are dropped then, so that
+    // the result does not depend on the timing of threads.
     if (!budget_.IsSpent(run.job)) {
       budget_.Spend(run.job, done.cost);
       SearchJob& job = jobs_[run.job];

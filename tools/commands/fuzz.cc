@@ -91,7 +91,7 @@ class CorpusDirectory {
     if (path_.empty() || !problem_.empty()) return;
     const std::string text = TextOf(one);
     const std::string name = Sha256Hex(text).substr(0, kNameSize) + ".yaml";
-    // The file may have other line ends by now, or a comment.
+    // An existing file is kept, because the user may have added a comment or changed its line ends.
     if (std::error_code error; std::filesystem::exists(path_ + "/" + name, error)) return;
     if (auto written = WriteFileAtomically(path_ + "/" + name, text); !written) {
       problem_ = written.error();
@@ -147,7 +147,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   auto search = PrepareProgramSearch(common, options.program);
   if (!search) return Error(search.error());
   StatusScreen screen(stderr, "fuzz " + search->command.Name());
-  // Half of the time stays for runs.
+  // Reading the corpus may take only half of the time, so that the rest is left for runs.
   CorpusDirectory corpus(options.corpus);
   auto cases = corpus.Read(
       [half = SearchLimits{.duration = (limits.duration + 1) / 2}] { return half.IsLate(); });

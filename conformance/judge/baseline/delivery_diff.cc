@@ -74,7 +74,8 @@ class Comparison {
       in_baseline_ = EventsOf(baseline_, *step);
       in_run_ = EventsOf(run_, *step);
       CompareTracker(*step);
-      // The runs may have differed, so compare single changes.
+      // CompareTracker skips keys whose history differs between the two runs. Their changes can
+      // still be compared one by one.
       if (wrong_.size() == before) CompareChanges(*step);
     }
     return std::move(wrong_);
@@ -97,7 +98,7 @@ class Comparison {
     return true;
   }
 
-  // Returns the last event at which the connection's queue was surely empty. A dispatch that a
+  // Returns the last event at which the connection's queue was surely empty. A dispatch in which a
   // fault was injected does not prove that. Neither does one before a delayed event has arrived.
   size_t EmptiedAt(const RunRecord& run, int32_t connection) const {
     size_t emptied = 0;
@@ -199,7 +200,8 @@ class Comparison {
       const bool ends = (step->op == Op::kTrackDelete && step->tracker == tracker.tracker) ||
                         (step->op == Op::kFinalize && step->connection == tracker.connection);
       if (ends) return false;
-      if (event.step == run_.events[at].step && !there) return false;  // added during the call
+      // A tracker that was added during the call may have missed its change.
+      if (event.step == run_.events[at].step && !there) return false;
     }
     return there;
   }
@@ -300,7 +302,8 @@ class Comparison {
       wrong_.push_back(
           {"event lost", NameOf(tracker) + " was never notified of " + TextOf(one, key)});
     }
-    // The baseline's history was cut, so it may lack callbacks that came earlier in this run.
+    // The baseline's history was cut short, so it may lack callbacks that this run got sooner.
+    // Additional callbacks then prove nothing.
     if (baseline.cut) return;
     for (const Told& one : more) {
       wrong_.push_back({"event doubled",

@@ -98,7 +98,8 @@ class RunJudging {
   // Notes the call in which the last fault was injected, and what became of the service and of the
   // connections.
   void Follow() {
-    std::set<int32_t> connections;  // that are open, or being opened
+    // The slots whose connections are open, or are being opened.
+    std::set<int32_t> connections;
     for (const Moment& moment : history_.moments) {
       const int32_t epoch = service_.epoch();
       service_.Follow(moment);
@@ -156,7 +157,7 @@ class RunJudging {
   void JudgeWaiting(const std::string& detail) {
     if (!OnlyOfCorrectService(faults_)) return;
     if (open_step_ != nullptr && service_.PerhapsStopped() && AsksService(open_step_->op)) return;
-    // Missing events are a finding of their own.
+    // A wait for events on an intact connection is correct. CompareDeliveries reports lost events.
     if (MayWaitForEvents() && !open_one_is_gone_) return;
     Add("waits", open_, detail);
   }
@@ -184,7 +185,8 @@ class RunJudging {
   }
 
   void JudgeValues() {
-    const Step* dispatch = nullptr;  // the last one
+    // The latest dispatch is blamed for a callback's wrong values.
+    const Step* dispatch = nullptr;
     for (const Moment& moment : history_.moments) {
       const TraceEvent& event = *moment.event;
       const Step* const step = moment.step;
@@ -237,8 +239,8 @@ class RunJudging {
   void JudgeCalls() {
     ServiceModel service;
     size_t faults_injected = 0;
-    bool undisturbed =
-        true;  // since the last call began, no fault was injected, and the service was up
+    // Whether the service was up, and no fault was injected, since the last call began.
+    bool undisturbed = true;
     for (const Moment& moment : history_.moments) {
       const TraceEvent& event = *moment.event;
       service.Follow(moment);
@@ -305,8 +307,8 @@ class RunJudging {
     CheckLeft("mappings", "maps", 2 * FailedCalls(faults_, {LibcCall::munmap}));
     CheckLeft("memory", "heap_blocks", 0);
     CheckDamage();
-    // The service removes these, and a stopped one does so later. If the service died, the client
-    // removes the files once it learns of the death.
+    // The service removes files, directories and connections, and a stopped service has not done so
+    // yet. If the service died, the client removes the files once it learns of the death.
     if (service_.PerhapsStopped()) return;
     const int64_t unremoved = closing + connections_not_cleaned();
     CheckLeft("files", "files", kFilesOfConnection * unremoved + FilesThatCannotGo());

@@ -43,7 +43,7 @@ class HistoryJudge {
 
   void Judge() {
     for (const Moment& moment : history_.moments) {
-      // From here on only a crash is judged.
+      // The model cannot follow the lines from `beyond` on, so only a crash is judged there.
       if (line_ >= history_.beyond) lost_ = true;
       Follow(moment);
       if (live_ && !lost_ && !flooded_) flooded_ = worlds_.Any(&MayFlood);
@@ -81,7 +81,8 @@ class HistoryJudge {
   void Say(Conformity conformity, std::string_view clause_id, std::string outcome,
            const Operation& operation, std::string detail, const Situation& situation = {}) {
     if (line_ < from_ || clause_id.empty() || operation.ByOther()) return;
-    // The sentences on a missing order and on a breakdown have the outcome in them.
+    // The detail of a missing order or of a breakdown names the outcome already. Other details need
+    // the outcome before them.
     const bool adds =
         conformity == Conformity::kDeparts && outcome != kNoOrder && !has_broken_down_;
     observations_.Add({clause_id, situation, std::move(outcome), conformity, operation.step->id,
@@ -454,7 +455,8 @@ class HistoryJudge {
     if (!MayWait(dispatch.step->mode, dispatch.callbacks)) {
       return Departs(id, "blocked", dispatch, "this dispatch type may not block");
     }
-    if (flooded_ && !history_.timely) return;  // a stopped daemon keeps what it holds back
+    // A daemon that is stopped does not send the events that it holds back, so the wait is right.
+    if (flooded_ && !history_.timely) return;
     const bool right = worlds_.Keep([&](const Linearization& world) {
       return std::ranges::none_of(world.pending(), [&](const Linearization::Notification& n) {
         return !n.perhaps && !world.IsDeleted(n.tracker) &&

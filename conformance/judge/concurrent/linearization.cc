@@ -93,7 +93,8 @@ bool Linearization::Apply(const Operation& operation) {
     case OpEffect::kOfService:
       return ApplyService(step.action);
     default:
-      // Iterators are among these. No page promises which keys they return while keys come and go.
+      // Any result of the other operations is accepted. For iterators, no page promises which keys
+      // they return while keys come and go.
       return true;
   }
 }
@@ -118,7 +119,7 @@ bool Linearization::ApplyGet(const Operation& operation) {
   if (entry.presence == MapModel::Presence::kAbsent) return !operation.Ok();
   if (missing && entry.presence == MapModel::Presence::kPresent) return false;
   if (!entry.value) {
-    // The value in the trace is not stored, because its text may be a digest.
+    // The model does not learn the value from the trace, which may show only a digest of it.
     if (missing) map_.Learn(*step.key, {});
     return true;
   }

@@ -63,7 +63,7 @@ class Relating {
     if (moment.kind != Moment::Kind::kFault) return;
     const FaultMeaning meaning = MeaningOf(moment.fault->kind);
     if (meaning == FaultMeaning::kLies || meaning == FaultMeaning::kRestarts) EndAt(line_);
-    // The trace does not say which task the fault has hit.
+    // The trace does not say which task the fault has hit, so all open calls count as hit.
     if (!OnlyDelays(*moment.fault)) Inject();
   }
 
@@ -87,7 +87,8 @@ class Relating {
     if (slot == nullptr) return;
     --slot->giving;
     if (operation.Ok()) slot->holds = operation.index;
-    // If the call failed, the slot may hold its old handle or none.
+    // After a failed call the slot may hold its old handle or none, so later lines cannot be
+    // judged.
     if (!operation.Ok() && slot->holds) EndAt(line_ + 1);
   }
 
@@ -110,8 +111,8 @@ class Relating {
     }
     const bool same = later.connection && later.connection == earlier.connection;
     if (same && AsksService(later.step->op) && AsksService(earlier.step->op)) {
-      // The earlier call counts from its beginning: others may have seen its effect before the
-      // later one began.
+      // The connection counts as shared from the beginning of the earlier call, because others may
+      // have seen that call's effect before the later one began.
       shared_.emplace(later.connection, earlier.called);
     }
   }

@@ -191,7 +191,8 @@ KeyChange MapModel::Carry(const Step& step) {
   } else {
     after.value = before.value ? Counted(*before.value, step.op == Op::kInc) : std::nullopt;
     after.presence = after.value ? Presence::kPresent : Presence::kUnknown;
-    // The call counted a value that is not an integer here. So the key held something else.
+    // The call succeeded, although the model has no integer for the key. So its old value is
+    // unknown.
     if (!after.value) before.value.reset();
     change.event = kTrackModify;
   }

@@ -15,7 +15,7 @@ void ServiceModel::Follow(const Moment& moment) {
   const FaultMeaning meaning = MeaningOf(moment.fault->kind);
   const bool kills = meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts;
   if (!kills && meaning != FaultMeaning::kStops && meaning != FaultMeaning::kPauses) return;
-  // A fault hits only a service that is up, so it came back before.
+  // A fault can stop only a service that is running, so any earlier outage is over.
   if (!kills) Carried(ServiceAction::kStart);
   back_ns_.reset();
   Carried(kills ? ServiceAction::kKill : ServiceAction::kStop);

@@ -83,7 +83,8 @@ Index<Event> UsualEvent(const Delivery& delivery, const Connection& c, const Cal
 Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callback& cb) {
   if (const auto usual = UsualEvent(delivery, c, cb)) return {usual, kFitsWholly, kFullEvidence};
   Candidate best;
-  Index<MapChange> fitted;  // the events of one change stand together
+  // The change for which `fit` was computed. Its events are neighbours in the queue, and share it.
+  Index<MapChange> fitted;
   int fit = 0;
   for (const Index<Event> index : delivery.QueueOf(c)) {
     const Event& e = delivery.events()[index];
@@ -94,9 +95,11 @@ Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callb
     if (fit < best.fit || (fit == best.fit && evidence < best.evidence)) continue;
     if (!best.event || fit != best.fit || evidence != best.evidence) {
       best = {index, fit, evidence};
-      if (fit == kFitsWholly && evidence == kFullEvidence) return best;  // none fits better
+      if (fit == kFitsWholly && evidence == kFullEvidence) return best;
     } else if (delivery.events()[best.event].change == e.change) {
-      best.ambiguous = evidence == 1;  // one change, two trackers
+      // Two trackers fit this change equally well. If the callback's user_data names one and its
+      // handle the other, it is unclear which is meant.
+      best.ambiguous = evidence == 1;
     }
   }
   return best;

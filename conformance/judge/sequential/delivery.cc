@@ -38,7 +38,8 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
-  // No page says in which order the trackers are told, so any of them may be the one without room.
+  // No page says in which order the trackers are told. So if a connection may be full, any of its
+  // events for this change may be held back.
   for (Index<Event> i = first; i < events_.next(); i = i.Next()) {
     events_[i].held_back = TrackerOf(events_[i]).connection->flooded_;
   }
@@ -82,7 +83,7 @@ void Delivery::MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos 
   for (Event& e : events_) {
     if (e.change != change) continue;
     e.due_ns = due_ns;
-    // A tracker that was added in that time may have missed the change.
+    // A tracker that was added while the change was in flight may have missed it.
     if (since < TrackerOf(e).since) e.optional = true;
   }
 }
@@ -131,7 +132,8 @@ void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
     Event& e = events_[index];
     if (e.state != Event::State::kGhost) return false;
     if (e.change >= change || e.held_back) {
-      e.optional = e.optional || e.change < change;  // the dispatch may have met it after all
+      // An older ghost that may have been held back stays, but the dispatch may have taken it.
+      e.optional = e.optional || e.change < change;
       c.may_have_ghosts_ = true;
       return false;
     }

@@ -60,7 +60,8 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
   const bool refused = call.result == "CS_ERR_LIBRARY";
   if (!call.surely_dead && !call.died) {
     if (!refused || !state.service.PerhapsDead()) return false;
-    state.KillService();  // the error shows that the kill in flight took effect
+    // A step that kills the service is in flight, and the error shows that it has taken effect.
+    state.KillService();
   }
   if (refused) {
     call.Conforms(row.dead, call.result);

@@ -105,7 +105,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
 void JudgeFinalize(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeFinalizeInvalid(state, call);
   JudgeOk(call);
-  // Even after an error nothing more can be expected of the connection.
+  // The connection counts as finalized even if the call failed, because its state is then unknown.
   state.Finalize(*call.connection);
   if (call.Ok()) state.statistic_watches.ConnectionWent(call.outputs->at_ns);
 }
@@ -117,7 +117,7 @@ void JudgeContext(RunState& state, const Call& call) {
   const bool sets = step.op == Op::kContextSet;
   if (!sets && step.null_output) return RecordNullOutput(call);
   JudgeOk(call);
-  // The context is not a valid pointer, so the library must not follow it.
+  // Plans pass a number as the context, not a valid pointer, so the library must not follow it.
   if (sets && call.Ok()) {
     call.ConformsOnce("cmap_context_set.untouched", "taken");
   } else if (sets) {
@@ -167,8 +167,8 @@ void JudgePoll(RunState& state, const Call& call) {
   const Pending pending = state.delivery.Look(c, now_ns);
   if (pending.due > 0) {
     if (ready) return call.Conforms("cmap_fd_get.poll", "ready");
-    // An event that came at the very end of the wait may have been too late. In a live run it is
-    // unknown how long the end took, so only events that were due before the wait count.
+    // An event that arrived just as the poll timed out may have been too late for it. A live trace
+    // does not show that instant, so there only events that were due before the poll count.
     const Nanos due_by_ns = state.options.live ? call.begun_ns : now_ns - 1;
     if (call.at_begin.due > 0 || state.delivery.CountDue(c, due_by_ns) > 0) {
       state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", due_by_ns);

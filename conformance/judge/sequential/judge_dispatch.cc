@@ -149,8 +149,8 @@ void JudgeInvalidMode(const Call& call) {
     return call.Conforms("cmap_dispatch.possible_types", call.result,
                          SituationId::kInvalidDispatchType);
   }
-  // libcmap 3.1.7 goes on until the connection breaks or is finalized, as CS_DISPATCH_BLOCKING
-  // does.
+  // With an invalid dispatch type, libcmap 3.1.7 goes on until the connection breaks or is
+  // finalized, as with CS_DISPATCH_BLOCKING.
   const bool as_blocking = call.died || (call.finalized && call.callbacks > 0);
   call.Departs("cmap_dispatch.possible_types",
                as_blocking ? "treated as CS_DISPATCH_BLOCKING"

@@ -43,7 +43,7 @@ std::string Left(const RunState& state, std::string_view line) {
     if (Count(line, name) == 0 || (only_ours && !ours)) continue;
     left += (left.empty() ? "" : ", ") + std::string(name);
   }
-  // A directory that still has files is reported by its files.
+  // An empty directory is named only if nothing else is left.
   if (!only_ours && left.empty() && Count(line, "empty_folders") != 0) left = "an empty folder";
   return left;
 }

@@ -175,7 +175,7 @@ void JudgeWritten(const Call& call) {
 
 void JudgeGetOfAbsent(const Call& call, const MapModel::Entry& entry) {
   const std::string& key = *call.step->key;
-  // The client deleted it, and nobody has set it since.
+  // The key is absent, and the client changed it last. So its cmap_delete is judged here too.
   if (entry.cause != nullptr && entry.cause->by == Actor::kClient) {
     if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce("cmap_delete.deletes", "gone");
     if (call.Ok()) {
@@ -239,7 +239,7 @@ void JudgeAbsentKey(const Call& call) {
 void JudgeChange(RunState& state, const Call& call) {
   const Step& step = *call.step;
   const FunctionRow& row = FunctionClauses(step.op);
-  // If an argument is NULL too, the error may be about either mistake.
+  // The handle is judged first: if an argument is NULL too, the error may be about either mistake.
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (LacksArgument(step)) return JudgeLackingArgument(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);

@@ -159,7 +159,8 @@ void JudgeStatisticChange(RunState& state, const Call& call) {
     if (sets) JudgeClearing(state, call);
     return;
   }
-  // Other errors leave the statistic unchanged, too. The functions' own clauses judge them.
+  // Errors other than CS_ERR_ACCESS also leave the statistic unchanged, so they do not break the
+  // clause that it is read-only.
   if (!call.Ok() && call.result != "CS_ERR_ACCESS") return;
   const About about(call, FunctionClauses(step.op).function);
   call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", call.result);

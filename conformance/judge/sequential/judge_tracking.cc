@@ -92,7 +92,8 @@ std::string_view OpenQuestion(const Call& call) {
   if (step.null_output) return "undocumented.null_output";
   if (step.key && step.key->size() > kLongestKey) return "undocumented.track_add.long_key";
   if (AsksForPartOfPrefix(call)) {
-    // Only of modifications the page says that they cannot be tracked.
+    // The page says that modifications under a prefix cannot be tracked. It leaves other masks
+    // open.
     return step.track == (kTrackModify | kTrackPrefix) ? "" : "undocumented.track_add.stats_prefix";
   }
   if (!step.key || step.key->empty()) return "undocumented.track_add.null_key";
@@ -116,7 +117,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
   const bool bad_mask = (step.track & ~(kEventBits | kTrackPrefix)) != 0;
   if (step.null_notify || bad_mask) {
     const bool refused = call.result == "CS_ERR_INVALID_PARAM";
-    // This error is also correct if the service is gone.
+    // CS_ERR_INVALID_PARAM is correct even if the service is gone.
     if (!refused && JudgedWithoutService(state, call)) return;
     if (!step.null_notify && call.connection->map == kStatistics) {
       if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
@@ -155,13 +156,13 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   const bool valid = tracker && state.trackers[tracker].state != Tracker::State::kDeleted &&
                      state.trackers[tracker].connection == call.connection;
   const bool refused = !valid && call.result == "CS_ERR_BAD_HANDLE";
-  // This error is also correct if the service is gone.
+  // For an invalid track handle, CS_ERR_BAD_HANDLE is correct even if the service is gone.
   if (!refused && JudgedWithoutService(state, call)) return;
   if (!valid) {
     call.Expects("cmap_track_delete.bad_handle", "CS_ERR_BAD_HANDLE", call.result,
                  IsUnchecked(step.raw_track) ? SituationId::kUncheckedHandle : SituationId::kUsual);
     if (!call.Ok()) return;
-    // The call may have deleted any tracker, or none.
+    // The call accepted an invalid track handle, so it may have deleted any tracker, or none.
     for (Tracker& t : state.trackers) {
       if (t.state != Tracker::State::kDeleted) t.state = Tracker::State::kUncertain;
     }

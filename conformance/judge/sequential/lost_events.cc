@@ -49,7 +49,8 @@ struct LostEvents::Survey {
 
 void LostEvents::PassBy(const Call& call, std::string_view clause, std::string_view outcome,
                         Nanos due_by_ns) {
-  // An event may also have come while the call ran.
+  // The counts show the skipped event only if it was pending when the call began. It may also have
+  // arrived while the call ran.
   const bool counts_tell = call.at_begin.due > call.callbacks;
   const Index<Passing> passing =
       passings_.Add({call, call.connection, clause, outcome, GhostSituation(call.at_begin),

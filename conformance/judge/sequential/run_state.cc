@@ -45,7 +45,7 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
   if (!step.key || !ChangesKey(step.op)) return {};
   const std::string& key = *step.key;
   if (EffectOf(step.op) == OpEffect::kSets && !(step.value && ValueFits(*step.value))) {
-    // The pages do not say what the map does with such a value.
+    // The pages do not say what the map does with a value that is missing or does not fit its type.
     map.Forget(key);
     map.Doubt(key);
     iterators.NoteKey(key);

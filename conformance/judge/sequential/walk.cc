@@ -153,7 +153,8 @@ void Walk::NoteBeginning(Call& call) {
 
 void Walk::JudgeReturn(const Call& call) {
   if (call.handle_unknown) {
-    // The unknown handle may belong to another connection.
+    // A failed cmap_initialize left an unknown handle in the slot. If the call succeeded with it,
+    // it may have acted on another connection.
     if (call.Ok()) state_.derailed = true;
     return;
   }
@@ -208,7 +209,7 @@ void Walk::OnFault(const Moment& moment) {
   if (meaning == FaultMeaning::kAnswers) {
     call->answer = RowOf(fault.kind).Takes(FaultField::kError) ? CsErrorName(fault.number) : "";
   }
-  // The service dies or stops at the request, before it replies.
+  // If the call sends a request, the fault hits the service before it replies.
   if (!SendsRequest(call->step->op)) return;
   if (meaning == FaultMeaning::kKills) call->surely_dead = true;
   if (meaning == FaultMeaning::kStops) call->perhaps_stopped = true;

@@ -296,7 +296,7 @@ class Program {
     // A file in the current directory needs "./" to be run.
     const std::string run = program.find('/') == std::string::npos ? "./" + program : program;
     std::string comment = "// ";
-    // A backslash at the end would continue the comment.
+    // A line break would end the C comment, and a final backslash would continue it.
     for (const char c : shows) comment += c == '\n' || c == '\\' ? ' ' : c;
     comment += fmt::format(
         ".\n// It prints each call and callback with the number of the plan's step, and the values "
@@ -393,7 +393,8 @@ class Program {
       text +=
           reaction.nth == 0 ? "  {\n" : fmt::format("  if (callbacks == {}) {{\n", reaction.nth);
       text += Body(reaction.steps, "    ") + "    return;\n  }\n";
-      if (reaction.nth == 0) break;  // later reactions never run
+      // A reaction with nth 0 takes every callback, so later ones never run.
+      if (reaction.nth == 0) break;
     }
     return text;
   }

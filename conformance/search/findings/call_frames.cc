@@ -23,7 +23,7 @@ bool IsOfLanguage(const CallFrame& frame) {
   constexpr std::string_view kFunctions[] = {
       "__rust", "__libc", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
   constexpr std::string_view kWhole[] = {"abort", "raise", "gsignal", "pthread_kill", "exit"};
-  // With a source, such a name may be the user's.
+  // A reserved name counts only if the frame has no source file: users write such names too.
   constexpr std::string_view kReserved[] = {"__", "_start"};
   if (frame.source.empty() && BeginsWithOneOf(frame.function, kReserved)) return true;
   return IsSystemLibrary(FileNameIn(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
@@ -79,7 +79,8 @@ const CallFrame* CallStack::OwnFrame() const {
   for (const CallFrame& frame : frames) {
     const std::string file = FileNameIn(frame.module);
     if (IsOfLanguage(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
-    // Whoever has the lines of a library cares for it.
+    // A shared library with line numbers is probably the user's own. One without them is chosen
+    // only if there is no better frame.
     if (!frame.source.empty() || file.find(".so") == file.npos) return &frame;
     if (of_library == nullptr) of_library = &frame;
   }
@@ -88,7 +89,8 @@ const CallFrame* CallStack::OwnFrame() const {
 
 std::string CallStack::Function() const {
   const auto frame = std::ranges::find_if(frames, [](const CallFrame& one) {
-    return !IsOfLanguage(one) && one.function != "operator()";  // all lambdas have that name
+    // Every lambda is named operator(), so that name identifies no function.
+    return !IsOfLanguage(one) && one.function != "operator()";
   });
   return frame == frames.end() || has_left_main ? "" : frame->function;
 }

@@ -45,7 +45,8 @@ std::string FileNameOf(std::string_view text) {
 }
 
 std::string FileNames::Of(const std::string& text) {
-  constexpr size_t kLongest = 200;  // a name may have 255 bytes, with its extensions
+  // A file name may have 255 bytes, including the hash and the extensions.
+  constexpr size_t kLongest = 200;
   const std::string name = FileNameOf(text).substr(0, kLongest);
   const bool is_ascii = std::ranges::all_of(text, [](char c) { return isascii(c) != 0; });
   if (is_ascii && name.size() < kLongest && texts_.try_emplace(name, text).first->second == text)

@@ -204,7 +204,7 @@ class PlanShrinker : public Shrinker<Plan> {
     set(&Fault::size, Smaller<int64_t>(fault.size, {0, 1}));
     set(&Fault::delay_ns, SmallerTimes(fault.delay_ns));
     if (fault.one_in == 0) return;
-    // A fault that hits the first time is often enough in place of one with a probability.
+    // A random fault can often be replaced by one that is injected at the first occurrence.
     Try([i](Plan& plan) {
       plan.faults[i].one_in = 0;
       plan.faults[i].nth = 1;

@@ -32,14 +32,15 @@ ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
   const auto is_spent = [&] { return Clock::now() >= deadline || shrinking.interrupted(); };
   ShrunkPlan small = ShrinkGenerated(shrinking.generate(finding), fails, is_spent);
-  // A property always writes some steps that the finding may not need.
+  // The generator cannot leave out the steps that its property always writes. ShrinkStructure can.
   if (small.complete) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);
     smaller.tried += small.tried;
     smaller.accepted += small.accepted;
     small = std::move(smaller);
   }
-  // If the time is up, the plan failed a moment ago or was never tried.
+  // The small plan runs once more, unless the time is up. It then counts as reproduced, because it
+  // failed when it last ran.
   const bool reproduced = !small.complete || fails(small.plan);
   return {finding, std::move(small), reproduced, deadline};
 }

@@ -56,7 +56,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
 
 TEST_P(DispatchModes, GeneratedCasesReachEachPossibleCodeAndNoOther) {
   for (uint64_t seed = 1; seed <= 6; ++seed) {
-    // One case has all codes, and eight more have them once more.
+    // The first case of a mode reaches every code. The next eight together reach each once more.
     const int64_t rounds = seed % 2 == 0 ? 1 : 2;
     const TargetReport report = Check(seed, "*", {}, rounds == 1 ? 1 : 9);
     EXPECT_FALSE(IsBad(report)) << seed;

@@ -41,7 +41,7 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
   }
   if (const Expectation* known = weighing.KnownOf(clause.id, tally.situation)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
-    // If this version is known to have mended the departure, that is no news.
+    // A departure is not reported as mended if its expectation already says so for this version.
     met.mended = !known->is_inherited && !known->IsMendedIn(weighing.build()) &&
                  IsMended(tally, *known) && clause.level != ClauseLevel::kUndocumented &&
                  ShownBy(*known, target);

@@ -179,7 +179,8 @@ ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
   std::vector<StoppedThread> threads = stop.Threads();
   std::erase_if(threads, [](const StoppedThread& thread) { return thread.is_own; });
   const auto& last = session_.last();
-  // The lowest comes first. After `rewind` that is the process from before.
+  // The thread with the lowest rank is chosen. After `rewind`, the thread that gdb showed last is
+  // preferred, unless the place names one.
   const auto rank = [&](const StoppedThread& thread) {
     const bool is_other = last && !has_named && thread.number != last->number;
     return std::array{!Fits(thread),

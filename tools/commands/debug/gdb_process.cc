@@ -243,7 +243,8 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
   socket_ = ends[0];
   if (!pid) return Error("cannot start gdb: " + pid.error());
   pid_ = *pid;
-  // The programs of later runs would inherit SIG_IGN.
+  // Ctrl-C is meant for gdb. An empty handler ignores it here, because the programs of later runs
+  // would inherit SIG_IGN.
   struct sigaction nothing = {};
   nothing.sa_handler = [](int /*signal*/) {};
   nothing.sa_flags = SA_RESTART;
@@ -253,7 +254,8 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
 }
 
 std::optional<std::string> GdbProcess::Receive(int timeout_ms) {
-  // What the user has started from gdb may keep the socket open.
+  // A process that the user started from gdb may keep the socket open after gdb has ended. So the
+  // wait is short, and waitpid tells whether gdb still runs.
   constexpr int kLookMs = 50;
   pollfd socket = {socket_, POLLIN, 0};
   std::string line;

@@ -148,7 +148,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto variable = ReadVariable(text);
     if (!variable) return Error(variable.error());
     variables.push_back(std::move(*variable));
-    // A name alone stays so, because its value may be a secret.
+    // The command repeats the option as it was given, because the value of a bare NAME may be a
+    // secret.
     search.command.run_words += " --env=" + ShellWord(text);
   }
   const auto corosync = SetupOf(options.corosync);
@@ -193,7 +194,8 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
       .problem = found.problem.empty() && !written ? written.error() : found.problem,
       .search_ms = std::llround(found.seconds * 1000),
       .lacks_faults = !found.complete};
-  // Its shards do not add up with those of all faults, which --for takes.
+  // A sample gets another name, so that its shards are not merged with those of a sweep of all
+  // faults, such as one with --for.
   if (found.is_sample) record.identity.shard.search += " (a sample)";
   RecordCauses(found.sorted, search.command, record);
   RecordShare(found.share, search.known, record);

@@ -89,7 +89,8 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   sweep.pairs = options.pairs;
   sweep.every_point = options.every_point;
   sweep.bounded = common.limits.duration == 0 && !options.every_point;
-  // Who names faults may want those of the machine alone.
+  // A user who names the faults may want only those of the machine, so the program then need not
+  // use the service.
   sweep.baseline.needs_service = options.faults == "*" && options.again.empty();
   if (options.faults != "*") sweep.faults = std::move(*faults);
   sweep.shard = common.limits.shard;
