@@ -45,8 +45,8 @@ struct Judgement {
 [[nodiscard]] Judgement Weigh(const Observation& observation, const Expectations& expectations,
                               const TestedVersions& build);
 
-// Returns the worse of two verdicts: fail > unexpected pass > flaky > expected fail > inconclusive
-// > pass > not reached > skipped.
+// Returns the worse of two verdicts: fail > unexpected pass > flaky > expected fail > pass >
+// inconclusive > not reached > skipped.
 [[nodiscard]] Verdict Worse(Verdict a, Verdict b);
 
 }  // namespace judge

@@ -32,7 +32,7 @@ struct RunRecord {
   bool has_summary = false;  // not after a crash or a hang
   Occurrences counts;
   Occurrences at_injection;  // the counts at the last injection
-  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_directories
+  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_folders
   // (in /dev/shm), and damaged (how often the client damaged files of a living service).
   std::string_view left;
 

@@ -41,7 +41,7 @@ class Weighing {
   [[nodiscard]] bool MustRepeat(const Observation& seen, const Judgement& judgement) const;
   // The expectation that makes a failure an expected one, or null.
   [[nodiscard]] const Expectation* ExpectationFor(const Observation& seen) const;
-  // Returns a remark about versions for reports, such as " (mended in 3.2.0)". Can be empty.
+  // Returns a remark about versions for reports, such as " (fixed in 3.2.0)". Can be empty.
   [[nodiscard]] std::string NoteOn(const Observation& seen) const;
   // Returns the expectation for this situation, or null.
   [[nodiscard]] const Expectation* KnownOf(std::string_view clause,
