@@ -62,7 +62,8 @@ class ErrorCodes {
     std::map<std::string_view, int> counts;
     for (const Pair& pair : pairs_) ++counts[CellOf(pair.verdict)];
     std::string text;
-    for (const std::string_view cell : {"witnessed", "not reached", "departs", "skipped"}) {
+    for (const std::string_view cell :
+         {"witnessed", "not reached", "departs", "flaky", "skipped"}) {
       if (counts[cell] > 0) AddListed(text, fmt::format("{} {}", counts[cell], cell));
     }
     return fmt::format("pairs of function and error code: {} of {}", text, pairs_.size());

@@ -40,6 +40,11 @@ TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
             "  pairs of function and error code: 1 witnessed, 2 not reached, 2 departs of 5\n");
 }
 
+TEST(ErrorCodesTable, CountsAFlakyPair) {
+  EXPECT_EQ(CountErrorCodes({Code("cmap_get", "CS_ERR_LIBRARY", kFlaky)}),
+            "pairs of function and error code: 1 flaky of 1");
+}
+
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
   const std::string text = FormatErrorCodes(Results(), /*details=*/true);
   EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No room.\n"
