@@ -128,9 +128,8 @@ class CheckRun {
     const auto generate = [&](int64_t i, int64_t count) {
       return GenerateCase(property, options_.generate, options_.seed, i, count);
     };
-    // The target cannot inject faults of the service, so some cases are searched for one.
-    // Properties that need a world choose their faults at random, so more of their cases are
-    // searched.
+    // If the target cannot inject faults of the service, look for one in some cases. Properties
+    // that need a world choose their faults at random, so look at more of their cases.
     const int64_t looks = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
     for (int64_t i = 0; i < looks; ++i) {
       if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;

@@ -55,8 +55,8 @@ class Generator {
       for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
       if (Chance(85)) Add({.verb = Verb::kHeal});
     }
-    // With oracles, dead nodes more often stay dead. Only then can an oracle see what a program
-    // does without its corosync.
+    // With oracles, dead nodes more often stay dead, because an oracle sees what a program does
+    // without its corosync only if that stays away.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);

@@ -242,7 +242,8 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
 
 std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs) {
   std::vector<int64_t> repeats(rows.size(), std::max<int64_t>(runs - 1, 0));
-  // A race is most likely after a cut, and most other rows do not use their share.
+  // Rows with a cut get a larger share, because a race is most likely there. A row uses its share
+  // only if MayRace says so, and most others do not.
   constexpr int kRounds = 3;
   constexpr int64_t kForCut = 3;
   int64_t left = runs == 0 ? kMostRepeats : 0;

@@ -15,7 +15,8 @@ Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals
 
 Woken Waits::Wait(const Waiting& waiting) {
   ClientThread& me = tasks_.current();
-  // A task that only ever polls must notice a stall too.
+  // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
+  // if the only task polls for ever.
   if (waiting.alone && !tasks_.several() && waiting.deadline_ns <= time_.Now() &&
       !signals_.IsDue(me)) {
     me.waiting = &waiting;

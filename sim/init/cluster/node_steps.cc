@@ -431,7 +431,8 @@ void NodeSteps::LookForSpinning() {
   // A busy daemon does not wait either, but unlike a spinning one it moves data every few calls.
   constexpr uint64_t kIdleCalls = 50;
   if (held_until() > WorldTime() || Spinning() < kClusterTick) spinning_ = 0;
-  // Count a tick only if the daemon spun throughout: a real one may have waited for a processor.
+  // Count a tick only if the daemon spun throughout. With --real-time, a daemon may also seem
+  // busy because it has waited for a processor.
   if (held_until() > WorldTime() || Spinning(kIdleCalls) < std::max(kClusterTick, spinning_))
     return;
   spinning_ += kClusterTick;

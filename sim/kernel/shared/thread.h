@@ -6,7 +6,7 @@
 //               ^           ↕
 //               └──────── kLends
 //
-// The exception is execve: it frees the other threads first, and restores their states if it fails.
+// CheckedState::Allows names the exceptions.
 #pragma once
 
 #include <array>

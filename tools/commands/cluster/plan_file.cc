@@ -143,7 +143,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   };
   PlanSource source;
   auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
-  // A command may only mention the device's daemons, as `grep` does.
+  // A command may name the device's daemons without starting them, as `grep` does. If the plan
+  // does not work on the assumption that it starts them, cmapsim does so.
   if (source.device_starter == PlanSource::kCommands &&
       (!plan || (builds && !MayRegisterDevice(*plan, *builds)))) {
     source = {.device_starter = PlanSource::kCmapsim};
