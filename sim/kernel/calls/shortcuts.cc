@@ -155,6 +155,7 @@ void MakeShortcut(const Call& call, uint64_t place) {
 extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   Call call = CallOf(static_cast<int>(registers[REG_RAX]), registers);
   if (NeedsFrame(call.number)) return;
+  registers[REG_RIP] += kCallSize;  // as after a trap, so that call stacks are the same
   // A call runs with signals blocked, as in the handler of kCallSignal. If it can, it blocks late.
   OwnThread& own = Own();
   own.lets_signals_in = true;
@@ -170,10 +171,10 @@ extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   if (has_signals) {
     unfinished = {call, result};
     registers[REG_RAX] = kFinishCall;
+    registers[REG_RIP] -= kCallSize;
     call.blocked = ~kOwnSignals;
   } else {
     registers[REG_RAX] = result;
-    registers[REG_RIP] += kCallSize;
   }
   if (std::exchange(own.lets_signals_in, false)) return;
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, kMaskSize);
