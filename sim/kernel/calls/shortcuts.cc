@@ -124,9 +124,11 @@ std::string_view FromNumberOn(std::string_view code, const Call& call) {
   std::array<char, 5> room;
   const std::string_view mov =
       (Assembler(room.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
-  // For futexes `xor $NUMBER, %sil` may come between.
+  // glibc puts `xor $NUMBER, %sil` between for futexes, and two instructions in posix_fallocate.
   constexpr size_t kXor = 4;
-  const size_t between = code.substr(code.size() - kXor).starts_with("\x40\x80\xf6") ? kXor : 0;
+  constexpr std::string_view kOfAllocate = "\x48\x89\xf2\x31\xf6";  // mov %rsi,%rdx; xor %esi,%esi
+  size_t between = code.ends_with(kOfAllocate) ? kOfAllocate.size() : 0;
+  if (code.substr(code.size() - kXor).starts_with("\x40\x80\xf6")) between = kXor;
   const size_t at = code.size() - between - mov.size();
   // After the prefix 0x41, the same bytes are the end of `mov $NUMBER, %r8d`.
   const bool is_other = code[at - 1] == '\x41' && call.Int(4) == call.number;
@@ -136,7 +138,7 @@ std::string_view FromNumberOn(std::string_view code, const Call& call) {
 // Patches through /proc/self/mem, which leaves the code's mapping as it is. Linux may refuse.
 void MakeShortcut(const Call& call, uint64_t place) {
   const long memory = Syscall(SYS_open, "/proc/self/mem", O_RDWR | O_CLOEXEC);
-  std::array<char, 10> before = {};
+  std::array<char, 11> before = {};
   Syscall(SYS_pread64, memory, before.data(), before.size(), place - before.size());
   const std::string_view moved = FromNumberOn({before.data(), before.size()}, call);
   if (!moved.empty()) {
