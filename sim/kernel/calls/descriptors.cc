@@ -180,16 +180,20 @@ void ForEachFilled(const Call& call, uint64_t size, Visit visit) {
 // After a read from a signalfd: puts in the world's process numbers, and zeroes the CPU times.
 void TranslateSignals(const Call& call, uint64_t size) {
   if (!IsSignalDescriptor(call.Int(0))) return;
-  // Some versions of Linux split a record between two buffers. Such a record, and each later one,
-  // stays as it is.
-  bool is_split = false;
+  // Newer versions of Linux split a record between buffers, so each byte is tracked by itself.
+  signalfd_siginfo signal = {};
+  auto* const record = reinterpret_cast<char*>(&signal);
+  std::array<char*, sizeof signal> origins = {};
+  size_t count = 0;
   ForEachFilled(call, size, [&](void* bytes, uint64_t filled) {
-    auto* const signals = static_cast<signalfd_siginfo*>(bytes);
-    for (uint64_t i = 0; i < filled / sizeof *signals && !is_split; ++i) {
-      signals[i].ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signals[i].ssi_pid)));
-      signals[i].ssi_utime = signals[i].ssi_stime = 0;
+    for (char& byte : std::span(static_cast<char*>(bytes), filled)) {
+      origins[count] = &byte;
+      record[count] = byte;
+      if (++count < origins.size()) continue;
+      signal.ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signal.ssi_pid)));
+      signal.ssi_utime = signal.ssi_stime = 0;
+      for (; count > 0; --count) *origins[count - 1] = record[count - 1];
     }
-    is_split = is_split || filled % sizeof *signals != 0;
   });
 }
 

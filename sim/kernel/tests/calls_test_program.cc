@@ -139,8 +139,10 @@ void Signals() {
   Print("from the child", got.ssi_pid == static_cast<uint32_t>(sender));
   StatusOf(sender);
   const pid_t second = Child([] { return kill(getppid(), SIGUSR1); });
-  const iovec part = {&got, sizeof got};
-  Print("readv of a signalfd", readv(fd, &part, 1));
+  // Older versions of Linux refuse to split a record.
+  const std::array<iovec, 2> parts = {{{&got, 4}, {&got.ssi_errno, sizeof got - 4}}};
+  const iovec whole = {&got, sizeof got};
+  Print("readv of a signalfd", readv(fd, parts.data(), 2) > 0 || readv(fd, &whole, 1) > 0);
   Print("from the child", got.ssi_pid == static_cast<uint32_t>(second));
   StatusOf(second);
   // A handler interrupts a wait, but not a read with SA_RESTART.
