@@ -395,7 +395,7 @@ void MarkForPoll(Thread& thread) {
 void WakeOn(int node, uint32_t awaited) {
   const Thread& me = Me();
   const bool program_sends = me.of_program && me.call == SYS_sendto;
-  if (TheScheduler().has_io_signals) {
+  if (TheScheduler().linux_sends_signals) {
     for (Thread& thread : UsedThreads()) {
       if (!program_sends || !thread.unconnected) WakeForIoSignal(thread);
     }

@@ -274,12 +274,12 @@ bool FlushAtExit(int signal, ucontext_t& context) {
 }
 
 bool NeedsNoMask(const Call& call) {
-  // A program may get signals from outside, unless its world is one for a snapshot. Linux itself
-  // sends SIGIO.
+  // A program may get signals from outside, unless its world is one for a snapshot.
   const Thread& me = Me();
   const bool is_known_outside = TheSnapshot().place == SnapshotPoint::kNone &&
                                 (me.of_program || (me.runs_init && !IsHelper(me)));
-  if (is_known_outside || me.raises != 0 || TheScheduler().has_io_signals || !HasSeenAllSignals()) {
+  if (is_known_outside || me.raises != 0 || TheScheduler().linux_sends_signals ||
+      !HasSeenAllSignals()) {
     return false;
   }
   switch (call.number) {
@@ -299,8 +299,25 @@ bool NeedsNoMask(const Call& call) {
     case SYS_mmap:
     case SYS_munmap:
     case SYS_openat:
+    case SYS_newfstatat:
+    case SYS_mkdir:
+    case SYS_rename:
+    case SYS_chmod:
+    case SYS_fchownat:
+    case SYS_socket:
+    case SYS_connect:
+    case SYS_accept4:
+    case SYS_shutdown:
+    case SYS_close:
+    case SYS_epoll_ctl:
+    case SYS_getsockopt:
     case SYS_setsockopt:
       return true;
+    // A world begins with an RLIMIT_FSIZE of at least its own size, so these raise no SIGXFSZ.
+    case SYS_ftruncate:
+      return call.arguments[1] <= kWorldSize;
+    case SYS_fallocate:
+      return call.arguments[2] == 0 && call.arguments[3] <= kWorldSize;
     case SYS_fcntl:
       return call.Int(1) <= F_SETFL;
     default:

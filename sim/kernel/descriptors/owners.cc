@@ -17,7 +17,7 @@ namespace {
 
 // Linux sends SIGIO and SIGURG unseen by the scheduler, so their receivers must look for them.
 void ExpectSignals(f_owner_ex owner) {
-  TheScheduler().has_io_signals = true;
+  TheScheduler().linux_sends_signals = true;
   for (Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree) continue;
     const long own = owner.type == F_OWNER_PGRP ? Syscall(SYS_getpgid, thread.pid) : thread.pid;

@@ -17,10 +17,11 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
+constexpr unsigned kTerminal = 5;  // the major number of /dev/tty and /dev/ptmx
+
 // null, zero, full, random, urandom, and pseudo-terminals: none of them is hardware (devices.txt).
 bool IsHarmless(const struct stat& device) {
   constexpr unsigned kMemory = 1;
-  constexpr unsigned kTerminal = 5;
   constexpr unsigned kFirstOfPts = 136;
   constexpr unsigned kLastOfPts = 143;
   const unsigned kind = major(device.st_rdev);
@@ -44,6 +45,7 @@ bool Writes(int flags) { return (flags & O_ACCMODE) != O_RDONLY; }
 
 long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
   if (S_ISCHR(status.st_mode) || S_ISBLK(status.st_mode)) {
+    if (status.st_rdev == makedev(kTerminal, 2)) TheScheduler().linux_sends_signals = true;
     const auto& outside = TheFiles().outside;
     const bool is_given =
         std::ranges::count(outside, IdentityOf(status.st_dev, status.st_ino)) != 0;

@@ -91,10 +91,16 @@ long ControlProcess(Call& call) {
   return call.Int(0) != PR_SET_PTRACER || TranslateProcess(call, 1) ? call.Pass() : -EINVAL;
 }
 
+long SetLimit(Call& call) {
+  if (call.Int(call.number == SYS_prlimit64 ? 1 : 0) == RLIMIT_FSIZE)
+    TheScheduler().linux_sends_signals = true;
+  return call.Pass();
+}
+
 long OfProcess(Call& call) {
   if (!TranslateProcess(call, 0)) return -ESRCH;
-  const bool changes = call.number == SYS_prlimit64 && call.arguments[2] != 0;
-  return changes && IsProtected(call.Int(0)) ? -EPERM : call.Pass();
+  if (call.number != SYS_prlimit64 || call.arguments[2] == 0) return call.Pass();
+  return IsProtected(call.Int(0)) ? -EPERM : SetLimit(call);
 }
 
 // SCHED_BATCH is the world's own choice (entry.cc), and programs do not see it.

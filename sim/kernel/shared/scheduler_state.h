@@ -51,7 +51,9 @@ struct SchedulerState {
   Leaving leaving;
   int leaving_pid;
   int leaving_tid;
-  bool has_io_signals;  // a thread has had Thread::gets_io_signals
+  // A thread has had Thread::gets_io_signals (SIGIO), opened a terminal (SIGHUP when it is closed),
+  // or limited the size of files (SIGXFSZ).
+  bool linux_sends_signals;
   WaitIndex waits;
   std::array<Thread, kMostThreads> threads;
 };
