@@ -72,7 +72,7 @@ long Open(Call& call) {
   const int flags = call.Int(flags_at);
   if (entry.mount != nullptr && entry.mount->is_device()) return OpenDevice(entry, flags);
   struct stat status = {};
-  if ((flags & (O_PATH | O_DIRECTORY)) == 0) {
+  if ((flags & (O_PATH | O_DIRECTORY)) == 0 && !entry.is_ring) {
     Syscall(SYS_newfstatat, call.DirectoryOf(flags_at - 1), entry.name, &status, 0);
   }
   if (const long error = PrepareOpening(entry, flags, status); error != 0) return error;

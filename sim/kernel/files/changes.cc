@@ -250,8 +250,8 @@ bool WouldChangeMachine(int fd, uint64_t request) {
 
 // mkdir, mknod and symlink
 long MakeEntry(Call& call) {
-  // Turns off SkipRingDirectory (resolve.cc), which assumes that the world has made no link.
-  if (call.number == SYS_symlink || call.number == SYS_symlinkat) {
+  // Turns off SkipRingDirectory (resolve.cc), which assumes that there is no link or pipe.
+  if (call.number != SYS_mkdir && call.number != SYS_mkdirat) {
     TheSnapshot().used_directories |= kUsedOtherDirectories;
   }
   const long result = MakeInWorld(call);

@@ -59,12 +59,14 @@ void NoteChange(const struct stat& status, bool by_hand) {
 }
 
 void NoteEntryChange(const FileEntry& entry, bool is_new) {
-  // Skips libqb's files in /dev/shm, which come and go with each connection.
-  if (entry.mount == nullptr || entry.path.view().starts_with("/dev/shm/qb-")) return;
-  RecordChangeOfFile(entry.path.view());
+  // Nobody reads the times of the rings, and each connection would note several.
+  const std::string_view path = entry.path.view();
+  if (entry.mount == nullptr || path.starts_with(kRingPrefix) || path.starts_with(kSpareDirectory))
+    return;
+  RecordChangeOfFile(path);
   const bool is_of_world = entry.is_layered() || entry.mount->is_own();
   Path name(is_of_world ? RootOf(*entry.mount, Me().node).view() : "");
-  name << entry.path.view();
+  name << path;
   struct stat status = {};
   if (is_new && Syscall(SYS_lstat, name.c_str(), &status) == 0) NoteChange(status);
   name.Cut(name.view().rfind('/') + 1);

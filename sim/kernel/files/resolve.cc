@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 
@@ -97,6 +98,16 @@ class Walk {
                           given_.find("//") == given_.npos &&
                           &MountOf(TheConfig().mounts, parent) == &mount;
     path_ << (is_plain ? parent : directory);
+    // These calls need not know whether an own file exists, so they skip its last component too.
+    constexpr std::array kCalls = {SYS_openat, SYS_mkdir, SYS_chmod, SYS_fchownat};
+    entry_.is_ring = is_plain && given_.starts_with(kRingPrefix) &&
+                     std::ranges::count(kCalls, Me().call) != 0 &&
+                     &MountOf(TheConfig().mounts, given_) == &mount;
+    if (entry_.is_ring) {
+      path_ << given_.substr(parent.size());
+      mount_ = &mount;
+      entry_.place = FileEntry::kWorld;
+    }
     at_ = path_.size();
     differs_ = true;
   }
@@ -287,6 +298,7 @@ long Resolve(int directory, const char* name, bool follows, FileEntry& entry) {
   entry.path.Cut(0);
   entry.mount = nullptr;
   entry.place = FileEntry::kAbsent;
+  entry.is_ring = false;
   entry.name = name;
   if (name == nullptr || name[0] == '\0') return 0;
   if (Preloaded().size() > 0 && std::string_view(name) == "/etc/ld.so.preload") {

@@ -14,6 +14,9 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// How the names of libqb's files begin. They come and go with each connection.
+inline constexpr std::string_view kRingPrefix = "/dev/shm/qb-";
+
 struct FileEntry {
   enum Origin : uint8_t {
     kAbsent,
@@ -28,6 +31,8 @@ struct FileEntry {
   const char* name = nullptr;  // for Linux: the given one if that means the same, or else `room`
   Path room;
   bool ends_with_dot = false;
+  // One of libqb's names, which was not looked up. It is no link or pipe, but may be missing.
+  bool is_ring = false;
 
   [[nodiscard]] bool exists() const { return place == kMachine || place == kWorld; }
   [[nodiscard]] bool is_layered() const { return mount != nullptr && mount->is_layer(); }
