@@ -161,9 +161,10 @@ long Connect(Call& call) {
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
   // EAGAIN: the listener's queue is full.
   return Exchange(call, 0, true, [&] {
-    Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
+    const bool blocks = (flags & O_NONBLOCK) == 0;
+    if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
     const long result = Syscall(call.number, fd, &name.address, name.size);
-    Syscall(SYS_fcntl, fd, F_SETFL, flags);
+    if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags);
     if (result != -EAGAIN) Wake(kData);
     return result;
   });
