@@ -231,7 +231,8 @@ void EnterMachine() {
   processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   // A thread that gets the turn must not preempt the one that gives it, which is about to sleep.
-  if (TheNodes().count > 1 && Syscall(SYS_sched_getscheduler, 0) == SCHED_OTHER) {
+  const bool switches_often = TheNodes().count > 1 || TheSnapshot().place != SnapshotPoint::kNone;
+  if (switches_often && Syscall(SYS_sched_getscheduler, 0) == SCHED_OTHER) {
     const sched_param none = {};
     Syscall(SYS_sched_setscheduler, 0, SCHED_BATCH, &none);
   }
