@@ -27,11 +27,16 @@ constexpr uint64_t kWidestGap = 32;
 
 constexpr size_t kWordsAtOnce = 32;
 
+// Both addresses are multiples of 16. The loop is unrolled so that more cache misses overlap.
 bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
+  using Pair [[gnu::vector_size(16), gnu::may_alias]] = uint64_t;
   for (size_t i = 0; i < words; i += kWordsAtOnce) {
-    uint64_t bits = 0;
-    for (size_t j = i; j < i + kWordsAtOnce; ++j) bits |= one[j] ^ other[j];
-    if (bits != 0) return true;
+    const auto* const left = reinterpret_cast<const Pair*>(one + i);
+    const auto* const right = reinterpret_cast<const Pair*>(other + i);
+    Pair bits = {};
+#pragma GCC unroll 16
+    for (size_t j = 0; j < kWordsAtOnce / 2; ++j) bits |= left[j] ^ right[j];
+    if ((bits[0] | bits[1]) != 0) return true;
   }
   return false;
 }
@@ -99,6 +104,11 @@ Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
   region.shared = line[3] == 's';
   const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
   if (is_ours || line.ends_with("[stack]")) return Obstacle::kNone;
+  // This thread's stack in the kernel has no live frames below the one in which it sleeps, unless a
+  // shortcut has some. That part needs no restoring. TakeAddresses keeps other mappings apart.
+  const uint64_t lowest = Own().left_stack;
+  const bool is_on_top = Own().shortcut_stack > region.begin && Own().shortcut_stack < lowest;
+  if (is_on_top && lowest < region.end) region.begin = lowest & ~(kPage - 1);
   if (region_count_ == regions_.size()) return Obstacle::kMemory;
   if (std::exchange(last_source, line) == line && region.shared) {
     const Region& last = regions_[region_count_ - 1];
@@ -206,7 +216,7 @@ bool SavedPages::PutPageBack(uint64_t address, bool shared) {
   auto& now = *reinterpret_cast<Page*>(address);
   for (size_t i = 0; i < now.size(); i += kWordsAtOnce) {
     if (!Differ(&now[i], &(*page)[i], kWordsAtOnce)) continue;
-    for (size_t j = i; j < i + kWordsAtOnce; ++j) now[j] = (*page)[j];
+    std::memcpy(&now[i], &(*page)[i], kWordsAtOnce * sizeof(uint64_t));
   }
   return true;
 }
@@ -220,8 +230,9 @@ bool SavedPages::ForEachWritten(std::span<const Region> regions, Visit visit) {
   uint64_t first = 0;  // `entries_` has the pages between these addresses
   uint64_t last = 0;
   for (; !regions.empty(); regions = regions.subspan(1)) {
-    const Region& region = regions.front();
-    for (uint64_t at = region.begin; at < region.end && region.IsPrivateData(); at += kPage) {
+    const Region region = regions.front();
+    if (!region.IsPrivateData()) continue;
+    for (uint64_t at = region.begin; at < region.end; at += kPage) {
       if (at >= last) {
         first = at;
         last = region.end;
@@ -235,6 +246,7 @@ bool SavedPages::ForEachWritten(std::span<const Region> regions, Visit visit) {
         if (Syscall(SYS_pread64, page_map_, entries_.data(), size, offset) != size) return false;
       }
       const uint64_t entry = entries_[(at - first) / kPage];
+      if (entry == 0) continue;  // never used, like most pages of a stack
       const bool written = (entry & kSwappedOut) != 0 || (entry & (kOwn | kOfFile)) == kOwn;
       if (written && !visit(at)) return false;
     }
