@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -314,8 +315,11 @@ class Unwinder {
     if (module == nullptr) return ++frames_ < kMostFrames;
     const std::string_view file = BaseNameOf(
         dwfl_module_info(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
-    if (file != BaseNameOf(view_.kernel) && file != BaseNameOf(view_.preload))
-      AddFrames(module, instruction, address, stack_);
+    if (file != BaseNameOf(view_.kernel) && file != BaseNameOf(view_.preload)) {
+      const auto [known, is_new] = known_.try_emplace({instruction, address});
+      if (is_new) AddFrames(module, instruction, address, known->second);
+      std::ranges::copy(known->second.frames, std::back_inserter(stack_.frames));
+    }
     const bool is_main = !stack_.frames.empty() && stack_.frames.back().function == "main";
     if (!stack_.frames.empty() && stack_.frames.back().function == "__libc_start_main") {
       const bool exits = std::ranges::count(stack_.frames, "exit", &CallFrame::function) != 0;
@@ -336,6 +340,9 @@ class Unwinder {
   const std::string code_;
   Session session_{dwfl_begin(&kFiles), &dwfl_end};
   bool is_attached_ = false;
+  // The frames of each instruction and return address so far. To name one, libdw reads all symbols
+  // of its file.
+  std::map<std::pair<Dwarf_Addr, Dwarf_Addr>, CallStack> known_;
   // The members below belong to the stack that is being read.
   ProcessView view_ = {};
   int memory_ = -1;
