@@ -25,5 +25,6 @@ int main(int argc, char** argv) {
   if (role == cmapsim::kCorosyncRole && argc == 3) {
     return cmapsim::ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
   }
-  return cmapsim::RunWithProgram(argv + 1);
+  // Skips the exit handlers: each run from a snapshot would repeat them, and restore their pages.
+  std::_Exit(cmapsim::RunWithProgram(argv + 1));
 }

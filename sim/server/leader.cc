@@ -84,6 +84,8 @@ Leader::Leader(LeaderOptions options)
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
 
+void Leader::Prepare() { static_cast<void>(cmap::Service(cmap::FreshCorosyncKeys())); }
+
 Leader::~Leader() {
   for (const auto& [fd, user] : users_) close(fd);
   for (const int fd : {signals_, listener_}) {

@@ -70,6 +70,9 @@ class Leader {
   Leader(const Leader&) = delete;
   Leader& operator=(const Leader&) = delete;
 
+  // Builds the tables that are the same for all plans. A world calls it before its snapshot.
+  static void Prepare();
+
   [[nodiscard]] tl::expected<void, std::string> Begin();
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.

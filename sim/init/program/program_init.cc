@@ -29,6 +29,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
   RunningThread().of_init = false;  // from here on this process is the service
+  server::Leader::Prepare();
   const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
   const bool adopts = TheAdopted().expected;
