@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 
 #include "sim/cmap/cluster/cluster.h"
@@ -35,6 +36,14 @@ constexpr int kRequestsInARow = 64;
 void RunInRealTime() {
   const sched_param priority = {.sched_priority = sched_get_priority_max(SCHED_RR)};
   static_cast<void>(sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &priority));
+}
+
+// Leaves room on the heap for a connection. If it had to grow after a snapshot, each run would
+// pay for new pages, which took a twentieth of a sweep in a profile.
+void ReserveHeap() {
+  constexpr size_t kRoom = 96 << 10;  // less than what malloc maps apart, or gives back to Linux
+  void* volatile room = std::malloc(kRoom);
+  std::free(room);
 }
 
 // Raises the limit as far as allowed and returns it.
@@ -70,6 +79,7 @@ Server::Server(ServerOptions options)
     const auto client = clients_.find(to);
     if (client != clients_.end()) Notify(*client->second, notification);
   });
+  service_.SetWatch([this](std::string_view, const cmap::ValueView*) { encoded_keys_.clear(); });
   cmap::StartAfter(service_, options_.reloads);
   if (options_.plan != nullptr) cmap::SetFirstStatistics(service_, *options_.plan);
   // In a world the plan's peer is there before the program, as on the virtual host.
@@ -138,6 +148,9 @@ void Server::Run() {
   // mostly is the only one. Asking for them later would cost a world five process switches.
   const bool tells_keys =
       options_.tells_last_keys && !options_.has_guest && options_.plan->steps.empty();
+  // Fills the cache before a snapshot is taken, for all runs that change no key.
+  if (tells_keys) EncodedKeys();
+  ReserveHeap();
   while (!ending_) {
     const int count = Wait(events);
     const bool had_clients = !clients_.empty();
@@ -164,7 +177,7 @@ void Server::Run() {
     }
     DisconnectDoomed();
     if (tells_keys && had_clients && clients_.empty() && last_id_ == 1) {
-      options_.surroundings->OnLastKeys(Keys());
+      options_.surroundings->OnLastKeys(EncodedKeys());
       options_.surroundings->OnKeysHold(true);
     }
   }

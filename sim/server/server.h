@@ -149,6 +149,7 @@ class Server : private Endpoint::Below {
   [[nodiscard]] std::string Obey(std::string_view command);
   void Tell(const Step& step, cmap::CsError result);
   [[nodiscard]] std::vector<FirstKey> Keys() const;
+  const std::string& EncodedKeys();
 
   ServerOptions options_;
   SpareRings spare_;
@@ -178,6 +179,7 @@ class Server : private Endpoint::Below {
   int retry_ms_ = 1;
   std::vector<cmap::ConnectionId> doomed_;  // disconnected when the request is done
 
+  std::string encoded_keys_;  // a cache for EncodedKeys; each change of a key empties it
   std::string request_;
   std::string reply_;
   std::string head_;

@@ -68,12 +68,21 @@ std::vector<FirstKey> Server::Keys() const {
   return keys;
 }
 
+const std::string& Server::EncodedKeys() {
+  if (encoded_keys_.empty()) {
+    Plan plan;
+    plan.keys = Keys();
+    EncodePlan(plan, encoded_keys_);
+  }
+  return encoded_keys_;
+}
+
 std::string Server::Obey(std::string_view command) {
   cmap::CsError result = cmap::CsError::kOk;
   Plan told;
   told.keys.emplace();
   if (command.starts_with('D')) told.keys = Keys();
-  if (command.starts_with('L')) options_.surroundings->OnLastKeys(Keys());
+  if (command.starts_with('L')) options_.surroundings->OnLastKeys(EncodedKeys());
   int64_t first = 0;
   std::optional<Plan> plan;
   if (command.starts_with('P') && command.size() > sizeof first) {

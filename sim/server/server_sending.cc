@@ -31,7 +31,7 @@ bool Server::Raise(int signal, std::optional<Nanos> undone_after_ns) {
     Nanos& after_ns = signal == SIGKILL ? state_.restart_after_ns : state_.continue_after_ns;
     after_ns = std::max<Nanos>(*undone_after_ns, 1);
   }
-  if (options_.tells_last_keys) options_.surroundings->OnLastKeys(Keys());
+  if (options_.tells_last_keys) options_.surroundings->OnLastKeys(EncodedKeys());
   raise(signal);
   return true;
 }

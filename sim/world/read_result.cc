@@ -199,7 +199,7 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   if (IdlesUntilBound(world, spec.bounds)) run.end_ns = spec.bounds.until_ns;
   run.counts_system_calls = world.program.programs == 0;
   run.calls = run.counts_system_calls ? world.scheduler.calls : shared.calls.load();
-  run.keys = KeysOf(world);
+  run.encoded_keys = KeysOf(world);
   run.in_exit = shared.phase == ProgramPhase::kExits;
   if (run.ending.kind == EndingKind::kExit) run.connections_left = shared.connections_left;
   run.frames = FramesIn(shared);

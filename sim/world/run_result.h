@@ -2,14 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/core/time.h"
 #include "sim/kernel/shared/snapshot_state.h"
 #include "sim/plan/ending/run_ending.h"
-#include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -21,9 +19,9 @@ struct RunResult {
   Nanos end_ns = 0;      // virtual time of the ending
   uint64_t calls = 0;    // interposed calls
   bool counts_system_calls = false;  // in their place: no call of the program can be interposed
-  // The simulated service's keys when the program ended. Empty without Recording::keys, or after a
-  // crash or a kill.
-  std::optional<std::vector<FirstKey>> keys;
+  // The simulated service's keys when the program ended, for DecodePlan. Empty without
+  // Recording::keys, or after a crash or a kill.
+  std::string encoded_keys;
   uint32_t connections_left = 0;     // that the program had not closed when it ended by itself
   std::vector<std::string> refused;  // services of corosync that it asked for in vain
   bool missed_events = false;        // it tracks keys and had events, but never dispatched

@@ -16,6 +16,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/sandbox/isolation/isolation.h"
 #include "sim/world/environment.h"
@@ -95,13 +96,12 @@ std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
 }
 
 void PrintKeys(const RunResult& run) {
-  if (!run.keys) {
+  const auto plan = DecodePlan(run.encoded_keys);
+  if (!plan) {
     Inform("cmapsim: the keys are not known: the program was ended from outside");
     return;
   }
-  Plan plan;
-  plan.keys = run.keys;
-  if (auto written = WriteOutput({}, FormatPlan(plan)); !written) {
+  if (auto written = WriteOutput({}, FormatPlan(*plan)); !written) {
     static_cast<void>(FailWith(written.error()));
   }
 }

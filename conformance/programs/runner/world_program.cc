@@ -58,9 +58,11 @@ std::vector<TrackedKey> TrackedIn(std::string_view trace) {
   return tracked;
 }
 
-std::string LinesOfKeys(const std::vector<FirstKey>& keys) {
+std::string LinesOfKeys(std::string_view encoded) {
+  const auto plan = DecodePlan(encoded);
+  if (!plan || !plan->keys) return {};
   std::string text;
-  for (const FirstKey& one : keys) {
+  for (const FirstKey& one : *plan->keys) {
     AppendTraceKey(one.key, text);
     text += ' ';
     AppendTraceValue(one.value.type, one.value.bytes, text);
@@ -370,10 +372,8 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   outcome.crashed = ended.crash;
   outcome.tracked = TrackedIn(outcome.trace);
-  if (ended.keys) {
-    if (*ended.keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = std::move(*ended.keys));
-    outcome.keys = last_lines_;
-  }
+  if (ended.encoded_keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = ended.encoded_keys);
+  outcome.keys = last_lines_;
   // The files of the first run are read in each run, even in one that has not written them.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });

@@ -128,7 +128,7 @@ class WorldProgram : public ProgramRunner {
   std::vector<std::pair<int, int>> stand_ins_;  // inherited.h
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often each plan came, faults aside
-  std::vector<FirstKey> last_keys_;       // a cache: most runs end with the same map
+  std::string last_keys_;                 // a cache: most runs end with the same map
   std::string last_lines_;                // last_keys_ as text
   int64_t shared_runs_ = 0;               // attempts to run from Jobs::first_main
   std::unique_ptr<RunCheck> check_;       // null: no --check

@@ -12,6 +12,7 @@
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/fault.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -99,7 +100,7 @@ void ServiceTrace::OnStep(const Step& step, std::string_view result) {
   Line('@').Int(step.id).Word(OpName(step.op)).Word(result).End();
 }
 
-void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
+void ServiceTrace::OnLastKeys(std::string_view keys) { PutKeys(keys, TheMemory()); }
 
 void ServiceTrace::OnKeysHold(bool hold) { TheInit().keys_hold = hold; }
 
@@ -126,7 +127,13 @@ void ServiceTrace::Reach(const Step& step) {
   input_ = -1;
 }
 
-void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheMemory()); }
+void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
+  Plan plan;
+  plan.keys = std::move(keys);
+  std::string bytes;
+  EncodePlan(plan, bytes);
+  PutKeys(bytes, TheMemory());
+}
 
 }  // namespace init
 }  // namespace cmapsim

@@ -29,7 +29,7 @@ class ServiceTrace : public server::Surroundings {
   void OnRefused(std::string_view service) override;
   void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) override;
   void OnStep(const Step& step, std::string_view result) override;
-  void OnLastKeys(std::vector<FirstKey> keys) override;
+  void OnLastKeys(std::string_view keys) override;
   void OnKeysHold(bool hold) override;
   void OnBacklog(bool waits) override;
   void Reach(const Step& step) override;

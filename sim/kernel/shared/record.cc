@@ -60,21 +60,14 @@ Plan FaultsOf(const WorldMemory& world) {
   return DecodePlan({MemoryAt(world, kFaultsAt), world.scenario.faults_size}).value_or(Plan());
 }
 
-void PutKeys(std::optional<std::vector<FirstKey>> keys, WorldMemory& world) {
-  Plan plan;
-  plan.keys = std::move(keys);
-  std::string bytes;
-  EncodePlan(plan, bytes);
+void PutKeys(std::string_view bytes, WorldMemory& world) {
   if (bytes.size() > kPlanRoom - world.scenario.plan_size) return;
   world.init.keys_size =
       bytes.copy(MemoryAt(world, kPlanAt + world.scenario.plan_size), bytes.size());
 }
 
-std::optional<std::vector<FirstKey>> KeysOf(const WorldMemory& world) {
-  if (world.init.keys_size == 0) return std::nullopt;
-  auto plan =
-      DecodePlan({MemoryAt(world, kPlanAt + world.scenario.plan_size), world.init.keys_size});
-  return plan ? std::move(plan->keys) : std::nullopt;
+std::string_view KeysOf(const WorldMemory& world) {
+  return {MemoryAt(world, kPlanAt + world.scenario.plan_size), world.init.keys_size};
 }
 
 const SharedState& SharedOf(const WorldMemory& world) {

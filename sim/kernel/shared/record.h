@@ -26,9 +26,9 @@ void SeedWorld(uint64_t seed, WorldMemory& world);
 [[nodiscard]] ErrorOr<void> PutFaults(const Plan& plan, WorldMemory& world);
 [[nodiscard]] Plan FaultsOf(const WorldMemory& world);
 
-// Stores the service's keys after the plan. If they do not all fit, none is stored.
-void PutKeys(std::optional<std::vector<FirstKey>> keys, WorldMemory& world);
-[[nodiscard]] std::optional<std::vector<FirstKey>> KeysOf(const WorldMemory& world);
+// Stores the service's keys, encoded as a plan. If they do not all fit, none is stored.
+void PutKeys(std::string_view bytes, WorldMemory& world);
+[[nodiscard]] std::string_view KeysOf(const WorldMemory& world);
 
 [[nodiscard]] const SharedState& SharedOf(const WorldMemory& world);
 // The trace so far.

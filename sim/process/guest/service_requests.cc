@@ -81,7 +81,9 @@ ErrorOr<void> AddFault(const Fault& fault) {
   return {};
 }
 
-std::vector<FirstKey> LastKeys() { return KeysOf(TheMemory()).value_or(std::vector<FirstKey>()); }
+std::vector<FirstKey> LastKeys() {
+  return DecodePlan(KeysOf(TheMemory())).value_or(Plan()).keys.value_or(std::vector<FirstKey>());
+}
 
 ServiceLeft LeftInService() {
   ServiceLeft left;
