@@ -152,9 +152,10 @@ bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
 }
 
 bool WorldSnapshot::IsEarlyFor(const StopRequest& request) const {
-  // kOutput changes the program's buffering from its start. kLine may stop before its line is
+  // kOutput changes the program's buffering when main begins. kLine may stop before its line is
   // written, so the snapshot must be more than one line earlier.
-  return !request.Has(StopReason::kOutput) && !request.Has(StopReason::kTime) &&
+  const bool is_in_main = world_.snapshot.place == SnapshotPoint::kFunction;
+  return !(is_in_main && request.Has(StopReason::kOutput)) && !request.Has(StopReason::kTime) &&
          (!request.Has(StopReason::kLine) || request.line > lines_ + 1);
 }
 

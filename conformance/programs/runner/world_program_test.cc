@@ -190,6 +190,29 @@ TEST(WorldProgram, RunsFromTheMiddleAreAsInANewWorld) {
   }
 }
 
+TEST(WorldProgram, ARunEndsWithTheKeysThatItHasSet) {
+  const auto program = Make("/usr/sbin/corosync-cmapctl", {"-s", "a.b", "u8", "7"}, kFirstCmapCall);
+  for (const int nth : {99, 99, 99, 1, 99, 1}) {
+    const Plan plan = PlanOf(
+        "faults: [{fault: host.socket.errno, errno: EMFILE, nth: " + std::to_string(nth) + "}]\n");
+    const std::string keys = ExpectAsAfresh(*program, plan).keys;
+    EXPECT_EQ(keys.find("a.b uint8:7\n") != keys.npos, nth != 1) << keys;
+  }
+  EXPECT_GT(program->RunsFrom(kFunction), 2);
+}
+
+TEST(WorldProgram, LocatesOutputInARunFromMain) {
+  const auto program = Make("/usr/sbin/corosync-cmapctl", {"-g", "totem.version"});
+  const WantedStacks wanted = {.output = "totem.version (u32) = 2"};
+  const auto fresh = program->Locate(PlanOf(""), wanted).output;
+  ExpectAsAfresh(*program, PlanOf(""), 20);  // so many that `write` gets a shortcut
+  const auto restored = program->Locate(PlanOf(""), wanted).output;
+  EXPECT_EQ(program->RunsFrom(kMain), 21);
+  ASSERT_TRUE(fresh && restored);
+  EXPECT_EQ(LinesOf(restored->stack), LinesOf(fresh->stack));
+  ExpectAsAfresh(*program, PlanOf(""));
+}
+
 TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
   const std::vector<std::pair<std::string, std::string>> rows = {
       {"NoSuchFunction", "have a function NoSuchFunction"},
