@@ -37,25 +37,24 @@ bool SpinGuard::Check() {
   if (used_ns - since_ns_ <= limit_ns_ / (of_service && service_looped_ ? 8 : 1)) return true;
   if (turn_ == 0) return false;
   service_looped_ = service_looped_ || of_service;
-  TakeTurnFrom(thread);
-  return true;
+  return TakeTurnFrom(thread);
 }
 
-void SpinGuard::TakeTurnFrom(Thread& busy) {
+bool SpinGuard::TakeTurnFrom(Thread& busy) {
   kill(busy.pid, SIGSTOP);
   while (!IsHalted(busy)) sched_yield();
   if (scheduler_.calls != calls_ || scheduler_.running != turn_) {  // it went on at the last moment
     kill(busy.pid, SIGCONT);
-    return;
+    return true;
   }
   for (Thread& thread : scheduler_.threads) {
     if (thread.state != State::kFree && thread.pid == busy.pid) thread.stopped = true;
   }
-  // The busy thread is in kRuns, from which each transition is allowed.
-  static_cast<void>(busy.state.ChangeTo(State::kReady));
+  if (!busy.state.ChangeTo(State::kReady)) return false;
   scheduler_.running = 0;
   scheduler_.threads[0].go = kHasTurn;
   syscall(SYS_futex, &scheduler_.threads[0].go, FUTEX_WAKE, 1);
+  return true;
 }
 
 }  // namespace world

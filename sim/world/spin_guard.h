@@ -14,11 +14,12 @@ class SpinGuard {
   SpinGuard(SchedulerState& scheduler, Nanos limit_ns)
       : scheduler_(scheduler), limit_ns_(limit_ns) {}
 
-  // Call this often. False: the first process itself computes without end.
+  // Call this often. False: the first process itself computes without end, or the busy thread
+  // cannot give up its turn.
   [[nodiscard]] bool Check();
 
  private:
-  void TakeTurnFrom(Thread& busy);
+  [[nodiscard]] bool TakeTurnFrom(Thread& busy);
 
   SchedulerState& scheduler_;
   const Nanos limit_ns_;

@@ -28,7 +28,7 @@ TEST(ThreadState, FollowsTheLifeOfAThreadAndOfAVfork) {
   EXPECT_TRUE(Follows({kRuns, kLends, kRuns}));
 }
 
-TEST(ThreadState, OnlyAThreadThatRunsBeginsToWaitOrToLend) {
+TEST(ThreadState, OfLiveThreadsOnlyOneThatRunsBeginsToWaitOrToLend) {
   for (const State state : {kReady, kWaits, kLends}) {
     EXPECT_FALSE(Follows({kRuns, state, kWaits}));
     EXPECT_FALSE(Follows({kRuns, state, kLends}));
@@ -40,9 +40,9 @@ TEST(ThreadState, NobodyMakesAThreadReadyThatWaits) {
   EXPECT_FALSE(Follows({kRuns, kWaits, kReady}));
 }
 
-TEST(ThreadState, AThreadCanBeKilledInEachState) {
+TEST(ThreadState, AThreadCanBeKilledInEachStateAndGetsItBackIfExecveFails) {
   for (const State state : {kReady, kRuns, kWaits, kLends})
-    EXPECT_TRUE(Follows({kRuns, state, kFree}));
+    EXPECT_TRUE(Follows({kRuns, state, kFree, state}));
 }
 
 }  // namespace

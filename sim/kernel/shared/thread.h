@@ -6,7 +6,7 @@
 //               ^           ↕
 //               └──────── kLends
 //
-// CheckedState::Allows names the exceptions.
+// A world's first thread begins in kRuns. CheckedState::Allows names the other exceptions.
 #pragma once
 
 #include <array>
