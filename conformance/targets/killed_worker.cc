@@ -23,7 +23,7 @@ bool EndsFromOutside(int signal) {
   return std::find(kSignals.begin(), kSignals.end(), signal) != kSignals.end();
 }
 
-// Names the process that was killed. Empty: none.
+// Names the process that was killed, or the error of a live worker. Empty: neither happened.
 std::string Victim(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace, bool live) {
   const int signal = worker.died_of();
   if (signal != 0 && (live || EndsFromOutside(signal))) {
@@ -31,7 +31,7 @@ std::string Victim(const WorkerProcess& worker, const ErrorOr<std::string_view>&
   }
   if (!live) return {};
   if (worker.died()) return "its worker process, which ended or no longer answered";
-  // For example, a daemon could not be started.
+  // A daemon that is killed while it starts shows only as an error, so the case is repeated too.
   if (!trace) return trace.error();
   const auto ending = EndingOf(*trace);
   if (!ending) return {};

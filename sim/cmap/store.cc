@@ -33,7 +33,8 @@ KeyTree::Image MakeTree(const std::vector<FirstKey>& keys, std::vector<KeyTable:
     entry.read_only = key.read_only;
   }
   KeyTree::Image image = std::move(tree).ToImage();
-  // Only this mark depends on the order of insertion. Keys that come in order never get it.
+  // `never_released` imitates a leak in libqb's tree, which keys in sorted order never cause.
+  // Clear it, so that the order of a plan's keys makes no difference.
   for (KeyNode& node : image.nodes) node.never_released = false;
   return image;
 }

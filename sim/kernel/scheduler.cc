@@ -160,7 +160,7 @@ void MoveTo(Nanos instant) {
 
 // Advances time after many calls at one instant (SchedulingPolicy::charges_busy_threads).
 void MoveForCalls() {
-  constexpr uint64_t kMostCalls = 10'000;
+  constexpr uint64_t kMostCalls = 10'000;  // 10 ms at the default cost; traces depend on it
   if (!TheScheduler().policy.charges_busy_threads || TheInit().program == 0 ||
       TheScheduler().calls - TheScheduler().calls_at_move < kMostCalls) {
     return;
@@ -557,7 +557,8 @@ void AwaitStopOf(int pid) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
-    // A traced thread is in state 't' when it is stopped, but also for a moment at each call.
+    // A traced thread is in state 't' when it is stopped, but also for a moment at each call. So
+    // it counts as stopped only if it stays there for this many looks in a row.
     constexpr int kLooksAtTraced = 1000;
     int traced = 0;
     for (char state = 0; state != 'T' && state != 'X' && state != 'Z' && traced < kLooksAtTraced;) {

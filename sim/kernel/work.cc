@@ -14,11 +14,14 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
+// In a busy wait, the cost of reading a clock doubles each kCallsOfADoubling calls after the first
+// kEvenCalls. So an hour takes about 150,000 calls, and ends 0.1 % late at most.
 constexpr uint64_t kEvenCalls = 50'000;
 constexpr uint64_t kCallsOfADoubling = 5'000;
 // More calls than this between two clock reads count as work, and not as a wait for the clock.
 constexpr uint64_t kCallsOfWork = 64;
-constexpr Nanos kLongestStep = 16 * kSecond;
+constexpr Nanos kLongestStep = 16 * kSecond;  // the highest cost of one reading
+// A thread pays for its calls in portions of at most this size, since each payment ends its turn.
 constexpr Nanos kMostOwed = 10 * kMillisecond;
 
 // A thread of the service counts as spinning once it has not waited for this long.

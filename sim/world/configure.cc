@@ -112,8 +112,8 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.has_disks = cluster != nullptr && !cluster->disks.empty();
   config.real_time = spec.real_time;
   config.large_pages = config.outlives_program = HasDaemons(spec);
-  // Only clusters need the kernel's lazy zeros. For the many short connections of a live check,
-  // those of the shim are cheaper (service_shim_memory.cc).
+  // Only clusters need the kernel's lazy zeros (calls/zeros.h), for knet's large buffers. For the
+  // short connections of a live check, those of the shim are cheaper (service_shim_memory.cc).
   config.lazy_zeros = cluster != nullptr;
   // Exact wakeups need an epoll instance of the whole world. A snapshot could not restore it, and
   // an adopted process has not inherited it.

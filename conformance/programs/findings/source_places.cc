@@ -79,7 +79,8 @@ int64_t EndOfCallAt(std::string_view trace, int64_t number) {
 // The line of the trace in which the program makes its mistake. 0: there is no single one.
 int64_t LineOfWrongCall(const ProgramCause& cause) {
   if (cause.finding.kind != FindingKind::kNoEnd) return cause.finding.line;
-  // The program has slept through its signal: take the first line a second after the injection.
+  // The program has slept through the signal that should end it. The first line that comes over a
+  // second after the injection belongs to that wait.
   std::string_view trace = cause.run.trace;
   for (int64_t number = 1; !trace.empty(); ++number) {
     if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond >

@@ -368,7 +368,7 @@ class Judge {
   }
 
   // Tells whether another client changes the key of a line of the map while the program is late.
-  // Then either may be the last one.
+  // Then the key may end with either client's value.
   [[nodiscard]] bool IsContested(const std::string& line) const {
     if (!meaning_.takes_time) return false;
     const auto key = ParseTraceKey(std::string_view(line).substr(0, line.find(' ')));

@@ -92,7 +92,7 @@ bool IsEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcome& ru
 }  // namespace
 
 void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
-  // Skip interpreters: they run a script's handlers themselves, when the wait is over.
+  // Skip interpreters, which EarlyCallsIn detects: they run a script's handlers only after a wait.
   if (baseline.signal_ns < 0 || baseline.waits || EarlyCallsIn(baseline.run.trace)) return;
   if (baseline.run.end_ns - baseline.signal_ns > kSecond) return;
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);

@@ -1,4 +1,4 @@
-// Finds the calls in which a program waits.
+// Makes trials that inject a signal next to a call in which a program waits.
 //
 //   for (const Wait& wait : WaitsIn(run.trace)) ...
 //   wait.call == LibcCall::sleep && wait.timeout_ns == 600 * kSecond

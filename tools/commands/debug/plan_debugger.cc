@@ -56,7 +56,8 @@ class PlanDebugger : public WorkerDebugger {
       return Error("unknown clause " + Quoted(place.clause) + "; `cmapsim explain '*'` lists them");
     auto line = LineAt(place, lines_, observations_);
     if (!line) return Error(line.error());
-    // A world stops only where a call begins. And after a return, the library has no frame.
+    // Go back to where the call begins: a live target can stop only there, and after a return ('<')
+    // the library has no frame to show.
     const bool needs_call = target_.live() || Line(*line).mark == '<';
     while (needs_call && *line > 1 && !ShowsCrash(Line(*line)) &&
            FunctionCalledIn(Line(*line)).empty())
