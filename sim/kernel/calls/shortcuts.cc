@@ -157,7 +157,10 @@ void MakeShortcut(const Call& call, uint64_t place) {
 extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   Call call = CallOf(static_cast<int>(registers[REG_RAX]), registers);
   if (NeedsFrame(call.number)) return;
-  registers[REG_RIP] += kCallSize;  // as after a trap, so that call stacks are the same
+  // The stacks of a program's findings show the address behind the call, as after a trap: earlier
+  // runs decide which calls have shortcuts. Stacks in stored traces keep the call's own address.
+  const greg_t instruction = registers[REG_RIP];
+  if (TheProgram().takes_notes && Me().of_program) registers[REG_RIP] += kCallSize;
   // A call runs with signals blocked, as in the handler of kCallSignal. If it can, it blocks late.
   OwnThread& own = Own();
   own.lets_signals_in = true;
@@ -170,10 +173,10 @@ extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   const bool has_signals = HasSignalsToRun(call);
   if (has_signals) BlockSignalsNow();
   if (std::exchange(call.blocks_late, false)) call.blocked = own.blocked;
+  registers[REG_RIP] = has_signals ? instruction : instruction + kCallSize;
   if (has_signals) {
     unfinished = {call, result};
     registers[REG_RAX] = kFinishCall;
-    registers[REG_RIP] -= kCallSize;
     call.blocked = ~kOwnSignals;
   } else {
     registers[REG_RAX] = result;
