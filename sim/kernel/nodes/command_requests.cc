@@ -57,7 +57,7 @@ bool RecordRequestIn(std::string_view ring) {
 
 void WatchRequestsIn(std::string_view path) {
   constexpr std::string_view kHeader = "header";
-  if (!Me().command.exists || !path.starts_with("/dev/shm/qb-")) return;
+  if (!Me().command.exists || !path.starts_with(kRingPrefix)) return;
   if (!path.ends_with(kHeader)) return;
   path.remove_suffix(kHeader.size());
   const auto is_its = [&](const ChangingRequest& one) { return path.ends_with(one.ring); };
