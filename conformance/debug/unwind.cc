@@ -247,6 +247,7 @@ class Unwinder {
     stack_ = {};
     stack_.program = BaseNameOf(view_.program);
     frames_ = 0;
+    read_.clear();
     has_returned_ = false;
     if (!is_attached_) return stack_;
     memory_ = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
@@ -281,8 +282,21 @@ class Unwinder {
     dwfl_getmodules(session_.get(), add, this, 0);
   }
 
-  bool ReadWord(Dwarf_Addr address, Dwarf_Word& word) const {
-    return pread(memory_, &word, sizeof word, static_cast<off_t>(address)) == sizeof word;
+  // Reads a page's worth at once, because libdw asks for each saved register of each frame.
+  bool ReadWord(Dwarf_Addr address, Dwarf_Word& word) {
+    const auto is_read = [&] {
+      return read_.size() >= sizeof word && address - read_at_ <= read_.size() - sizeof word;
+    };
+    if (!is_read()) {
+      constexpr size_t kPage = 4096;
+      read_at_ = address - address % kPage;
+      read_.resize(kPage + sizeof word);
+      const ssize_t size = pread(memory_, read_.data(), read_.size(), static_cast<off_t>(read_at_));
+      read_.resize(static_cast<size_t>(std::max<ssize_t>(size, 0)));
+      if (!is_read()) return false;
+    }
+    read_.copy(reinterpret_cast<char*>(&word), sizeof word, address - read_at_);
+    return true;
   }
 
   bool Begin(Dwfl_Thread* thread) {
@@ -346,6 +360,8 @@ class Unwinder {
   // The members below belong to the stack that is being read.
   ProcessView view_ = {};
   int memory_ = -1;
+  Dwarf_Addr read_at_ = 0;
+  std::string read_;  // the bytes of `memory_` at `read_at_`
   CallStack stack_;
   int frames_ = 0;
   bool has_returned_ = false;
