@@ -61,7 +61,9 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport t
            std::string(TransportName(plan->transport)));
   }
   if (!trials.empty()) return trials;
-  return Error("--again=" + directory + ": there is no finding to run again");
+  return Error("--again=" + directory +
+               ": there is no finding to run again; expected the directory of a finding, or the "
+               "one above it, such as cmapsim-findings/PROGRAM");
 }
 
 ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {

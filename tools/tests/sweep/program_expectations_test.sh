@@ -57,6 +57,7 @@ done
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
 faults='*' sweep 1 '1 faults, 1 runs' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
+faults='*' sweep 2 'cmapsim-findings/PROGRAM' --again="$work/findings" -- $wrong
 one=$(echo "$work"/again/lost-change-*)
 faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
 faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
