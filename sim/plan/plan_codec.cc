@@ -230,5 +230,17 @@ std::optional<Plan> DecodePlan(std::string_view bytes) {
   return plan;
 }
 
+std::string EncodeKeys(std::vector<FirstKey> keys) {
+  Plan plan;
+  plan.keys = std::move(keys);
+  std::string bytes;
+  EncodePlan(plan, bytes);
+  return bytes;
+}
+
+std::optional<std::vector<FirstKey>> DecodeKeys(std::string_view bytes) {
+  return DecodePlan(bytes).value_or(Plan()).keys;
+}
+
 }  // namespace plan
 }  // namespace cmapsim

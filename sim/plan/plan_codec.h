@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/plan/plan.h"
 
@@ -18,6 +19,10 @@ inline namespace plan {
 void EncodePlan(const Plan& plan, std::string& out);  // appended
 // Nothing if EncodePlan did not write these bytes.
 [[nodiscard]] std::optional<Plan> DecodePlan(std::string_view bytes);
+
+// The same for the keys of a map.
+[[nodiscard]] std::string EncodeKeys(std::vector<FirstKey> keys);
+[[nodiscard]] std::optional<std::vector<FirstKey>> DecodeKeys(std::string_view bytes);
 
 }  // namespace plan
 }  // namespace cmapsim

@@ -69,11 +69,7 @@ std::vector<FirstKey> Server::Keys() const {
 }
 
 const std::string& Server::EncodedKeys() {
-  if (encoded_keys_.empty()) {
-    Plan plan;
-    plan.keys = Keys();
-    EncodePlan(plan, encoded_keys_);
-  }
+  if (encoded_keys_.empty()) encoded_keys_ = EncodeKeys(Keys());
   return encoded_keys_;
 }
 

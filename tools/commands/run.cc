@@ -96,12 +96,13 @@ std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
 }
 
 void PrintKeys(const RunResult& run) {
-  const auto plan = DecodePlan(run.encoded_keys);
-  if (!plan) {
+  Plan plan;
+  plan.keys = DecodeKeys(run.encoded_keys);
+  if (!plan.keys) {
     Inform("cmapsim: the keys are not known: the program was ended from outside");
     return;
   }
-  if (auto written = WriteOutput({}, FormatPlan(*plan)); !written) {
+  if (auto written = WriteOutput({}, FormatPlan(plan)); !written) {
     static_cast<void>(FailWith(written.error()));
   }
 }

@@ -59,10 +59,10 @@ std::vector<TrackedKey> TrackedIn(std::string_view trace) {
 }
 
 std::string LinesOfKeys(std::string_view encoded) {
-  const auto plan = DecodePlan(encoded);
-  if (!plan || !plan->keys) return {};
+  const auto keys = DecodeKeys(encoded);
+  if (!keys) return {};
   std::string text;
-  for (const FirstKey& one : *plan->keys) {
+  for (const FirstKey& one : *keys) {
     AppendTraceKey(one.key, text);
     text += ' ';
     AppendTraceValue(one.value.type, one.value.bytes, text);

@@ -21,6 +21,7 @@
 #include "sim/init/service/corosync_state.h"
 #include "sim/init/service/service_trace.h"
 #include "sim/kernel/shared/record.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/server/server_faults.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
@@ -242,7 +243,7 @@ class WorldShim : public ServiceShim {
       keys.push_back(std::move(first));
     }
     asked_ = nullptr;
-    if (begun) StoreKeys(std::move(keys));
+    if (begun) PutKeys(EncodeKeys(std::move(keys)), TheMemory());
   }
 
   static constexpr size_t kSizeAt = 8;

@@ -12,7 +12,6 @@
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/fault.h"
-#include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -125,14 +124,6 @@ void ServiceTrace::Reach(const Step& step) {
   if (--inputs_left_ > 0 || input_ < 0) return;
   close(input_);
   input_ = -1;
-}
-
-void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
-  Plan plan;
-  plan.keys = std::move(keys);
-  std::string bytes;
-  EncodePlan(plan, bytes);
-  PutKeys(bytes, TheMemory());
 }
 
 }  // namespace init

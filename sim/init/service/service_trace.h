@@ -7,7 +7,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -48,9 +47,6 @@ class ServiceTrace : public server::Surroundings {
   int input_;
   int64_t inputs_left_ = 0;  // the steps `input` still to come; the last one closes `input_`
 };
-
-// Stores the service's final keys in the world's memory, where the command reads them.
-void StoreKeys(std::optional<std::vector<FirstKey>> keys);
 
 }  // namespace init
 }  // namespace cmapsim

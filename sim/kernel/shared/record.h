@@ -4,10 +4,8 @@
 //   TraceOf(memory);
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "sim/core/error_or.h"
 #include "sim/kernel/shared/memory.h"

@@ -82,7 +82,7 @@ ErrorOr<void> AddFault(const Fault& fault) {
 }
 
 std::vector<FirstKey> LastKeys() {
-  return DecodePlan(KeysOf(TheMemory())).value_or(Plan()).keys.value_or(std::vector<FirstKey>());
+  return DecodeKeys(KeysOf(TheMemory())).value_or(std::vector<FirstKey>());
 }
 
 ServiceLeft LeftInService() {
