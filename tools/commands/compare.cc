@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "conformance/report/shards/shard_sets.h"
+#include "conformance/search/lists.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
@@ -20,6 +22,7 @@ inline namespace tools {
 namespace {
 
 using Side = std::vector<ResultFile>;
+using Files = std::vector<const ResultFile*>;
 
 // Null: it has none, or several different ones.
 const Identity* OnlyShardIn(const ResultFile& file) {
@@ -36,41 +39,84 @@ bool IsOfOneSearch(const ResultFile& file, const ResultFile& other) {
   return shard != nullptr && its != nullptr && DifferenceOf(*shard, *its).empty();
 }
 
-// The first file is of the old search. If all are of that search, repeated shards are the new one.
-ErrorOr<std::array<Side, 2>> SidesOf(const std::vector<std::string>& paths) {
+// Of the files that have one target or program, returns those of the new search. The first file is
+// of the old one. If all are of that search, repeated shards are the new one.
+ErrorOr<Files> NewAmong(const Files& files) {
+  const auto is_like_first = [&](const auto* file) { return IsOfOneSearch(*file, *files[0]); };
+  const bool has_other = !std::ranges::all_of(files, is_like_first);
+  Files later;
+  std::set<int64_t> taken;
+  for (const ResultFile* const file : files) {
+    const Identity* const shard = OnlyShardIn(*file);
+    const bool is_old =
+        is_like_first(file) && (taken.insert(shard->shard.index).second || has_other);
+    if (is_old || file == files[0]) continue;
+    if (!later.empty() && shard == nullptr) {
+      return Error(file->path + ": is a third result, since " + later[0]->path +
+                   " is not a shard of the same search as " + files[0]->path +
+                   "; expected two, each in one file or as shards");
+    }
+    later.push_back(file);
+  }
+  return later;
+}
+
+// Returns the old and the new results. One without a partner is old if the first file has it.
+ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
+  if (files.size() == 1) return Error("NEW.json is required");
+  std::map<std::string, Files> by_name;
+  for (const ResultFile& file : files) {
+    for (const auto& one : file.targets) AddIfNew(&file, by_name[ComparedName(one)]);
+    for (const auto& one : file.searches) AddIfNew(&file, by_name[ComparedName(one)]);
+  }
+  std::map<std::string, Files> new_by_name;
+  for (const auto& [name, all] : by_name) {
+    const auto later = NewAmong(all);
+    if (!later) return Error(later.error());
+    new_by_name[name] = later->empty() && all[0] != files.data() ? all : *later;
+  }
+  std::array<Side, 2> sides;
+  for (const bool is_new : {false, true}) {
+    for (const ResultFile& file : files) {
+      const auto is_of_other_side = [&](const auto& one) {
+        return (std::ranges::count(new_by_name[ComparedName(one)], &file) != 0) != is_new;
+      };
+      ResultFile part = file;
+      std::erase_if(part.targets, is_of_other_side);
+      std::erase_if(part.searches, is_of_other_side);
+      if (!IdentitiesIn(part).empty()) sides.at(is_new ? 1 : 0).push_back(std::move(part));
+    }
+  }
+  if (sides[1].empty() && sides[0].size() == files.size())
+    return Error("all files are shards of one search; expected a second search");
+  return sides;
+}
+
+// The shards that the old search lacks may have had the same findings.
+void DoubtNewFailures(const ResultFile& before, Comparison& comparison) {
+  const auto is_whole = [](const Identity* one) { return one->shard.unfinished.empty(); };
+  if (std::ranges::all_of(IdentitiesIn(before), is_whole)) return;
+  for (Change& change : comparison.changes) {
+    if (change.kind != Change::Kind::kNewlyFailing) continue;
+    change.kind = Change::Kind::kByChance;
+    comparison.problem = "the old search is not complete";
+  }
+}
+
+ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findings) {
   Side files;
   for (const std::string& path : paths) {
     auto file = ReadResultFile(path);
     if (!file) return Error(file.error());
     files.push_back(std::move(*file));
   }
-  const auto is_like_first = [&](const ResultFile& file) { return IsOfOneSearch(file, files[0]); };
-  const bool has_other = !std::ranges::all_of(files, is_like_first);
-  std::array<Side, 2> sides;
-  std::set<int64_t> taken;
-  for (const ResultFile& file : files) {
-    const bool is_old = (is_like_first(file) &&
-                         (taken.insert(OnlyShardIn(file)->shard.index).second || has_other)) ||
-                        sides[0].empty();
-    if (!is_old && !sides[1].empty() && OnlyShardIn(file) == nullptr)
-      return Error(file.path + ": is a third result; expected two, each in one file or as shards");
-    sides.at(is_old ? 0 : 1).push_back(file);
-  }
-  if (sides[1].empty()) {
-    return Error(paths.size() == 1
-                     ? "NEW.json is required"
-                     : "all files are shards of one search; expected a second search");
-  }
-  return sides;
-}
-
-ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findings) {
-  const auto sides = SidesOf(paths);
+  const auto sides = SidesOf(files);
   if (!sides) return Error(sides.error());
-  const Identity* const old_shard = OnlyShardIn(sides->at(0).front());
-  const Identity* const new_shard = OnlyShardIn(sides->at(1).front());
+  const Identity* const old_shard = OnlyShardIn(files.front());
+  const Identity* const new_shard = OnlyShardIn(files.back());
   // The same shard of two builds has the same runs.
   const bool is_of_one_shard = paths.size() == 2 && old_shard != nullptr && new_shard != nullptr &&
+                               old_shard->shard.search == new_shard->shard.search &&
                                old_shard->shard.index == new_shard->shard.index &&
                                old_shard->shard.count == new_shard->shard.count;
   const auto whole = [&](const Side& side) {
@@ -84,6 +130,7 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
     Relocation relocation(findings);
     comparison = CompareFiles(before, Joined(MergeShards(sides->at(1), &relocation)));
   }
+  if (HasShards(sides->at(0))) DoubtNewFailures(before, comparison);
   if (is_of_one_shard) {
     comparison.notes.push_back("only shard " + std::to_string(old_shard->shard.index) +
                                " is compared; the others are missing");

@@ -10,6 +10,7 @@
 
 #include "conformance/report/results/compare_ids.h"
 #include "conformance/report/results/compare_rows.h"
+#include "conformance/report/results/program_results.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -316,12 +317,23 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
   return text;
 }
 
+bool HaveOneCause(const RecordedCause& one, const RecordedCause& other) {
+  const auto is_in_other = [&](const auto& fault) {
+    return CountIn(other.faults, fault.first) > 0;
+  };
+  return one.kind == other.kind && one.call == other.call && one.from == other.from &&
+         std::ranges::any_of(one.faults, is_in_other);
+}
+
 // Only a complete sweep shows that a finding is gone.
 void CompareFindings(const std::string& name, const RecordedSearch& before,
                      const RecordedSearch& after, std::vector<Change>& out) {
-  const auto is_only_in = [](const RecordedFinding& one, const RecordedSearch& other) {
-    return one.known.empty() &&
-           std::ranges::count(other.findings, one.id, &RecordedFinding::id) == 0;
+  // An id names the first of a finding's faults, which an incomplete search may lack.
+  const bool by_cause = !after.is_of_library && !(before.problem.empty() && after.problem.empty());
+  const auto is_only_in = [&](const RecordedFinding& one, const RecordedSearch& other) {
+    return one.known.empty() && std::ranges::none_of(other.findings, [&](const auto& its) {
+             return its.id == one.id || (by_cause && HaveOneCause(one.cause, its.cause));
+           });
   };
   for (const RecordedFinding& one : after.findings) {
     if (!is_only_in(one, before)) continue;
@@ -379,12 +391,17 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
   return comparison;
 }
 
+std::string ComparedName(const RecordedSearch& search) {
+  const std::string& program = search.program.front();
+  return search.search + " " + program.substr(program.rfind('/') + 1);
+}
+
 Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
   Comparison comparison = Compare(before.targets, after.targets);
-  const auto name_of = [](const RecordedSearch& one) {
-    return one.search + " " + one.program.front().substr(one.program.front().rfind('/') + 1);
-  };
-  bool is_first = after.targets.empty();
+  const auto name_of = [](const RecordedSearch& one) { return ComparedName(one); };
+  bool is_first = std::ranges::none_of(after.targets, [&](const RecordedTarget& one) {
+    return FindTarget(before.targets, one.target.name) != nullptr;
+  });
   for (const RecordedSearch& now : after.searches) {
     const std::string name = name_of(now);
     const auto old = std::ranges::find(before.searches, name, name_of);
@@ -400,6 +417,10 @@ Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
           fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
     }
     CompareFindings(name, *old, now, comparison.changes);
+  }
+  for (const RecordedSearch& old : before.searches) {
+    if (std::ranges::count(after.searches, name_of(old), name_of) == 0)
+      comparison.notes.push_back(name_of(old) + ": only in the old file; not compared");
   }
   return comparison;
 }

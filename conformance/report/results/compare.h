@@ -70,6 +70,10 @@ struct Comparison {
 [[nodiscard]] Comparison Compare(const std::vector<RecordedTarget>& before,
                                  const std::vector<RecordedTarget>& after);
 
+// The name by which an old and a new result are paired, such as "sweep corosync-cmapctl".
+[[nodiscard]] std::string ComparedName(const RecordedSearch& search);
+[[nodiscard]] inline std::string ComparedName(const RecordedTarget& one) { return one.target.name; }
+
 // Also compares sweeps and fuzzing, by the ids of their findings.
 [[nodiscard]] Comparison CompareFiles(const ResultFile& before, const ResultFile& after);
 

@@ -61,10 +61,18 @@ says 'found in run 2: '
 prints '--shard=2/3'
 call 2 report --strict 1.json seed.json 3.json
 says 'seed.json is a foreign shard: its search is'
+call 0 compare 2.json 2.json
+prints 'only shard 2 is compared'
+call 2 compare 2.json seed.json
+call 2 compare 1.json seed.json 3.json whole.json
+says 'seed.json is not a shard of the same search as 1.json'
 call 1 "${fuzz[@]}" --shard=1/3 --json=dashes.json -- given/wrong.yaml
 jq '.[0] |= (.causes = [] | .ids = [] | .plans = [] | .summary.status = 0)' 1.json >shorter.json
 call 1 report --strict --format=json shorter.json dashes.json 2.json 3.json
 prints '"cases": 3,'$'\n''        "of": 3'
+call 2 compare shorter.json whole.json
+prints 'the old search is not complete; 0 newly failing'
+cp whole.json cluster.json
 echo '# changed' >>given/corosync.conf
 call 1 "${fuzz[@]}" --shard=2/3 --json=file.json given/wrong.yaml
 call 2 report --strict 1.json file.json 3.json
@@ -84,6 +92,11 @@ call 2 cluster --runs=2 --json=/dev/full given/script.yaml
 program=(--faults='service.*' -- corosync-cmapctl -g totem.version)
 adds_up 1 "$of_sweeps" sweep "${program[@]}"
 replays 0 '.[0].findings[0].again'
+for shard in 1 2 3; do call 2 compare whole.json $shard.json; done
+call 0 compare whole.json 1.json cluster.json 2.json 3.json
+prints 'cluster: only in the new file'
+call 2 compare cluster.json whole.json 1.json cluster.json 3.json
+prints 'shard 2 of 3 is missing'
 jq -r '"known: [{finding: \(.[0].findings[0].id), reason: seen}]"' whole.json >given/known.yaml
 adds_up 0 "$of_sweeps" sweep --expectations=given/known.yaml "${program[@]}"
 # A watcher gets further trials.
