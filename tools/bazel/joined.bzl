@@ -27,7 +27,7 @@ def joined(name, srcs, apart = []):
     for src in srcs:
         if src.endswith(".cc") and not src.startswith((":", "//")) and src not in apart:
             directories.setdefault(src.rpartition("/")[0], []).append(src)
-        else:
+        elif src not in apart:
             kept.append(src)
     for directory, sources in directories.items():
         if len(sources) == 1:
@@ -44,4 +44,6 @@ def joined(name, srcs, apart = []):
             cmd = "awk '{} {} 1' $(SRCS) >$@".format(_JOIN, _SEPARATE),
         )
         kept.append(joined_source)
-    return kept
+
+    # The linker takes the first copy of an inline function, and these may not be optimised.
+    return kept + [src for src in srcs if src in apart]
