@@ -200,7 +200,9 @@ void CountPlace(const Call& call) {
     return;
   }
   // The counter wraps around, so other call sites that share it are patched later.
-  const bool is_due = ++shortcuts->calls[place % Shortcuts::kCounters] == kOften;
+  const uint8_t calls = ++shortcuts->calls[place % Shortcuts::kCounters];
+  // The threads of a snapshot repeat their calls in each run.
+  const bool is_due = calls == kOften || (Me().saved && calls == 2);
   if (is_due && shortcuts->made < shortcuts->code.size()) MakeShortcut(call, place);
 }
 
