@@ -222,7 +222,7 @@ bool SavedPages::PutPageBack(uint64_t address, bool shared) {
 }
 
 template <typename Visit>
-bool SavedPages::ForEachWritten(std::span<const Region> regions, Visit visit) {
+bool SavedPages::ForEachWritten(std::span<Region> regions, Visit visit) {
   constexpr uint64_t kSwappedOut = uint64_t{1} << 62;
   constexpr uint64_t kOfFile = uint64_t{1} << 61;
   constexpr uint64_t kOwn = uint64_t{1} << 56;
@@ -230,26 +230,30 @@ bool SavedPages::ForEachWritten(std::span<const Region> regions, Visit visit) {
   uint64_t first = 0;  // `entries_` has the pages between these addresses
   uint64_t last = 0;
   for (; !regions.empty(); regions = regions.subspan(1)) {
-    const Region region = regions.front();
+    Region& region = regions.front();
     if (!region.IsPrivateData()) continue;
+    const bool is_known = region.is_all_written;
+    uint64_t unwritten = region.end - region.begin;
     for (uint64_t at = region.begin; at < region.end; at += kPage) {
-      if (at >= last) {
+      if (at >= last && !is_known) {
         first = at;
         last = region.end;
         for (const Region& later : regions.subspan(1)) {
           if (later.begin > last + kWidestGap * kPage) break;
-          if (later.IsPrivateData()) last = later.end;
+          if (later.IsPrivateData() && !later.is_all_written) last = later.end;
         }
         last = std::min(last, first + entries_.size() * kPage);
         const auto size = static_cast<long>((last - first) / kPage * sizeof(uint64_t));
         const uint64_t offset = first / kPage * sizeof(uint64_t);
         if (Syscall(SYS_pread64, page_map_, entries_.data(), size, offset) != size) return false;
       }
-      const uint64_t entry = entries_[(at - first) / kPage];
+      const uint64_t entry = is_known ? kOwn : entries_[(at - first) / kPage];
       if (entry == 0) continue;  // never used, like most pages of a stack
-      const bool written = (entry & kSwappedOut) != 0 || (entry & (kOwn | kOfFile)) == kOwn;
-      if (written && !visit(at)) return false;
+      if ((entry & kSwappedOut) == 0 && (entry & (kOwn | kOfFile)) != kOwn) continue;
+      if (!visit(at)) return false;
+      unwritten -= kPage;
     }
+    region.is_all_written = unwritten == 0;
   }
   return true;
 }
@@ -284,7 +288,7 @@ bool SavedPages::Undo(const Change& change) {
         if (page == nullptr) return false;
         if (page != pages_.data()) *reinterpret_cast<Page*>(at) = *page;
       }
-    } else if (const Region part = {begin, end, kBoth, false, false};
+    } else if (Region part = {begin, end, kBoth, false, false, false};
                Syscall(SYS_mprotect, begin, end - begin, kBoth) != 0 ||
                !ForEachWritten({&part, 1},
                                [this](uint64_t at) { return PutPageBack(at, false); })) {

@@ -42,7 +42,8 @@ class SavedPages {
     uint64_t end;
     int rights;
     bool shared;
-    bool repeats;  // maps the same bytes as the region before, as libqb's rings do
+    bool repeats;         // maps the same bytes as the region before, as libqb's rings do
+    bool is_all_written;  // in earlier runs, so the page map has no news of it
 
     [[nodiscard]] bool IsPrivateData() const { return !shared && (rights & PROT_WRITE) != 0; }
   };
@@ -65,7 +66,7 @@ class SavedPages {
   [[nodiscard]] bool PutPageBack(uint64_t address, bool shared);
   // Visits the written pages of the regions that have private data. They are in order.
   template <typename Visit>
-  [[nodiscard]] bool ForEachWritten(std::span<const Region> regions, Visit visit);
+  [[nodiscard]] bool ForEachWritten(std::span<Region> regions, Visit visit);
   [[nodiscard]] bool FindWritten();
   template <typename Visit>
   [[nodiscard]] bool ForEachPageWithBytes(const Region& shared, Visit visit);
