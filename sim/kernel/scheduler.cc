@@ -449,6 +449,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
   if (asked) me.waited = TheClock().now;
   me.epoll = 0;  // a handler of a signal may wait for something else
   me.wakeup = Wakeup::kNotAsked;
+  me.only_listens = false;
   FireDescriptorTimers();
 }
 
@@ -516,6 +517,7 @@ void Leave(bool process, int status) {
     }
   }
   ++TheScheduler().signals;
+  if (parked) ++TheScheduler().parkings;
   GiveTurn(Next(Own().index));
   if (parked) AwaitTurn();  // the next run goes on where this thread was at the snapshot
 }

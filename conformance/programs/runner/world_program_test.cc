@@ -201,6 +201,32 @@ TEST(WorldProgram, ARunEndsWithTheKeysThatItHasSet) {
   EXPECT_GT(program->RunsFrom(kFunction), 2);
 }
 
+// The service's leader, which refuses the clients of other services, sleeps through most runs.
+TEST(WorldProgram, AConnectionToTheLeaderAtTheEndOfARunIsUndone) {
+  const char* const script = R"perl(
+    sub ask { connect S, pack("S x a107", AF_UNIX, shift) or die }
+    # Once a client has left, nobody wakes the leader to ask for the keys.
+    socket S, AF_UNIX, SOCK_STREAM, 0; ask("cmap"); sleep 1; close S; sleep 1;
+    socket S, AF_UNIX, SOCK_STREAM, 0;
+    socket T, AF_UNIX, SOCK_STREAM, 0 or ask("cfg"), exit;
+    socket T, AF_UNIX, SOCK_STREAM, 0 or exit;
+    ask("cpg");
+    print sysread S, $_, 1)perl";
+  const auto program = Make("/usr/bin/perl", {"-MSocket", "-e", script}, kFirstCmapCall);
+  const auto with_fault_at = [](int nth) {
+    return PlanOf("faults: [{fault: host.socket.errno, errno: EMFILE, nth: " + std::to_string(nth) +
+                  "}]\n");
+  };
+  for (const int nth : {99, 4, 3}) {
+    SCOPED_TRACE(nth);
+    EXPECT_EQ(ExpectAsAfresh(*program, with_fault_at(nth)).ending.text, "exit 0");
+    const ProgramOutcome next = program->Run(with_fault_at(99)).value();
+    EXPECT_EQ(next.output, "1");
+    EXPECT_EQ(next.refused, "cpg");
+  }
+  EXPECT_EQ(program->RunsFrom(kFunction), 4);
+}
+
 TEST(WorldProgram, LocatesOutputInARunFromMain) {
   const auto program = Make("/usr/sbin/corosync-cmapctl", {"-g", "totem.version"});
   const WantedStacks wanted = {.output = "totem.version (u32) = 2"};

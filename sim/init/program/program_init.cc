@@ -47,6 +47,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
+  RunningThread().only_listens = !adopts && plan.steps.empty();  // the service only answers steps
   if (!leader.Run(TheInit().program_start)) _exit(1);
   if (TheConfig().wants_keys) leader.TellLastKeys();
   _exit(0);

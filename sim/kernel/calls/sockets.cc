@@ -16,6 +16,7 @@
 #include "sim/kernel/calls/exchange.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/nodes/users.h"
@@ -165,6 +166,7 @@ long Connect(Call& call) {
     if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
     const long result = Syscall(call.number, fd, &name.address, name.size);
     if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags);
+    if (result == 0) NoteConnection(fd);
     if (result != -EAGAIN) Wake(kData);
     return result;
   });

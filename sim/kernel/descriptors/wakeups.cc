@@ -80,8 +80,10 @@ void ForgetWakeups() {
 
 void ExpectWakeup(std::span<const pollfd> polled) {
   Thread& me = Me();
-  if (!HasWakeups() || me.of_program || !std::ranges::all_of(polled, &Register)) return;
-  if (IsHelper(me) && std::ranges::any_of(polled, &MayBeOfNetwork)) return;
+  if (!me.only_listens) {
+    if (!HasWakeups() || me.of_program || !std::ranges::all_of(polled, &Register)) return;
+    if (IsHelper(me) && std::ranges::any_of(polled, &MayBeOfNetwork)) return;
+  }
   me.wakeup = Wakeup::kNoneYet;
   me.signals = TheScheduler().signals;
 }
@@ -93,7 +95,18 @@ void NoteAddedToEpoll(int fd) {
     TheWakeups().has_failed = true;
 }
 
+void NoteConnection(int fd) {
+  for (Thread& thread : UsedThreads()) {
+    if (!thread.only_listens) continue;
+    ucred listener = {};
+    socklen_t size = sizeof listener;
+    Syscall(SYS_getsockopt, fd, SOL_SOCKET, SO_PEERCRED, &listener, &size);
+    if (listener.pid == thread.pid) thread.wakeup = Wakeup::kHasCome;
+  }
+}
+
 bool IsStillIdle(Thread& thread) {
+  if (thread.only_listens) return thread.wakeup == Wakeup::kNoneYet;
   if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
   // ExpectWakeup refuses a helper's network sockets, so events of the network do not concern it.
   const uint64_t last = IsHelper(thread) ? TheWakeups().anywhere_at : LastEventOn(thread.node);

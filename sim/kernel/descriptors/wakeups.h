@@ -9,7 +9,8 @@
 // that can make a descriptor ready.
 //
 // Nothing here changes a schedule. Where the answer is not sure, the thread looks for itself. That
-// is so for the threads of the program, and without WorldConfig::exact_wakeups.
+// is so for the threads of the program, and without WorldConfig::exact_wakeups. A thread with
+// Thread::only_listens needs no epoll instance, since the kernel sees each connection.
 #pragma once
 
 #include <poll.h>
@@ -36,6 +37,8 @@ inline void ExpectWakeup(int fd, short events) {
 }
 // Before the program adds this descriptor to an epoll instance of its own.
 void NoteAddedToEpoll(int fd);
+// This Unix socket has just connected to a listener.
+void NoteConnection(int fd);
 // Whether none of the descriptors given to ExpectWakeup has become ready since. False if unsure.
 [[nodiscard]] bool IsStillIdle(Thread& thread);
 

@@ -45,6 +45,7 @@ struct SchedulerState {
   uint64_t readings;       // clock reads since a thread last waited
   uint64_t no_wait;        // calls since a thread really waited
   uint64_t signals;        // counts what may have sent a signal to somebody
+  uint64_t parkings;       // the part of `signals` in which a thread was parked, which sends none
   uint64_t order;          // numbers the waits for futexes
   bool lost_process;       // a process was killed from outside the world
   // A thread that has given the turn away is about to end or stop. The next one waits for that.

@@ -135,6 +135,7 @@ struct ThreadWait {
   bool waits_really;  // only data from outside can help: it waits in real time
   bool aside;         // it wakes, and is woken by, only threads with this flag (class Aside)
   bool unconnected;   // what the program sends cannot reach it, so it need not poll then
+  bool only_listens;  // nothing but a signal or a new connection can end its next wait
   int raises;         // the signal of an injected fault, which is raised at its next wait
   Wakeup wakeup;
   int epoll;         // the descriptor of the epoll instance in which it waits, plus 1
@@ -163,8 +164,9 @@ enum class Parking : uint8_t {
 
 // snapshot/snapshot.h
 struct ThreadSnapshot {
-  bool sleeps;  // the thread is in Sleep, so a snapshot may save or restore its stack
-  bool saved;   // it was there at the snapshot
+  bool sleeps;    // the thread is in Sleep, so a snapshot may save or restore its stack
+  bool saved;     // it was there at the snapshot
+  bool listened;  // it waited there, with `only_listens`
   Parking parking;
   int status;  // of a parked process, as from wait(2)
 

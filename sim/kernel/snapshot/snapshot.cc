@@ -148,11 +148,19 @@ void TakeSnapshot() {
       if (thread.state == State::kFree || (thread.tid == thread.pid) != first) continue;
       if (snapshot.obstacle == Obstacle::kNone) SendRequest(thread, kSave);
       thread.saved = true;
+      thread.listened = thread.only_listens;
     }
   }
   if (snapshot.obstacle == Obstacle::kNone) return Tell(SnapshotNews::kTaken);
   snapshot.lost = true;
   Me().go = kHasTurn;
+}
+
+// Whether the thread has slept through the run, and no connection or signal waits for it. Its
+// process, which has no other thread, is then as it was. Others restore what they share with it.
+bool IsUntouched(const Thread& thread) {
+  return thread.listened && thread.only_listens && thread.wakeup == Wakeup::kNoneYet &&
+         thread.signals + TheScheduler().parkings == TheScheduler().signals;
 }
 
 // Each thread wakes the next. Children come before their parents, to which they send signals, so
@@ -162,7 +170,7 @@ void PassOnGoingBack(const Thread* last) {
   for (const bool first : {false, true}) {
     for (size_t i = threads.size(); i-- > 0;) {
       Thread& thread = threads[i];
-      if (!thread.saved || (thread.tid == thread.pid) != first) continue;
+      if (!thread.saved || (thread.tid == thread.pid) != first || IsUntouched(thread)) continue;
       if (last == nullptr) return SendGo(thread, kGoBack);
       if (last == &thread) last = nullptr;
     }
