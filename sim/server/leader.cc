@@ -284,10 +284,10 @@ void Leader::Ask(const std::string& command, const Question& question) {
 // An empty answer means that the service has ended.
 void Leader::Tell(const Question& question, std::string_view answer) {
   auto result = static_cast<int32_t>(cmap::CsError::kLibrary);
-  std::optional<Plan> told;
+  Plan told;
   if (answer.size() >= sizeof result) {
     std::memcpy(&result, answer.data(), sizeof result);
-    told = DecodePlan(answer.substr(sizeof result));
+    told.keys = DecodeKeys(answer.substr(sizeof result));
   }
   const std::string name = CsErrorName(result);
   if (question.step != nullptr) {
@@ -300,9 +300,9 @@ void Leader::Tell(const Question& question, std::string_view answer) {
     }
     return;
   }
-  const bool has_keys = told && told->keys && !told->keys->empty();
-  if (question.dump && has_keys) return TellUser(question.user, FormatPlan(*told) + name);
-  const std::string value = has_keys ? " " + FormatValue(told->keys->front().value) : "";
+  const bool has_keys = told.keys && !told.keys->empty();
+  if (question.dump && has_keys) return TellUser(question.user, FormatPlan(told) + name);
+  const std::string value = has_keys ? " " + FormatValue(told.keys->front().value) : "";
   TellUser(question.user, name + value);
 }
 

@@ -75,9 +75,8 @@ const std::string& Server::EncodedKeys() {
 
 std::string Server::Obey(std::string_view command) {
   cmap::CsError result = cmap::CsError::kOk;
-  Plan told;
-  told.keys.emplace();
-  if (command.starts_with('D')) told.keys = Keys();
+  std::vector<FirstKey> told;
+  if (command.starts_with('D')) told = Keys();
   if (command.starts_with('L')) options_.surroundings->OnLastKeys(EncodedKeys());
   int64_t first = 0;
   std::optional<Plan> plan;
@@ -108,14 +107,13 @@ std::string Server::Obey(std::string_view command) {
       }
       const std::string key = step.key.value_or("");
       service_.ForEachKey(MapOfKey(key), [&](std::string_view held, const cmap::ValueView& value) {
-        if (held == key) told.keys->push_back(AsFirstKey(held, value));
+        if (held == key) told.push_back(AsFirstKey(held, value));
       });
-      result = told.keys->empty() ? cmap::CsError::kNotExist : cmap::CsError::kOk;
+      result = told.empty() ? cmap::CsError::kNotExist : cmap::CsError::kOk;
     }
   }
-  std::string answer(reinterpret_cast<const char*>(&result), sizeof result);
-  EncodePlan(told, answer);
-  return answer;
+  return std::string(reinterpret_cast<const char*>(&result), sizeof result) +
+         EncodeKeys(std::move(told));
 }
 
 }  // namespace cmapsim::server

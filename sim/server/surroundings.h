@@ -31,8 +31,7 @@ class Surroundings {
   virtual void OnRefused(std::string_view service) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
-  // The service is about to be stopped or killed, or its last client has left. `keys`: EncodePlan
-  // of a plan that has only them.
+  // The service is about to be stopped or killed, or its last client has left. `keys`: EncodeKeys.
   virtual void OnLastKeys(std::string_view keys) = 0;
   // Whether those keys still hold, so that nobody need ask for them.
   virtual void OnKeysHold(bool hold) = 0;
