@@ -92,17 +92,6 @@ ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
   return sides;
 }
 
-// The shards that the old search lacks may have had the same findings.
-void DoubtNewFailures(const ResultFile& before, Comparison& comparison) {
-  const auto is_whole = [](const Identity* one) { return one->shard.unfinished.empty(); };
-  if (std::ranges::all_of(IdentitiesIn(before), is_whole)) return;
-  for (Change& change : comparison.changes) {
-    if (change.kind != Change::Kind::kNewlyFailing) continue;
-    change.kind = Change::Kind::kByChance;
-    comparison.problem = "the old search is not complete";
-  }
-}
-
 ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findings) {
   Side files;
   for (const std::string& path : paths) {
@@ -130,7 +119,6 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
     Relocation relocation(findings);
     comparison = CompareFiles(before, Joined(MergeShards(sides->at(1), &relocation)));
   }
-  if (HasShards(sides->at(0))) DoubtNewFailures(before, comparison);
   if (is_of_one_shard) {
     comparison.notes.push_back("only shard " + std::to_string(old_shard->shard.index) +
                                " is compared; the others are missing");
@@ -165,7 +153,7 @@ Command AddCompare(CommandLine& line, const std::string& findings_directory) {
       "Each search writes its results with --json=PATH. The first file is of the old one.\n"
       "The exit status is 1 if something is newly failing, and 2 if the files cannot be compared "
       "or\n"
-      "the new search is not complete.\n"
+      "a search is too incomplete to tell.\n"
       "Example:\n"
       "  cmapsim compare release.json build.json");
   return {&compare,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 #include <map>
 #include <string_view>
@@ -132,7 +133,10 @@ class Pair {
       // The clause failed before too, in a situation that the old cases met.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
       const bool counts = !known && Counts(old_fails_, now, before);
-      return AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
+      AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
+      out_.changes.back().passed_before =
+          before != nullptr && IsMissed(now.failing, now.cases, before->cases);
+      return;
     }
     if (failed && !fails) {
       return AddVerdicts(Counts(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance, now);
@@ -354,6 +358,17 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
   }
 }
 
+// The runs that an unfinished old search lacks may have had the same failures.
+void DoubtNewFailures(const std::string& name, const Identity& before, Comparison& out) {
+  if (before.shard.unfinished.empty()) return;
+  for (Change& change : out.changes) {
+    if (change.target != name || change.kind != Kind::kNewlyFailing || change.passed_before)
+      continue;
+    change.kind = Kind::kByChance;
+    out.problem = "the old search is not complete";
+  }
+}
+
 }  // namespace
 
 int64_t Comparison::Count(Kind kind) const {
@@ -364,15 +379,15 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
                    const std::vector<RecordedTarget>& after) {
   Comparison comparison;
   comparison.problem = "no target is in both files: nothing was compared";
-  bool whole = true;
+  bool is_first = true;
   for (const RecordedTarget& target : after) {
     const RecordedTarget* old = FindTarget(before, target.target.name);
     if (old == nullptr) {
       comparison.notes.push_back(target.target.name + ": only in the new file; not compared");
       continue;
     }
-    whole = whole && target.problem.empty();
-    comparison.problem = whole ? "" : "the new check is not complete";
+    if (std::exchange(is_first, false)) comparison.problem.clear();
+    if (!target.problem.empty()) comparison.problem = "the new check is not complete";
     NoteDifferences(*old, target, comparison);
     if (!old->table.rows.empty() && !target.table.rows.empty()) {
       CompareRows(*old, target, comparison);
@@ -381,6 +396,7 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     } else {
       Pair(*old, target, comparison).Run();
     }
+    DoubtNewFailures(target.target.name, old->identity, comparison);
     CompareTraces(*old, target, comparison.traces);
   }
   for (const RecordedTarget& target : before) {
@@ -392,8 +408,7 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
 }
 
 std::string ComparedName(const RecordedSearch& search) {
-  const std::string& program = search.program.front();
-  return search.search + " " + program.substr(program.rfind('/') + 1);
+  return search.search + " " + std::filesystem::path(search.program.front()).filename().string();
 }
 
 Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
@@ -417,6 +432,7 @@ Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
           fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
     }
     CompareFindings(name, *old, now, comparison.changes);
+    DoubtNewFailures(name, old->identity, comparison);
   }
   for (const RecordedSearch& old : before.searches) {
     if (std::ranges::count(after.searches, name_of(old), name_of) == 0)

@@ -13,7 +13,8 @@
 // and not in the other. A difference counts only if chance does not explain it: for equal builds,
 // the chance that all failing cases are in one check would be below one in a million. If the other
 // check has no failure at all, every failure counts. If both generated the same cases, every
-// difference counts. Differences that do not count are reported as kByChance.
+// difference counts. Differences that do not count are reported as kByChance. So is a failure that
+// the missing runs of an unfinished old search may have had too.
 #pragma once
 
 #include <cstdint>
@@ -44,6 +45,7 @@ struct Change {
   std::string after;      // "fail in 156 of 160 cases"
   std::string detail = {};
   std::string plan = {};
+  bool passed_before = false;  // runs of the old search would have shown this failure
 };
 
 // One of the project's plans that both checks ran, with different traces.
@@ -60,7 +62,7 @@ struct Comparison {
   std::vector<Change> changes;           // by target, by kind, in the register's order
   std::vector<TraceChange> traces = {};  // plans whose traces differ, by target
   std::vector<std::string> notes;        // how the checks differ, and what could not be compared
-  // Why the absence of new failures proves nothing: no target is in both, or the new check was not
+  // Why the absence of new failures proves nothing: no target is in both, or a search was not
   // complete.
   std::string problem = {};
 

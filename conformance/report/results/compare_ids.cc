@@ -79,7 +79,10 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after, c
   Change change = {
       Change::Kind::kNewlyFailing,       after.target.name, id, {}, ShareOf(before, id, on_old),
       ShareOf(after, id, record.repeats)};
-  if (!IsFarMoreOften(cause.cases, after.cases, old ? old->cases : 0, before.cases)) {
+  const bool has_risen =
+      IsFarMoreOften(cause.cases, after.cases, old ? old->cases : 0, before.cases);
+  change.passed_before = has_risen || was_clean || on_old.runs > 0;
+  if (!has_risen) {
     if (old != nullptr && (record.is_expected || !was_clean)) return;
     if (old == nullptr) change.kind = KindOfNew(record, on_old, cause.cases, was_clean);
   }

@@ -51,13 +51,15 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       if (old == nullptr && KindOfRow(other) == KindOfRow(now) && find(after, other) == nullptr)
         old = &other;
     }
+    // A row that was not judged says nothing.
+    const bool was_judged = old != nullptr && old->severity() != Severity::kNotJudged;
+    // With so many runs, the old table has made one of those that now have the worst verdict.
+    const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
     const auto add = [&](Change::Kind kind, const std::string& detail) {
       out.changes.push_back({kind, after.target.name, now.failure, "", Described(old),
-                             Described(&now), detail, now.path});
+                             Described(&now), detail, now.path, passed_before});
     };
-    // A row that was not judged says nothing.
-    const Severity was =
-        old == nullptr || old->severity() == Severity::kNotJudged ? Severity::kOk : old->severity();
+    const Severity was = was_judged ? old->severity() : Severity::kOk;
     if (now.severity() == Severity::kNotJudged) {
       add(kNotReached, "");
       out.problem = "the new table has a row that is not judged";

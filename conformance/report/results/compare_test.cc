@@ -172,6 +172,18 @@ TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
   EXPECT_EQ(Compare({half}, {whole}).problem, "");
 }
 
+TEST(Compare, DoubtsNewFailuresOnlyOfATargetWhoseOldSearchIsUnfinished) {
+  std::vector before(2, Target({Met("a", kPass, 100)}));
+  std::vector after(2, Target({Met("a", kFail, 100, 1)}));
+  before[1].target.name = after[1].target.name = "other";
+  before[0].identity.shard.unfinished = "shard 2 of 2 is missing";
+  const Comparison comparison = Compare(before, after);
+  EXPECT_EQ(Kinds(comparison), (List{Kind::kByChance, Kind::kNewlyFailing}));
+  EXPECT_EQ(comparison.problem, "the old search is not complete");
+  // The old cases would have shown so frequent a failure.
+  EXPECT_EQ(Changes(before[0], Target({Met("a", kFail, 100, 90)})), List{Kind::kNewlyFailing});
+}
+
 TEST(Compare, NamesEachFileThatDiffers) {
   RecordedTarget before = Target({});
   before.identity.files = {{"libcmap", "/lib/libcmap.so.4", "3.1.7", "ab12"},
