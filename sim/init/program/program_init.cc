@@ -47,7 +47,8 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
-  RunningThread().only_listens = !adopts && plan.steps.empty();  // the service only answers steps
+  // The service writes to the leader only in answer to a step or a request.
+  RunningThread().only_listens = !adopts && plan.steps.empty();
   if (!leader.Run(TheInit().program_start)) _exit(1);
   if (TheConfig().wants_keys) leader.TellLastKeys();
   _exit(0);

@@ -166,7 +166,7 @@ enum class Parking : uint8_t {
 struct ThreadSnapshot {
   bool sleeps;    // the thread is in Sleep, so a snapshot may save or restore its stack
   bool saved;     // it was there at the snapshot
-  bool listened;  // it waited there, with `only_listens`
+  bool listened;  // `only_listens` at the snapshot
   Parking parking;
   int status;  // of a parked process, as from wait(2)
 

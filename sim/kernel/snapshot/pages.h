@@ -43,7 +43,7 @@ class SavedPages {
     int rights;
     bool shared;
     bool repeats;         // maps the same bytes as the region before, as libqb's rings do
-    bool is_all_written;  // in earlier runs, so the page map has no news of it
+    bool is_all_written;  // earlier runs wrote every page, so the page map need not be read
 
     [[nodiscard]] bool IsPrivateData() const { return !shared && (rights & PROT_WRITE) != 0; }
   };
