@@ -90,7 +90,7 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
       !ready) {
     return Error(ready.error());
   }
-  const auto baseline = ReadBaseline(search.baseline);
+  const auto baseline = ReadBaseline(search.baseline, search.limits.shard);
   if (!baseline) return Error(baseline.error());
   options.check.is_brief = search.clause == "*" && !options.verbose;
   // Its first file must not excuse the defects of corosync's library.

@@ -125,6 +125,14 @@ class Pair {
     return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
   }
 
+  [[nodiscard]] bool WouldHaveShown(const SituationMet& before, const SituationMet& now) const {
+    const ShardIdentity& shard = after_.identity.shard;
+    const bool has_old_cases = shard.search == before_.identity.shard.search && shard.count == 1 &&
+                               shard.unfinished.empty();
+    return (has_old_cases && before.cases > 0 && now.failing == now.cases) ||
+           IsMissed(now.failing, now.cases, before.cases);
+  }
+
   void CompareMet(const SituationMet& now) {
     const SituationMet* before = Find(old_, now);
     const bool fails = IsBad(after_, now);
@@ -132,10 +140,11 @@ class Pair {
     if (fails && !failed) {
       // The clause failed before too, in a situation that the old cases met.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
-      const bool counts = !known && Counts(old_fails_, now, before);
+      // After an unfinished old check, DoubtNewFailures decides.
+      const bool counts =
+          !before_.identity.shard.unfinished.empty() || (!known && Counts(old_fails_, now, before));
       AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
-      out_.changes.back().passed_before =
-          before != nullptr && IsMissed(now.failing, now.cases, before->cases);
+      out_.changes.back().passed_before = before != nullptr && WouldHaveShown(*before, now);
       return;
     }
     if (failed && !fails) {

@@ -184,6 +184,18 @@ TEST(Compare, DoubtsNewFailuresOnlyOfATargetWhoseOldSearchIsUnfinished) {
   EXPECT_EQ(Changes(before[0], Target({Met("a", kFail, 100, 90)})), List{Kind::kNewlyFailing});
 }
 
+TEST(Compare, AnOldFailureExcusesNoNewOneAfterAnUnfinishedCheck) {
+  RecordedTarget before = Target({Met("a", kFail, 9, 9), Met("b", kPass, 1)});
+  before.problem = before.identity.shard.unfinished = "interrupted";
+  EXPECT_EQ(Compare({before}, {Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 2)})}).problem,
+            "the old search is not complete");
+  // The case that passed is among those that fail.
+  RecordedTarget after = Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 3)});
+  EXPECT_EQ(Changes(before, after), List{Kind::kNewlyFailing});
+  after.identity.shard.search = "--seed=2";
+  EXPECT_EQ(Changes(before, after), List{Kind::kByChance});
+}
+
 TEST(Compare, NamesEachFileThatDiffers) {
   RecordedTarget before = Target({});
   before.identity.files = {{"libcmap", "/lib/libcmap.so.4", "3.1.7", "ab12"},

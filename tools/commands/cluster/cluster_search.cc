@@ -123,7 +123,7 @@ ErrorOr<int> TellClusters(const SearchOptions& options, const ClusterResults& re
 
 ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const ClusterPlan& plan,
                             const ClusterSearch& search) {
-  const auto baseline = ReadBaseline(options.baseline);
+  const auto baseline = ReadBaseline(options.baseline, options.limits.shard);
   if (!baseline) return Error(baseline.error());
   const auto of_clusters = std::ranges::find_if(*baseline, &IsOfClusters);
   const RecordedTarget* const old = of_clusters == baseline->end() ? nullptr : &*of_clusters;

@@ -71,12 +71,16 @@ ErrorOr<ResultFile> ReadResultFile(const std::string& path) {
   return ReadAnyResults(*text, path);
 }
 
-ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path) {
+ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path, const Shard& shard) {
   if (path.empty()) return std::vector<RecordedTarget>();
   const auto text = ReadFile(path);
   if (!text) return Error("--baseline: results " + path + ": " + text.error());
   const auto targets = ReadResults(*text, path);
   if (!targets) return Error("--baseline: " + targets.error());
+  const auto is_same = [&](const RecordedTarget& one) {
+    return one.identity.shard.index == shard.index + 1 && one.identity.shard.count == shard.total;
+  };
+  if (std::ranges::all_of(*targets, is_same)) return *targets;
   return Joined(MergeShards({{path, *targets}})).targets;
 }
 

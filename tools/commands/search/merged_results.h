@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "conformance/report/results/result_file.h"
+#include "conformance/search/limits.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/search/relocation.h"
 
@@ -15,8 +16,9 @@ inline namespace tools {
 
 // The error names the file.
 [[nodiscard]] ErrorOr<ResultFile> ReadResultFile(const std::string& path);
-// The targets of --baseline, merged. None for an empty path.
-[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path);
+// The targets of --baseline, merged unless they are of this very shard. None for an empty path.
+[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path,
+                                                                const Shard& shard);
 
 // A merged search stands in the place of its first shard. Its problem names each shard that is
 // missing, unfinished or foreign, and its last line also those that are repeated.

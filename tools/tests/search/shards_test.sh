@@ -102,10 +102,13 @@ adds_up 0 "$of_sweeps" sweep --expectations=given/known.yaml "${program[@]}"
 # A watcher gets further trials.
 adds_up 1 "$of_sweeps" sweep --faults='service.reply.*' -- "$root/fixtures/programs/wrong/tracks_twice_wrong"
 adds_up 0 "$of_sweeps" sweep --scenario='ONE/*-pending' --documented-only
-adds_up 1 '.[] | [.results[] | select(.verdict == "fail") | .clause] | unique' \
-  check --service=sim --transport=shm --cases=300 --clause='cmap_dec.*' --shrink-seconds=0 \
-  --library="$root/fixtures/wrong/dec_does_nothing.so"
+check=(check --service=sim --transport=shm --cases=300 --clause='cmap_dec.*' --shrink-seconds=0
+  --library="$root/fixtures/wrong/dec_does_nothing.so")
+adds_up 1 '.[] | [.results[] | select(.verdict == "fail") | .clause] | unique' "${check[@]}"
 replays 0 '[.[0].plans[] | select(.plan | contains("merged"))][0].replay'
+jq '.[0].situations = []' 1.json >clean.json
+call 1 "${check[@]}" --shard=1/3 --baseline=clean.json
+call 2 "${check[@]}" --baseline=clean.json
 
 for shard in 1 2; do call 0 fuzz --runs=9 --shard=$shard/2 --json=$shard.json --corpus=corpus -- true; done
 call 0 report --strict --format=json 1.json 2.json
