@@ -420,6 +420,13 @@ ErrorOr<void> LiveCase::Advance() {
   const Nanos now_ns = MonotonicNow();
   for (auto next = case_.others.begin(); next != case_.others.end() && next->due_ns <= now_ns;) {
     const Other other = *next;
+    if (other.step->op == Op::kSignal) {
+      case_.others.erase(next);
+      if (case_.client > 0) kill(case_.client, other.step->signal);
+      Publish(other, 0);
+      next = case_.others.begin();
+      continue;
+    }
     const bool by_peer = other.step->op != Op::kService;
     if (case_.at_peer && !daemon_.stopped()) break;
     if (by_peer && daemon_.stopped()) {
@@ -460,7 +467,7 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
       daemon_meant_to_run_ = false;
       // Steps that wait for the stopped service are dropped: it dies without answering them.
       std::erase_if(case_.others, [this](const Other& kept) {
-        return daemon_.stopped() && kept.step->op != Op::kService && kept.due_ns <= MonotonicNow();
+        return daemon_.stopped() && !IsOfOthers(kept.step->op) && kept.due_ns <= MonotonicNow();
       });
       daemon_.Kill();
       break;
@@ -487,7 +494,7 @@ void LiveCase::Publish(const Other& other, int32_t result) {
                             case_.orders != nullptr ? case_.orders->lines_size.load() : 0};
     state_.carried_out.store(count + 1, std::memory_order_release);
   }
-  state_.in_flight = false;
+  state_.in_flight = case_.at_peer.has_value();
   clock_.StepIsDone();
   if (other.awaited && client_ && !client_->Send("D")) client_.reset();
 }

@@ -60,8 +60,40 @@ void StopCalling(LiveState& state) {
 }
 
 std::string OtherStepText(const Step& step, int32_t result) {
-  const std::string said = step.op == Op::kService ? "CS_OK" : CsErrorName(result);
+  const std::string said =
+      step.op == Op::kService || step.op == Op::kSignal ? "CS_OK" : CsErrorName(result);
   return std::to_string(step.id) + " " + std::string(OpName(step.op)) + " " + said;
+}
+
+LiveEnvironment::LiveEnvironment(const Parts& parts)
+    : steps_(parts.steps),
+      state_(parts.state),
+      shared_(parts.shared),
+      trace_(parts.trace),
+      worker_(parts.worker),
+      orders_(parts.orders) {
+  sigemptyset(&signals_);
+  for (const Step* step : steps_) {
+    if (step->op == Op::kSignal) sigaddset(&signals_, step->signal);
+  }
+  MaskSignals(SIG_BLOCK);
+}
+
+void LiveEnvironment::MaskSignals(int how) const {
+  if (sigisemptyset(&signals_) == 0) pthread_sigmask(how, &signals_, nullptr);
+}
+
+int LiveEnvironment::PollWithSignals(struct pollfd* fds, int count, Nanos timeout_ns) {
+  const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
+  const LiveActivity activity = state_.activity;
+  MaskSignals(SIG_UNBLOCK);
+  const int ready =
+      ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout, nullptr);
+  // A handler returns as if to client code.
+  SetClient(Caller::kHarness);
+  MaskSignals(SIG_BLOCK);
+  state_.activity = activity;
+  return ready;
 }
 
 Nanos LiveEnvironment::Now() {
@@ -74,12 +106,14 @@ void LiveEnvironment::EnterClient() {
   shared_.calls.fetch_add(1, std::memory_order_relaxed);
   state_.activity = LiveActivity::kInCall;
   BeforeCall();
+  MaskSignals(SIG_UNBLOCK);
   EnterRealClient();
 }
 
 void LiveEnvironment::LeaveClient() {
   EndForkedChild();
   SetClient(Caller::kHarness);
+  MaskSignals(SIG_BLOCK);
   state_.activity = LiveActivity::kBetweenCalls;
   AwaitInFlight();
   WriteOtherSteps();
@@ -118,8 +152,7 @@ int LiveEnvironment::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   {
     const Doing doing(state_, timeout_ns < 0 ? LiveActivity::kPolling : LiveActivity::kWaiting);
     const Waiting waiting(*this, timeout_ns);
-    timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
-    ready = ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout, nullptr);
+    ready = PollWithSignals(fds, count, timeout_ns);
   }
   AwaitDue();
   WriteOtherSteps();

@@ -13,6 +13,7 @@
 // step's line does not come too late.
 #pragma once
 
+#include <csignal>
 #include <set>
 #include <vector>
 
@@ -37,13 +38,7 @@ class LiveEnvironment : public ClientEnvironment {
     const MessageChannel& worker;
     const ServiceOrders* orders;  // has the trace lines of the service's faults; null: it has none
   };
-  explicit LiveEnvironment(const Parts& parts)
-      : steps_(parts.steps),
-        state_(parts.state),
-        shared_(parts.shared),
-        trace_(parts.trace),
-        worker_(parts.worker),
-        orders_(parts.orders) {}
+  explicit LiveEnvironment(const Parts& parts);
 
   [[nodiscard]] Nanos Now() override;
   void EnterClient() override;
@@ -69,6 +64,11 @@ class LiveEnvironment : public ClientEnvironment {
   // Returns when the steps with `after` are done that are due at this time.
   virtual void AwaitStepsDue(Nanos now_ns) = 0;
   void AwaitDue();
+  // The signals of the plan's steps are blocked while the harness runs, because a handler writes to
+  // the trace.
+  void MaskSignals(int how) const;
+  // Like ppoll, but these signals can come meanwhile.
+  int PollWithSignals(struct pollfd* fds, int count, Nanos timeout_ns);
   void WriteOtherSteps();
   void WriteInjections(uint64_t until);
 
@@ -76,6 +76,7 @@ class LiveEnvironment : public ClientEnvironment {
   TraceWriter& trace_;
   const MessageChannel& worker_;
   const ServiceOrders* orders_;
+  sigset_t signals_;
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
 };
 

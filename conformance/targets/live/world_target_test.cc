@@ -117,6 +117,25 @@ steps:
   EXPECT_EQ(ending->at_ns / kSecond, 6 * kDay / kSecond) << trace;
 }
 
+TEST_P(WorldTargetTest, ASignalReachesAWaitingDispatch) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto world = OpenLiveForTest(GetParam());
+  if (!world) GTEST_SKIP() << world.error();
+  const std::string trace = TraceOf(**world, PlanOf(R"(
+steps:
+  - {op: sigaction, signal: SIGUSR1}
+  - {op: initialize}
+  - {op: track_add, key: test.a, track: [add]}
+  - {op: signal, signal: SIGUSR1, after: 1s}
+  - {op: set, by: peer, after: 2s, key: test.a, value: uint8:1}
+  - {op: dispatch, mode: ONE}
+)"));
+  const size_t handler = trace.find(" ! 0 signal=SIGUSR1");
+  EXPECT_GT(handler, trace.find(" > 5 dispatch")) << trace;
+  EXPECT_LT(handler, trace.find(" < 5 CS_OK")) << trace;
+  EXPECT_EQ(trace.find("CS_ERR_"), trace.npos) << trace;
+}
+
 INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest, BothTransports(), NameOfTransport);
 
 }  // namespace
