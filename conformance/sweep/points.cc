@@ -237,8 +237,6 @@ std::string FaultsText(std::span<const Fault> faults) {
   return text;
 }
 
-Fault NoFault() { return {.kind = FaultKind::kServiceReplyDelay, .nth = INT64_MAX, .delay_ns = 1}; }
-
 bool IsFair(const Fault& fault) {
   switch (fault.kind) {
     case FaultKind::kHostErrno:

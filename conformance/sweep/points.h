@@ -50,10 +50,6 @@ void PassOver(const Fault& first, Occurrences& after);
 [[nodiscard]] std::string FaultText(const Fault& fault);
 // Joins their texts by " + ".
 [[nodiscard]] std::string FaultsText(std::span<const Fault> faults);
-// Returns a fault that is never injected. The simulated service counts its fault points only in
-// runs with a fault.
-[[nodiscard]] Fault NoFault();
-
 // Tells which faults a correct kernel and a correct service can cause.
 //
 //   IsFair(fault)      // host.malloc.errno ENOMEM: yes; host.recv.errno EBADF: no

@@ -1,0 +1,31 @@
+// Counts calls of the C library, and the events that faults of the service can hit.
+//
+//   ReadOccurrences(SummaryIn(trace, "counts"), counts);
+//   counts.calls[size_t(LibcCall::poll)]
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/plan/fault.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+struct Occurrences {
+  std::array<int64_t, kLibcCallCount> calls{};
+  std::array<int64_t, kFaultKindCount> kinds{};
+};
+
+// Returns a fault that is never injected. The simulated service counts its fault points only in
+// runs with a fault.
+[[nodiscard]] inline Fault NoFault() {
+  return {.kind = FaultKind::kServiceReplyDelay, .nth = INT64_MAX, .delay_ns = 1};
+}
+
+// Reads fields such as "poll=3 service.reply.delay=2".
+void ReadOccurrences(std::string_view fields, Occurrences& out);
+
+}  // namespace plan
+}  // namespace cmapsim
