@@ -14,6 +14,13 @@ std::string_view DispatchErrorIn(std::string_view outcome) {
   return {};
 }
 
+DispatchRows RowOfCode(std::string_view code) {
+  for (size_t row = kDispatchSituations.size(); row < kDispatchRowCount; ++row) {
+    if (DispatchRowName(row) == code) return Bit(static_cast<DispatchRow>(row));
+  }
+  return 0;
+}
+
 std::string_view WhyImpossible(int32_t mode, std::string_view code) {
   if (code != "CS_ERR_TRY_AGAIN") return {};
   switch (mode) {

@@ -19,6 +19,24 @@ inline constexpr auto kDispatchErrorCodes = std::to_array<std::string_view>(
     {"CS_ERR_TRY_AGAIN", "CS_ERR_INVALID_PARAM", "CS_ERR_ACCESS", "CS_ERR_LIBRARY",
      "CS_ERR_INTERRUPT", "CS_ERR_NOT_SUPPORTED", "CS_ERR_MESSAGE_ERROR", "CS_ERR_NO_MEMORY"});
 
+// The rows of the table of cmap_dispatch. A row for each error code follows them.
+enum class DispatchRow : uint8_t { kUsual, kDelay, kSignal, kError, kDeath, kDeletedTrackers };
+inline constexpr auto kDispatchSituations = std::to_array<std::string_view>(
+    {"usual", "delay", "signal", "error", "death", "deleted trackers"});
+inline constexpr size_t kDispatchRowCount = kDispatchSituations.size() + kDispatchErrorCodes.size();
+[[nodiscard]] constexpr std::string_view DispatchRowName(size_t row) {
+  return row < kDispatchSituations.size() ? kDispatchSituations[row]
+                                          : kDispatchErrorCodes[row - kDispatchSituations.size()];
+}
+
+// A set of these rows.
+using DispatchRows = uint16_t;
+[[nodiscard]] constexpr DispatchRows Bit(DispatchRow row) {
+  return static_cast<DispatchRows>(1U << static_cast<unsigned>(row));
+}
+// Empty: the page does not list the code.
+[[nodiscard]] DispatchRows RowOfCode(std::string_view code);
+
 // The listed code with which an outcome begins, in static storage. Empty: there is none.
 [[nodiscard]] std::string_view DispatchErrorIn(std::string_view outcome);
 

@@ -8,6 +8,7 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"
+#include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
@@ -111,6 +112,36 @@ std::vector<Situation> ReadSituations(FieldReader& fields, std::string_view clau
   return all;
 }
 
+std::vector<std::string> ReadWords(FieldReader& fields, std::string_view name,
+                                   std::span<const std::string_view> known) {
+  std::vector<std::string> words = fields.TextsOrNone(name);
+  for (const std::string& word : words) {
+    if (std::ranges::count(known, word) == 0)
+      fields.Refuse(name, Quoted(word) + ": " + Suggestion(word, known));
+  }
+  return words;
+}
+
+void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situations,
+                     Expectation& e) {
+  e.calls = ReadWords(fields, "calls", LibcCallNames());
+  e.errnos = ReadWords(fields, "errnos", ErrnoNames());
+  const bool needs_calls = !situations.empty() && situations[0].parameter().empty() &&
+                           situations[0].row().parameter == SituationParameter::kFailedCall;
+  if (needs_calls && e.calls.empty()) {
+    fields.Refuse("situation", "expected the calls that fail beside it, such as calls: [recv]");
+  } else if (!needs_calls && e.calls.size() + e.errnos.size() > 0) {
+    fields.Refuse(e.calls.empty() ? "errnos" : "calls",
+                  "expected a situation such as errno.in_request beside it, without parentheses");
+  }
+}
+
+// Only an entry with `calls` may have a glob.
+bool NamesClause(const Expectation& e) {
+  if (e.calls.empty()) return ClauseRegister::Get().Find(e.clause) != nullptr;
+  return Glob::Parse(e.clause) && !ClauseRegister::Get().Match(e.clause).empty();
+}
+
 // Returns one expectation for each situation.
 ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
                                                   std::string_view file_name) {
@@ -118,6 +149,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   Expectation e;
   e.clause = fields.Text("clause");
   const std::vector<Situation> situations = ReadSituations(fields, e.clause);
+  ReadFailedCalls(fields, situations, e);
   e.accept = ReadOutcomes(fields);
   e.line = node.line;
   e.versions = ReadVersions(fields, "versions");
@@ -134,7 +166,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
       continue;
     fields.Refuse("shows", "expected shm, socket, live shm, live socket");
   }
-  if (!e.clause.empty() && ClauseRegister::Get().Find(e.clause) == nullptr) {
+  if (!e.clause.empty() && !NamesClause(e)) {
     fields.Refuse("clause", UnknownClause(e.clause));
   }
   if (auto error = fields.Finish()) return Error(*error);
@@ -165,6 +197,15 @@ std::vector<std::string> ReadLacks(FieldReader& fields) {
 std::string_view ExpectedForm(std::string_view outcome) {
   const auto signal = RunEnding::Parse(outcome).signal;
   return signal && IsSignalOfDefect(*signal) ? EndingName(EndingKind::kCrash) : outcome;
+}
+
+bool Expectation::Covers(std::string_view judged, const Situation& met) const {
+  if (calls.empty()) return situation == met && clause == judged;
+  std::string_view error = met.parameter();
+  const std::string_view call = TakeTo(error, ".");
+  return situation.id() == met.id() && std::ranges::count(calls, call) > 0 &&
+         (errnos.empty() || std::ranges::count(errnos, error) > 0) &&
+         Glob::Checked(clause).Matches(judged);
 }
 
 bool Expectation::Accepts(std::string_view outcome) const {
@@ -204,7 +245,34 @@ void Expectations::InheritFromService() {
   }
 }
 
-const Expectation* Expectations::Find(std::string_view clause, const Situation& situation) const {
+void Expectations::InheritFailedCalls() {
+  const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
+  if (std::ranges::any_of(list_, has_calls)) return;
+  const std::vector<Expectation>& all = CorosyncExpectations().list();
+  for (auto later = std::ranges::find_if(all, has_calls); later != all.end(); ++later) {
+    if (Find(later->clause, later->situation) != nullptr && !has_calls(*later)) continue;
+    Add(*later);
+    list_.back().is_inherited = true;
+  }
+}
+
+bool Expectations::Accepts(std::string_view clause, const Situation& situation,
+                           std::string_view outcome) const {
+  const Expectation* const known = Find(clause, situation, outcome);
+  return known != nullptr && known->Accepts(outcome);
+}
+
+const Expectation* Expectations::Find(std::string_view clause, const Situation& situation,
+                                      std::string_view outcome) const {
+  if (situation.row().parameter == SituationParameter::kFailedCall) {
+    const Expectation* found = nullptr;
+    for (const Expectation& e : list_) {
+      if (!e.Covers(clause, situation)) continue;
+      if (e.Accepts(outcome)) return &e;
+      if (found == nullptr || e.calls.empty()) found = &e;
+    }
+    return found;
+  }
   const auto of_clause = by_clause_.find(std::hash<std::string_view>()(clause));
   if (of_clause == by_clause_.end()) return nullptr;
   for (const size_t i : of_clause->second) {
@@ -231,7 +299,8 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
     auto expectations = ReadExpectation(*node, file_name);
     if (!expectations) return Error(expectations.error());
     for (Expectation& expectation : *expectations) {
-      if (const Expectation* first = all.Find(expectation.clause, expectation.situation)) {
+      const Expectation* const first = all.Find(expectation.clause, expectation.situation);
+      if (first != nullptr && first->calls.empty()) {
         return Error(AtPlace(file_name, node->line, node->column,
                              "a second expectation of the clause and situation of line " +
                                  std::to_string(first->line) +

@@ -21,6 +21,11 @@
 //       reason: why it departs, in a sentence
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
+//     - clause: "*.returns"     # a glob, for an entry with `calls`
+//       situation: errno.in_request
+//       calls: [send, recv]     # of the C library
+//       errnos: [EINTR]         # optional: without it, every errno
+//       accept: [wrong result]  # what that does to the connection (conformance/judge/aftermath.h)
 //
 // The effect depends on the version of the build under test:
 //   `versions` (and `libqb`, if there is one) has it: a conforming outcome that is not accepted is
@@ -56,7 +61,10 @@ struct TestedVersions {
 struct Expectation {
   std::string clause;
   Situation situation;
-  std::vector<std::string> accept;  // each in its ExpectedForm
+  // Of an entry for several failed calls of the C library. Its situation has no parameter.
+  std::vector<std::string> calls = {};
+  std::vector<std::string> errnos = {};  // empty: all
+  std::vector<std::string> accept;       // each in its ExpectedForm
   std::vector<std::string> versions;
   std::vector<std::string> libqb = {};
   std::string mended = {};
@@ -68,6 +76,7 @@ struct Expectation {
   bool is_of_service = false;
   bool is_inherited = false;  // the target's own file does not have it
   int line = 0;               // the line of the file where it begins
+  [[nodiscard]] bool Covers(std::string_view judged, const Situation& met) const;
   [[nodiscard]] bool Accepts(std::string_view outcome) const;
   // Tells whether such a build is known to show the departure.
   [[nodiscard]] bool IsRequiredOf(const TestedVersions& build) const;
@@ -86,9 +95,16 @@ struct Expectations {
   // Also accepts what corosync's service is known to do with any library. Corosync's own file
   // stays as it is, so that a departure that it no longer lists fails.
   void InheritFromService();
+  // A file from before failed calls were judged has no entry with `calls`. It inherits corosync's
+  // first such entry, and all after it.
+  void InheritFailedCalls();
   [[nodiscard]] const std::vector<Expectation>& list() const { return list_; }
   // Null: there is no expectation. This must be fast, because each observation needs it.
-  [[nodiscard]] const Expectation* Find(std::string_view clause, const Situation& situation) const;
+  // Several entries may cover a failed call. Then it is one that accepts the outcome, if any does.
+  [[nodiscard]] const Expectation* Find(std::string_view clause, const Situation& situation,
+                                        std::string_view outcome = {}) const;
+  [[nodiscard]] bool Accepts(std::string_view clause, const Situation& situation,
+                             std::string_view outcome) const;
 
  private:
   std::vector<Expectation> list_;

@@ -138,6 +138,8 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
   ASSERT_TRUE(stored.has_value()) << stored.error();
   EXPECT_EQ(stored->list().size(), 159U);
   for (const Expectation& e : stored->list()) {
+    // Entries with `calls` stand for these.
+    if (e.situation.Id() == "fault.request_cut_off") continue;
     const Expectation* today = CorosyncExpectations().Find(e.clause, e.situation);
     ASSERT_NE(today, nullptr) << e.clause << " " << e.situation.Id();
     EXPECT_EQ(e.accept, today->accept) << e.clause << " " << e.situation.Id();
@@ -179,9 +181,40 @@ TEST(ExpectationsTest, CorosyncsAreCompiledIn) {
   EXPECT_TRUE(corosync.compatible);
   EXPECT_NE(corosync.Find("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers), nullptr);
   for (const Expectation& e : corosync.list()) {
-    EXPECT_EQ(e.versions, std::vector<std::string>{"3.0.0..3.1.10"}) << e.clause;
+    const std::string versions = e.calls.empty() ? "3.0.0..3.1.10" : "3.1.7";
+    EXPECT_EQ(e.versions, std::vector{versions}) << e.clause;
     EXPECT_FALSE(e.accept.empty()) << e.clause;
   }
+}
+
+constexpr char kFailedCalls[] =
+    "target: corosync\n"
+    "expectations:\n"
+    "  - {clause: \"cmap_[sg]et.returns\", situation: errno.in_request, calls: [send, recv],\n"
+    "     errnos: [EINTR], accept: wrong result, reason: r, evidence: e}\n";
+
+Situation InRequest(const std::string& failure) { return {SituationId::kErrnoInRequest, failure}; }
+
+TEST(ExpectationsTest, AnEntryForFailedCallsCoversOnlyWhatItNames) {
+  const auto all = LoadExpectations(kFailedCalls, "e.yaml");
+  ASSERT_TRUE(all.has_value()) << all.error();
+  EXPECT_TRUE(all->Accepts("cmap_set.returns", InRequest("send.EINTR"), "wrong result"));
+  EXPECT_TRUE(all->Accepts("cmap_get.returns", InRequest("recv.EINTR"), "wrong result"));
+  EXPECT_FALSE(all->Accepts("cmap_inc.returns", InRequest("send.EINTR"), "wrong result"));
+  EXPECT_FALSE(all->Accepts("cmap_set.returns", InRequest("poll.EINTR"), "wrong result"));
+  EXPECT_FALSE(all->Accepts("cmap_set.returns", InRequest("send.ENOMEM"), "wrong result"));
+  EXPECT_FALSE(all->Accepts("cmap_set.returns", InRequest("send.EINTR"), "crash"));
+  EXPECT_FALSE(all->Accepts("cmap_set.returns", {}, "wrong result"));
+}
+
+TEST(ExpectationsTest, OnlyAFileWithoutFailedCallsInheritsThem) {
+  auto older = LoadExpectations("target: corosync\n", "e.yaml").value();
+  auto newer = LoadExpectations(kFailedCalls, "e.yaml").value();
+  older.InheritFailedCalls();
+  newer.InheritFailedCalls();
+  EXPECT_TRUE(older.Accepts("cmap_inc.returns", InRequest("send.EINTR"), "wrong result"));
+  EXPECT_FALSE(newer.Accepts("cmap_inc.returns", InRequest("send.EINTR"), "wrong result"));
+  EXPECT_EQ(older.Find("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers), nullptr);
 }
 
 TEST(VersionsTest, ARangeHasBothItsEnds) {

@@ -116,6 +116,9 @@ std::optional<std::string> ProblemOf(SituationParameter kind, std::string_view p
       return ProblemOfPlan(parameter);
     case SituationParameter::kDispatchCell:
       return ProblemOfCell(parameter);
+    case SituationParameter::kFailedCall:
+      if (auto problem = NotAmong(TakeTo(parameter, "."), LibcCallNames())) return problem;
+      return NotAmong(parameter, ErrnoNames());
   }
   return std::nullopt;
 }
@@ -143,6 +146,8 @@ std::string_view ParameterForm(SituationParameter parameter) {
       return "PLAN";
     case SituationParameter::kDispatchCell:
       return "MODE.pending|nothing.CALL.NUMBER.ERRNO";
+    case SituationParameter::kFailedCall:
+      return "CALL.ERRNO";
   }
   return {};
 }
@@ -182,7 +187,8 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
   if (row == nullptr) return UnknownId(id);
   const bool given = open < text.size();
   const bool may_be_bare = row->parameter == SituationParameter::kNone ||
-                           row->parameter == SituationParameter::kMaybeFunction;
+                           row->parameter == SituationParameter::kMaybeFunction ||
+                           row->parameter == SituationParameter::kFailedCall;
   if (!given && may_be_bare) return Situation(row->situation);
   if (!given) {
     return Error("situation " + Quoted(id) + " needs a parameter: " + std::string(id) + "(" +

@@ -40,6 +40,8 @@ enum class SituationParameter : uint8_t {
   // A dispatch type, "pending" or "nothing", a call, its number within the dispatch, and an errno:
   // "ONE.pending.recv.1.EINTR".
   kDispatchCell,
+  // A call of the C library and its errno, "recv.EINTR"; or no parameter.
+  kFailedCall,
 };
 
 struct SituationRow {

@@ -8,7 +8,7 @@
 //            situations.h): kNone,
 //            kFunction "(cmap_set)", kMaybeFunction (the same, or nothing), kMode "(ONE)",
 //            kPlan "(cmap_set.CS_ERR_TRY_AGAIN.overload)",
-//            kDispatchCell "(ONE.pending.recv.1.EINTR)"
+//            kDispatchCell "(ONE.pending.recv.1.EINTR)", kFailedCall "(recv.EINTR)" or nothing
 // clauses    globs for the clauses that can be judged in this situation
 // sentence   a description for readers; you may change its words at any time
 //
@@ -129,6 +129,15 @@ CMAPSIM_DEPARTURE(kHandlerWithinCall, "signal.within_call", kNone, "*",
                   "a handler's request within another call")
 CMAPSIM_DEPARTURE(kAfterFault, "fault.before", kNone, "*", "after a fault")
 CMAPSIM_SITUATION(kFaultInCall, "fault.in_call", kNone, "*", "a fault was injected into the call")
+CMAPSIM_DEPARTURE(kErrnoInInitialize, "errno.in_initialize", kFailedCall,
+                  "cmap_initialize*.returns", "a call failed while a connection was made")
+CMAPSIM_DEPARTURE(kErrnoInRequest, "errno.in_request", kFailedCall, "*.returns",
+                  "a call failed in a request")
+CMAPSIM_DEPARTURE(kErrnoInDispatch, "errno.in_dispatch", kFailedCall, "cmap_dispatch.returns",
+                  "a call failed in a dispatch")
+CMAPSIM_DEPARTURE(kErrnoInFinalize, "errno.in_finalize", kFailedCall, "cmap_finalize.returns",
+                  "a call failed while a connection was closed")
+// Only expectations name this one. The judge names errno.in_request.
 CMAPSIM_DEPARTURE(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
                   "after a request that was cut off")
 CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")

@@ -28,6 +28,7 @@ constexpr auto kReworded = std::to_array<Reworded>({
     // Plans of fixtures/plans/errors.
     {"A signal interrupts the sending of the request, or of the byte that wakes the service up.",
      "A signal interrupts the sending of the request, or of the byte that wakes the service."},
+    {"A signal interrupts recv.", "recv fails with the forged errno EINTR, without a signal."},
     {"In the map of statistics a prefix can only be tracked for additions and deletions together.",
      "In the statistics map, a tracker of a prefix needs both ADD and DELETE."},
     {"It is called while cmap_initialize has not connected yet, by whoever knows the handle.",
@@ -124,6 +125,8 @@ std::vector<std::string> ParametersIn(const SituationRow& row, std::string_view 
       return plans;
     case SituationParameter::kDispatchCell:
       return {CellOf(sentence)};
+    case SituationParameter::kFailedCall:  // these have always had ids
+      break;
   }
   return {};
 }

@@ -5,13 +5,17 @@
 namespace cmapsim {
 inline namespace tools {
 
-ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service,
-                                       const std::string& default_text) {
-  if (path.empty() && default_text.empty()) return CorosyncExpectations();
-  auto text = path.empty() ? default_text : ReadFile(path);
+ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service) {
+  if (path.empty()) return CorosyncExpectations();
+  auto text = ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
   auto expectations = LoadExpectations(*text, path);
-  if (expectations && !is_of_service) expectations->InheritFromService();
+  if (!expectations) return expectations;
+  if (!is_of_service) expectations->InheritFromService();
+  // The file of a service does not describe the library.
+  if (is_of_service || expectations->target == CorosyncExpectations().target) {
+    expectations->InheritFailedCalls();
+  }
   return expectations;
 }
 
