@@ -1,6 +1,8 @@
 #include "conformance/judge/function_clauses.h"
 
+#include <algorithm>
 #include <array>
+#include <limits>
 #include <vector>
 
 #include "conformance/spec/clause.h"
@@ -76,6 +78,47 @@ std::string_view ClauseOf(const Step& step) {
   if (step.mode == kDispatchBlocking) return "cmap_dispatch.blocking";
   if (step.mode == kDispatchOneNonblocking) return "cmap_dispatch.one_nonblocking";
   return "cmap_dispatch.possible_types";
+}
+
+void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse) {
+  const std::string_view returns = FunctionClauses(call.step->op).returns;
+  const bool dispatches = call.step->op == Op::kDispatch;
+  if (excuse == Excuse::kOpenCode) {
+    return said.LeavesOpen(returns, call.result,
+                           call.interrupts
+                               ? "no page says that a signal handler may call the library"
+                               : "no page names a code for an errno that the call cannot have");
+  }
+  if (dispatches) {
+    const Clause* const listed =
+        ClauseRegister::Get().Find(std::string(kDispatchErrorClauses).append(call.result));
+    return said.Conforms(listed != nullptr ? listed->id : returns,
+                         DispatchOutcome(call.result, call.callbacks), SituationId::kFaultInCall);
+  }
+  said.Conforms(returns, "an error",
+                call.hits.Has(FaultMeaning::kAnswers) ? SituationId::kAnsweredWithError
+                                                      : SituationId::kFaultInCall);
+}
+
+Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live) {
+  // A real daemon sends a delayed event at the next tick of a timer.
+  constexpr Nanos kTick = 10 * kMillisecond;
+  constexpr Nanos kMost = std::numeric_limits<Nanos>::max() / 4;
+  Nanos delay_ns = 0;
+  Nanos away_ns = 0;  // in which the service may not send what is due
+  for (const Fault& fault : plan.faults) {
+    if (fault.kind == FaultKind::kServiceProcessPause ||
+        (live && fault.kind == FaultKind::kServiceAcceptDelay)) {
+      away_ns = std::min(away_ns + std::min(fault.delay_ns, kMost), kMost);
+    }
+    if (MeaningOf(fault.kind) != FaultMeaning::kDelaysEvents) continue;
+    // Each notification is delayed, and also waits for the delayed ones before it.
+    const bool each = fault.nth == 0 || fault.from > 0 || fault.one_in > 0;
+    for (int64_t i = 0; i <= (each ? events_before : 0); ++i) {
+      delay_ns = std::min(delay_ns + std::min(fault.delay_ns, kMost), kMost);
+    }
+  }
+  return delay_ns == 0 ? 0 : delay_ns + away_ns + (live ? kTick : 0);
 }
 
 bool IsDispatchType(int32_t mode) {

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/judge/observations.h"
 #include "conformance/spec/situations.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
@@ -46,6 +47,12 @@ struct FunctionRow {
 // Returns the clause that a call breaks if it never returns or ends the run. For cmap_dispatch it
 // is the clause of the dispatch type.
 [[nodiscard]] std::string_view ClauseOf(const Step& step);
+
+// Judges an error that a fault explains.
+void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse);
+
+// Returns how late the plan's faults can make an event that has so many before it.
+[[nodiscard]] Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live);
 
 // The four types of cmap_dispatch(3), on a connection that lasts.
 [[nodiscard]] bool IsDispatchType(int32_t mode);

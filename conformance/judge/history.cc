@@ -1,6 +1,8 @@
 #include "conformance/judge/history.h"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "sim/core/text.h"
 
@@ -41,7 +43,7 @@ class HistoryReader {
     for (const Frame& frame : open_) {
       if (frame.kind == Kind::kCall) moment.operation = frame.operation;
     }
-    if (event.mark != '=') return moment.fault != nullptr ? Kind::kFault : Kind::kMisfit;
+    if (event.mark != '=') return moment.fault != nullptr ? OnFault(*moment.fault) : Kind::kMisfit;
     history_.ending = ParseEnding(event.word);
     history_.ending_detail = first;
     return history_.ending ? Kind::kEnding : Kind::kMisfit;
@@ -86,6 +88,35 @@ class HistoryReader {
     operation.outputs = &event;
   }
 
+  // Calls `hit` with the hits of each call in which the library runs. Tells whether there is one.
+  template <typename Hitting>
+  bool HitRunning(const Hitting& hit) {
+    bool any = false;
+    for (auto frame = open_.begin(); frame != open_.end(); ++frame) {
+      const auto of_task = [&](const Frame& later) { return later.task == frame->task; };
+      if (frame->kind != Kind::kCall || std::any_of(frame + 1, open_.end(), of_task)) continue;
+      Operation& operation = history_.operations[frame->operation];
+      if (!IsOfLibrary(operation.step->op)) continue;
+      hit(operation);
+      any = true;
+    }
+    return any;
+  }
+
+  Kind OnFault(const Fault& fault) {
+    const bool hit = HitRunning([&](Operation& running) { running.hits.Add(fault, line()); });
+    if (!hit && FailsCall(fault)) between_calls_.Add(fault, line());
+    return Kind::kFault;
+  }
+
+  // A handler in a thread of the library may have interrupted the work for any call.
+  Kind OnHandler(const Moment& moment) {
+    HitRunning([&](Operation& running) {
+      if (running.task == task_ || !moment.operation) running.hits.Add(DispatchRow::kSignal);
+    });
+    return Enter(Kind::kHandler, moment);
+  }
+
   Kind OnCall(Moment& moment) {
     const Frame* const within = Innermost();
     if (!NamesItsStep(moment) || IsOtherStep(*moment.step)) return Kind::kMisfit;
@@ -93,13 +124,16 @@ class HistoryReader {
     Add(moment).interrupts = std::any_of(open_.begin(), open_.end(), [this](const Frame& frame) {
       return frame.task == task_ && frame.kind == Kind::kHandler && frame.operation;
     });
+    if (NeedsService(moment.step->op)) {
+      history_.operations.back().hits = std::exchange(between_calls_, {});
+    }
     return Enter(Kind::kCall, moment);
   }
 
   Kind OnCallback(Moment& moment) {
     const Frame* const within = Innermost();
     if (within != nullptr) moment.operation = within->operation;
-    if (!moment.event->Field("signal").empty()) return Enter(Kind::kHandler, moment);
+    if (!moment.event->Field("signal").empty()) return OnHandler(moment);
     if (within == nullptr || within->kind != Kind::kCall) return Kind::kMisfit;
     ++history_.operations[moment.operation].callbacks;
     moment.since = within->since;
@@ -128,10 +162,18 @@ class HistoryReader {
 
   History& history_;
   std::vector<Frame> open_;  // of all tasks, the newest last
-  int32_t task_ = 0;         // of the line that is read
+  Hits between_calls_;
+  int32_t task_ = 0;  // of the line that is read
 };
 
 }  // namespace
+
+bool IsAnswer(std::string_view result) {
+  constexpr std::array<std::string_view, 6> kAnswers = {
+      "CS_ERR_NOT_EXIST",     "CS_ERR_ACCESS",      "CS_ERR_INVALID_PARAM",
+      "CS_ERR_NAME_TOO_LONG", "CS_ERR_NO_SECTIONS", kNotOfferedResult};
+  return std::find(kAnswers.begin(), kAnswers.end(), result) != kAnswers.end();
+}
 
 History ReadHistory(const PlanSteps& steps, std::span<const Fault> faults,
                     std::span<const TraceEvent> events) {

@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/judge/contract.h"
 #include "conformance/judge/index.h"
 #include "conformance/judge/trace_lines.h"
 #include "conformance/spec/situations.h"
@@ -31,6 +32,9 @@ inline constexpr int32_t kNotReturned = std::numeric_limits<int32_t>::max();
 // The result of a call that was never made, because the library lacks the function.
 inline constexpr std::string_view kNotOfferedResult = "NOT_OFFERED";
 
+// Tells whether the error is a reply to the request. Others mean that the call failed on the way.
+[[nodiscard]] bool IsAnswer(std::string_view result);
+
 struct Operation {
   Index<Operation> index;
   const Step* step = nullptr;
@@ -42,12 +46,16 @@ struct Operation {
   int32_t callbacks = 0;                // that ran in it, without signal handlers
   bool interrupts = false;              // a handler made it, which had interrupted a call
 
+  // A trace does not say which task a fault has hit, so it hits the running call of each. A fault
+  // of the host that comes between calls, in a thread of the library, hits the next call.
+  Hits hits;
+
   // RelateOperations (concurrent/relations.h) sets the other members.
   // The initialize that made its connection, and the track_add of the tracker that it deletes.
   Index<Operation> connection;
   Index<Operation> tracker;
-  bool injected = false;  // a fault was injected, or a signal came, while it was open
-  bool shaken = false;    // its connection had been hit before it returned
+  bool shaken = false;  // a system call of its connection had failed before it returned
+  Excuse excuse = Excuse::kNone;
   // Its result does not show whether it took effect.
   bool unknown = false;
   // Why its reply may have been swapped with another request's. kUsual: that is impossible.
@@ -82,13 +90,13 @@ struct History {
   std::optional<EndingKind> ending;
   std::string_view ending_detail;
 
+  const Plan* plan = nullptr;  // the judge sets it
+
   // RelateOperations sets the other members.
-  const Plan* plan = nullptr;
   // From this line on only a crash is judged, for example because the service lied, or a slot was
   // used while a call was filling it. If there is no such line, this is the number of lines.
   int32_t beyond = 0;
-  // Tells whether an event has surely arrived when the call that caused it has returned.
-  bool timely = true;
+  bool stops = false;      // a step or a fault of the plan stops the service for an unknown time
   bool signalled = false;  // a handler ran
 };
 

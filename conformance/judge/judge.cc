@@ -3,10 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
 
+#include "conformance/judge/aftermath.h"
 #include "conformance/judge/concurrent/judge_history.h"
 #include "conformance/judge/history.h"
 #include "conformance/judge/sequential/rules.h"
@@ -39,7 +41,7 @@ bool OrderCanBeSearched(const RunState& state) {
   });
 }
 
-// Judges the lines after a fault that made several outcomes right. The call that had the fault gets
+// Judges the lines that no model can follow. The call that had the fault gets
 // one observation; without such a call, the next one does. No fault excuses a crash, an exit or a
 // hang.
 void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
@@ -53,9 +55,10 @@ void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
     const bool over = event.mark == '=' || (event.mark == '<' && moment.step == injected);
     if (injected == nullptr || !over || std::exchange(told, true) || !IsOfLibrary(injected->op))
       continue;
-    state.observations.Add({ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
-                            Conformity::kUnknown, injected->id,
-                            "a fault made several outcomes right"});
+    state.observations.Add(
+        {ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
+         Conformity::kUnknown, injected->id,
+         "no page says what follows from this fault, or from a step of this plan"});
   }
   const EndingKind kind = history.ending.value_or(EndingKind::kFinished);
   if (kind != EndingKind::kCrash && kind != EndingKind::kExit && kind != EndingKind::kHang) return;
@@ -75,27 +78,20 @@ std::vector<Observation> JudgeRest(RunState& state, History& history, size_t fro
   } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
     return NotATrace(-1, "its calls and returns do not fit together");
   } else {
-    JudgeHistory(state.observations, state.plan, history, static_cast<int32_t>(from),
-                 state.options.live);
+    JudgeHistory(state.observations, history, static_cast<int32_t>(from), state.options.live);
   }
   return state.observations.Take();
 }
 
-}  // namespace
-
-std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
-                               const JudgeOptions& options) {
-  const auto events = ParseTrace(trace);
-  if (!events) return NotATrace(-1, "a line is not a trace line");
-  RunState state(plan, options);
-  state.observations.Reserve(2 * events->size());
-  History history = ReadHistory(state.steps, plan.faults, *events);
-  if (!WalkFollows(plan)) return JudgeRest(state, history, 0);
+// Judges the run once, with the assumptions of the state.
+std::vector<Observation> JudgeOnce(RunState& state, History& history, std::string_view trace) {
+  state.observations.Reserve(2 * history.moments.size());
+  if (!WalkFollows(state.plan)) return JudgeRest(state, history, 0);
   Walk walk(state, history);
   size_t lines = 0;
   for (const Moment& moment : history.moments) {
     ++lines;
-    if (moment.fault != nullptr && !WalkFollows(*moment.fault)) {
+    if (moment.fault != nullptr && !IsInContract(*moment.fault)) {
       return JudgeRest(state, history, lines);
     }
     if (const TraceEvent& event = *moment.event; !walk.Next(moment)) {
@@ -108,9 +104,71 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     if (state.derailed) return state.observations.Take();
   }
   if (!history.ending) return NotATrace(-1, "the trace has no ending");
-  state.lost.Judge();
-  JudgeLeftovers(state, trace);
+  state.observations.Of(Aspect::kMissingEvent, [&] { state.lost.Judge(); });
+  state.observations.Of(Aspect::kLeftovers, [&] { JudgeLeftovers(state, history, trace); });
   return state.observations.Take();
+}
+
+// How badly assumptions explain a run: by its new departures, and then by known harm of failed
+// calls and by differences from corosync.
+std::pair<int64_t, int64_t> Misfit(const std::vector<Observation>& observations,
+                                   const Expectations& known) {
+  std::pair<int64_t, int64_t> misfit;
+  for (const Observation& seen : observations) {
+    if (seen.conformity == Conformity::kUndocumented) {
+      misfit.second +=
+          CorosyncExpectations().Accepts(seen.clause, seen.situation, seen.outcome) ? 0 : 1;
+    }
+    if (seen.conformity != Conformity::kDeparts) continue;
+    if (seen.situation.row().parameter == SituationParameter::kFailedCall) {
+      ++misfit.second;
+    } else if (!known.Accepts(seen.clause, seen.situation, seen.outcome)) {
+      ++misfit.first;
+    }
+  }
+  return misfit;
+}
+
+// The run has more possible assumptions than were tried, so its departures prove nothing.
+void GiveUp(std::vector<Observation>& observations) {
+  std::erase_if(observations,
+                [](const Observation& seen) { return seen.conformity != Conformity::kDeparts; });
+  for (Observation& seen : observations) {
+    seen.conformity = Conformity::kUnknown;
+    seen.situation = SituationId::kTooManyOrders;
+  }
+}
+
+}  // namespace
+
+std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
+                               const JudgeOptions& options) {
+  constexpr int kMostWalks = 128;
+  const auto events = ParseTrace(trace);
+  if (!events) return NotATrace(-1, "a line is not a trace line");
+  const Expectations& known = options.known != nullptr ? *options.known : CorosyncExpectations();
+  const PlanSteps steps(plan);
+  Assumptions assumed;
+  std::vector<Observation> best;
+  std::optional<std::pair<int64_t, int64_t>> least;
+  for (int walks = 1;; ++walks) {
+    History history = ReadHistory(steps, plan.faults, *events);
+    history.plan = &plan;
+    RunState state(plan, steps, options, assumed);
+    std::vector<Observation> seen = JudgeOnce(state, history, trace);
+    AttributeToFailedCalls(history, known, seen);
+    MarkDispatchRows(history, seen);
+    const bool has_more = assumed.Next();
+    if (!has_more && !least) return seen;
+    if (const auto misfit = Misfit(seen, known); !least || misfit < *least) {
+      least = misfit;
+      best = std::move(seen);
+    }
+    if (!has_more || *least == std::pair<int64_t, int64_t>()) return best;
+    if (walks < kMostWalks) continue;
+    if (least->first > 0) GiveUp(best);
+    return best;
+  }
 }
 
 Observation JudgeLostService(const Plan& plan, std::string_view how) {

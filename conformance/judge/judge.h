@@ -9,19 +9,23 @@
 // only records what they leave open. Each step that a clause judges gives an observation, whether
 // it conforms or not. So the counts show what was exercised.
 //
-// Where that walk cannot follow (several tasks, signals, most faults), the judge searches for an
-// order that explains the trace (concurrent/judge_history.h). Where it cannot do that either, it
-// looks only for a crash, which is never correct.
+// That walk follows signals, and all faults of the host and of a correct service (contract.h). With
+// several tasks, or signal handlers that take steps, the judge searches for an order that explains
+// the trace (concurrent/judge_history.h). Where it cannot do that either, it looks only for a
+// crash, which is never correct.
 //
 // The id of `situation` (situations.inc) and `outcome` never change, because expectations name
 // them. Details of one case go into `detail`.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/spec/dispatch_errors.h"
+#include "conformance/spec/expectations.h"
 #include "conformance/spec/situations.h"
 #include "sim/plan/plan.h"
 
@@ -32,8 +36,11 @@ enum class Conformity {
   kConforms,      // as the clause says
   kDeparts,       // not as the clause says
   kUndocumented,  // the pages say nothing: the outcome is only recorded
-  kUnknown,       // a fault made several outcomes correct
+  kUnknown,       // the contract leaves it open (contract.h), or a search for an order gave up
 };
+
+// What an observation is about.
+enum class Aspect : uint8_t { kResult, kCallback, kMissingEvent, kLeftovers };
 
 struct Observation {
   std::string_view clause;  // an id of the register (static storage)
@@ -46,6 +53,12 @@ struct Observation {
   // The part of the clause that this observation is about, if the step alone does not show it
   // (parts.h).
   std::string part = {};
+  Aspect aspect = Aspect::kResult;
+  int32_t operation = -1;   // the judged call, in the history (history.h); -1: the whole run
+  DispatchRows struck = 0;  // the kinds of faults that struck that call
+  int32_t mode = 0;         // if it is a dispatch
+  DispatchRows rows = 0;    // where it counts in the table of cmap_dispatch
+  bool is_forged = false;   // the call returned the code of an errno that no kernel gives there
 };
 
 struct JudgeOptions {
@@ -54,6 +67,11 @@ struct JudgeOptions {
   bool live = false;
   // The live run was in a world, where the order of the lines is that of the events.
   bool in_world = false;
+  // The target's known departures. They decide what counts as the effect of a failed system call
+  // (aftermath.h). Null: those of corosync.
+  const Expectations* known = nullptr;
+  // The blocks of memory that the plan leaves without its faults. Nothing: unknown.
+  std::optional<int64_t> blocks_without_faults = {};
 };
 
 // `trace` may end early, by a crash or a hang. Then the judge judges its lines and its ending. A

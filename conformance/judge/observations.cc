@@ -15,6 +15,12 @@ void Observations::Add(Observation&& seen) {
 void StepObserver::Add(std::string_view clause, std::string_view outcome, Conformity conformity,
                        std::string detail, const Situation& situation) const {
   all_->Add({clause, situation, std::string(outcome), conformity, step_id_, std::move(detail)});
+  all_->seen_.back().operation = operation_;
+}
+
+void StepObserver::LeavesOpen(std::string_view clause, std::string_view outcome, std::string why,
+                              SituationId situation) const {
+  Add(clause, outcome, Conformity::kUnknown, std::move(why), situation);
 }
 
 void StepObserver::Conforms(std::string_view clause, std::string_view outcome,

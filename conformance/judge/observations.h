@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/judge/history.h"
 #include "conformance/judge/judge.h"
 
 namespace cmapsim {
@@ -24,6 +25,14 @@ class Observations {
     shown_.reserve(16);
   }
   void Add(Observation&& seen);
+  // Calls `judge`, and gives the aspect to the observations that it makes.
+  template <typename Judging>
+  void Of(Aspect aspect, const Judging& judge) {
+    const size_t first = seen_.size();
+    judge();
+    for (size_t i = first; i < seen_.size(); ++i) seen_[i].aspect = aspect;
+  }
+
   [[nodiscard]] const std::vector<Observation>& seen() const { return seen_; }
   [[nodiscard]] std::vector<Observation> Take() { return std::move(seen_); }
 
@@ -44,6 +53,10 @@ inline constexpr std::string_view kAsDocumented = "as documented";
 class StepObserver {
  public:
   StepObserver(Observations& all, int32_t step) : all_(&all), step_id_(step) {}
+  StepObserver(Observations& all, const Operation& call)
+      : all_(&all),
+        step_id_(call.step->id),
+        operation_(static_cast<int32_t>(call.index.number())) {}
 
   void Conforms(std::string_view clause, std::string_view outcome,
                 const Situation& situation = {}) const;
@@ -59,6 +72,9 @@ class StepObserver {
   // Records an outcome about which the pages say nothing.
   void Records(std::string_view clause, std::string_view outcome,
                const Situation& situation = {}) const;
+  // Notes an outcome that is neither right nor wrong. It is no evidence.
+  void LeavesOpen(std::string_view clause, std::string_view outcome, std::string why,
+                  SituationId situation = SituationId::kFaultInCall) const;
   // Conforms if both are equal, and departs if not.
   void Expects(std::string_view clause, std::string_view expected, std::string_view got,
                const Situation& situation = {}) const;
@@ -70,6 +86,7 @@ class StepObserver {
 
   Observations* all_;
   int32_t step_id_;
+  int32_t operation_ = -1;
 };
 
 // While an About exists, it sets the part (parts.h) of each new observation.

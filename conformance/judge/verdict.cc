@@ -82,15 +82,12 @@ std::string_view VerdictName(Verdict verdict) {
 Judgement Weigh(const Observation& observation, const Expectations& expectations,
                 const TestedVersions& tested) {
   if (observation.conformity == Conformity::kUnknown) {
-    // A fault made several outcomes right, and this is one of them. Only a search that reached its
-    // limit leaves the question open.
-    const bool open = observation.situation.id() == SituationId::kTooManyOrders;
-    const Verdict verdict = open ? Verdict::kInconclusive : Verdict::kPass;
-    return {verdict, verdict};
+    return {Verdict::kInconclusive, Verdict::kInconclusive};
   }
-  const Expectation* own = expectations.Find(observation.clause, observation.situation);
+  const Expectation* own =
+      expectations.Find(observation.clause, observation.situation, observation.outcome);
   const Expectation* corosync =
-      CorosyncExpectations().Find(observation.clause, observation.situation);
+      CorosyncExpectations().Find(observation.clause, observation.situation, observation.outcome);
   const bool recorded = own != nullptr || corosync != nullptr;
   TestedVersions build;
   if (recorded) {

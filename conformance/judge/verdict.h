@@ -20,7 +20,7 @@ enum class Verdict {
   kFail,
   kExpectedFail,    // departs from the clause in a way that an expectation accepts
   kUnexpectedPass,  // keeps a clause that an expectation says this version does not keep
-  kInconclusive,    // a fault made several outcomes right
+  kInconclusive,    // nothing was seen that decides it
   kNotReached,      // the situation cannot arise on this target
   kSkipped,         // something is missing: the detail says what
   // Seen once and not again: a defect of cmapsim or of this machine's load, never the target's.

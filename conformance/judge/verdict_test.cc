@@ -116,10 +116,10 @@ TEST(VerdictTest, ATargetMayKeepAPromiseThatCorosyncBreaks) {
   EXPECT_EQ(Both(Weigh(broken, Own(" []\n"), {})), "fail / pass");
 }
 
-TEST(VerdictTest, OneOfSeveralRightOutcomesPasses) {
+TEST(VerdictTest, UnknownIsNeverAPass) {
   const auto injected =
       Seen("cmap_set.returns", SituationId::kFaultInCall, "CS_ERR_INTERRUPT", Conformity::kUnknown);
-  EXPECT_EQ(OfCorosync(injected, ""), "pass / pass");
+  EXPECT_EQ(OfCorosync(injected, ""), "inconclusive / inconclusive");
   const auto open =
       Seen("cmap_set.returns", SituationId::kTooManyOrders, "not judged", Conformity::kUnknown);
   EXPECT_EQ(OfCorosync(open, ""), "inconclusive / inconclusive");

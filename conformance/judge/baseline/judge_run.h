@@ -33,6 +33,7 @@
 
 #include "conformance/judge/baseline/run_record.h"
 #include "conformance/judge/trace_lines.h"
+#include "conformance/spec/expectations.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -42,6 +43,8 @@ struct RunFinding {
   std::string kind;      // as above
   std::string function;  // "cmap_dispatch ONE": the call that showed it, or had the fault
   std::string detail;    // for people; findings that differ only here are the same
+  const Expectation* of_corosync =
+      nullptr;  // the known departure that it is, if it breaks a clause
 };
 
 class RunJudge {

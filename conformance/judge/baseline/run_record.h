@@ -15,16 +15,11 @@
 
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/occurrences.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace judge {
-
-// Counts calls of the C library, and the events that faults of the service can hit.
-struct Occurrences {
-  std::array<int64_t, kLibcCallCount> calls{};
-  std::array<int64_t, kFaultKindCount> kinds{};
-};
 
 struct RunRecord {
   std::vector<TraceEvent> events;  // events of the API level; the last one is the ending
@@ -40,9 +35,6 @@ struct RunRecord {
     return NumberIn(left, name).value_or(0);
   }
 };
-
-// Reads fields such as "poll=3 service.reply.delay=2".
-void ReadOccurrences(std::string_view fields, Occurrences& out);
 
 // Returns nothing if the text is not a complete trace.
 [[nodiscard]] std::optional<RunRecord> ReadRun(std::string_view trace);

@@ -44,8 +44,7 @@ cases:
       > 5 dispatch connection=0 mode=ALL
       < 5 CS_OK
       = finished
-    departs: cmap_set.returns [fault.request_cut_off] no order explains it
-    unknown: cmap_inc.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_inc.returns [errno.in_request(send.EINTR)] event lost
   # A dispatch is blamed if nothing else explains its result.
   - name: not cut off
     plan: CUT_OFF
@@ -68,8 +67,7 @@ cases:
       > 4 dispatch connection=0 mode=ALL
       < 4 CS_OK
       = finished
-    departs: cmap_dispatch.all [fault.before] callbacks left waiting
-    unknown: cmap_initialize.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_dispatch.all [] callbacks left waiting
   # A request on another connection is not blamed for swapped replies.
   - name: swapped
     plan: DELETE_IN_TASK

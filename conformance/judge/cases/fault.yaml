@@ -14,7 +14,7 @@ parts:
     faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
 
 cases:
-  - name: a call in which a fault of the host was injected may have any outcome
+  - name: a call may return the code of an injected errno
     plan: SECOND_SEND_FAILS
     steps: STEPS
     trace: |
@@ -24,8 +24,7 @@ cases:
       > 2 get connection=0 key=test.a buffer=1
       < 2 CS_ERR_NOT_EXIST
       = finished
-    conforms: cmap_initialize.returns [] CS_OK
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    conforms: cmap_set.returns [fault.in_call] an error
   - name: what was seen before the fault counts
     plan: |
       faults: [{fault: host.send.errno, errno: EINTR, nth: 3}]
@@ -38,8 +37,9 @@ cases:
       * 0 host.send.errno nth=3
       < 2 CS_OK type=uint8 len=1 value=uint8:7
       = finished
-    departs: cmap_set.returns [] CS_ERR_BUSY
-    unknown: cmap_get.returns [fault.in_call] CS_OK
+    departs:
+      - cmap_set.returns [] CS_ERR_BUSY
+      - cmap_get.not_exist [] CS_OK
   - name: a crash is wrong after a fault too
     plan: SECOND_SEND_FAILS
     steps: STEPS
@@ -49,8 +49,7 @@ cases:
       < 1 CS_ERR_INTERRUPT
       > 2 get connection=0 key=test.a buffer=1
       = crash SIGSEGV
-    departs: cmap_get.returns [fault.request_cut_off] crash SIGSEGV
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] crash
   - name: a livelock that a fault caused may be right
     plan: |
       faults: [{fault: host.send.errno, errno: EAGAIN, from: 2}]
@@ -87,7 +86,7 @@ cases:
     conforms:
       - cmap_set.returns [service.answered_error] an error
       - cmap_get.not_exist [] CS_ERR_NOT_EXIST
-  - name: an error that the service answers is not swallowed
+  - name: a library may ask again after an error, but may not return another one
     plan: |
       faults: [{fault: service.reply.error, error: CS_ERR_BUSY}, {fault: service.reply.error, error: CS_ERR_TOO_BIG, nth: 2}]
     steps: STEPS
@@ -101,9 +100,9 @@ cases:
       < 2 CS_ERR_ACCESS
       = finished
     departs:
-      - cmap_set.returns [service.answered_error] CS_OK
-      - cmap_get.returns [service.answered_error] CS_ERR_ACCESS
-  - name: a refused connection is an error
+      - cmap_get.returns [] CS_ERR_ACCESS
+      - cmap_get.types.uint8 [] CS_ERR_ACCESS
+  - name: CS_OK after a refusal means that the connection works
     plan: |
       faults: [{fault: service.accept.refuse, errno: EACCES}]
     steps: STEPS
@@ -116,7 +115,10 @@ cases:
       > 2 get connection=0 key=test.a buffer=1
       < 2 CS_ERR_LIBRARY
       = finished
-    departs: cmap_initialize.returns [service.answered_error] CS_OK
+    departs:
+      - cmap_set.returns [] CS_ERR_LIBRARY
+      - cmap_get.not_exist [] CS_ERR_LIBRARY
+      - cmap_initialize.connects [] CS_ERR_LIBRARY
   - name: a crash by a signal that has a handler is wrong
     steps: |
       {op: sigaction, signal: SIGUSR1}
@@ -126,4 +128,4 @@ cases:
       < 0 CS_OK
       > 1 initialize connection=0
       = crash SIGUSR1
-    departs: cmap_initialize.returns [fault.before] crash SIGUSR1
+    departs: cmap_initialize.returns [] crash SIGUSR1

@@ -36,9 +36,14 @@ parts:
     {op: get, key: test.n, buffer: 1}
     {op: set, key: test.read-only, value: uint8:1}
     {op: delete, by: peer, key: test.a}
+    {op: start, task: 1}
+  # With it, a run is judged as a history.
+  IDLE_TASK: |
+    tasks: [{task: 1, steps: [{op: fd_get}]}]
   INTERRUPTED: |
     keys: [{key: test.n, value: uint8:1}, {key: test.read-only, value: uint8:1, read_only: true}]
     faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
+    IDLE_TASK
   CUT_OFF: |
     > 0 initialize connection=0
     < 0 CS_OK handle=h1
@@ -280,7 +285,6 @@ cases:
       < 4 CS_OK type=uint8 len=1 value=uint8:1
       = finished
     conforms: cmap_get.returns [] CS_OK
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
   - name: or it did not
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -293,7 +297,6 @@ cases:
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_ERR_NOT_EXIST
       = finished
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
   - name: or it does so later
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -306,7 +309,6 @@ cases:
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_OK type=uint8 len=1 value=uint8:1
       = finished
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
   - name: but it does not take back what was seen
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -319,8 +321,7 @@ cases:
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_ERR_NOT_EXIST
       = finished
-    departs: cmap_get.returns [fault.request_cut_off] no order explains it
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
   - name: it sets no other value
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -333,8 +334,7 @@ cases:
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_OK type=uint8 len=1 value=uint8:1
       = finished
-    departs: cmap_get.value [fault.request_cut_off] no order explains it
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
   - name: the next request does not get its answer
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -343,8 +343,7 @@ cases:
       > 7 set connection=0 key=test.read-only value=uint8:1
       < 7 CS_OK
       = finished
-    departs: cmap_set.returns [fault.request_cut_off] no order explains it
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
   - name: the next request still gets a reply
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -352,20 +351,19 @@ cases:
       CUT_OFF
       > 2 get connection=0 key=test.a buffer=1
       = stall
-    departs: cmap_get.returns [fault.request_cut_off] blocked
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
-  - name: unless the reply is delayed, because the service then waits for the missing byte
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] never returns
+  - name: unless a real service waits for the missing byte
+    live: true
     plan: |
       faults: [{fault: host.send.errno, errno: EINTR, nth: 2}, {fault: service.reply.delay, nth: 1, delay: 3s}]
+      IDLE_TASK
     steps: ONE_TASK
     trace: |
       CUT_OFF
       > 2 get connection=0 key=test.a buffer=1
       * 1 service.reply.delay nth=1
       = stall
-    unknown:
-      - cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
-      - cmap_get.returns [fault.in_call] blocked
+    unknown: cmap_get.returns [fault.in_call] blocked
   - name: what another client finds decides too
     plan: INTERRUPTED
     steps: ONE_TASK
@@ -375,8 +373,7 @@ cases:
       > 2 get connection=0 key=test.a buffer=1
       < 2 CS_OK type=uint8 len=1 value=uint8:1
       = finished
-    departs: cmap_get.value [fault.request_cut_off] no order explains it
-    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+    departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
 
   # --- one case each
   # A successful increment counts once.
@@ -386,6 +383,7 @@ cases:
       {op: initialize}
       {op: inc, key: test.n}
       {op: get, key: test.n, buffer: 1}
+      {op: start, task: 1}
     trace: |
       > 0 initialize connection=0
       < 0 CS_OK handle=h1
@@ -395,7 +393,7 @@ cases:
       > 2 get connection=0 key=test.n buffer=1
       < 2 CS_OK type=uint8 len=1 value=uint8:3
       = finished
-    departs: cmap_get.value [fault.before] no order explains it
+    departs: cmap_inc.returns [errno.in_request(send.EINTR)] wrong result
   # Another client's result shows that a successful call had no effect.
   - name: said and not done
     plan: INTERRUPTED
@@ -431,7 +429,7 @@ cases:
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_OK type=uint8 len=1 value=uint8:1
       = finished
-    unknown: cmap_get.returns [fault.in_call] CS_ERR_INTERRUPT
+    conforms: cmap_get.returns [fault.in_call] an error
   # A handler's request must return, too.
   - name: a handler that waits
     plan: NO_KEYS
@@ -469,6 +467,7 @@ cases:
     plan: |
       NO_KEYS
       faults: [{fault: service.reply.duplicate}]
+      IDLE_TASK
     steps: ONE_TASK
     trace: |
       > 0 initialize connection=0
@@ -479,4 +478,3 @@ cases:
       > 2 get connection=0 key=test.a buffer=1
       < 2 CS_ERR_NOT_EXIST
       = finished
-    unknown: cmap_set.returns [fault.in_call] CS_OK

@@ -257,7 +257,7 @@ cases:
       > 4 dispatch
       < 4 CS_OK
       = finished
-    conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
+    conforms: cmap_dispatch.all [deleted_tracker.only] CS_OK, 0 callbacks
   - name: a deleted tracker is told
     steps: |
       TRACK_A

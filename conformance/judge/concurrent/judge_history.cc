@@ -34,7 +34,7 @@ bool MayFlood(const Linearization& world) {
 
 class HistoryJudge {
  public:
-  HistoryJudge(Observations& observations, const History& history, int32_t from, bool live)
+  HistoryJudge(Observations& observations, History& history, int32_t from, bool live)
       : observations_(observations),
         history_(history),
         from_(from),
@@ -63,13 +63,11 @@ class HistoryJudge {
       case Moment::Kind::kReturn:
         return OnReturn(At(moment.operation));
       case Moment::Kind::kCallback:
-        return OnCallback(moment);
+        return observations_.Of(Aspect::kCallback, [&] { OnCallback(moment); });
       case Moment::Kind::kOther:
         return OnOther(At(moment.operation));
       case Moment::Kind::kFault:
         return OnFault(*moment.fault);
-      case Moment::Kind::kHandler:
-        return Shake();
       case Moment::Kind::kEnding:
         return OnEnding();
       default:
@@ -85,8 +83,11 @@ class HistoryJudge {
     // the outcome before them.
     const bool adds =
         conformity == Conformity::kDeparts && outcome != kNoOrder && !has_broken_down_;
-    observations_.Add({clause_id, situation, std::move(outcome), conformity, operation.step->id,
-                       std::move(detail), adds});
+    Observation seen = {clause_id,  situation,          std::move(outcome),
+                        conformity, operation.step->id, std::move(detail),
+                        adds};
+    seen.operation = static_cast<int32_t>(operation.index.number());
+    observations_.Add(std::move(seen));
   }
   void Conforms(std::string_view clause_id, std::string_view outcome, const Operation& operation) {
     if (!lost_) Say(Conformity::kConforms, clause_id, std::string(outcome), operation, {});
@@ -126,27 +127,28 @@ class HistoryJudge {
   void OnFault(const Fault& fault) {
     if (OnlyDelays(fault)) return;
     ++faults_;
-    Shake();
-    if (MeaningOf(fault.kind) != FaultMeaning::kKills || lost_) return;
+    const FaultMeaning meaning = MeaningOf(fault.kind);
+    if (meaning == FaultMeaning::kCuts) return OnClose();
+    if ((meaning != FaultMeaning::kKills && meaning != FaultMeaning::kRestarts) || lost_) return;
     (void)worlds_.Happens(
-        [](Linearization& world) {
-          world.Kill();
+        [&](Linearization& world) {
+          world.Kill(/*comes_back=*/meaning == FaultMeaning::kRestarts);
           return true;
         },
         [](Index<Operation> /*any*/) { return true; });
   }
 
-  // Events may be lost if they are pending on a connection that a fault has hit.
-  void Shake() {
+  // The service may have closed the connection of any open request, and so lost its events.
+  void OnClose() {
     for (const Operation& operation : history_.operations) {
       if (operation.called > line_) break;
-      if (!operation.injected || operation.returned < line_) continue;
+      if (operation.returned < line_ || !operation.hits.Has(FaultMeaning::kCuts)) continue;
       worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
     }
   }
 
   void OnOther(const Operation& operation) {
-    if (operation.step->op == Op::kSignal) return Shake();
+    if (operation.step->op == Op::kSignal) return;
     if (lost_) return;
     if (worlds_.Happens([&](Linearization& world) { return world.Apply(operation); },
                         [&](Index<Operation> other) {
@@ -174,13 +176,16 @@ class HistoryJudge {
 
   void OnReturn(const Operation& operation) {
     const Step& step = *operation.step;
-    if (operation.injected && (lost_ ? !told_ : !operation.Ok())) {
-      Unknown(operation, std::string(operation.result), "a fault made several outcomes right",
-              kInjected);
-      told_ = lost_;
+    if (lost_ || operation.result == kNotOfferedResult) return;
+    if (operation.shaken && operation.result == "CS_ERR_LIBRARY") {
+      worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
     }
-    if (lost_) return;
-    if (operation.result == kNotOfferedResult) return;
+    if (operation.excuse != Excuse::kNone) {
+      if (line_ >= from_) JudgeExcused({observations_, operation}, operation, operation.excuse);
+      if (operation.excuse == Excuse::kNoEffect && TakesPart(operation))
+        worlds_.Drop(operation.index);
+      return;
+    }
     if (step.op == Op::kDispatch) return OnDispatch(operation);
     if (!TakesPart(operation)) return;
     const bool right = operation.unknown || worlds_.Return(operation.index);
@@ -280,10 +285,14 @@ class HistoryJudge {
   // Counts the notifications that this dispatch must have found: their causes had returned before
   // it began.
   int64_t SurelyPending(const Linearization& world, const Operation& dispatch) const {
-    if (!history_.timely) return 0;
+    if (dispatch.hits.HidesEvents()) return 0;
+    const Nanos delay_ns = MostEventDelay(*history_.plan, std::ssize(history_.moments), live_);
+    if (delay_ns > 0 && history_.stops) return 0;
+    const Nanos begun_ns = history_.moments[static_cast<size_t>(dispatch.called)].event->at_ns;
     return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
       return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
-             !world.IsDeleted(n.tracker) && At(n.cause).returned < dispatch.called;
+             !world.IsDeleted(n.tracker) && At(n.cause).returned < dispatch.called &&
+             At(n.cause).outputs->at_ns + delay_ns <= begun_ns;
     });
   }
 
@@ -313,7 +322,10 @@ class HistoryJudge {
   void Missed(std::string_view clause_id, std::string outcome, const Operation& dispatch,
               const std::string& why) {
     const Operation* cause = UntrueCause(dispatch);
-    if (cause == nullptr) return Departs(clause_id, std::move(outcome), dispatch, why);
+    if (cause == nullptr) {
+      return observations_.Of(Aspect::kMissingEvent,
+                              [&] { Departs(clause_id, std::move(outcome), dispatch, why); });
+    }
     Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
             "it returned " + std::string(cause->result) +
                 ", no callback reported its change, and " + std::string(kNoOrder));
@@ -337,11 +349,17 @@ class HistoryJudge {
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, dispatch.returned)) {
       return AfterFinalize(dispatch, *finalize, std::string(dispatch.result));
     }
-    if (dispatch.injected || (dispatch.shaken && !dispatch.Ok())) return;
+    const bool failed = dispatch.result == "CS_ERR_LIBRARY";
     if (KilledBefore(history_, dispatch, dispatch.returned)) {
-      if (!dispatch.Ok()) Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
-      return;
+      history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
+      if (failed) return Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
+      if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, dispatch.called) &&
+          !MayMeetGhost(dispatch) && !dispatch.hits.HidesEvents()) {
+        return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
+                       dispatch, "expected CS_ERR_LIBRARY, because the service is gone");
+      }
     }
+    if (dispatch.shaken && failed) return;
     ByMode(dispatch);
   }
 
@@ -399,8 +417,8 @@ class HistoryJudge {
     if (!last_) return;
     const Operation& operation = Suspect(history_, last_);
     const std::string outcome = BreakdownOutcome(kind, history_.ending_detail);
-    if (kind == EndingKind::kLivelock && faults_ > 0) {
-      return Unknown(operation, outcome, "a fault made several outcomes right", kInjected);
+    if (kind == EndingKind::kLivelock && (operation.hits.Repeats() || line_ >= history_.beyond)) {
+      return Unknown(operation, outcome, std::string(kRetriesForEver), kInjected);
     }
     if (kind == EndingKind::kCrash && EndedBySignal(history_)) return;
     lost_ = false;
@@ -415,13 +433,10 @@ class HistoryJudge {
   // connection, and sends no reply that a fault has delayed.
   bool MayWaitForBlockedService(const Operation& operation) const {
     const Plan& plan = *history_.plan;
-    if (plan.transport != Transport::kShm) return false;
-    const bool delays = std::ranges::any_of(plan.faults, [](const Fault& fault) {
-      return fault.kind == FaultKind::kServiceReplyDelay;
-    });
+    if (!live_ || plan.transport != Transport::kShm) return false;
     return std::ranges::any_of(history_.operations, [&](const Operation& other) {
-      return other.confused == SituationId::kAfterCutOffRequest &&
-             (delays || other.connection != operation.connection);
+      return other.hits.HasErrno() && SendsRequest(other.step->op) && !other.Ok() &&
+             other.called < operation.called;
     });
   }
 
@@ -429,11 +444,14 @@ class HistoryJudge {
     const Step& step = *operation.step;
     if (lost_ || step.op == Op::kSleep || step.op == Op::kJoin || step.op == Op::kPoll) return;
     if (ClauseOf(*operation.step).empty()) return;
-    if (operation.injected || (step.op != Op::kDispatch && MayWaitForBlockedService(operation))) {
-      return Unknown(operation, "blocked", "a fault made several outcomes right", kInjected);
+    if (operation.hits.Repeats()) {
+      return Unknown(operation, "blocked", std::string(kRetriesForEver), kInjected);
     }
     if (step.op == Op::kDispatch) return OnBlockedDispatch(operation);
-    if (!history_.timely) return;
+    if (history_.stops) return;
+    if (MayWaitForBlockedService(operation)) {
+      return Unknown(operation, "blocked", "the service may wait for a byte", kInjected);
+    }
     Departs(FunctionClauses(step.op).returns, "blocked", operation, "it never returns");
   }
 
@@ -446,7 +464,7 @@ class HistoryJudge {
       return AfterFinalize(dispatch, *finalize, "blocked");
     }
     if (KilledBefore(history_, dispatch, line_)) {
-      if (dispatch.shaken) return;
+      history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
       return Departs(FunctionClauses(Op::kDispatch).dead, "blocked", dispatch,
                      "the service is gone and the call never returns");
     }
@@ -456,7 +474,8 @@ class HistoryJudge {
       return Departs(id, "blocked", dispatch, "this dispatch type may not block");
     }
     // A daemon that is stopped does not send the events that it holds back, so the wait is right.
-    if (flooded_ && !history_.timely) return;
+    if (history_.stops && (flooded_ || MostEventDelay(*history_.plan, 0, live_) > 0)) return;
+    if (dispatch.hits.HidesEvents()) return;
     const bool right = worlds_.Keep([&](const Linearization& world) {
       return std::ranges::none_of(world.pending(), [&](const Linearization::Notification& n) {
         return !n.perhaps && !world.IsDeleted(n.tracker) &&
@@ -470,7 +489,7 @@ class HistoryJudge {
   }
 
   Observations& observations_;
-  const History& history_;
+  History& history_;
   int32_t from_;
   bool live_;
   Linearizer<CmapModel> worlds_;
@@ -480,14 +499,12 @@ class HistoryJudge {
   bool flooded_ = false;          // a real daemon may hold events back, from some line on
   bool lost_ = false;             // no world is left, or nothing more can be judged
   bool has_broken_down_ = false;  // the run has ended in a crash or the like
-  bool told_ = false;             // since then, one call with a fault was reported as unknown
 };
 
 }  // namespace
 
-void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from,
-                  bool live) {
-  RelateOperations(plan, history);
+void JudgeHistory(Observations& observations, History& history, int32_t from, bool live) {
+  RelateOperations(history);
   HistoryJudge(observations, history, from, live).Judge();
 }
 

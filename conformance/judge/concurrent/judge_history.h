@@ -1,7 +1,7 @@
 // Judges a run in which several tasks called, a signal's handler ran, or a fault was injected that
 // the walk (sequential/walk.h) does not follow.
 //
-//   JudgeHistory(observations, plan, history, 0, /*live=*/false);  // observations from line 0 on
+//   JudgeHistory(observations, history, 0, /*live=*/false);  // observations from line 0 on
 //
 // A run is correct if some order of its operations explains all results (linearizer.h). Each order
 // leads to a *world* (linearization.h). An operation that rules out the last world departs. It does
@@ -14,10 +14,9 @@
 //   a handler's request within another call  the handler had interrupted a call
 //   connections made at once                 another connection was made at the same time
 //   after a fault                            a fault had been injected
-//   after a request that was cut off         a fault had made a request on the connection fail
 //
-// After that only a crash is judged, because it is never correct. A call is `inconclusive` if a
-// fault was injected in it and it failed. So is everything past the search's limit.
+// After that only a crash is judged, because it is never correct. A fault excuses what
+// conformance/judge/contract.h says. Everything past the search's limit is unknown.
 #pragma once
 
 #include <cstdint>
@@ -31,8 +30,7 @@ inline namespace judge {
 
 // The history must have an ending, and no misfits. Lines before `from` are followed, but give no
 // observations.
-void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from,
-                  bool live);
+void JudgeHistory(Observations& observations, History& history, int32_t from, bool live);
 
 }  // namespace judge
 }  // namespace cmapsim

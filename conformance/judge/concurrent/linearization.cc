@@ -56,7 +56,9 @@ std::optional<bool> Linearization::ByConnection(const Operation& operation) {
     c.finalized_by = operation.index;
     return operation.Ok();
   }
-  if (c.dead && AsksService(operation.step->op)) return !operation.Ok();
+  // An error about the arguments needs no service.
+  if (c.dead && AsksService(operation.step->op) && operation.Ok()) return false;
+  if (c.dead && operation.result == "CS_ERR_NOT_EXIST") return false;
   if (c.dead && !operation.Ok()) return true;
   return std::nullopt;
 }
@@ -64,6 +66,10 @@ std::optional<bool> Linearization::ByConnection(const Operation& operation) {
 bool Linearization::Apply(const Operation& operation) {
   const Step& step = *operation.step;
   if (operation.result == kNotOfferedResult) return true;
+  const bool is_answered = operation.Ok() && (MakesConnection(step.op) || operation.ByOther());
+  if (service_dead_ && comes_back_ && is_answered && step.op != Op::kService) {
+    (void)ApplyService(ServiceAction::kStart);
+  }
   if (operation.ByOther()) {
     if (service_dead_ && step.op != Op::kService) return true;
   } else if (UsesConnection(step.op)) {
@@ -169,7 +175,8 @@ bool Linearization::ApplyService(ServiceAction action) {
   return true;
 }
 
-void Linearization::Kill() {
+void Linearization::Kill(bool comes_back) {
+  comes_back_ = comes_back;
   if (std::exchange(service_dead_, true)) return;
   for (auto& [initialize, connection] : connections_) connection.dead = true;
   DoubtPending([](const Notification& /*any*/) { return true; });

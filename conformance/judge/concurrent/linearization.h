@@ -31,8 +31,8 @@ class Linearization {
   [[nodiscard]] bool Apply(const Operation& operation);
   // Applies an operation whose result is unknown. Returns false if it has no effect.
   [[nodiscard]] bool CarryOut(const Operation& operation);
-  // The service dies.
-  void Kill();
+  // The service dies. If it comes back by itself, its first answer shows when.
+  void Kill(bool comes_back = false);
 
   struct Notification {
     Index<Operation> tracker;  // the track_add
@@ -95,6 +95,7 @@ class Linearization {
   std::map<Index<Operation>, Tracker> trackers_;        // by their track_add
   std::vector<Notification> pending_;                   // sorted: no page promises an order
   bool service_dead_ = false;
+  bool comes_back_ = false;
 };
 
 // Tells whether a result can show in which order the two took effect.
@@ -113,6 +114,7 @@ struct CmapModel {
   // If it is unknown whether an operation took effect, it does so here as if it had succeeded.
   [[nodiscard]] bool Step(State& world, Operation index) const {
     const judge::Operation& operation = history->operations[index];
+    if (operation.excuse == Excuse::kNoEffect) return false;
     return operation.unknown ? world.CarryOut(operation) : world.Apply(operation);
   }
   [[nodiscard]] bool OrderMatters(Operation a, Operation b) const {

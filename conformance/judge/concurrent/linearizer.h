@@ -53,6 +53,9 @@ class Linearizer {
     for (Candidate& candidate : candidates_) std::erase(candidate.done, operation);
     return left;
   }
+  // The operation has returned without an effect. Its Step must have been impossible in each state.
+  void Drop(Operation operation) { std::erase(open_, operation); }
+
   // Something happens at this instant. `step` changes a state, and returns false if this cannot
   // happen in it. `matters` tells whether the order with an open operation can be observed.
   template <typename Step, typename Matters>

@@ -13,25 +13,21 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-// Tells whether the result is a reply to the request. Other errors mean that the call failed on the
-// way.
-bool IsAnswer(std::string_view result) {
-  constexpr std::array<std::string_view, 6> kAnswers = {
-      "CS_ERR_NOT_EXIST",     "CS_ERR_ACCESS",      "CS_ERR_INVALID_PARAM",
-      "CS_ERR_NAME_TOO_LONG", "CS_ERR_NO_SECTIONS", kNotOfferedResult};
-  return std::find(kAnswers.begin(), kAnswers.end(), result) != kAnswers.end();
-}
-
 // Tells whether the service died at this line.
 bool IsKill(const Moment& moment) {
-  if (moment.fault != nullptr) return MeaningOf(moment.fault->kind) == FaultMeaning::kKills;
+  if (moment.fault != nullptr) {
+    const FaultMeaning meaning = MeaningOf(moment.fault->kind);
+    return meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts;
+  }
   return moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService &&
          moment.step->action == ServiceAction::kKill;
 }
 
 class Relating {
  public:
-  explicit Relating(History& history) : history_(history) {}
+  explicit Relating(History& history)
+      : history_(history),
+        has_delays_(history.stops || std::ranges::any_of(history.plan->faults, &OnlyDelays)) {}
 
   void Relate() {
     for (Moment& moment : history_.moments) {
@@ -55,16 +51,14 @@ class Relating {
     if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
     if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
     if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
-    if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kSignal) Inject();
-    if (moment.kind == Moment::Kind::kHandler) {
-      history_.signalled = true;
-      if (moment.operation) Inject(At(moment.operation).task);
-    }
+    if (moment.kind == Moment::Kind::kHandler) history_.signalled = true;
     if (moment.kind != Moment::Kind::kFault) return;
-    const FaultMeaning meaning = MeaningOf(moment.fault->kind);
-    if (meaning == FaultMeaning::kLies || meaning == FaultMeaning::kRestarts) EndAt(line_);
-    // The trace does not say which task the fault has hit, so all open calls count as hit.
-    if (!OnlyDelays(*moment.fault)) Inject();
+    const Fault& fault = *moment.fault;
+    if (!IsInContract(fault)) EndAt(line_);
+    if (MeaningOf(fault.kind) == FaultMeaning::kCuts ||
+        (FailsCall(fault) && !Allocates(fault.call))) {
+      for (const Operation* operation : open_) shaken_.emplace(ConnectionOf(*operation), line_);
+    }
   }
 
   void OnCall(Operation& operation) {
@@ -130,15 +124,6 @@ class Relating {
     return found;
   }
 
-  // Hits the open calls of one task, or of all.
-  void Inject(std::optional<int32_t> task = std::nullopt) {
-    for (Operation* operation : open_) {
-      if (task && operation->task != task) continue;
-      operation->injected = true;
-      shaken_.emplace(ConnectionOf(*operation), line_);
-    }
-  }
-
   // Returns the connection that the operation uses or makes.
   static Index<Operation> ConnectionOf(const Operation& operation) {
     return MakesConnection(operation.step->op) ? operation.index : operation.connection;
@@ -152,25 +137,27 @@ class Relating {
       return operation.connection && at != lines.end() && at->second < operation.returned;
     };
     operation.shaken = before_return(shaken_);
+    if (operation.outputs != nullptr) {
+      const Nanos begun_ns = history_.moments[static_cast<size_t>(operation.called)].event->at_ns;
+      NoteWait(*operation.step, has_delays_, operation.outputs->at_ns - begun_ns, operation.hits);
+      operation.excuse = ExcuseFor(operation.hits, operation.result);
+      const bool is_open = operation.interrupts && !operation.Ok() && !IsAnswer(operation.result);
+      if (is_open && IsOfLibrary(operation.step->op)) operation.excuse = Excuse::kOpenCode;
+    }
     operation.unknown = IsUnknown(operation);
     if (before_return(shared_)) operation.confused = SituationId::kSharedHandle;
     if (at_once_.contains(ConnectionOf(operation))) {
       operation.confused = SituationId::kConnectedAtOnce;
     }
-    if (!operation.connection) return;
-    if (cut_off_.contains(operation.connection)) {
-      operation.confused = SituationId::kAfterCutOffRequest;
-    }
-    const bool error = operation.returned == kNotReturned || !operation.Ok();
-    if (operation.injected && error) cut_off_.insert(operation.connection);
   }
 
   bool IsUnknown(const Operation& operation) {
     if (operation.returned == kNotReturned) return true;
     if (operation.Ok()) return false;
-    if (operation.injected) return true;
+    if (operation.excuse != Excuse::kNone) return operation.excuse != Excuse::kNoEffect;
     if (IsAnswer(operation.result)) return false;
-    return operation.shaken || OverlapsEnd(operation);
+    const bool may_have_failed = operation.shaken || operation.hits.Has(DispatchRow::kDeath);
+    return (may_have_failed && operation.result == "CS_ERR_LIBRARY") || OverlapsEnd(operation);
   }
 
   // Tells whether its connection was finalized by another call, or the service was killed, stopped
@@ -185,29 +172,26 @@ class Relating {
   }
 
   History& history_;
+  const bool has_delays_;
   int32_t line_ = 0;
   std::vector<Operation*> open_;
   std::map<int32_t, Slot> connections_;  // by slot
   std::map<int32_t, Slot> trackers_;
-  std::map<Index<Operation>, int32_t> shaken_;  // by connection: the line of the first injection
+  std::map<Index<Operation>, int32_t> shaken_;  // by connection: where it may have begun to fail
   std::map<Index<Operation>, int32_t> shared_;  // where the first of two requests at once began
-  std::set<Index<Operation>> cut_off_;          // connections on which a fault made a request fail
   std::set<Index<Operation>> at_once_;
 };
 
 }  // namespace
 
-void RelateOperations(const Plan& plan, History& history) {
-  const auto holds_events_up = [](const Fault& fault) {
-    return MeaningOf(fault.kind) != FaultMeaning::kDelays && OnlyDelays(fault);
-  };
+void RelateOperations(History& history) {
+  const Plan& plan = *history.plan;
   const auto stops = [](const Step* step) {
     return step->op == Op::kService && step->action == ServiceAction::kStop;
   };
-  history.plan = &plan;
   history.beyond = static_cast<int32_t>(history.moments.size());
-  history.timely = std::ranges::none_of(plan.faults, holds_events_up) &&
-                   std::ranges::none_of(StepsById(plan), stops);
+  history.stops = std::ranges::any_of(StepsById(plan), stops) ||
+                  std::ranges::count(plan.faults, FaultKind::kServiceProcessStop, &Fault::kind) > 0;
   Relating(history).Relate();
 }
 
@@ -227,8 +211,14 @@ const Operation* FinalizeBefore(const History& history, const Operation& call, i
 }
 
 bool KilledBefore(const History& history, const Operation& call, int32_t before) {
+  const auto shows_close = [&](const Operation& request) {
+    return request.connection == call.connection && request.returned < before &&
+           request.hits.Has(FaultMeaning::kCuts) && request.result == "CS_ERR_LIBRARY" &&
+           !request.hits.HasErrno();
+  };
   return std::any_of(history.moments.begin() + history.operations[call.connection].called,
-                     history.moments.begin() + before, &IsKill);
+                     history.moments.begin() + before, &IsKill) ||
+         std::ranges::any_of(history.operations, shows_close);
 }
 
 int64_t OtherDispatches(const History& history, const Operation& dispatch, int32_t from,
@@ -261,8 +251,9 @@ bool EndedBySignal(const History& history) {
   const std::string_view name = history.ending_detail;
   const auto steps = StepsById(*history.plan);
   const auto is = [&](int32_t number) { return SignalName(number) == name; };
-  const bool handled = std::ranges::any_of(
-      steps, [&](const Step* step) { return step->op == Op::kSigaction && is(step->signal); });
+  const bool handled = std::ranges::any_of(history.operations, [&](const Operation& call) {
+    return call.step->op == Op::kSigaction && is(call.step->signal) && call.Ok();
+  });
   const auto& faults = history.plan->faults;
   const bool sent =
       std::ranges::any_of(

@@ -1,7 +1,7 @@
 // Tells how the operations of a history bear on each other, without a search for an order: which
 // were open at once, which had a fault, and what had ended their connections.
 //
-//   RelateOperations(plan, history);                     // first
+//   RelateOperations(history);                           // first
 //   if (const Operation* finalize = FinalizeBefore(history, dispatch, dispatch.returned)) ...
 //   if (KilledBefore(history, dispatch, line)) ...       // its connection is gone
 //
@@ -15,8 +15,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// Completes a history without misfits. The plan must outlive it.
-void RelateOperations(const Plan& plan, History& history);
+// Completes a history that has its plan, and no misfits.
+void RelateOperations(History& history);
 
 // Tells whether the fault only delays calls, so that none fails.
 [[nodiscard]] bool OnlyDelays(const Fault& fault);
@@ -26,8 +26,8 @@ void RelateOperations(const Plan& plan, History& history);
 [[nodiscard]] const Operation* FinalizeBefore(const History& history, const Operation& call,
                                               int32_t before);
 
-// Tells whether the service died before line `before`, but after the connection of `call` was
-// begun. `call` must have a connection.
+// Tells whether the service died, or surely closed the connection of `call`, before line `before`
+// and after that connection was begun. `call` must have a connection.
 [[nodiscard]] bool KilledBefore(const History& history, const Operation& call, int32_t before);
 
 // Counts the other dispatches on the connection that are open at some line between `from` and

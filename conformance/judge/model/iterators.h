@@ -31,6 +31,7 @@ struct Iterator {
   bool all_keys = false;  // its prefix was NULL or empty
   bool finalized = false;
   bool uncertain = false;  // after a departure its position is unknown
+  size_t lost_steps = 0;   // that failed, and may each have passed a key
   std::set<std::string, std::less<>> given = {};
   std::set<std::string, std::less<>> came_or_went = {};
   bool tree_changed = false;           // keys or trackers were added or deleted since it began
@@ -51,6 +52,8 @@ class Iterators {
   void NoteKey(const std::string& key);
   // A tracker was added or deleted. That may change the service's tree under the iterators.
   void NoteTree();
+  // An iterator may stand on the key.
+  void NoteHeld(const std::string& key) { stuck_.insert(key); }
   // The connection sent a request that does not step an iterator.
   void NoteRequest(const Connection* connection);
   // From now on the positions of the connection's iterators are unknown.

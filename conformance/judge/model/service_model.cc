@@ -3,11 +3,20 @@
 namespace cmapsim {
 inline namespace judge {
 
+void ServiceModel::Reach(Nanos now_ns) {
+  if (!back_ns_ || now_ns <= *back_ns_) return;
+  Carried(restarts_ ? ServiceAction::kStart : ServiceAction::kContinue);
+  back_ns_.reset();
+}
+
+bool ServiceModel::Answered() {
+  if (!back_ns_ || !restarts_) return false;
+  Reach(*back_ns_ + 1);
+  return true;
+}
+
 void ServiceModel::Follow(const Moment& moment) {
-  if (back_ns_ && moment.event->at_ns > *back_ns_) {
-    Carried(ServiceAction::kStart);
-    back_ns_.reset();
-  }
+  Reach(moment.event->at_ns);
   if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService) {
     Carried(moment.step->action);
   }
@@ -20,7 +29,8 @@ void ServiceModel::Follow(const Moment& moment) {
   back_ns_.reset();
   Carried(kills ? ServiceAction::kKill : ServiceAction::kStop);
   if (meaning == FaultMeaning::kRestarts || meaning == FaultMeaning::kPauses) {
-    back_ns_ = moment.event->at_ns + moment.fault->delay_ns;
+    back_ns_ = moment.event->at_ns + moment.fault->delay_ns + slack_ns_;
+    restarts_ = kills;
   }
 }
 

@@ -18,8 +18,14 @@ inline namespace judge {
 
 class ServiceModel {
  public:
+  // A real daemon takes up to `slack_ns` longer to come back than a fault says.
+  explicit ServiceModel(Nanos slack_ns = 0) : slack_ns_(slack_ns) {}
+
   // If the service comes back by itself, it counts as away until after that instant.
   void Follow(const Moment& moment);
+  void Reach(Nanos now_ns);
+  // The service has answered. Returns true if that shows the end of a restart.
+  bool Answered();
   // A step of the service took effect.
   void Carried(ServiceAction action);
   // In a live run, a step of the service is now in flight (`delta` 1) or no longer (-1). It can
@@ -36,9 +42,11 @@ class ServiceModel {
   [[nodiscard]] bool PerhapsDead(int32_t epoch) const { return PerhapsDead() || epoch != epoch_; }
 
  private:
+  Nanos slack_ns_;
   bool dead_ = false;
   bool stopped_ = false;
   std::optional<Nanos> back_ns_;  // when a restart or a pause is over
+  bool restarts_ = false;         // it is a restart
   int32_t kills_under_way_ = 0;
   int32_t stops_under_way_ = 0;
   int32_t epoch_ = 0;

@@ -20,14 +20,16 @@ namespace cmapsim {
 inline namespace judge {
 
 struct Call : StepObserver {
-  Call(Observations& observations, const Operation& of, Nanos at_ns)
-      : StepObserver(observations, of.step->id),
+  Call(Observations& observations, Operation& of, Nanos at_ns)
+      : StepObserver(observations, of),
+        operation(&of),
         step(of.step),
         serial(of.called),
         begun_ns(at_ns),
         result(of.result),
         outputs(of.outputs) {}
 
+  Operation* operation;
   const Step* step;
   int32_t serial;  // differs between the calls of a run
   Nanos begun_ns;
@@ -45,8 +47,6 @@ struct Call : StepObserver {
   bool perhaps_stopped = false;
   bool died = false;
   std::vector<const Operation*> others = {};  // "@" lines while the service had its request
-  // A fault of the plan made the service reply with this error. Empty text: with any error.
-  std::optional<std::string> answer = {};
 
   // Events that were pending when the call began, and callbacks that run in it.
   Pending at_begin = {};
@@ -62,6 +62,7 @@ struct Call : StepObserver {
            " pending, " + std::to_string(callbacks) +
            (callbacks == 1 ? " callback ran" : " callbacks ran");
   }
+  [[nodiscard]] Hits& hits() const { return operation->hits; }
   [[nodiscard]] bool Ok() const { return result == "CS_OK"; }
   [[nodiscard]] std::string_view Output(std::string_view name) const {
     return outputs->Field(name);

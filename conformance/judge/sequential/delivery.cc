@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "conformance/judge/function_clauses.h"
 #include "conformance/judge/model/event_room.h"
 
 namespace cmapsim {
@@ -34,7 +35,7 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
     NoteFlood(connection);
-    e.due_ns = SaturatingAdd(now_ns, DelayBound(connection));
+    e.due_ns = SaturatingAdd(now_ns, MostEventDelay(plan_, std::ssize(connection.queue_), live_));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
@@ -65,17 +66,6 @@ void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
     if (c.flooded_ && e.change == events_[*next].change) break;
     if (std::exchange(e.held_back, false)) e.due_ns = std::max(e.due_ns, now_ns);
   }
-}
-
-Nanos Delivery::DelayBound(const Connection& c) const {
-  Nanos bound_ns = 0;
-  for (const Fault& fault : plan_.faults) {
-    if (MeaningOf(fault.kind) != FaultMeaning::kDelaysEvents) continue;
-    // Each notification is delayed, and also waits for the delayed ones before it.
-    const int64_t times = fault.nth == 0 ? std::ssize(c.queue_) + 1 : 1;
-    for (int64_t i = 0; i < times; ++i) bound_ns = SaturatingAdd(bound_ns, fault.delay_ns);
-  }
-  return bound_ns;
 }
 
 void Delivery::MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos due_ns) {

@@ -69,8 +69,9 @@ struct Connection {
   int32_t map = 0;        // as cmap_initialize_map numbers them
   bool by_map = false;    // made by cmap_initialize_map
   bool modelled = true;   // false: to another map, which has no model
-  int32_t epoch = 0;      // the service's epoch when it was made
+  int32_t epoch = 0;      // the service's epoch when it was made; kNone: it has failed for good
   bool finalized = false;
+  bool shaken = false;    // a system call of it has failed, so it may fail for good
   bool answered = false;  // a request over it succeeded
   std::optional<uint64_t> context = {};
   // The change and the tracker of the last event whose order is certain.
@@ -146,6 +147,12 @@ class Delivery {
   void DropGhostsBefore(Connection& c, Index<MapChange> change);
   void DropGhosts(Connection& c) { DropGhostsBefore(c, changes_.next()); }
   void DropOldestGhost(Connection& c);
+  // A dispatch has failed, and may have taken ghosts before.
+  void DoubtGhosts(const Connection& c) {
+    for (const Index<Event> i : c.queue_) {
+      if (events_[i].state == Event::State::kGhost) events_[i].optional = true;
+    }
+  }
   // Takes the newest event that fits out of the queue. Nothing: no event fits.
   template <typename Fits>
   std::optional<Event> TakeUntold(Connection& c, Fits fits) {
@@ -175,7 +182,6 @@ class Delivery {
   [[nodiscard]] const Tracker& TrackerOf(const Event& e) const { return trackers_[e.tracker]; }
 
  private:
-  [[nodiscard]] Nanos DelayBound(const Connection& c) const;
   // Notes whether the service may hold back an event that is sent now.
   void NoteFlood(Connection& c) const;
 

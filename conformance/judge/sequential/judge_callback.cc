@@ -193,8 +193,11 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   CreditTracking(state, call, t, change);
   JudgeArgument(call, "cmap_track_add.callback.cmap_handle", "another handle",
                 call.connection->name, cb.handle);
-  JudgeArgument(call, "cmap_track_add.callback.cmap_track_handle", "another handle", t.name,
-                cb.track);
+  // A call that failed has returned no handle.
+  if (!t.name.empty()) {
+    JudgeArgument(call, "cmap_track_add.callback.cmap_track_handle", "another handle", t.name,
+                  cb.track);
+  }
   JudgeUserData(call, cb, t, match.other_user_data);
   JudgeEventArgument(call, cb, change, t);
   JudgeArgument(call, "cmap_track_add.callback.key_name", "another name", change.key, cb.key);
@@ -246,7 +249,8 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   if (JudgedOutside(state, call, cb)) return;
   Connection& c = *call.connection;
   if (!c.modelled) {
-    if (c.map == kStatistics) JudgeStatisticCallback(state.statistic_watches, call, event);
+    if (c.map == kStatistics && !state.struck)
+      JudgeStatisticCallback(state.statistic_watches, call, event);
     return;
   }
   call.Conforms("cmap_dispatch.dispatches", kCalled);

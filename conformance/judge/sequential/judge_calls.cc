@@ -68,33 +68,24 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
     call.Conforms(row.returns, "an error", SituationId::kServiceGone);
     return true;
   }
+  // A library needs no service to refuse a name.
+  const std::optional<std::string>& key = call.step->key;
+  if (call.result == "CS_ERR_NAME_TOO_LONG" && key && !KeyLengthFits(*key)) return false;
   // The service died during the call, and may have sent its reply before.
-  if (!call.surely_dead && call.Ok()) return false;
+  if (!call.surely_dead && (call.Ok() || IsAnswer(call.result))) return false;
   call.Departs(
       row.dead, call.result,
       fmt::format("expected CS_ERR_LIBRARY, because the service is gone; got {}", call.result));
   return true;
 }
 
-void JudgeAnswer(const Call& call) {
-  const FunctionRow& row = FunctionClauses(call.step->op);
-  if (row.returns.empty()) return;
-  const bool any = call.answer->empty();
-  if (any ? !call.Ok() : call.result == *call.answer) {
-    return call.Conforms(row.returns, "an error", SituationId::kAnsweredWithError);
-  }
-  call.Departs(row.returns, call.result,
-               fmt::format("expected {} of {}, got {}", any ? "an error" : *call.answer,
-                           row.function, call.result),
-               SituationId::kAnsweredWithError);
-}
-
 void RecordNullOutput(const Call& call) {
+  if (call.surely_dead) return;
   call.Records("undocumented.null_output", call.result, InFunction(call.step->op));
 }
 
 void RecordOutputsAfterError(const Call& call) {
-  if (call.Ok()) return;
+  if (call.Ok() || call.hits().kinds != 0) return;
   const std::string_view touched = call.Output("touched");
   call.Records("undocumented.outputs_after_error",
                touched.empty() ? "untouched" : fmt::format("touched: {}", touched),

@@ -31,14 +31,6 @@ void JudgeUnknownMap(const Call& call) {
   call.Records("undocumented.unknown_map", call.result);
 }
 
-// After a failed cmap_initialize it is unknown which handle the slot holds.
-void ForgetSlot(RunState& state, int32_t slot) {
-  state.unknown_handles.insert(slot);
-  for (Connection& c : state.connections) {
-    if (c.slot == slot) c.modelled = c.modelled && c.finalized;
-  }
-}
-
 void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
   const std::string_view id = call.step->op == Op::kInitializeMap
                                   ? "cmap_initialize_map.handle_identifies"
@@ -76,6 +68,13 @@ void NotReadyThoughGone(const RunState& state, const Call& call) {
 
 }  // namespace
 
+void ForgetSlot(RunState& state, int32_t slot) {
+  state.unknown_handles.insert(slot);
+  for (Connection& c : state.connections) {
+    if (c.slot == slot) c.modelled = c.modelled && c.finalized;
+  }
+}
+
 void JudgeInitialize(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (step.null_output) return RecordNullOutput(call);
@@ -99,6 +98,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
   c.by_map = by_map;
   c.modelled = map == 0;
   c.epoch = state.service.epoch();
+  c.shaken = call.hits().HasErrno();
   state.statistic_watches.ConnectionCame(call.outputs->at_ns);
 }
 
@@ -158,6 +158,8 @@ void JudgePoll(RunState& state, const Call& call) {
     return call.DepartsWith("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
+  // A signal has ended the poll. The descriptor of a failed connection promises nothing.
+  if (call.Output("ready") == "failed" || (c.shaken && (ready || c.epoch == kNone))) return;
   if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
   if (call.surely_dead || call.died) {
     return call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
@@ -185,7 +187,7 @@ void JudgePoll(RunState& state, const Call& call) {
 void JudgeBlockedPoll(RunState& state, const Call& call) {
   if (call.connection == nullptr) return;
   const Connection& c = *call.connection;
-  if (!c.modelled) return;
+  if (!c.modelled || (c.shaken && c.epoch == kNone)) return;
   if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", end_ns);

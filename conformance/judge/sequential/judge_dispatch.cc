@@ -63,9 +63,10 @@ void JudgeOne(const Call& call) {
 // Tells whether events that were due when the call began are still pending.
 bool AnyLeft(const Delivery& delivery, const Call& call) {
   const auto& queue = delivery.QueueOf(*call.connection);
-  return std::any_of(queue.begin(), queue.end(), [&](Index<Event> index) {
-    return index < call.at_begin.next && delivery.events()[index].IsDue(call.begun_ns);
-  });
+  return !call.hits().HidesEvents() &&
+         std::any_of(queue.begin(), queue.end(), [&](Index<Event> index) {
+           return index < call.at_begin.next && delivery.events()[index].IsDue(call.begun_ns);
+         });
 }
 
 // Records whether the call also dispatched the events that its own callbacks caused.
@@ -77,7 +78,7 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
     dispatched = dispatched || e.dispatched_in == call.serial;
     left = left || e.IsDue(call.outputs->at_ns);
   }
-  if (!dispatched && !left) return;
+  if ((!dispatched && !left) || call.hits().HidesEvents()) return;
   call.Records("undocumented.dispatch_all.caused_by_callbacks",
                left ? "left for a later call" : "dispatched by the same call");
 }
@@ -85,6 +86,7 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
 // Records trackers of NULL that were told nothing, although the call dispatched all that was
 // pending.
 void RecordUntold(Delivery& delivery, const Call& call) {
+  if (call.hits().HidesEvents()) return;
   while (const auto untold =
              delivery.TakeUntold(*call.connection, [&](Index<Event> index, const Event& e) {
                return e.state == Event::State::kWaiting && index < call.at_begin.next &&
@@ -114,10 +116,11 @@ void JudgeAll(RunState& state, const Call& call) {
   if (AnyLeft(state.delivery, call)) {
     state.lost.PassBy(call, "cmap_dispatch.all", "callbacks left waiting", call.begun_ns);
   } else {
-    Conforms(call, "cmap_dispatch.all");
+    Conforms(call, "cmap_dispatch.all", MetSituation(call));
     RecordUntold(state.delivery, call);
   }
   NoteUntold(state, call);
+  if (call.hits().HasErrno()) return state.delivery.DoubtGhosts(*call.connection);
   state.delivery.DropGhosts(*call.connection);
 }
 
@@ -160,7 +163,10 @@ void JudgeInvalidMode(const Call& call) {
 
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
-  if (call.waited_ns > 0 && !MayWait(mode, /*callbacks=*/0)) {
+  // A library may sleep before it repeats a call that has failed.
+  const Nanos excused_ns =
+      call.hits().HostDelay() + (call.hits().Has(DispatchRow::kError) ? kSecond : 0);
+  if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0)) {
     return call.DepartsWith(
         ClauseOf(*call.step), "waited",
         fmt::format("the call took {} beside its callbacks", FormatDuration(call.waited_ns)));
@@ -179,7 +185,7 @@ void JudgeByMode(RunState& state, const Call& call) {
 
 // Tells whether the result would be correct if the service were alive.
 bool RightWhileAlive(const Delivery& delivery, const Call& call) {
-  if (call.surely_dead && call.callbacks == 0) return false;
+  if (call.surely_dead && call.callbacks == 0 && !call.hits().HidesEvents()) return false;
   if (call.step->mode == kDispatchAll && AnyLeft(delivery, call)) return false;
   return MayReturn(call.step->mode, call.result, call.callbacks);
 }
@@ -210,6 +216,7 @@ void JudgeDispatch(RunState& state, const Call& call) {
     return JudgeInvalidHandle(state, call);
   }
   Connection& c = *call.connection;
+  if (!c.modelled && state.struck) return;
   if (!c.modelled) return JudgeStatisticsDispatch(state.statistic_watches, call);
   if (!IsDispatchType(call.step->mode)) {
     if (!call.perhaps_dead) JudgeInvalidMode(call);
@@ -222,6 +229,7 @@ void JudgeDispatch(RunState& state, const Call& call) {
   }
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
   if (dead || (state.service.PerhapsDead(c.epoch) && call.result == "CS_ERR_LIBRARY")) {
+    if (!c.shaken) call.hits().Add(DispatchRow::kDeath);
     JudgeWithoutService(state, call);
   } else {
     JudgeByMode(state, call);
@@ -245,6 +253,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
                             "the connection was finalized in a callback of this call");
   }
   if (state.service.SurelyDead(c.epoch)) {
+    if (!c.shaken) call.hits().Add(DispatchRow::kDeath);
     return call.DepartsWith(FunctionClauses(Op::kDispatch).dead, "blocked",
                             "the service is gone and the call never returns");
   }
@@ -256,10 +265,12 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   if (!MayWait(mode, call.callbacks)) {
     return call.DepartsWith(id, "blocked", "this dispatch type may not block");
   }
+  if (call.hits().HidesEvents()) return;
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.PassBy(call, id, "blocked with a callback pending", end_ns);
   }
-  call.Conforms(id, "blocked");
+  call.Conforms(id, "blocked",
+                mode == kDispatchBlocking ? MetSituation(call) : SituationId::kUsual);
   NoteUntold(state, call);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "conformance/judge/concurrent/relations.h"
 #include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim {
@@ -36,7 +37,8 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
 void JudgeBlockedRequest(const ServiceModel& service, const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const bool asks = AsksService(call.step->op);
-  if (asks && (call.surely_dead || call.died || service.SurelyDead())) {
+  if (asks && (call.surely_dead || call.died || service.SurelyDead() ||
+               call.hits().Has(FaultMeaning::kCuts))) {
     return call.DepartsWith(row.dead, "blocked", "the service is gone");
   }
   if (asks && (call.perhaps_stopped || service.PerhapsStopped())) {
@@ -48,14 +50,14 @@ void JudgeBlockedRequest(const ServiceModel& service, const Call& call) {
 }
 
 // Blames the last call if a real service ended by itself. No request may end it.
-void JudgeServiceEnd(RunState& state, std::string_view detail, const Step* last_call) {
+void JudgeServiceEnd(RunState& state, std::string_view detail, const Operation* last_call) {
   if (last_call == nullptr || !detail.starts_with(kServiceEnded.substr(1))) return;
-  const std::string_view id = ClauseOf(*last_call);
+  const std::string_view id = ClauseOf(*last_call->step);
   if (id.empty()) return;
-  StepObserver(state.observations, last_call->id)
+  StepObserver(state.observations, *last_call)
       .DepartsWith(
           id, detail,
-          fmt::format("the service ended by itself, in {} or before", OpName(last_call->op)));
+          fmt::format("the service ended by itself, in {} or before", OpName(last_call->step->op)));
 }
 
 bool JudgeBlocked(RunState& state) {
@@ -76,15 +78,24 @@ bool JudgeBlocked(RunState& state) {
 
 }  // namespace
 
-bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail, const Step* last_call) {
+bool JudgeEnding(RunState& state, const History& history, const Operation* last_call) {
+  const EndingKind kind = *history.ending;
+  const std::string_view detail = history.ending_detail;
   if (kind == EndingKind::kFinished) {
     JudgeServiceEnd(state, detail, last_call);
     return state.calls.empty();
   }
-  if (kind == EndingKind::kDeadlock || kind == EndingKind::kStall) return JudgeBlocked(state);
-  const Step* open = state.calls.empty() ? last_call : state.calls.back().step;
-  return open != nullptr && JudgeBreakdown({state.observations, open->id}, *open,
-                                           BreakdownOutcome(kind, detail), detail);
+  if (kind == EndingKind::kCrash && EndedBySignal(history)) return true;
+  const Operation* const open = state.calls.empty() ? last_call : state.calls.back().operation;
+  if (open == nullptr) return false;
+  const StepObserver said(state.observations, *open);
+  const bool waits = kind == EndingKind::kDeadlock || kind == EndingKind::kStall;
+  if ((waits || kind == EndingKind::kLivelock) && open->hits.Repeats()) {
+    said.LeavesOpen(ClauseOf(*open->step), EndingName(kind), std::string(kRetriesForEver));
+    return true;
+  }
+  if (waits) return JudgeBlocked(state);
+  return JudgeBreakdown(said, *open->step, BreakdownOutcome(kind, detail), detail);
 }
 
 }  // namespace judge

@@ -106,7 +106,7 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
   const std::vector<std::string> owed =
       state.under_way.empty() ? StillOwed(state.map, iterator) : std::vector<std::string>();
   const bool ended = call.result == "CS_ERR_NO_SECTIONS";
-  if (ended && !owed.empty()) {
+  if (ended && owed.size() > iterator.lost_steps) {
     const SituationId excuse = Excuse(state, iterator);
     call.DepartsWith(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_next.next",
                      "a key left out", owed.front(), excuse);
@@ -185,6 +185,15 @@ void JudgeIterNext(RunState& state, const Call& call) {
   NoteConnection(call);
   call.Conforms(FunctionClauses(step.op).returns, call.result);
   JudgeKey(state, call, *iterator);
+}
+
+void DoubtIteration(RunState& state, const Call& call) {
+  Iterator* const iterator = state.iterators.Named(*call.step, call.connection);
+  if (iterator == nullptr || call.step->op == Op::kIterInit) return;
+  ++iterator->lost_steps;
+  // The service may hold any key for an iterator whose place is unknown.
+  for (const std::string& key : StillOwed(state.map, *iterator)) state.iterators.NoteHeld(key);
+  if (call.step->op == Op::kIterFinalize) iterator->uncertain = true;
 }
 
 void JudgeIterFinalize(RunState& state, const Call& call) {

@@ -1,5 +1,7 @@
 // Judges what a run leaves behind when every connection is finalized. cmap_finalize(3) closes the
 // connection, so nothing may be left. Only a trace of the host level shows what is left.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string>
 
@@ -20,6 +22,18 @@ bool AllFinalized(const RunState& state) {
   return !state.connections.empty() && state.calls.empty() &&
          std::all_of(state.connections.begin(), state.connections.end(),
                      [](const Connection& c) { return c.finalized; });
+}
+
+// Tells whether a fault made a call fail that had to release something.
+bool CleanUpFailed(const History& history) {
+  return std::ranges::any_of(history.operations, [](const Operation& call) {
+    return std::ranges::any_of(call.hits.faults, [&](const Hit& hit) {
+      const LibcCall failed = hit.fault->call;
+      return FailsCall(*hit.fault) && !Allocates(failed) &&
+             (call.step->op == Op::kFinalize || failed == LibcCall::close ||
+              failed == LibcCall::munmap || failed == LibcCall::shutdown);
+    });
+  });
 }
 
 // Returns the situation of a run that left something.
@@ -84,17 +98,24 @@ void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::stri
 
 }  // namespace
 
-void JudgeLeftovers(RunState& state, std::string_view trace) {
+void JudgeLeftovers(RunState& state, const History& history, std::string_view trace) {
   const std::string_view line = SummaryIn(trace, "left");
-  if (line.empty() || !AllFinalized(state)) return;
+  if (line.empty() || !AllFinalized(state) || CleanUpFailed(history)) return;
   // Leftovers are reported for the plan's last step.
   const StepObserver last(state.observations, static_cast<int32_t>(state.steps.size()) - 1);
   const std::string left = Left(state, line);
   if (MapWasRefused(state)) {
+    if (state.struck) return;
     return last.Records("undocumented.unknown_map", left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
-  if (left.empty()) {
+  const int64_t blocks = Count(line, "heap_blocks");
+  if (left.empty() && blocks > state.options.blocks_without_faults.value_or(blocks)) {
+    last.Departs("cmap_finalize.closes", "left: memory",
+                 fmt::format("{} blocks of memory are left, and {} without the faults", blocks,
+                             *state.options.blocks_without_faults),
+                 LeftSituation(state));
+  } else if (left.empty()) {
     last.Conforms("cmap_finalize.closes", "nothing is left");
   } else {
     last.DepartsWith("cmap_finalize.closes", "left: " + left, std::string(line),
@@ -102,8 +123,8 @@ void JudgeLeftovers(RunState& state, std::string_view trace) {
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);
-  if (state.long_name_given) return;
-  const bool few = Count(line, "heap_blocks") <= kBlocksKept;
+  if (state.long_name_given || (state.map_failed && state.struck)) return;
+  const bool few = blocks <= kBlocksKept;
   last.Records("undocumented.memory_left", few ? "a few blocks" : "many blocks");
 }
 

@@ -55,7 +55,8 @@ void RecordType(const Call& call, const Statistic& statistic) {
 Iterator* SteadyIterator(RunState& state, const Call& call) {
   Iterator* i = state.iterators.Named(*call.step, call.connection);
   const bool steady = i != nullptr && !i->finalized && !i->uncertain && !i->tree_changed &&
-                      !i->asked_between && i->connections == state.ConnectionsSoFar();
+                      !state.struck && !i->asked_between &&
+                      i->connections == state.ConnectionsSoFar();
   return steady ? i : nullptr;
 }
 
@@ -69,6 +70,9 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   if (again && !key.starts_with(kConnectionStatistics)) {
     call.DepartsWith("cmap_iter_next.next", "a key twice", key);
   }
+  // Traces rename the processes and addresses in the keys of connections.
+  const bool is_renamed = iterator->prefix.size() > kConnectionStatistics.size() + 2;
+  if (is_renamed && key.starts_with(kConnectionStatistics)) return;
   if (key.starts_with(iterator->prefix)) {
     return call.Conforms("cmap_iter_init.prefix", kAsDocumented);
   }
@@ -131,7 +135,7 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   if (!number) return;
   JudgeConnectionCount(state, call, *number);
   const auto cleared = state.cleared_statistics.Read(key, *number);
-  if (!cleared) return;
+  if (!cleared || state.struck) return;
   const About about(call, cleared->what);
   if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
   call.DepartsWith("cmap_keys.stats.clear", "not cleared",

@@ -108,6 +108,16 @@ Situation OpenSituation(std::string_view open, const Step& step) {
                                           : SituationId::kAddedWithoutPrefix;
 }
 
+// Empty: the call names no tracker of its connection.
+Index<Tracker> TrackerToDelete(const RunState& state, const Call& call) {
+  const Step& step = *call.step;
+  if (step.raw_track || state.failed_trackers.contains(step.tracker)) return {};
+  const auto last = state.trackers.Last([&](const Tracker& t) { return t.slot == step.tracker; });
+  const bool valid = last && state.trackers[last].state != Tracker::State::kDeleted &&
+                     state.trackers[last].connection == call.connection;
+  return valid ? last : Index<Tracker>();
+}
+
 }  // namespace
 
 void JudgeTrackAdd(RunState& state, const Call& call) {
@@ -149,12 +159,8 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
 void JudgeTrackDelete(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
-  const bool none = step.raw_track || state.failed_trackers.contains(step.tracker);
-  const Index<Tracker> tracker =
-      none ? Index<Tracker>()
-           : state.trackers.Last([&](const Tracker& t) { return t.slot == step.tracker; });
-  const bool valid = tracker && state.trackers[tracker].state != Tracker::State::kDeleted &&
-                     state.trackers[tracker].connection == call.connection;
+  const Index<Tracker> tracker = TrackerToDelete(state, call);
+  const bool valid = static_cast<bool>(tracker);
   const bool refused = !valid && call.result == "CS_ERR_BAD_HANDLE";
   // For an invalid track handle, CS_ERR_BAD_HANDLE is correct even if the service is gone.
   if (!refused && JudgedWithoutService(state, call)) return;
@@ -169,10 +175,20 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
     return state.delivery.Doubt([](const Event& /*any*/) { return true; });
   }
   state.statistic_watches.Untrack(tracker);
-  JudgeOk(call);
+  // An earlier call that failed may have deleted it.
+  if (call.Ok() || state.trackers[tracker].state == Tracker::State::kLive) JudgeOk(call);
   if (call.Ok()) return state.delivery.DeleteTracker(state.trackers[tracker]);
-  state.trackers[tracker].state = Tracker::State::kUncertain;
-  state.delivery.Doubt([&](const Event& e) { return e.tracker == tracker; });
+  DoubtTracking(state, call);
+}
+
+void DoubtTracking(RunState& state, const Call& call) {
+  if (call.step->op == Op::kTrackAdd) {
+    AddTracker(state, call, Tracker::State::kUncertain);
+    state.failed_trackers.insert(call.step->tracker);
+  } else if (const Index<Tracker> tracker = TrackerToDelete(state, call)) {
+    state.trackers[tracker].state = Tracker::State::kUncertain;
+    state.delivery.Doubt([&](const Event& e) { return e.tracker == tracker; });
+  }
 }
 
 }  // namespace judge

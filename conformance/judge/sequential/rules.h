@@ -17,6 +17,8 @@ inline namespace judge {
 
 // judge_connection.cc: connections, their contexts and descriptors.
 void JudgeInitialize(RunState& state, const Call& call);
+// After a failed cmap_initialize or cmap_finalize it is unknown which handle the slot holds.
+void ForgetSlot(RunState& state, int32_t slot);
 void JudgeFinalize(RunState& state, const Call& call);
 void JudgeFdGet(RunState& state, const Call& call);
 void JudgeContext(RunState& state, const Call& call);
@@ -36,6 +38,8 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event);
 // judge_tracking.cc: cmap_track_add, cmap_track_delete.
 void JudgeTrackAdd(RunState& state, const Call& call);
 void JudgeTrackDelete(RunState& state, const Call& call);
+// The call has failed, but the service may have added or deleted the tracker.
+void DoubtTracking(RunState& state, const Call& call);
 
 // judge_map.cc: cmap_set, cmap_delete, cmap_inc, cmap_dec, cmap_get.
 void JudgeChange(RunState& state, const Call& call);
@@ -47,6 +51,8 @@ void JudgeAbsentKey(const Call& call);
 void JudgeIterInit(RunState& state, const Call& call);
 void JudgeIterNext(RunState& state, const Call& call);
 void JudgeIterFinalize(RunState& state, const Call& call);
+// The call has failed, but the service may have moved or finalized the iterator.
+void DoubtIteration(RunState& state, const Call& call);
 
 // judge_other_map.cc: calls on the map of statistics.
 void JudgeOtherMap(RunState& state, const Call& call);
@@ -54,10 +60,14 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
 void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call);
 
 // judge_ending.cc. Returns false if the ending does not fit the trace before it.
-[[nodiscard]] bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail,
-                               const Step* last_call);
+[[nodiscard]] bool JudgeEnding(RunState& state, const History& history, const Operation* last_call);
+
 // judge_leftovers.cc
-void JudgeLeftovers(RunState& state, std::string_view trace);
+void JudgeLeftovers(RunState& state, const History& history, std::string_view trace);
+
+// judge_faults.cc. Judges an error that a fault explains, and applies what the call may have done.
+// Returns false if the usual rules must judge the call.
+[[nodiscard]] bool JudgedByFault(RunState& state, Call& call);
 
 // --- asynchronous.cc: steps of the peer and the service that are in flight, in live runs
 
@@ -94,10 +104,6 @@ void NoteConnection(const Call& call);
 
 // Judges a call that must return CS_OK.
 void JudgeOk(const Call& call);
-
-// Judges a call whose request got an error as its reply, or whose connection was refused. The
-// function must return that error.
-void JudgeAnswer(const Call& call);
 
 // Records the result of a call that got NULL in place of an output.
 void RecordNullOutput(const Call& call);

@@ -6,10 +6,13 @@
 namespace cmapsim {
 inline namespace judge {
 
-RunState::RunState(const Plan& plan, const JudgeOptions& options)
+RunState::RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions& options,
+                   Assumptions& assumed)
     : plan(plan),
       options(options),
-      steps(plan),
+      steps(steps),
+      assumed(assumed),
+      service(options.live ? 2 * kSecond : 0),
       map(plan, options.live),
       delivery(plan, options.live, service, trackers),
       lost(delivery) {}
@@ -39,6 +42,11 @@ void RunState::KillService() {
   delivery.Doubt([](const Event& e) { return e.state == Event::State::kWaiting; });
   for (Call& call : calls) call.died = true;
   map.Reset();
+}
+
+void RunState::Break(Connection& connection) {
+  connection.epoch = kNone;
+  delivery.Doubt([&](const Event& e) { return delivery.TrackerOf(e).connection == &connection; });
 }
 
 Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {

@@ -1,7 +1,7 @@
 // The judge's state while it walks through a trace. Each member owns one part of the state. The
 // functions here change several parts together.
 //
-//   RunState state(plan, options);
+//   RunState state(plan, steps, options, assumed);
 //   state.Change(step, /*now_ns=*/0);   // a successful set: adds events for its trackers
 //
 // A judging function takes the RunState if it needs several parts. Otherwise it takes only the call
@@ -22,6 +22,7 @@
 #include "conformance/judge/model/service_model.h"
 #include "conformance/judge/model/statistic_watches.h"
 #include "conformance/judge/observations.h"
+#include "conformance/judge/sequential/assumptions.h"
 #include "conformance/judge/sequential/call.h"
 #include "conformance/judge/sequential/delivery.h"
 #include "conformance/judge/sequential/lost_events.h"
@@ -40,7 +41,8 @@ struct UnderWay {
 };
 
 struct RunState {
-  RunState(const Plan& plan, const JudgeOptions& options);
+  RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions& options,
+           Assumptions& assumed);
 
   // Returns the live connection that the step's handle names, or null. `finalized` tells whether
   // the handle belonged to a connection that was finalized.
@@ -54,6 +56,8 @@ struct RunState {
   Index<MapChange> Change(const Step& step, Nanos now_ns);
   // The service dies. Pending events may be lost, and the map has its first keys again.
   void KillService();
+  // The connection fails for good, while the service lives. Its pending events may be lost.
+  void Break(Connection& connection);
 
   // Returns the innermost open call. Null: client code is running, perhaps in a callback.
   [[nodiscard]] Call* Running() {
@@ -62,7 +66,8 @@ struct RunState {
 
   const Plan& plan;
   const JudgeOptions options;
-  const PlanSteps steps;
+  const PlanSteps& steps;
+  Assumptions& assumed;
   Observations observations;
   ServiceModel service;
   MapModel map;
@@ -82,6 +87,7 @@ struct RunState {
   std::set<int32_t> unknown_handles;  // slots of connections whose last initialize failed
   bool long_name_given = false;       // a call got a too long name, and may leak its connection
   bool map_failed = false;            // a cmap_initialize_map returned an error, or is not offered
+  bool struck = false;  // a fault other than a signal was injected, which moves the statistics
   // After such a departure nothing more can be judged.
   bool derailed = false;
 };

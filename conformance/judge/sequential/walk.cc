@@ -18,35 +18,21 @@ bool Asks(const Step& step) {
 
 bool IsBeyond(const Step* step) {
   const OpEffect effect = EffectOf(step->op);
-  return effect == OpEffect::kTasks || effect == OpEffect::kHandlers ||
-         effect == OpEffect::kOfOthers ||
+  const auto takes_steps = [](const Reaction& reaction) { return !reaction.steps.empty(); };
+  return effect == OpEffect::kTasks || step->op == Op::kInput ||
+         (effect == OpEffect::kHandlers && std::ranges::any_of(step->on_callback, takes_steps)) ||
          // The model does not cover a length that differs from the buffer's.
          step->value_len.has_value();
 }
 
 }  // namespace
 
-bool WalkFollows(const Fault& fault) {
-  const FaultRow& row = RowOf(fault.kind);
-  switch (MeaningOf(fault.kind)) {
-    case FaultMeaning::kDelays:
-    case FaultMeaning::kDelaysEvents:
-    case FaultMeaning::kKills:
-    case FaultMeaning::kStops:
-      return !row.OfHost() && fault.from == 0 && fault.one_in == 0;
-    case FaultMeaning::kAnswers:
-      return !row.Takes(FaultField::kError) || CsErrorName(fault.number) != "CS_OK";
-    default:
-      return false;
-  }
-}
-
 bool WalkFollows(const Plan& plan) {
   return plan.tasks.empty() && !IsOnlySimulated(plan) &&
          std::ranges::none_of(StepsById(plan), &IsBeyond);
 }
 
-Walk::Walk(RunState& state, const History& history)
+Walk::Walk(RunState& state, History& history)
     : state_(state), history_(history), steps_left_(state.plan.steps) {
   Reach(steps_left_);
 }
@@ -59,6 +45,7 @@ bool Walk::Next(const Moment& moment) {
     for (Connection& c : state_.connections) state_.delivery.SendHeldBack(c, now_ns);
   }
   last_ns_ = now_ns;
+  state_.service.Reach(now_ns);
   switch (moment.kind) {
     case Moment::Kind::kCall:
       return OnCall(history_.operations[moment.operation], now_ns);
@@ -67,8 +54,12 @@ bool Walk::Next(const Moment& moment) {
       return true;
     case Moment::Kind::kCallback:
       return OnCallback(moment);
+    case Moment::Kind::kHandler:
+      return true;
     case Moment::Kind::kBack:
-      state_.calls.back().in_callback = false;
+      if (moment.step == nullptr || moment.step->op != Op::kSigaction) {
+        state_.calls.back().in_callback = false;
+      }
       return true;
     case Moment::Kind::kOther:
       OnOther(history_.operations[moment.operation]);
@@ -93,7 +84,7 @@ bool Walk::DaemonHasCaughtUp(Nanos now_ns) const {
 void Walk::Reach(std::span<const Step> steps) {
   for (const Step& step : steps) {
     if (!state_.options.live || !IsOtherStep(step)) return;
-    if (step.after_ns) BeginUnderWay(state_, step);
+    if (step.after_ns && step.op != Op::kSignal) BeginUnderWay(state_, step);
   }
 }
 
@@ -115,7 +106,7 @@ std::optional<std::span<const Step>> Walk::StepsAfter(const Step& step) {
   return std::nullopt;
 }
 
-bool Walk::OnCall(const Operation& operation, Nanos now_ns) {
+bool Walk::OnCall(Operation& operation, Nanos now_ns) {
   const auto steps_after = StepsAfter(*operation.step);
   if (!steps_after || operation.task != 0) return false;
   Call& call = state_.calls.emplace_back(state_.observations, operation, now_ns);
@@ -123,7 +114,7 @@ bool Walk::OnCall(const Operation& operation, Nanos now_ns) {
   if (call.result == kNotOfferedResult) return true;
   NoteBeginning(call);
   if (call.step->op == Op::kTrackAdd) callbacks_[call.step->tracker] = 0;
-  last_call_ = call.step;
+  if (call.step->op != Op::kSigaction) last_call_ = &operation;
   return true;
 }
 
@@ -151,17 +142,33 @@ void Walk::NoteBeginning(Call& call) {
   }
 }
 
-void Walk::JudgeReturn(const Call& call) {
+void Walk::NoteDelays(const Call& call, Nanos now_ns) const {
+  Hits& hits = call.hits();
+  if (call.step->op == Op::kDispatch) {
+    const bool waited = now_ns > call.begun_ns && call.callbacks > 0 &&
+                        MayWait(call.step->mode, 0) && call.at_begin.due == 0 &&
+                        !state_.options.live;
+    const bool late = call.at_begin.waiting > call.at_begin.due && has_delayed_events_;
+    if (waited || late || call.perhaps_stopped) hits.Add(DispatchRow::kDelay);
+  }
+  NoteWait(*call.step, hits.slow || call.perhaps_stopped || call.begun_ns <= slow_until_ns_,
+           now_ns - call.begun_ns, hits);
+}
+
+void Walk::JudgeReturn(Call& call) {
   if (call.handle_unknown) {
     // A failed cmap_initialize left an unknown handle in the slot. If the call succeeded with it,
     // it may have acted on another connection.
     if (call.Ok()) state_.derailed = true;
     return;
   }
-  if (call.step->op == Op::kTrackAdd && (!call.Ok() || call.answer)) {
+  if (call.step->op == Op::kTrackAdd && !call.Ok()) {
     state_.failed_trackers.insert(call.step->tracker);
   }
-  if (call.answer) return JudgeAnswer(call);
+  if (MakesConnection(call.step->op) && call.Ok() && state_.service.Answered()) {
+    call.surely_dead = false;
+  }
+  if (JudgedByFault(state_, call)) return;
   switch (PageOf(call.step->op)) {
     case Page::kInitialize:
     case Page::kInitializeMap:
@@ -202,17 +209,34 @@ void Walk::JudgeReturn(const Call& call) {
 void Walk::OnFault(const Moment& moment) {
   const Fault& fault = *moment.fault;
   const FaultMeaning meaning = MeaningOf(fault.kind);
-  if (meaning == FaultMeaning::kKills) state_.KillService();
+  const Nanos now_ns = moment.event->at_ns;
+  if (meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts) {
+    // The service has carried out the steps of others before it died.
+    if (Call* const call = state_.Running()) {
+      for (const Operation* other : std::exchange(call->others, {})) Carry(*other);
+    }
+    state_.service.Answered();
+    state_.KillService();
+  }
   state_.service.Follow(moment);
+  if (meaning == FaultMeaning::kStops) DoubtLateEvents(now_ns);
+  if (fault.kind == FaultKind::kServiceReplyDelay) {
+    slow_until_ns_ = std::max(slow_until_ns_, now_ns + fault.delay_ns);
+  }
+  has_delayed_events_ = has_delayed_events_ || meaning == FaultMeaning::kDelaysEvents;
+  state_.struck = state_.struck || fault.kind != FaultKind::kHostSignal;
   Call* const call = state_.Running();
   if (call == nullptr) return;
-  if (meaning == FaultMeaning::kAnswers) {
-    call->answer = RowOf(fault.kind).Takes(FaultField::kError) ? CsErrorName(fault.number) : "";
-  }
   // If the call sends a request, the fault hits the service before it replies.
   if (!SendsRequest(call->step->op)) return;
   if (meaning == FaultMeaning::kKills) call->surely_dead = true;
   if (meaning == FaultMeaning::kStops) call->perhaps_stopped = true;
+}
+
+// A stopped service does not send the events that a fault has delayed.
+void Walk::DoubtLateEvents(Nanos now_ns) {
+  if (!has_delayed_events_) return;
+  state_.delivery.Doubt([now_ns](const Event& e) { return e.due_ns > now_ns; });
 }
 
 void Walk::OnReturn() {
@@ -225,6 +249,15 @@ void Walk::OnReturn() {
     // After a stop, the service may answer pending requests in any order.
     if (call.perhaps_stopped && step.key && step.key == call.step->key) state_.map.Doubt(*step.key);
   }
+  NoteDelays(call, call.outputs->at_ns);
+  // After a fault, the request that counts may have reached the service at any time in the call.
+  std::span<const Operation* const> later = call.others;
+  if (!later.empty() && call.hits().kinds != 0) {
+    for (size_t n = state_.assumed.Choose(later.size() + 1); n > 0; --n) {
+      Carry(*later.front());
+      later = later.subspan(1);
+    }
+  }
   const Index<Tracker> next = state_.trackers.next();
   if (call.result != kNotOfferedResult) {
     JudgeReturn(call);
@@ -236,7 +269,7 @@ void Walk::OnReturn() {
   const bool unsure = state_.options.live && next < state_.trackers.next() &&
                       state_.trackers[next].state == Tracker::State::kLive;
   if (unsure) state_.trackers[next].state = Tracker::State::kUncertain;
-  for (const Operation* other : call.others) Carry(*other);
+  for (const Operation* other : later) Carry(*other);
   if (unsure) state_.trackers[next].state = Tracker::State::kLive;
   Reach(call.steps_after);
 }
@@ -245,7 +278,7 @@ bool Walk::OnCallback(const Moment& moment) {
   const Step* const tracked = moment.step;
   Call* const call = state_.Running();
   if (call == nullptr || (tracked == nullptr && moment.event->step >= 0)) return false;
-  JudgeCallback(state_, *call, *moment.event);
+  state_.observations.Of(Aspect::kCallback, [&] { JudgeCallback(state_, *call, *moment.event); });
   call->in_callback = true;
   call->tracked = tracked;
   if (tracked == nullptr) return true;
@@ -261,16 +294,19 @@ void Walk::Carry(const Operation& other) {
   const Nanos now_ns = other.outputs->at_ns;
   if (EndUnderWay(state_, step, other.Ok(), now_ns) || !other.Ok()) return;
   if (step.op != Op::kService) {
+    state_.service.Answered();
     NoteRace(state_, step);
     state_.Change(step, now_ns);
     return;
   }
   if (step.action == ServiceAction::kKill) return state_.KillService();
   state_.service.Carried(step.action);
+  if (step.action == ServiceAction::kStop) DoubtLateEvents(now_ns);
   if (step.action == ServiceAction::kStart) state_.map.Reset();
 }
 
 void Walk::OnOther(const Operation& operation) {
+  if (operation.step->op == Op::kSignal) return;
   Call* const call = state_.Running();
   if (call == nullptr || !AsksService(call->step->op)) return Carry(operation);
   // The service carried out the client's request first, so the call is judged first.
@@ -280,10 +316,11 @@ void Walk::OnOther(const Operation& operation) {
 bool Walk::OnEnding() {
   if (!state_.calls.empty()) {
     for (const Operation* other : std::exchange(state_.calls.back().others, {})) Carry(*other);
+    NoteDelays(state_.calls.back(), last_ns_);
   }
   const bool all_made = std::all_of(steps_left_.begin(), steps_left_.end(), &IsOtherStep);
   if (history_.ending == EndingKind::kFinished && !all_made) return false;
-  return JudgeEnding(state_, *history_.ending, history_.ending_detail, last_call_);
+  return JudgeEnding(state_, history_, last_call_);
 }
 
 }  // namespace judge

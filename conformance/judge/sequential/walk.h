@@ -15,41 +15,45 @@
 namespace cmapsim {
 inline namespace judge {
 
-// Tells whether the walk can follow the fault: a delay, a kill or a stop at a request, an answer
-// with an error, or a refused connection.
-[[nodiscard]] bool WalkFollows(const Fault& fault);
+// Tells whether the plan has one task, and only steps that the model follows.
 [[nodiscard]] bool WalkFollows(const Plan& plan);
 
 class Walk {
  public:
-  Walk(RunState& state, const History& history);
+  // It adds to the hits of the history what only its model knows, such as a dead service.
+  Walk(RunState& state, History& history);
 
   // Returns false if the line cannot follow the lines before it, or fits no step.
   [[nodiscard]] bool Next(const Moment& moment);
 
  private:
-  bool OnCall(const Operation& operation, Nanos now_ns);
+  bool OnCall(Operation& operation, Nanos now_ns);
   void OnReturn();
   void OnFault(const Moment& moment);
   bool OnCallback(const Moment& moment);
   void OnOther(const Operation& operation);
   bool OnEnding();
+  void DoubtLateEvents(Nanos now_ns);
 
   // Returns the steps behind this one of the client. Nothing: the plan does not allow it next.
   [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Step& step);
   // Notes the state of the call's connection, and of the service, when the call is made.
   void NoteBeginning(Call& call);
-  void JudgeReturn(const Call& call);
+  void JudgeReturn(Call& call);
+  // Notes whether the service was slow for the call, which has returned or never will.
+  void NoteDelays(const Call& call, Nanos now_ns) const;
   void Carry(const Operation& other);
   [[nodiscard]] bool DaemonHasCaughtUp(Nanos now_ns) const;
   // In a live run, puts the asynchronous steps before the client's next one in flight.
   void Reach(std::span<const Step> steps);
 
   RunState& state_;
-  const History& history_;
+  History& history_;
   std::span<const Step> steps_left_;      // of the top level
   std::map<int32_t, int64_t> callbacks_;  // count by tracker slot, since its last track_add
-  const Step* last_call_ = nullptr;
+  const Operation* last_call_ = nullptr;
+  Nanos slow_until_ns_ = -1;  // a delayed reply holds up those behind it
+  bool has_delayed_events_ = false;
   Nanos last_ns_ = 0;
 };
 

@@ -1,0 +1,235 @@
+#include "conformance/judge/aftermath.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "conformance/judge/function_clauses.h"
+
+namespace cmapsim {
+inline namespace judge {
+namespace {
+
+const Operation* CallOf(const History& history, const Observation& seen) {
+  if (seen.operation < 0) return nullptr;
+  return &history.operations[Index<Operation>(static_cast<size_t>(seen.operation))];
+}
+
+struct FailedCall {
+  const Operation* in;
+  Hit hit;
+
+  [[nodiscard]] std::string_view Clause() const { return FunctionClauses(in->step->op).returns; }
+  [[nodiscard]] Situation Met() const {
+    const Op op = in->step->op;
+    return {MakesConnection(op)   ? SituationId::kErrnoInInitialize
+            : op == Op::kDispatch ? SituationId::kErrnoInDispatch
+            : op == Op::kFinalize ? SituationId::kErrnoInFinalize
+                                  : SituationId::kErrnoInRequest,
+            std::string(LibcCallName(hit.fault->call)) + "." + ErrnoName(hit.fault->number)};
+  }
+};
+
+class Aftermath {
+ public:
+  explicit Aftermath(const History& history) : history_(history) {
+    for (const Operation& call : history.operations) {
+      for (const Hit& hit : call.hits.faults) {
+        if (FailsCall(*hit.fault)) failed_.push_back({&call, hit});
+      }
+    }
+    if (failed_.empty()) return;
+    std::map<int32_t, const Operation*> slots;
+    for (const Operation& call : history.operations) {
+      const Operation*& made_by = slots[call.step->connection];
+      if (!call.ByOther() && MakesConnection(call.step->op)) made_by = &call;
+      connections_.push_back(call.ByOther() ? nullptr : made_by);
+    }
+  }
+
+  [[nodiscard]] const std::vector<FailedCall>& failed() const { return failed_; }
+
+  // Tells whether the failed call may be the cause of what was seen.
+  [[nodiscard]] bool Reaches(const FailedCall& failed, const Observation& seen) const {
+    if (seen.clause.starts_with("harness.")) return false;
+    const Operation* const call = CallOf(history_, seen);
+    if (call == nullptr || call == failed.in) return true;
+    if (call->returned < failed.hit.line) return false;
+    if (ConnectionOf(*call) == ConnectionOf(*failed.in)) return true;
+    // A trace does not say which task has crashed.
+    const auto is_open_there = [&](const Operation& other) {
+      return other.returned == kNotReturned && ConnectionOf(other) == ConnectionOf(*failed.in);
+    };
+    if (call->returned == kNotReturned && history_.ending == EndingKind::kCrash &&
+        std::ranges::any_of(history_.operations, is_open_there)) {
+      return true;
+    }
+    const Op op = call->step->op;
+    // A table of handles belongs to the whole process.
+    const bool same_table =
+        EffectOf(op) == EffectOf(failed.in->step->op) && Allocates(failed.hit.fault->call);
+    if (MakesConnection(op) || (op == Op::kTrackAdd && same_table)) return same_table;
+    const bool any_key =
+        op == Op::kDispatch || op == Op::kPoll || EffectOf(op) == OpEffect::kIterates;
+    return std::ranges::any_of(history_.operations, [&](const Operation& change) {
+      return ChangesKey(change.step->op) && ConnectionOf(change) == ConnectionOf(*failed.in) &&
+             change.returned > failed.hit.line && change.called < call->returned &&
+             (any_key || change.step->key == call->step->key);
+    });
+  }
+
+  // Returns the outcomes that describe what was seen, the plainest first.
+  [[nodiscard]] std::vector<std::string> OutcomesOf(const FailedCall& failed,
+                                                    const Observation& seen) const {
+    const Operation* const call = CallOf(history_, seen);
+    const auto is_slow = [&](const Operation& request) {
+      return request.called > failed.hit.line &&
+             (call == nullptr || request.called <= call->returned) &&
+             ConnectionOf(request) == ConnectionOf(*failed.in) && SendsRequest(request.step->op) &&
+             (request.hits.slow || request.hits.Has(DispatchRow::kDelay));
+    };
+    std::vector<std::string> outcomes = {HarmOf(failed, seen)};
+    if (std::ranges::any_of(history_.operations, is_slow))
+      outcomes.emplace_back("wrong after a slow reply");
+    return outcomes;
+  }
+
+ private:
+  [[nodiscard]] std::string HarmOf(const FailedCall& failed, const Observation& seen) const {
+    if (seen.aspect == Aspect::kCallback) return "wrong callback";
+    if (seen.aspect == Aspect::kMissingEvent) return "event lost";
+    if (seen.aspect == Aspect::kLeftovers) return "left open";
+    const Operation* const call = CallOf(history_, seen);
+    if (call != nullptr && call->returned == kNotReturned) {
+      const bool died =
+          history_.ending == EndingKind::kCrash || history_.ending == EndingKind::kExit;
+      return died ? "crash" : "never returns";
+    }
+    return call == failed.in ? std::string(call->result) : "wrong result";
+  }
+
+  [[nodiscard]] const Operation* ConnectionOf(const Operation& call) const {
+    return connections_[call.index.number()];
+  }
+
+  const History& history_;
+  std::vector<FailedCall> failed_;
+  std::vector<const Operation*> connections_;  // by operation: the call that made its connection
+};
+
+void Restate(const FailedCall& failed, std::string outcome, Observation& seen) {
+  seen.detail = std::string(seen.clause) + ", " + seen.outcome + ": " + seen.detail;
+  seen.adds_to_outcome = true;
+  seen.clause = failed.Clause();
+  seen.situation = failed.Met();
+  seen.outcome = std::move(outcome);
+  seen.step = failed.in->step->id;
+  seen.operation = static_cast<int32_t>(failed.in->index.number());
+  seen.part.clear();
+}
+
+bool IsAboutGhosts(const Situation& situation) {
+  return situation.id() == SituationId::kOnlyDeletedTrackers ||
+         situation.id() == SituationId::kDeletedTrackerFirst ||
+         situation.id() == SituationId::kDeletedTracker;
+}
+
+// Returns the kinds of faults that had struck when the call returned.
+DispatchRows StruckBefore(const History& history, const Operation& call) {
+  DispatchRows kinds = 0;
+  for (const Operation& other : history.operations) {
+    if (other.called > call.returned) break;
+    kinds |= other.hits.kinds;
+  }
+  return kinds;
+}
+
+DispatchRows RowsOf(const History& history, const Operation& dispatch, const Observation& seen) {
+  const bool departs = seen.conformity == Conformity::kDeparts;
+  const bool of_result =
+      seen.aspect == Aspect::kResult && (seen.clause.starts_with(ClauseOf(*dispatch.step)) ||
+                                         seen.clause.starts_with(kDispatchErrorClauses) ||
+                                         seen.clause == FunctionClauses(Op::kDispatch).returns);
+  // An invalid handle is refused before the mode matters.
+  const bool of_handle = seen.situation.row().parameter == SituationParameter::kMaybeFunction;
+  if (of_handle || (!of_result && !departs)) return 0;
+  DispatchRows codes = 0;
+  if (of_result) codes = RowOfCode(dispatch.result) | (departs ? dispatch.hits.Codes() : 0);
+  if (IsAboutGhosts(seen.situation)) return Bit(DispatchRow::kDeletedTrackers);
+  if (seen.situation.id() == SituationId::kErrnoInDispatch) {
+    return Bit(DispatchRow::kError) | (seen.outcome == dispatch.result ? codes : 0);
+  }
+  if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
+  // A call without a fault of its own shows what earlier faults have broken, but is no evidence for
+  // them.
+  const DispatchRows before = departs ? StruckBefore(history, dispatch) : 0;
+  return (before != 0 ? before : Bit(DispatchRow::kUsual)) | codes;
+}
+
+}  // namespace
+
+void AttributeToFailedCalls(const History& history, const Expectations& known,
+                            std::vector<Observation>& observations) {
+  const Aftermath aftermath(history);
+  if (aftermath.failed().empty()) return;
+  const auto accepted = [&](std::string_view clause, const Situation& met,
+                            std::string_view outcome) {
+    return known.Accepts(clause, met, outcome) ||
+           CorosyncExpectations().Accepts(clause, met, outcome);
+  };
+  using Harm = std::pair<const FailedCall*, std::string>;
+  const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {
+    for (const FailedCall* cause : causes) {
+      for (std::string& outcome : aftermath.OutcomesOf(*cause, seen)) {
+        if (accepted(cause->Clause(), cause->Met(), outcome))
+          return Harm(cause, std::move(outcome));
+      }
+    }
+    return std::nullopt;
+  };
+  std::vector<Observation> kept;
+  std::map<const FailedCall*, std::set<std::string>> harms;
+  const auto did_harm = [&](const FailedCall* cause) { return harms.contains(cause); };
+  for (Observation& seen : observations) {
+    std::vector<const FailedCall*> causes;
+    for (const FailedCall& failed : aftermath.failed()) {
+      if (aftermath.Reaches(failed, seen)) causes.push_back(&failed);
+    }
+    if (!causes.empty() && seen.conformity != Conformity::kDeparts) {
+      // Nobody has recorded what corosync does here where the pages are silent. And a broken
+      // connection keeps a clause only by chance.
+      if (seen.conformity == Conformity::kUndocumented || std::ranges::any_of(causes, did_harm) ||
+          known.Find(seen.clause, seen.situation) != nullptr) {
+        continue;
+      }
+    } else if (!causes.empty() && !accepted(seen.clause, seen.situation, seen.outcome)) {
+      if (const auto harm = known_harm(causes, seen)) {
+        if (!harms[harm->first].insert(harm->second).second) continue;
+        Restate(*harm->first, harm->second, seen);
+      } else {
+        seen.detail += "; after a fault: " + causes[0]->Met().Id() + ", " +
+                       aftermath.OutcomesOf(*causes[0], seen)[0];
+      }
+    }
+    kept.push_back(std::move(seen));
+  }
+  observations = std::move(kept);
+}
+
+void MarkDispatchRows(const History& history, std::vector<Observation>& observations) {
+  for (Observation& seen : observations) {
+    const Operation* const call = CallOf(history, seen);
+    if (call == nullptr) continue;
+    seen.struck = call->hits.kinds;
+    if (call->step->op != Op::kDispatch || !IsDispatchType(call->step->mode)) continue;
+    seen.mode = call->step->mode;
+    seen.rows = RowsOf(history, *call, seen);
+    seen.is_forged = call->hits.IsForged(call->result);
+  }
+}
+
+}  // namespace judge
+}  // namespace cmapsim

@@ -1,0 +1,38 @@
+// Relates the observations of a run to its faults.
+//
+//   AttributeToFailedCalls(history, known, observations);
+//   // cmap_get.value "another value"
+//   //   becomes cmap_set.returns [errno.in_request(send.EINTR)] "wrong result"
+//   MarkDispatchRows(history, observations);
+//
+// One failed system call can break any later clause of its connection: corosync's library then
+// takes each reply for that of the next request. So such a known departure is stated for the failed
+// call, and its outcome says what happens afterwards:
+//
+//   a result, such as CS_OK    the call that was hit has returned it
+//   wrong result               a later call has returned something wrong
+//   wrong callback, event lost, left open, never returns, crash
+//   wrong after a slow reply   any of these, once the service has been slow to answer again
+//
+// It covers that connection, and what others see of the keys that it changes. A failed allocation
+// of a connection or a tracker also covers later attempts to make one.
+#pragma once
+
+#include <vector>
+
+#include "conformance/judge/history.h"
+#include "conformance/judge/judge.h"
+
+namespace cmapsim {
+inline namespace judge {
+
+// Restates the departures that `known` or corosync's expectations accept in this way. Others keep
+// their clause, and their detail names the failed call.
+void AttributeToFailedCalls(const History& history, const Expectations& known,
+                            std::vector<Observation>& observations);
+
+// Sets `struck`, `mode`, `rows` and `is_forged`.
+void MarkDispatchRows(const History& history, std::vector<Observation>& observations);
+
+}  // namespace judge
+}  // namespace cmapsim

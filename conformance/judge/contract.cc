@@ -1,0 +1,174 @@
+#include "conformance/judge/contract.h"
+
+#include <algorithm>
+#include <cerrno>
+
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace judge {
+namespace {
+
+constexpr std::string_view kLibrary = "CS_ERR_LIBRARY";
+constexpr std::string_view kTryAgain = "CS_ERR_TRY_AGAIN";
+constexpr std::string_view kNoMemory = "CS_ERR_NO_MEMORY";
+constexpr std::string_view kInterrupt = "CS_ERR_INTERRUPT";
+
+struct CodeOfErrno {
+  int number;
+  std::string_view code;
+};
+// The errnos for which a line in the pages' list of errors is true.
+constexpr CodeOfErrno kCodes[] = {{ENOMEM, kNoMemory},
+                                  {ENOBUFS, kNoMemory},
+                                  {EINTR, kInterrupt},
+                                  {EAGAIN, kTryAgain},
+                                  {ENOBUFS, kTryAgain},
+                                  {EMFILE, kTryAgain},
+                                  {ENFILE, kTryAgain},
+                                  {ETIMEDOUT, kTryAgain},
+                                  {ECONNREFUSED, kTryAgain},
+                                  {EACCES, "CS_ERR_ACCESS"},
+                                  {EPERM, "CS_ERR_ACCESS"},
+                                  {EINVAL, "CS_ERR_INVALID_PARAM"},
+                                  {EMSGSIZE, "CS_ERR_INVALID_PARAM"},
+                                  {ENOSYS, "CS_ERR_NOT_SUPPORTED"},
+                                  {EOPNOTSUPP, "CS_ERR_NOT_SUPPORTED"},
+                                  {EPROTONOSUPPORT, "CS_ERR_NOT_SUPPORTED"},
+                                  {EBADMSG, "CS_ERR_MESSAGE_ERROR"}};
+
+bool StandsFor(std::string_view code, int number) {
+  return std::ranges::any_of(
+      kCodes, [&](const CodeOfErrno& one) { return one.number == number && one.code == code; });
+}
+
+// Tells whether the manual page of the call names the fault's errno.
+bool CanHave(const Fault& fault) {
+  return FailsCall(fault) && std::ranges::count(DocumentedErrnos(fault.call), fault.number) > 0;
+}
+
+bool IsErrno(const Fault& fault) { return FailsCall(fault) && !Allocates(fault.call); }
+
+// The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.
+bool IsReason(int refusal) { return refusal == EACCES || refusal == EAGAIN || refusal == ENOMEM; }
+
+Excuse ExcuseBy(const Fault& fault, std::string_view result) {
+  const auto no_effect_if = [](bool holds) { return holds ? Excuse::kNoEffect : Excuse::kNone; };
+  if (fault.kind == FaultKind::kServiceReplyError) {
+    return no_effect_if(result == CsErrorName(fault.number));
+  }
+  if (fault.kind == FaultKind::kServiceAcceptRefuse) {
+    return no_effect_if(StandsFor(result, fault.number) ||
+                        (result == kLibrary && !IsReason(fault.number)));
+  }
+  if (!FailsCall(fault)) return Excuse::kNone;
+  if (Allocates(fault.call)) return no_effect_if(result == kNoMemory);
+  if (StandsFor(result, fault.number) || result == kLibrary) return Excuse::kOpenEffect;
+  // These two are statements about the map, which the library does not know to be true.
+  const bool of_map = result == "CS_ERR_NOT_EXIST" || result == "CS_ERR_NO_SECTIONS";
+  return CanHave(fault) || of_map ? Excuse::kNone : Excuse::kOpenCode;
+}
+
+template <typename Fits>
+bool AnyFault(const Hits& hits, Fits fits) {
+  return std::ranges::any_of(hits.faults, [&](const Hit& hit) { return fits(*hit.fault); });
+}
+
+}  // namespace
+
+bool IsInContract(const Fault& fault) {
+  if (fault.kind == FaultKind::kServiceReplyError) return CsErrorName(fault.number) != "CS_OK";
+  if (MeaningOf(fault.kind) != FaultMeaning::kFails) return !RowOf(fault.kind).Lies();
+  return FailsCall(fault) || fault.kind == FaultKind::kHostSignal;
+}
+
+void Hits::Add(const Fault& fault, int32_t line) {
+  faults.push_back({&fault, line});
+  switch (MeaningOf(fault.kind)) {
+    case FaultMeaning::kFails:
+      if (FailsCall(fault)) Add(DispatchRow::kError);
+      return;
+    case FaultMeaning::kAnswers:
+      return Add(DispatchRow::kError);
+    case FaultMeaning::kCuts:
+    case FaultMeaning::kKills:
+    case FaultMeaning::kRestarts:
+      return Add(DispatchRow::kDeath);
+    case FaultMeaning::kDelays:
+    case FaultMeaning::kStops:
+    case FaultMeaning::kPauses:
+      slow = true;
+      return Add(DispatchRow::kDelay);
+    case FaultMeaning::kDelaysEvents:
+      return Add(DispatchRow::kDelay);
+    case FaultMeaning::kLies:
+      return;
+  }
+}
+
+bool Hits::Has(FaultMeaning meaning) const {
+  return AnyFault(*this, [=](const Fault& fault) { return MeaningOf(fault.kind) == meaning; });
+}
+
+bool Hits::HasErrno() const { return AnyFault(*this, &IsErrno); }
+
+bool Hits::HidesEvents() const {
+  return AnyFault(*this, [](const Fault& fault) {
+    return FailsCall(fault) && (fault.number == EAGAIN || fault.number == ETIMEDOUT);
+  });
+}
+
+bool Hits::Repeats() const {
+  return AnyFault(*this, [](const Fault& fault) {
+    const bool again = fault.nth == 0 || fault.from > 0 || fault.one_in == 1;
+    return again && (FailsCall(fault) || MeaningOf(fault.kind) == FaultMeaning::kAnswers);
+  });
+}
+
+Nanos Hits::HostDelay() const {
+  Nanos sum_ns = 0;
+  for (const Hit& hit : faults) {
+    if (hit.fault->kind == FaultKind::kHostDelay) sum_ns += hit.fault->delay_ns;
+  }
+  return sum_ns;
+}
+
+DispatchRows Hits::Codes() const {
+  DispatchRows rows = 0;
+  if (Has(DispatchRow::kSignal)) rows |= RowOfCode(kInterrupt);
+  if (Has(DispatchRow::kDeath)) rows |= RowOfCode(kLibrary);
+  for (const Hit& hit : faults) {
+    for (const CodeOfErrno& one : kCodes) {
+      if (FailsCall(*hit.fault) && hit.fault->number == one.number) rows |= RowOfCode(one.code);
+    }
+  }
+  return rows;
+}
+
+bool Hits::IsForged(std::string_view code) const {
+  if (code == kInterrupt) return !Has(DispatchRow::kSignal) || HasErrno();
+  return HasErrno() && !Has(DispatchRow::kDeath) && !AnyFault(*this, [&](const Fault& fault) {
+           return CanHave(fault) && ExcuseBy(fault, code) != Excuse::kNone;
+         });
+}
+
+void NoteWait(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits) {
+  // libqb gives up the wait for a new connection at a signal. The page's words for
+  // CS_ERR_TRY_AGAIN are true then.
+  const bool gave_up = MakesConnection(step.op) && hits.Has(DispatchRow::kSignal);
+  hits.slow = gave_up || (was_slow && AsksService(step.op) && waited_ns >= kMillisecond);
+}
+
+Excuse ExcuseFor(const Hits& hits, std::string_view result) {
+  if (result == "CS_OK" || (hits.kinds == 0 && !hits.slow)) return Excuse::kNone;
+  const bool timed_out = hits.slow && (result == "CS_ERR_TIMEOUT" || result == kTryAgain);
+  if (timed_out || (hits.Has(DispatchRow::kSignal) && result == kInterrupt)) {
+    return Excuse::kOpenEffect;
+  }
+  Excuse widest = Excuse::kNone;
+  for (const Hit& hit : hits.faults) widest = std::max(widest, ExcuseBy(*hit.fault, result));
+  return widest;
+}
+
+}  // namespace judge
+}  // namespace cmapsim
