@@ -11,6 +11,7 @@ cc_room(
 cc_room_tests(
     others = {"simulated_tests": {
         "srcs": [
+            "added_faults_test.cc",
             "parts_test.cc",
             "reach_test.cc",
             "schedules_test.cc",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "conformance/generate/added_faults.h"
 #include "conformance/generate/script.h"
 #include "sim/core/fnv.h"
 
@@ -19,12 +20,20 @@ rc::Random RandomOfCase(const Property& property, uint64_t seed, int64_t index) 
 // there.
 int ScaleOf(const GenerateOptions& options) { return options.live ? 4 : 1; }
 
-suite::Script Written(const Property& property, const GenerateOptions& options, Choices choices,
-                      int64_t index) {
+struct WrittenCase {
+  Plan plan;
+  Choices choices;
+};
+
+WrittenCase Written(const Property& property, const GenerateOptions& options, Choices choices,
+                    int64_t index) {
   suite::Script script(options, property.mode, std::move(choices));
   script.plan().seed = static_cast<uint64_t>(index);
   property.write(script);
-  return script;
+  Plan plan = script.End();
+  AddFaults(script, plan, /*anywhere=*/index > 0 && (property.table > 0 || script.OneIn(4)));
+  options.waits.Shorten(plan);
+  return {std::move(plan), std::move(script)};
 }
 
 }  // namespace
@@ -44,7 +53,7 @@ int SizeOfCase(int64_t index, int64_t count) {
 Plan GenerateCase(const Property& property, const GenerateOptions& options, uint64_t seed,
                   int64_t index, int64_t count) {
   const int size = ScaleOf(options) * SizeOfCase(index, count);
-  return Written(property, options, {RandomOfCase(property, seed, index), size}, index).End();
+  return Written(property, options, {RandomOfCase(property, seed, index), size}, index).plan;
 }
 
 rc::Shrinkable<Plan> GenerateShrinkableCase(const Property& property,
@@ -54,11 +63,14 @@ rc::Shrinkable<Plan> GenerateShrinkableCase(const Property& property,
   const auto replay = [=, &property](const Numbers& numbers) {
     return Written(property, options, Choices(numbers, size), index);
   };
-  const auto shrinks = [replay](const Numbers& numbers) { return replay(numbers).Shrinks(); };
+  const auto shrinks = [replay](const Numbers& numbers) {
+    return replay(numbers).choices.Shrinks();
+  };
   const Numbers generated =
-      Written(property, options, {RandomOfCase(property, seed, index), size}, index).numbers();
+      Written(property, options, {RandomOfCase(property, seed, index), size}, index)
+          .choices.numbers();
   return rc::shrinkable::map(rc::shrinkable::shrinkRecur(generated, shrinks),
-                             [replay](const Numbers& numbers) { return replay(numbers).End(); });
+                             [replay](const Numbers& numbers) { return replay(numbers).plan; });
 }
 
 int64_t CasesOf(const Property& property, int64_t wanted) {

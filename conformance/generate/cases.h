@@ -21,7 +21,8 @@ inline namespace generate {
 // `count` on is for cases that are generated after the search.
 [[nodiscard]] int SizeOfCase(int64_t index, int64_t count);
 
-// Returns case `index` of `count`. The plan's seed is that number.
+// Returns case `index` of `count`. The plan's seed is that number. A quarter of the cases after the
+// first get faults (added_faults.h).
 [[nodiscard]] Plan GenerateCase(const Property& property, const GenerateOptions& options,
                                 uint64_t seed, int64_t index, int64_t count);
 

@@ -21,13 +21,14 @@ constexpr std::array<ValueType, kTypeCount> kTypes = {
 constexpr std::array<size_t, kSizeCount> kSizes = {
     3, 1, 0, 17, 255, 4096, kLongestValue - 1, kLongestValue};
 
-constexpr size_t kDelayCount = 10;
+constexpr size_t kDelayCount = 11;
 constexpr std::array<Nanos, kDelayCount> kDelays = {
     kMillisecond, kMicrosecond, 1,    250 * kMicrosecond, 50 * kMillisecond, kSecond,
-    90 * kSecond, kHour,        kDay, 3 * kDay + 1};
+    90 * kSecond, kHour,        kDay, 3 * kDay + 1,       kLongestDelay};
 constexpr std::array<Nanos, kDelayCount> kLiveDelays = {
-    kMillisecond,     kMicrosecond, 100 * kMicrosecond, 250 * kMicrosecond, 3 * kMillisecond,
-    2 * kMillisecond, kMillisecond, 500 * kMicrosecond, kMillisecond,       3 * kMillisecond};
+    kMillisecond,     kMicrosecond,     100 * kMicrosecond, 250 * kMicrosecond,
+    3 * kMillisecond, 2 * kMillisecond, kMillisecond,       500 * kMicrosecond,
+    kMillisecond,     3 * kMillisecond, kMillisecond};
 
 // corosync 3.1.7 accepts a handle whose upper half is all ones without comparing it.
 constexpr uint64_t kUpperHalf = uint64_t{UINT32_MAX} << 32;
@@ -97,6 +98,11 @@ void Script::AddTimes(size_t times, const Step& step) {
 
 void Script::AddFault(FaultKind kind, int64_t nth, Nanos delay_ns) {
   plan_.faults.push_back({.kind = kind, .nth = nth, .delay_ns = delay_ns});
+}
+
+void Script::Strike(Aim aim) {
+  aim.step = plan_.steps.size() - 1;
+  aims_.push_back(aim);
 }
 
 void Script::Connect(int32_t connection) {

@@ -23,6 +23,7 @@
 #include "conformance/generate/choices.h"
 #include "conformance/generate/steps.h"
 #include "conformance/generate/suite.h"
+#include "conformance/spec/dispatch_errors.h"
 
 namespace cmapsim {
 inline namespace generate {
@@ -33,6 +34,19 @@ inline constexpr uint32_t kKeyCount = 6;
 inline constexpr uint32_t kTypeCount = 12;
 inline constexpr uint32_t kSizeCount = 8;
 inline constexpr size_t kLongestValue = 16 * 1024;  // the map takes no more
+
+// More milliseconds than 32 bits can count.
+inline constexpr Nanos kLongestDelay = 50 * kDay;
+
+// A fault that is to strike in one of the first task's steps, or in the callbacks of that step.
+struct Aim {
+  DispatchRow kind = DispatchRow::kSignal;  // kDelay, kSignal, kError or kDeath
+  // The fault, without its occurrence. Without a call, an errno goes to one that waits or receives;
+  // malloc stands for any allocation. Nothing: any fault of the kind.
+  std::optional<Fault> fault = {};
+  bool at_first = false;  // it strikes at the step's first opportunity
+  size_t step = 0;        // its place in the plan
+};
 
 [[nodiscard]] ValueType TypeOf(uint32_t choice);
 // `number` makes values differ. Choice of size: for integers, the number itself or a limit of the
@@ -67,6 +81,7 @@ class Script : public Choices {
   // `mode`: that of the dispatches which the property tests, if it tests one.
   explicit Script(const GenerateOptions& options, int32_t mode = 0, Choices choices = Choices());
 
+  [[nodiscard]] const GenerateOptions& options() const { return options_; }
   [[nodiscard]] bool live() const { return options_.live; }
   [[nodiscard]] bool real_time() const { return live() && !options_.in_world; }
   [[nodiscard]] int32_t mode() const { return mode_; }
@@ -82,7 +97,7 @@ class Script : public Choices {
   Value AnyValue(uint32_t sizes = kSizeCount);
   // Counts from 0, so that values differ.
   uint32_t NextNumber() { return number_++; }
-  // From microseconds to days. In real time it is at most a few milliseconds.
+  // From microseconds to weeks. In real time it is at most a few milliseconds.
   Nanos AnyDelay(Nanos longest = INT64_MAX);
   // One of the first callbacks that so many events give, from 1.
   int64_t AnyCallback(size_t events) { return 1 + int64_t{Below(std::min<size_t>(events, 4))}; }
@@ -96,6 +111,9 @@ class Script : public Choices {
   Step& Add(Step step);
   void AddTimes(size_t times, const Step& step);
   void AddFault(FaultKind kind, int64_t nth, Nanos delay_ns = 0);
+  // Aims a fault at the step that was added last (added_faults.h).
+  void Strike(Aim aim);
+  [[nodiscard]] const std::vector<Aim>& aims() const { return aims_; }
   // Opens a connection that End dispatches and finalizes. End leaves Add(Initialize()) alone.
   void Connect(int32_t connection = 0);
   void ConnectTo(int32_t map, int32_t connection);
@@ -158,6 +176,7 @@ class Script : public Choices {
   enum class Ending : uint8_t { kNever, kFinalizeInCallback, kKill };
 
   GenerateOptions options_;
+  std::vector<Aim> aims_;
   int32_t mode_;
   Plan plan_;
   std::map<std::string_view, Value> keys_;

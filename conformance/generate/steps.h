@@ -143,6 +143,23 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   step.duration_ns = duration_ns;
   return step;
 }
+// The signal whose handler does nothing.
+inline constexpr int32_t kEmptySignal = 12;  // SIGUSR2
+
+[[nodiscard]] inline Step EmptyHandler(bool restart) {
+  Step step = On(Op::kSigaction, 0);
+  step.signal = kEmptySignal;
+  step.restart = restart;
+  return step;
+}
+
+[[nodiscard]] inline Step EmptySignal(std::optional<Nanos> after_ns = std::nullopt) {
+  Step step = On(Op::kSignal, 0);
+  step.signal = kEmptySignal;
+  step.after_ns = after_ns;
+  return step;
+}
+
 // Polls the connection's descriptor; -1: for ever.
 [[nodiscard]] inline Step Poll(Nanos timeout_ns, int32_t connection = 0) {
   Step step = On(Op::kPoll, connection);

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/generate/rehearsal.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -26,6 +27,10 @@ struct GenerateOptions {
   Transport transport = Transport::kShm;
   bool live = false;      // beside a real daemon: few kills, small backlogs, most delays short
   bool in_world = false;  // and on a virtual clock: also delays of days, tasks and faults
+  // Without it, cases get only the faults that their property writes out (added_faults.h).
+  RehearseFn rehearse = {};
+  bool service_faults = true;  // false: the service takes none, so none are added to other cases
+  WaitLimits waits = {};
 };
 
 struct Property {
@@ -36,6 +41,7 @@ struct Property {
   void (*write)(suite::Script& script) = nullptr;
   int32_t mode = 0;  // of the dispatches that it tests, if it tests one
   // The number of cases, if they are a fixed table: more would show nothing new. 0: any number.
+  // The first case of each property is as it was written, and the others of a table get faults.
   int64_t table = 0;
   bool in_world = false;  // not `live`, but it can be run beside a daemon in a world
 

@@ -14,8 +14,8 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-constexpr GenerateOptions kSimulated = {.transport = Transport::kShm, .live = false};
-constexpr GenerateOptions kLive = {.transport = Transport::kSocket, .live = true};
+const GenerateOptions kSimulated = {.transport = Transport::kShm, .live = false};
+const GenerateOptions kLive = {.transport = Transport::kSocket, .live = true};
 
 // Returns some plans of a property, with growing sizes.
 std::vector<Plan> PlansOf(const Property& property, const GenerateOptions& options, int count) {

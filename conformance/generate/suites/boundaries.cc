@@ -372,15 +372,15 @@ void AddBoundaryProperties(std::vector<Property>& out) {
   const Adder add(out, "boundaries");
   add("values", "each boundary of each type, by cmap_set and by the function for the type",
       {"cmap_set.returns", "cmap_get.value"}, &Values)
-      .table = 1;
+      .table = 2;
   add("configuration", "each boundary of each parameter of each function", {"cmap_get.returns"},
       &Parameters<kIcmap>)
-      .table = 1;
+      .table = 2;
   add("statistics", "each boundary of each parameter of each function, on the statistics",
       {"cmap_get.returns", "undocumented.track_add.stats_bits",
        "undocumented.track_add.stats_prefix"},
       &Parameters<kStatsMap>)
-      .table = 1;
+      .table = 2;
 }
 
 }  // namespace suite

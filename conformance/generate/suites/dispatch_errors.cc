@@ -1,5 +1,4 @@
-// Injects a fault into a dispatch, so that each mode returns each error code that it can.
-
+// Injects faults into a dispatch: while it waits, between two events, and in a callback.
 #include "conformance/spec/dispatch_errors.h"
 
 #include <cerrno>
@@ -11,66 +10,70 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-// An errno that libqb and libcmap translate into the code.
-int32_t ErrnoBehind(std::string_view code, Script& s) {
-  if (code == "CS_ERR_TRY_AGAIN") return s.Pick({EAGAIN, ETIMEDOUT});
-  if (code == "CS_ERR_INVALID_PARAM") return EINVAL;
-  if (code == "CS_ERR_ACCESS") return EACCES;
-  if (code == "CS_ERR_INTERRUPT") return EINTR;
-  if (code == "CS_ERR_NOT_SUPPORTED") return s.Pick({ENOSYS, ENOTSUP});
-  if (code == "CS_ERR_MESSAGE_ERROR") return EBADMSG;
-  if (code == "CS_ERR_NO_MEMORY") return ENOMEM;
-  return s.Pick({ECONNRESET, EIO, EPIPE});
+// The errnos that stand for the codes of cmap_dispatch(3).
+constexpr int32_t kErrnos[] = {EINVAL, EACCES, ENOMEM, ENOSYS, EBADMSG, EINTR, EAGAIN, ECONNRESET};
+
+Aim Failing(int32_t number) {
+  return {.kind = DispatchRow::kError,
+          .fault = Fault{.kind = FaultKind::kHostErrno, .number = number}};
 }
 
-bool OverSockets(Script& s) { return s.plan().transport == Transport::kSocket; }
-
-// Fails the nth poll or recv of the dispatches. These counts are libqb's: with a library that makes
-// other calls, the fault may land elsewhere in the plan, and is judged there.
-void FailInDispatch(Script& s, LibcCall call, int64_t nth, std::string_view code) {
-  // cmap_initialize polls once. Over sockets the reply to cmap_track_add takes two recvs.
-  const int64_t before = call == LibcCall::poll ? 1 : OverSockets(s) ? 2 : 0;
-  s.plan().faults.push_back({.kind = FaultKind::kHostErrno,
-                             .call = call,
-                             .nth = before + nth,
-                             .number = ErrnoBehind(code, s)});
-}
-
-// One fault, while any of the events is received.
-void FailOnce(Script& s, std::string_view code) {
-  size_t events = s.Changes(1, 5, {.by = Actor::kPeer});
-  if (s.waits()) events += s.LaterChanges(0, 3);
-  s.Dispatch(events);
-  // libqb repeats a poll after EINTR, and a recv after EAGAIN.
-  const bool in_poll = code == "CS_ERR_TRY_AGAIN" || (code != "CS_ERR_INTERRUPT" && s.OneIn(2));
-  const size_t calls = !in_poll && OverSockets(s) ? 2 * events : events;
-  FailInDispatch(s, in_poll ? LibcCall::poll : LibcCall::recv, 1 + s.Below(calls), code);
-}
-
-// Each dispatch fails with another code. A failed poll leaves the events pending; the last dispatch
-// gets as far as recv.
-void FailWithEachCode(Script& s) {
-  s.Changes(1, 5, {.by = Actor::kPeer});
-  const size_t first = s.Below(kDispatchErrorCodes.size());
-  int64_t polls = 0;
-  for (size_t i = 0; i < kDispatchErrorCodes.size(); ++i) {
-    const std::string_view code = kDispatchErrorCodes[(first + i) % kDispatchErrorCodes.size()];
-    if (code == "CS_ERR_INTERRUPT" || !WhyImpossible(s.mode(), code).empty()) continue;
-    FailInDispatch(s, LibcCall::poll, ++polls, code);
+// Adds some events, now and later, and dispatches that are struck. If the mode waits, there is a
+// dispatch for each event and for each fault that may end one.
+void StrikeDispatches(Script& s, const std::function<Aim()>& aim) {
+  const size_t now = s.Changes(s.waits() ? 0 : 1, 4, {.by = Actor::kPeer});
+  const size_t events = now + (s.waits() ? s.LaterChanges(1, 3) : 0);
+  if (s.waits() && s.OneIn(s.live() ? 8 : 3)) s.ServiceLater(ServiceAction::kKill, s.AnyDelay());
+  size_t left = s.Between(1, 4);
+  const bool is_one_call = s.mode() == kDispatchAll || s.mode() == kDispatchBlocking;
+  const size_t first = is_one_call ? 0 : s.Below(events);
+  for (size_t i = 0; i < (is_one_call ? 2 : events + s.Below(2)); ++i) {
     s.Dispatch(1);
+    for (; i >= first && left > 0; --left) {
+      s.Strike(aim());
+      if (!s.OneIn(2)) continue;
+      --left;
+      break;
+    }
   }
-  FailInDispatch(s, LibcCall::recv, 1, "CS_ERR_INTERRUPT");
-  s.Dispatch(1);
 }
 
-// The plan's seed is the number of the case. The first case has all codes, because a live target
-// gets only a few. The next eight have one each, also one that the mode must not return.
+// The plan's seed is the number of the case. The first two cases have the causes of all codes,
+// because a live target gets only a few.
 void ReceiveFails(Script& s) {
+  constexpr size_t kPerCase = 3;
   s.Connect();
   s.TrackAll();
-  const size_t turn = s.plan().seed % (1 + kDispatchErrorCodes.size());
-  if (turn == 0) return FailWithEachCode(s);
-  FailOnce(s, kDispatchErrorCodes[turn - 1]);
+  if (s.plan().seed >= 2) return StrikeDispatches(s, [&] { return Failing(s.Pick(kErrnos)); });
+  for (size_t i = 0; i < kPerCase; ++i) {
+    s.Changes(1, 2, {.by = Actor::kPeer});
+    s.Dispatch(1);
+    Aim aim = Failing(kErrnos[s.plan().seed * kPerCase + i]);
+    aim.at_first = true;
+    s.Strike(aim);
+  }
+}
+
+void Signalled(Script& s) {
+  s.Add(EmptyHandler(s.plan().seed % 2 == 1));
+  s.Begin();
+  s.TrackAll();
+  // The signal comes while the callback sleeps, or when the library goes on.
+  if (s.OneIn(3))
+    s.React(s.AnyCallback(2), {EmptySignal(), s.OneIn(2) ? Sleep(kMillisecond) : FdGet()});
+  StrikeDispatches(s, [] { return Aim{.kind = DispatchRow::kSignal}; });
+}
+
+// The callback makes a request, so that faults of the service can strike within the dispatch.
+void StruckAnyhow(Script& s) {
+  using enum DispatchRow;
+  s.Begin();
+  s.TrackAll();
+  if (!s.OneIn(3)) s.React(0, {Get("test.a", 64)});
+  // The first cases have one kind each.
+  constexpr DispatchRow kKinds[] = {kDelay, kError, kDeath, kSignal};
+  const uint64_t number = s.plan().seed;
+  StrikeDispatches(s, [&] { return Aim{.kind = number < 3 ? kKinds[number] : s.Pick(kKinds)}; });
 }
 
 }  // namespace
@@ -80,6 +83,10 @@ void AddErrorSituations(std::vector<Property>& out) {
   AddForEachMode(out, "receive-fails",
                  "a call of the C library fails with the errno that causes an error code", {},
                  &ReceiveFails);
+  AddForEachMode(out, "signals", "signals come, with or without SA_RESTART", CallbackClauses(),
+                 &Signalled);
+  AddForEachMode(out, "faults", "faults of each kind strike in the dispatch and its callbacks",
+                 CallbackClauses(), &StruckAnyhow);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].live = false;
     out[i].in_world = true;

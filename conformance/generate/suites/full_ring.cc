@@ -85,13 +85,13 @@ void AddFullRingProperties(std::vector<Property>& out) {
   const Clauses clauses = CallbackClauses({"cmap_dispatch.one"});
   add("large-events", "no event is lost if more bytes are pending than the ring holds", clauses,
       &LargeEvents)
-      .table = 1;
+      .table = 2;
   add("many-events", "no event is lost if more events are pending than the ring holds", clauses,
       &ManyEvents)
-      .table = 1;
+      .table = 2;
   add("abandoned", "a connection with more events than its ring holds is finalized beside others",
       clauses, &Abandoned)
-      .table = 1;
+      .table = 2;
 }
 
 }  // namespace suite

@@ -89,6 +89,7 @@ void AddStatisticsProperties(std::vector<Property>& out);
 void AddConnectionProperties(std::vector<Property>& out);
 void AddAnythingProperties(std::vector<Property>& out);
 void AddThreadProperties(std::vector<Property>& out);
+void AddAnswerProperties(std::vector<Property>& out);
 void AddFaultProperties(std::vector<Property>& out);
 
 }  // namespace suite

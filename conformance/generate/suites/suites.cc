@@ -77,6 +77,7 @@ const std::vector<Property>& AllProperties() {
     suite::AddAnythingProperties(all);
     suite::AddThreadProperties(all);
     suite::AddFaultProperties(all);
+    suite::AddAnswerProperties(all);
     return all;
   }();
   return properties;

@@ -1,0 +1,45 @@
+// Finds what the library does in one step of a plan, and chooses a fault that strikes there.
+//
+//   const auto before = RehearseSteps(plan, aim.step, options);       // 1 poll
+//   const auto after = RehearseSteps(plan, aim.step + 1, options);    // 3 polls
+//   const Struck struck = ChooseFault(script, plan, aim, {*before, *after});
+//   // host.poll.errno ENOMEM nth=3
+//
+// Only errnos are chosen that a call can have at any time. A right library need not expect EBADF
+// for a descriptor that it holds.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "conformance/generate/script.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+
+// The rehearsals of the plan up to the step, and with it.
+struct StepPoints {
+  Rehearsal before;
+  Rehearsal after;
+};
+
+// Rehearses the first `steps` of the plan. Nothing: the run breaks down.
+[[nodiscard]] std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
+                                                     const GenerateOptions& options);
+
+// Both are empty if the step has no point for such a fault.
+struct Struck {
+  std::vector<Fault> faults;
+  std::optional<Nanos> signal_after_ns;  // from the step's beginning, so that it comes in a wait
+};
+
+[[nodiscard]] Struck ChooseFault(Script& script, const Plan& plan, const Aim& aim,
+                                 const StepPoints& points);
+
+// Returns each error that the service can answer. Those of the pages' common list come first.
+[[nodiscard]] const std::vector<int32_t>& AllAnswers();
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -1,0 +1,174 @@
+// Lets each request meet each error code of the service, and a long delay. The steps after it show
+// whether it had an effect.
+#include <cerrno>
+
+#include "conformance/generate/fault_points.h"
+#include "conformance/generate/suites/registry.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace {
+
+constexpr char kKey[] = "test.a";
+constexpr size_t kAnswersPerCase = 4;
+
+// Calls `request` five times, and gives it a function that strikes the step it has added last. The
+// plan's seed is the number of the case, and selects the codes.
+void MeetAnswers(Script& s,
+                 const std::function<void(const std::function<void()>& strike)>& request) {
+  s.Connect();
+  for (size_t i = 0; i <= kAnswersPerCase; ++i) {
+    const size_t answer = (s.plan().seed * kAnswersPerCase + i) % AllAnswers().size();
+    Aim aim = {
+        .kind = DispatchRow::kError,
+        .fault = Fault{.kind = FaultKind::kServiceReplyError, .number = AllAnswers()[answer]}};
+    if (i == kAnswersPerCase) {
+      aim = {.kind = DispatchRow::kDelay,
+             .fault = Fault{
+                 .kind = s.Pick({FaultKind::kServiceReplyDelay, FaultKind::kServiceProcessPause}),
+                 .delay_ns = s.OneIn(8) ? kHour
+                             : s.live() ? 6 * kSecond
+                                        : 90 * kSecond}};
+    }
+    request([&] { s.Strike(aim); });
+  }
+}
+
+Value NewNumber(Script& s) { return Value::Integer(ValueType::kUInt32, 7 * s.NextNumber() + 3); }
+
+// The request is made twice, and the key is read after each time.
+template <Step (*kRequest)(Script&)>
+void OnTrackedKey(Script& s) {
+  MeetAnswers(s, [&](const auto& strike) {
+    if (s.trackers() == 0) s.TrackAll();
+    s.Add(ByPeer(Set(kKey, NewNumber(s))));
+    const Step step = kRequest(s);
+    s.Add(step);
+    strike();
+    s.Add(Get(kKey, 64));
+    s.Add(step);
+    s.Add(Get(kKey, 64));
+    s.Add(Dispatch(kDispatchAll));
+  });
+}
+
+Step SetAny(Script& s) { return Set(kKey, s.AnyValue(2)); }
+Step SetTyped(Script& s) { return ByShortcut(SetAny(s)); }
+Step GetAny(Script& s) { return Get(kKey, s.OneIn(4) ? std::nullopt : std::optional(8)); }
+Step GetNumber(Script& s) {
+  const Value value = s.AnyValue(2);
+  if (value.type == ValueType::kBinary) return GetTyped(ValueType::kUInt32, kKey);
+  s.Add(ByPeer(Set(kKey, value)));
+  return GetTyped(value.type, kKey);
+}
+Step GetString(Script& s) {
+  s.Add(ByPeer(Set(kKey, Value::String("text"))));
+  return GetTyped(ValueType::kString, kKey);
+}
+template <Op kOp>
+Step OnTheKey(Script& /*s*/) {
+  return OnKey(kOp, kKey);
+}
+
+// The request is repeated in a whole iteration over three keys.
+template <Op kOp>
+void InIteration(Script& s) {
+  for (const char* key : {"test.a", "test.b", "test.c"}) s.Add(ByPeer(Set(key, NewNumber(s))));
+  MeetAnswers(s, [&](const auto& strike) {
+    const auto add = [&](const Step& step, bool is_struck) {
+      s.Add(step);
+      if (!is_struck || step.op != kOp) return;
+      strike();
+      // A first call that has succeeded must be undone.
+      if (kOp == Op::kIterInit) s.Add(IterFinalize(0));
+      s.Add(step);
+    };
+    add(IterInit(0, "test."), true);
+    const uint32_t struck = s.Below(4);
+    for (uint32_t i = 0; i < 4; ++i) add(IterNext(0), i == struck);
+    add(IterFinalize(0), true);
+  });
+}
+
+// A change after each call shows whether the tracker exists.
+template <Op kOp>
+void InTracking(Script& s) {
+  int32_t slot = 0;
+  MeetAnswers(s, [&](const auto& strike) {
+    for (const Step& step :
+         {TrackAdd(slot, kKey, kTrackAll), TrackDelete(slot), TrackDelete(slot)}) {
+      const bool is_first = s.plan().steps.size() < 3 || s.plan().steps.rbegin()[2].op != step.op;
+      s.Add(step);
+      if (step.op == kOp && is_first) strike();
+      s.Add(ByPeer(Set(kKey, NewNumber(s))));
+      s.Add(Dispatch(kDispatchAll));
+    }
+    ++slot;
+  });
+}
+
+// Each connection is refused, late, or hit by an error of the host. The one after it must work.
+void Connecting(Script& s) {
+  const bool by_map = s.OneIn(3);
+  for (int32_t slot = 1; slot <= s.Between(1, 3); ++slot) {
+    s.Add(by_map ? InitializeMap(kIcmap, slot) : Initialize(slot));
+    s.Strike({.kind = s.Pick({DispatchRow::kError, DispatchRow::kError, DispatchRow::kError,
+                              DispatchRow::kSignal, DispatchRow::kDelay})});
+    s.Add(Set(kKey, NewNumber(s), slot));
+    s.Add(Finalize(slot));
+  }
+  s.Connect();
+  s.Add(Get(kKey, 8));
+}
+
+// Requests that may allocate memory.
+void Allocating(Script& s) {
+  s.Connect();
+  s.Add(ByPeer(Set(kKey, Value::String("text"))));
+  s.Repeat(1, s.live() ? 1 : 4, [&] {
+    const Step step =
+        s.Pick({Get(kKey, 64), GetTyped(ValueType::kString, kKey), TrackAdd(0, kKey, kTrackAll),
+                Set(kKey, Value::String("other")), IterInit(0, "test."), Dispatch(kDispatchAll)});
+    s.Add(step);
+    s.Strike({.kind = DispatchRow::kError,
+              .fault = Fault{
+                  .kind = FaultKind::kHostErrno, .call = LibcCall::malloc, .number = ENOMEM}});
+    s.Add(step);
+    s.Add(ByPeer(Set(kKey, Value::String(std::to_string(s.NextNumber())))));
+  });
+}
+
+}  // namespace
+
+void AddAnswerProperties(std::vector<Property>& out) {
+  const Adder add(out, "answers", /*real_time=*/false);
+  const auto add_request = [&](std::string_view name, const std::string& function,
+                               void (*write)(Script&)) {
+    add(name, "the service answers " + function + " with each error, or late",
+        {function + ".returns"}, write);
+  };
+  add_request("set", "cmap_set", &OnTrackedKey<&SetAny>);
+  add_request("set-typed", "cmap_set", &OnTrackedKey<&SetTyped>);
+  add_request("get", "cmap_get", &OnTrackedKey<&GetAny>);
+  add_request("get-typed", "cmap_get", &OnTrackedKey<&GetNumber>);
+  add_request("get-string", "cmap_get", &OnTrackedKey<&GetString>);
+  add_request("delete", "cmap_delete", &OnTrackedKey<&OnTheKey<Op::kDelete>>);
+  add_request("inc", "cmap_inc", &OnTrackedKey<&OnTheKey<Op::kInc>>);
+  add_request("dec", "cmap_dec", &OnTrackedKey<&OnTheKey<Op::kDec>>);
+  add_request("iter-init", "cmap_iter_init", &InIteration<Op::kIterInit>);
+  add_request("iter-next", "cmap_iter_next", &InIteration<Op::kIterNext>);
+  add_request("iter-finalize", "cmap_iter_finalize", &InIteration<Op::kIterFinalize>);
+  add_request("track-add", "cmap_track_add", &InTracking<Op::kTrackAdd>);
+  add_request("track-delete", "cmap_track_delete", &InTracking<Op::kTrackDelete>);
+  const Adder add_fault(out, "faults", /*real_time=*/false);
+  add_fault("connect",
+            "a connection that is refused or fails leaves nothing, and the next one works",
+            {"cmap_initialize.returns"}, &Connecting);
+  add_fault("allocations", "a call that gets no memory says so, leaks nothing, and can be repeated",
+            {"cmap_get.returns"}, &Allocating);
+}
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim
