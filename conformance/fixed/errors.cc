@@ -46,6 +46,24 @@ std::string ShowsNothing(const ErrorPair& pair, const Plan& plan, const History&
   return "the fault matched no call in " + pair.function;
 }
 
+// Judges a call that did not return the plan's code. If a fault has hit it, the library may have
+// recovered, or have chosen another code that the fault allows.
+Conformity JudgeOtherOutcome(const Plan& plan, std::string_view trace, const Operation& call) {
+  const bool lied = !std::ranges::all_of(plan.faults, &IsInContract);
+  if (call.returned == kNotReturned || (call.hits.kinds == 0 && !lied)) return Conformity::kDeparts;
+  Conformity conformity = lied ? Conformity::kUnknown : Conformity::kConforms;
+  // The judge knows no result for the service's own keys, which exist and may be read-only.
+  bool is_explained =
+      lied || call.Ok() || (ChangesKey(call.step->op) && call.result == "CS_ERR_ACCESS");
+  for (const Observation& seen : Judge(plan, trace, {})) {
+    if (seen.step != call.step->id || seen.aspect != Aspect::kResult) continue;
+    is_explained = true;
+    if (seen.conformity == Conformity::kDeparts) return seen.conformity;
+    if (seen.conformity == Conformity::kUnknown) conformity = seen.conformity;
+  }
+  return is_explained ? conformity : Conformity::kDeparts;
+}
+
 // Returns why the plan's faults cannot be injected on this target. Empty: they can.
 std::string CannotInject(const Plan& plan, const TargetInfo& info) {
   if (!info.live()) return {};
@@ -67,7 +85,8 @@ struct WitnessRun {
 // Judges the traces in the order of the witnesses, so that the number of targets does not change
 // which ones are left out.
 ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
-                           const std::vector<Target*>& others, std::vector<FixedCase>& cases) {
+                           const FixedCaseOptions& options, std::vector<FixedCase>& cases) {
+  const std::vector<Target*>& others = options.others;
   const auto run = [&](size_t job, size_t i) -> ErrorOr<std::pair<std::string, std::string>> {
     const ErrorWitness& witness = *runs[i].witness;
     Target& own = job == 0 ? target : *others[job - 1];
@@ -87,6 +106,12 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     shown = JudgeErrorWitness(*runs[i].pair, *runs[i].witness, trace);
     breakdowns.CountService(trace);
     if (shown.seen) breakdowns.Count(shown.seen->outcome);
+    // What else the run shows. A departure from the code's own clause tells it already.
+    if (!shown.seen || shown.seen->conformity != Conformity::kDeparts) {
+      Plan plan = runs[i].witness->plan;
+      plan.transport = target.info().transport;
+      options.AddFindings(runs[i].witness->path, plan, trace, cases);
+    }
     return !breakdowns.Enough();
   });
 }
@@ -119,10 +144,16 @@ FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
   const Situation situation(SituationId::kPlan, ProjectPlan{witness.path, {}}.stem());
   why = witness.means + (witness.possible ? "" : " (Robustness: no correct system does this.)");
   if (outcome == pair.code) return one.Saw(outcome, why, situation);
-  return one.Saw(
+  const Conformity conformity = JudgeOtherOutcome(witness.plan, trace, call);
+  if (conformity == Conformity::kConforms) {
+    return one.SawNothing(why + " The library returns " + outcome + ", which is right too.");
+  }
+  FixedCase other = one.Saw(
       outcome,
       "expected " + pair.code + " of " + pair.function + ", got " + outcome + "; the case: " + why,
-      situation, Conformity::kDeparts);
+      situation, conformity);
+  other.unlike_corosync = conformity == Conformity::kUnknown;
+  return other;
 }
 
 ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOptions& options) {
@@ -141,7 +172,7 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
     if (cases.size() > before) continue;
     cases.push_back(ErrorCase(pair).SawNothing(pair.reason.empty() ? kNoPlan : pair.reason));
   }
-  if (auto ran = RunWitnesses(runs, target, options.others, cases); !ran) return Error(ran.error());
+  if (auto ran = RunWitnesses(runs, target, options, cases); !ran) return Error(ran.error());
   return cases;
 }
 

@@ -4,7 +4,8 @@
 //   auto cases = RunErrorCodes(target, {.clause_glob = "cmap_set.errors.*"});
 //
 // The plan's last call of the function is judged. If it does not return the code in the plan's
-// name, the function departs from its page. The plan shows nothing if its fault was not injected in
+// name, the function departs from its page, unless the plan's fault allows that outcome
+// (conformance/judge/contract.h). The plan shows nothing if its fault was not injected in
 // that call, or was injected in an earlier one.
 #pragma once
 

@@ -98,6 +98,12 @@ TEST_P(ErrorPlan, MakesTheFunctionReturnItsCode) {
   const auto trace = target->Run(witness->plan, TraceLevel::kApi);
   ASSERT_TRUE(trace.has_value()) << trace.error();
   const FixedCase shown = JudgeErrorWitness(*pair, *witness, *trace);
+  if (witness->path.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
+    // Corosync's library waits on after a real signal.
+    EXPECT_FALSE(shown.seen.has_value()) << *trace;
+    EXPECT_NE(trace->find(" ! 0 signal="), trace->npos) << *trace;
+    return;
+  }
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail << "\n" << *trace;
   const Expectation* known = CorosyncExpectations().Find(shown.seen->clause, shown.seen->situation);
   const std::string expected = known != nullptr ? known->accept.front() : pair->code;
@@ -139,8 +145,15 @@ TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
   EXPECT_EQ(shown.detail, "A signal.");
 }
 
-TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
+TEST(ErrorWitness, ShowsNothingIfTheFaultAllowsTheOtherResult) {
   for (const std::string result : {"CS_OK", "CS_ERR_LIBRARY"}) {
+    const FixedCase shown = Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
+    EXPECT_FALSE(shown.seen.has_value()) << shown.detail;
+  }
+}
+
+TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
+  for (const std::string result : {"CS_ERR_ACCESS", "CS_ERR_NO_MEMORY"}) {
     const FixedCase shown = Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
     ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);

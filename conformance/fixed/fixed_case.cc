@@ -1,5 +1,7 @@
 #include "conformance/fixed/fixed_case.h"
 
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "conformance/spec/clause.h"
@@ -43,6 +45,21 @@ FixedCase FixedCase::Unprepared(std::string why) const {
   FixedCase one = Skipped(kUnprepared + why);
   one.unprepared = std::move(why);
   return one;
+}
+
+void FixedCaseOptions::AddFindings(const std::string& path, const Plan& plan,
+                                   std::string_view trace, std::vector<FixedCase>& cases) const {
+  if (!findings) return;
+  constexpr std::string_view kDirectory = "fixtures/";
+  const std::string property = path.substr(kDirectory.size(), path.rfind('.') - kDirectory.size());
+  std::set<std::tuple<std::string_view, std::string, std::string>> broken;
+  for (Observation& seen : findings(plan, trace)) {
+    if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome).second) continue;
+    FixedCase& one = cases.emplace_back(
+        FixedCase{.clause = std::string(seen.clause), .property = property, .plan = path});
+    one.detail = seen.outcome + (seen.detail.empty() ? "" : ": " + seen.detail);
+    one.seen = std::move(seen);
+  }
 }
 
 }  // namespace fixed

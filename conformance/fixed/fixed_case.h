@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "conformance/fixed/dispatch_matrix.h"
+#include "conformance/generate/rehearsal.h"
 #include "conformance/judge/judge.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
@@ -75,6 +76,13 @@ struct FixedCaseOptions {
   // Further targets of the same kind, to run cases on at the same time.
   std::vector<Target*> others = {};
   std::vector<std::string> lacks = {};  // the functions that the library is known to lack
+  WaitLimits waits = {};
+  // Judges a run, and returns its departures, also the known ones. Empty: nobody does.
+  std::function<std::vector<Observation>(const Plan&, std::string_view trace)> findings = {};
+
+  // Adds a case for each way in which the run of a shipped plan breaks a clause.
+  void AddFindings(const std::string& path, const Plan& plan, std::string_view trace,
+                   std::vector<FixedCase>& cases) const;
 };
 
 // An error means that the target could not be run.

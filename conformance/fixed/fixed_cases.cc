@@ -28,12 +28,16 @@ constexpr char kOnlyWhereAsked[] =
     "is judged live where it is asked for: --clause=undocumented.dispatch_errno";
 constexpr std::string_view kDispatchErrors = "cmap_dispatch.errors.CS_ERR_INTERRUPT";
 
+bool IsOfErrorCode(const ProjectPlan& plan) {
+  return plan.path.starts_with("fixtures/plans/errors/");
+}
+
 // There are hundreds of plans for error codes. Only those are traced that are evidence of a known
 // departure.
 std::vector<ProjectPlan> TracedPlans() {
   std::vector<ProjectPlan> plans = ProjectPlans();
   std::erase_if(plans, [](const ProjectPlan& plan) {
-    return plan.path.starts_with("fixtures/plans/errors/") &&
+    return IsOfErrorCode(plan) &&
            std::ranges::none_of(CorosyncExpectations().list(),
                                 [&](const Expectation& one) { return one.evidence == plan.path; });
   });
@@ -41,16 +45,23 @@ std::vector<ProjectPlan> TracedPlans() {
 }
 
 // For simulated targets only, because beside a real service two runs of a plan may differ.
-ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target) {
+ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOptions& options,
+                                              std::vector<FixedCase>& cases) {
   constexpr int kMostHangs = 2;
   static const ParsedPlans plans = ParseAll(TracedPlans());
   std::vector<PlanTrace> traces;
   int hangs = 0;
-  for (const auto& [file, plan] : plans) {
+  for (auto [file, plan] : plans) {
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
+    plan.transport = target.info().transport;
+    options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
+    // The plans of error codes are judged where they run as such. A driver runs no tasks.
+    if (!IsOfErrorCode(file) && (plan.tasks.empty() || !target.info().is_driver)) {
+      options.AddFindings(file.path, plan, *trace, cases);
+    }
     const auto ending = EndingOf(*trace);
     if (ending && ending->kind == EndingKind::kHang) ++hangs;
     PlanTrace& one = traces.emplace_back(PlanTrace{file.path, Sha256Hex(*trace), {}});
@@ -82,19 +93,19 @@ bool AsksForDispatchErrnos(std::string_view clause_glob) {
 ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options) {
   FixedCases all;
   if (!options.live && options.clause_glob == "*") {
-    auto traces = TracesOfPlans(target);
+    auto traces = TracesOfPlans(target, options, all.cases);
     if (!traces) return Error(traces.error());
     all.traces = std::move(*traces);
   }
   auto errors = RunErrorCodes(target, options);
   if (!errors) return Error(errors.error());
-  all.cases = std::move(*errors);
+  std::ranges::move(*errors, std::back_inserter(all.cases));
   const Glob asked = Glob::Checked(options.clause_glob);
   for (FixedCase& one : CheckAbi(target.info(), options.lacks)) {
     if (asked.Matches(one.clause)) all.cases.push_back(std::move(one));
   }
   if (asked.Matches(kRecordedRunsClause)) {
-    auto recorded = RunRecordedPlans(target);
+    auto recorded = RunRecordedPlans(target, options);
     if (!recorded) return Error(recorded.error());
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
   }
@@ -108,7 +119,7 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   auto cells = DispatchMatrix(target);
   if (!cells) return Error(cells.error());
   if (compare) std::ranges::move(CompareDispatchCells(*cells), std::back_inserter(all.cases));
-  if (show) all.tables = {FormatDispatchTable(*cells)};
+  if (show && !cells->empty()) all.tables = {FormatDispatchTable(*cells)};
   all.dispatch_cells = std::move(*cells);
   return all;
 }

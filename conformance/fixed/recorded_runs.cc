@@ -92,7 +92,7 @@ FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recordi
   return one.Saw("as corosync 3.1.7", means, situation);
 }
 
-ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
+ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCaseOptions& options) {
   static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
   const TargetInfo& info = target.info();
   std::vector<FixedCase> cases;
@@ -109,6 +109,9 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
     if (!trace) return Error(file.path + ": " + trace.error());
     if (const auto ending = EndingOf(*trace)) breakdowns.Count(ending->words);
     cases.push_back(CompareWithRecording(file, FindRecording(file.stem(), info.transport), *trace));
+    Plan as_run = plan;
+    as_run.transport = info.transport;
+    options.AddFindings(file.path, as_run, *trace, cases);
   }
   return cases;
 }

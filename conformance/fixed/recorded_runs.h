@@ -28,7 +28,8 @@ inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
 // A live target runs only the plans that it can. The plans run in the order of their names, so a
 // later one also shows what an earlier one left behind.
-[[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target);
+[[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(
+    Target& target, const FixedCaseOptions& options = {});
 
 // Returns the recording of a trace: its lines without times, or their digest if there are too many.
 [[nodiscard]] std::string RecordingOf(std::string_view trace);

@@ -71,8 +71,7 @@ TEST_F(EvidenceTest, ShowsNothingThatIsNotExpected) {
   for (const std::string& plan : plans) {
     for (const Observation& o : Observe(plan)) {
       if (o.conformity == Conformity::kConforms || o.conformity == Conformity::kUnknown) continue;
-      const Expectation* e = CorosyncExpectations().Find(o.clause, o.situation);
-      EXPECT_TRUE(e != nullptr && e->Accepts(o.outcome))
+      EXPECT_TRUE(CorosyncExpectations().Accepts(o.clause, o.situation, o.outcome))
           << plan << ": " << o.clause << " [" << o.situation.Id() << "] " << o.outcome << ": "
           << o.detail;
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/trace/ending.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -17,16 +18,35 @@ std::string_view LostBy(const Upkeep& upkeep, bool in_world) {
 
 }  // namespace
 
+JudgeOptions JudgeOptionsOf(const CaseOptions& options, const Weighing& weighing) {
+  return {.live = options.generate.live,
+          .in_world = options.generate.in_world,
+          .known = &weighing.expectations()};
+}
+
+std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
+  const auto allocates = [](const Fault& fault) { return Allocates(fault.call); };
+  if (target.info().live() || !plan.tasks.empty() || std::ranges::none_of(plan.faults, allocates))
+    return {};
+  Plan without = plan;
+  without.faults.clear();
+  const auto trace = target.Run(without, TraceLevel::kHost);
+  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+  if (!ending || ending->kind != EndingKind::kFinished) return {};
+  return NumberIn(SummaryIn(*trace, "left"), "heap_blocks");
+}
+
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                             const CaseOptions& options, const Weighing& weighing) {
   const GenerateOptions& where = options.generate;
+  JudgeOptions judging = JudgeOptionsOf(options, weighing);
+  judging.blocks_without_faults = BlocksWithoutFaults(target, plan);
   const auto trace = target.Run(plan, level);
   if (!trace && target.unprepared().empty()) return Error(trace.error());
   JudgedCase judged;
   if (trace) {
     judged.trace = *trace;
-    judged.observations =
-        options.judge(plan, *trace, {.live = where.live, .in_world = where.in_world});
+    judged.observations = options.judge(plan, *trace, judging);
   } else {
     judged.unprepared = target.unprepared();
   }

@@ -20,6 +20,12 @@ struct JudgedCase {
   std::string unprepared;  // why the case did not run; empty: it did
 };
 
+[[nodiscard]] JudgeOptions JudgeOptionsOf(const CaseOptions& options, const Weighing& weighing);
+
+// Returns the blocks of memory that the plan leaves on a simulated target without its faults.
+// Nothing: no allocation fails in the plan, or it does not finish.
+[[nodiscard]] std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan);
+
 // An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                                           const CaseOptions& options, const Weighing& weighing);

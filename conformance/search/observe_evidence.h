@@ -41,12 +41,13 @@ inline std::vector<Observation> ObserveEvidence(const std::string& path, Target&
 
 inline bool Shows(const Expectation& e, const std::vector<Observation>& seen) {
   return std::any_of(seen.begin(), seen.end(), [&](const Observation& o) {
-    return o.clause == e.clause && o.situation == e.situation && e.Accepts(o.outcome);
+    return e.Covers(o.clause, o.situation) && e.Accepts(o.outcome);
   });
 }
 
 inline bool IsDeparture(const Expectation& e) {
-  return ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
+  return !e.calls.empty() ||
+         ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
 }
 
 inline std::string Describe(const Expectation& e) {

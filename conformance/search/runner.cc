@@ -16,6 +16,7 @@
 #include "conformance/search/judged_case.h"
 #include "conformance/search/lists.h"
 #include "conformance/search/real_time/repeat.h"
+#include "conformance/search/rehearsals.h"
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/dispatch_modes.h"
 #include "conformance/search/tally/situations_met.h"
@@ -58,6 +59,11 @@ class CheckRun {
     TargetReport report;
     report.target = info_;
     report.seed = options_.seed;
+    const WaitLimits& waits = options_.generate.waits;
+    if (waits.dispatch_ns != WaitLimits::kNone)
+      report.longest_wait_ms = waits.dispatch_ns / kMillisecond;
+    if (waits.request_ns != WaitLimits::kNone)
+      report.longest_reply_ms = waits.request_ns / kMillisecond;
     report.claims_compatibility = options_.expectations->compatible;
     const Clock::time_point begin = Clock::now();
     Attempt([&] { return Search(properties); });
@@ -77,6 +83,7 @@ class CheckRun {
     report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
     for (const SearchJob& job : jobs_) {
       report.cases += job.cases_run;
+      report.cases_struck += job.tally.struck();
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
@@ -109,7 +116,7 @@ class CheckRun {
       failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
-    report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob);
+    report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob, weighing_);
     report.tables = std::move(fixed.tables);
     report.traces = std::move(fixed.traces);
     report.problem = problem_.empty() ? unwritten_ : problem_;
@@ -185,8 +192,10 @@ class CheckRun {
   // Returns a function that cases of the job call and the target lacks. Empty: there is none.
   [[nodiscard]] std::string LackingCallOf(const SearchJob& job) const {
     const std::vector<std::string> lacking = info_.LackingFunctions();
+    GenerateOptions as_written = options_.generate;
+    as_written.rehearse = {};
     for (int64_t i = 0; i < job.cases && !lacking.empty(); ++i) {
-      const Plan plan = CaseOf(job, i);
+      const Plan plan = GenerateCase(*job.property, as_written, options_.seed, i, job.cases);
       for (const Step* const step : StepsById(plan)) {
         if (step->by == Actor::kClient && IsListed(FunctionOf(step->op), lacking))
           return FunctionOf(step->op);
@@ -324,6 +333,16 @@ class CheckRun {
     if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
     FixedCaseOptions fixed = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
+    fixed.waits = options_.generate.waits;
+    fixed.findings = [this](const Plan& plan, std::string_view trace) {
+      std::vector<Observation> seen =
+          options_.judge(plan, trace, JudgeOptionsOf(options_, weighing_));
+      std::erase_if(seen, [this](const Observation& one) {
+        return one.conformity != Conformity::kDeparts ||
+               weighing_.MustRepeat(one, weighing_.Of(one));
+      });
+      return seen;
+    };
     for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
     return options_.fixed_cases(*targets_[0], fixed);
   }
@@ -406,8 +425,8 @@ class CheckRun {
       const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       // The report shows the shrunk plan, so the description must come from a run of that plan.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
-        const JudgeOptions judging = {.live = live(), .in_world = options_.generate.in_world};
-        const auto observations = options_.judge(shrunk.plan.plan, *trace, judging);
+        const auto observations =
+            options_.judge(shrunk.plan.plan, *trace, JudgeOptionsOf(options_, weighing_));
         if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
       }
       CaseFinding small(job.property->name, failing);
@@ -558,7 +577,17 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
     if (!opened) return Error(opened.error());
     targets.push_back(std::move(*opened));
   }
-  return CheckRun(options, std::move(targets)).Run(properties);
+  Rehearsals rehearsals(options.open_simulated);
+  RunnerOptions aimed = options;
+  if (options.open_simulated) {
+    aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
+    aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();
+    aimed.generate.waits = MeasureWaits(aimed.generate.rehearse);
+  }
+  TargetReport report = CheckRun(aimed, std::move(targets)).Run(properties);
+  if (const auto ran = rehearsals.Check(); !ran && report.problem.empty())
+    report.problem = ran.error();
+  return report;
 }
 
 }  // namespace search

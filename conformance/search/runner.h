@@ -46,6 +46,9 @@ struct RunnerOptions : CaseOptions {
   // Opens a target that waits longer before it decides that a client makes no progress. Repeated
   // cases use it. Empty: they use `open`.
   Open open_patient;
+  // Opens the library with the simulated service, to aim faults and to measure how it waits. Empty:
+  // no faults are added to the cases.
+  Open open_simulated;
   const Expectations* expectations = nullptr;
   int64_t cases = 10'000;  // spread over the properties
   // The maximum number of further cases, for clauses or parts that were seen too rarely

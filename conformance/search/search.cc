@@ -109,9 +109,9 @@ class Searcher {
                                      std::string_view trace) const {
     const auto ending = EndingOf(trace);
     return ending && std::any_of(observations.begin(), observations.end(), [&](const auto& seen) {
-             if (seen.outcome != ending->words) return false;
-             const Expectation* known = weighing_.KnownOf(seen.clause, seen.situation);
-             return known != nullptr && known->Accepts(seen.outcome);
+             // The effect of a failed call is named without its signal.
+             return ExpectedForm(seen.outcome) == ExpectedForm(ending->words) &&
+                    weighing_.expectations().Accepts(seen.clause, seen.situation, seen.outcome);
            });
   }
 

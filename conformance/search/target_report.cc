@@ -20,6 +20,7 @@ void AddResult(const Result& result, Result& sum) {
   sum.verdict = Worse(sum.verdict, result.verdict);
   sum.compatible = Worse(sum.compatible, result.compatible);
   sum.cases += result.cases;
+  sum.unknown += result.unknown;
   sum.parts.resize(std::max(sum.parts.size(), result.parts.size()));
   for (size_t i = 0; i < result.parts.size(); ++i) sum.parts[i] += result.parts[i];
 }

@@ -48,6 +48,8 @@ struct Result {
   std::string outcome = {};
   size_t steps = 0;       // of `plan`, if it was made smaller
   std::string note = {};  // on repetitions and expectations; `detail` ends with it
+  int64_t unknown =
+      0;  // observations that are neither right nor wrong; `cases` does not count them
 };
 
 // What all properties saw of one situation of one clause. Situations are the coverage of a check: a
@@ -60,9 +62,9 @@ struct SituationMet {
   std::string situation = kUsualSituation;
   Verdict verdict = Verdict::kSkipped;  // documented
   Verdict compatible = Verdict::kSkipped;
-  int64_t cases = 0;          // a case in which a fault makes several outcomes right counts too
-  int64_t failing = 0;        // cases with a finding
-  NamedCounts outcomes = {};  // the cases of each
+  int64_t cases = 0;                             // a case whose outcome is unknown counts too
+  int64_t failing = 0;                           // cases with a finding
+  NamedCounts outcomes = {};                     // the cases of each
   std::map<std::string, Verdict> findings = {};  // the outcomes that were findings
   // The reason that an expectation gives. Empty: there is no expectation, or none of its outcomes
   // was seen.
@@ -96,6 +98,24 @@ struct Lacking {
   std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
 };
 
+// A cell of the table of cmap_dispatch: what one mode did in one row.
+struct DispatchCellMet {
+  std::string row;                         // "signal", "CS_ERR_ACCESS"
+  Verdict verdict = Verdict::kNotReached;  // documented
+  Verdict compatible = Verdict::kNotReached;
+  int64_t cases = 0;    // that were judged there
+  int64_t forged = 0;   // of these: the code came for an errno that no kernel gives there
+  int64_t unknown = 0;  // cases whose outcome the pages leave open
+
+  void Add(const DispatchCellMet& other) {
+    verdict = Worse(verdict, other.verdict);
+    compatible = Worse(compatible, other.compatible);
+    cases += other.cases;
+    forged += other.forged;
+    unknown += other.unknown;
+  }
+};
+
 // What the dispatches of one mode returned (conformance/spec/dispatch_errors.h).
 struct DispatchModeMet {
   std::string mode;            // "ONE"
@@ -103,15 +123,21 @@ struct DispatchModeMet {
   NamedCounts fixed = {};      // the same for the errno matrix and the plans of error codes
   int64_t errnos = 0;          // cells of the errno matrix that were compared with corosync's
   int64_t errnos_differing = 0;
+  std::vector<DispatchCellMet> cells = {};  // those that a case has reached
 };
 
 struct TargetReport {
   TargetInfo target;
   uint64_t seed = 0;
   bool claims_compatibility = true;
-  int64_t cases = 0;                     // plans that the search ran
-  int64_t cases_steered = 0;             // further plans, run because evidence was lacking
-  int64_t cases_left_out = 0;            // after others that crashed, hung, or cost a new daemon
+  int64_t cases = 0;           // plans that the search ran
+  int64_t cases_steered = 0;   // further plans, run because evidence was lacking
+  int64_t cases_left_out = 0;  // after others that crashed, hung, or cost a new daemon
+  int64_t cases_struck = 0;    // in which a signal or an error struck a call
+  // The longest waits for an event and for a reply, if the library wakes so often that it got
+  // shorter ones than usual. Otherwise 0.
+  int64_t longest_wait_ms = 0;
+  int64_t longest_reply_ms = 0;
   std::vector<Result> results;           // by clause in the register's order, then by property
   std::vector<SituationMet> situations;  // those that were met, by clause
   std::vector<Cause> causes;             // of the failures; the likeliest first

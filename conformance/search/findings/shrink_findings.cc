@@ -30,10 +30,13 @@ ShrunkPlan ShrinkGenerated(rc::Shrinkable<Plan> generated,
 ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
-  const auto is_spent = [&] { return Clock::now() >= deadline || shrinking.interrupted(); };
+  // The generator gets half of the time, because each of its plans may need rehearsals.
+  const Clock::time_point begin = Clock::now();
+  const Clock::time_point half = begin + (deadline - begin) / 2;
+  const auto is_spent = [&] { return Clock::now() >= half || shrinking.interrupted(); };
   ShrunkPlan small = ShrinkGenerated(shrinking.generate(finding), fails, is_spent);
   // The generator cannot leave out the steps that its property always writes. ShrinkStructure can.
-  if (small.complete) {
+  if (Clock::now() < deadline && !shrinking.interrupted()) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);
     smaller.tried += small.tried;
     smaller.accepted += small.accepted;

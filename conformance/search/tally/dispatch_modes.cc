@@ -45,11 +45,16 @@ NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
 }  // namespace
 
 std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
-                                              const FixedCases& fixed,
-                                              std::string_view clause_glob) {
+                                              const FixedCases& fixed, std::string_view clause_glob,
+                                              const Weighing& weighing) {
   if (!AsksForDispatchErrors(clause_glob)) return {};
   DispatchErrorTally of_generated;
+  DispatchTable table;
+  for (const FixedCase& one : fixed.cases) {
+    if (one.seen) table.Add(&one - fixed.cases.data(), *one.seen, weighing.Of(*one.seen));
+  }
   for (const SearchJob& job : jobs) {
+    table.Merge(job.tally.dispatch_table());
     for (const auto& [key, cases] : job.tally.dispatch_errors()) {
       of_generated[key].count += cases.count;
     }
@@ -63,7 +68,8 @@ std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
     DispatchModeMet met = {.mode = DispatchModeName(mode),
                            .generated = CountsOfMode(mode, of_generated),
-                           .fixed = CountsOfMode(mode, of_fixed)};
+                           .fixed = CountsOfMode(mode, of_fixed),
+                           .cells = table.CellsOf(mode)};
     for (const DispatchCell& cell : fixed.dispatch_cells) {
       if (cell.mode != mode || cell.of_corosync == nullptr) continue;
       ++met.errnos;

@@ -1,6 +1,6 @@
 // Sums up which error codes cmap_dispatch returned in each mode, in generated and in fixed cases.
 //
-//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*");
+//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*", weighing);
 #pragma once
 
 #include <string_view>
@@ -16,7 +16,8 @@ inline namespace search {
 // Empty: the glob selects neither an error code of cmap_dispatch nor the errno matrix.
 [[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
                                                             const FixedCases& fixed,
-                                                            std::string_view clause_glob);
+                                                            std::string_view clause_glob,
+                                                            const Weighing& weighing);
 
 }  // namespace search
 }  // namespace cmapsim

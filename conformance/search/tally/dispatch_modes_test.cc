@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 
@@ -42,6 +43,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
                   [](const auto& one) { return !one.name.ends_with("/receive-fails"); });
     RunnerOptions options;
     options.open = []() -> ErrorOr<std::unique_ptr<Target>> { return OpenForTest(GetParam()); };
+    options.open_simulated = options.open;
     options.generate.transport = GetParam();
     options.threads = 1;
     options.seed = seed;
@@ -55,16 +57,18 @@ class DispatchModes : public testing::TestWithParam<Transport> {
 };
 
 TEST_P(DispatchModes, GeneratedCasesReachEachPossibleCodeAndNoOther) {
-  for (uint64_t seed = 1; seed <= 6; ++seed) {
-    // The first case of a mode reaches every code. The next eight together reach each once more.
-    const int64_t rounds = seed % 2 == 0 ? 1 : 2;
-    const TargetReport report = Check(seed, "*", {}, rounds == 1 ? 1 : 9);
+  for (uint64_t seed = 1; seed <= 3; ++seed) {
+    const TargetReport report = Check(seed, "*", {}, /*cases_of_mode=*/60);
     EXPECT_FALSE(IsBad(report)) << seed;
     ASSERT_EQ(report.dispatch_modes.size(), 4U);
     int32_t mode = kDispatchOne;
     for (const DispatchModeMet& met : report.dispatch_modes) {
-      EXPECT_EQ(CodesIn(met.generated), PossibleCodes(mode++)) << met.mode << ", seed " << seed;
-      for (const auto& [code, cases] : met.generated) EXPECT_GE(cases, rounds) << code;
+      const std::set<std::string> possible = PossibleCodes(mode++);
+      EXPECT_EQ(CodesIn(met.generated), possible) << met.mode << ", seed " << seed;
+      for (const std::string& code : possible) {
+        const auto cell = std::ranges::find(met.cells, code, &DispatchCellMet::row);
+        EXPECT_TRUE(cell != met.cells.end() && cell->cases > 0) << met.mode << " " << code;
+      }
       EXPECT_TRUE(met.fixed.empty());
     }
   }

@@ -39,7 +39,8 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
     met.outcomes.emplace_back(one.outcome, one.cases.count);
     if (IsFinding(one.finding)) met.findings[one.outcome] = one.finding;
   }
-  if (const Expectation* known = weighing.KnownOf(clause.id, tally.situation)) {
+  if (const Expectation* known = weighing.KnownOf(
+          clause.id, tally.situation, tally.outcomes.empty() ? "" : tally.outcomes[0].outcome)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // A departure is not reported as mended if its expectation already says so for this version.
     met.mended = !known->is_inherited && !known->IsMendedIn(weighing.build()) &&
@@ -55,7 +56,9 @@ Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing) {
   if (!fixed.tolerated.empty()) return {Verdict::kPass, Verdict::kExpectedFail};
   if (!fixed.unlike_corosync) return weighing.Of(*fixed.seen);
   const bool known = weighing.ExpectationFor(*fixed.seen) != nullptr;
-  return {Verdict::kPass, known ? Verdict::kExpectedFail : Verdict::kFail};
+  const bool is_open = fixed.seen->conformity == Conformity::kUnknown;
+  return {is_open ? Verdict::kInconclusive : Verdict::kPass,
+          known ? Verdict::kExpectedFail : Verdict::kFail};
 }
 
 std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,

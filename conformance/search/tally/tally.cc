@@ -78,13 +78,13 @@ bool Weighing::MustRepeat(const Observation& seen, const Judgement& judgement) c
 }
 
 const Expectation* Weighing::ExpectationFor(const Observation& seen) const {
-  const Expectation* known = expectations_.Find(seen.clause, seen.situation);
+  const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
   const bool holds = known != nullptr && !known->IsMendedIn(build_);
   return holds && known->Accepts(seen.outcome) ? known : nullptr;
 }
 
 std::string Weighing::NoteOn(const Observation& seen) const {
-  const Expectation* known = expectations_.Find(seen.clause, seen.situation);
+  const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
   if (known == nullptr) return {};
   if (known->Accepts(seen.outcome)) {
     if (!known->IsMendedIn(build_)) return {};
@@ -143,10 +143,48 @@ void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes) {
   for (const auto& [clause, cases] : cause.clauses) at->clauses[clause] += cases;
 }
 
+void DispatchTable::Add(int64_t case_index, const Observation& seen, const Judgement& judgement) {
+  // A known departure of another page says nothing about the mode.
+  const bool is_own = seen.rows != 0 && seen.clause.starts_with("cmap_dispatch.");
+  if (!is_own && (seen.rows == 0 || judgement.documented == Verdict::kExpectedFail)) return;
+  for (size_t row = 0; row < kDispatchRowCount; ++row) {
+    if ((seen.rows & Bit(static_cast<DispatchRow>(row))) == 0) continue;
+    Cell& cell = cells_[{seen.mode, row}];
+    Worsen(cell.worst, judgement);
+    const bool is_unknown = seen.conformity == Conformity::kUnknown;
+    (is_unknown ? cell.unknown : cell.judged).Add(case_index);
+    if (!is_unknown && (row < kDispatchSituations.size() || !seen.is_forged))
+      cell.unforged.Add(case_index);
+  }
+}
+
+void DispatchTable::Merge(const DispatchTable& later) {
+  for (const auto& [place, from] : later.cells_) {
+    Cell& cell = cells_[place];
+    Worsen(cell.worst, from.worst);
+    cell.judged.count += from.judged.count;
+    cell.unforged.count += from.unforged.count;
+    cell.unknown.count += from.unknown.count;
+  }
+}
+
+std::vector<DispatchCellMet> DispatchTable::CellsOf(int32_t mode) const {
+  std::vector<DispatchCellMet> met;
+  for (const auto& [place, cell] : cells_) {
+    if (place.first != mode) continue;
+    met.push_back({std::string(DispatchRowName(place.second)), cell.worst.documented,
+                   cell.worst.compatible, cell.judged.count,
+                   cell.judged.count - cell.unforged.count, cell.unknown.count});
+  }
+  return met;
+}
+
 bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& weighing,
                 const Step* step) {
   ClauseTally& tally = clauses_[seen.clause];
-  ++tally.result.cases;
+  ++(seen.conformity == Conformity::kUnknown ? tally.result.unknown : tally.result.cases);
+  if ((seen.struck & (Bit(DispatchRow::kSignal) | Bit(DispatchRow::kError))) != 0)
+    struck_.Add(case_index);
   AddEvidence(case_index, seen, step, tally);
   if (step != nullptr && step->op == Op::kDispatch) {
     const std::string_view code = DispatchErrorIn(seen.outcome);
@@ -165,6 +203,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& wei
   }
   const bool fails = weighing.Fails(judgement);
   situation.Add(case_index, seen, judgement, fails);
+  dispatch_table_.Add(case_index, seen, judgement);
   const Verdict gravity = Worse(judgement.documented, judgement.compatible);
   const bool graver = Worsen(tally.result, judgement);
   if (graver && gravity == Verdict::kPass) {
@@ -204,6 +243,8 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
       first_failures.push_back(clause);
     }
   }
+  dispatch_table_.Merge(later.dispatch_table_);
+  struck_.count += later.struck_.count;
   for (const CauseTally& cause : later.causes_) AddCause(cause, causes_);
   for (const auto& [key, cases] : later.dispatch_errors_)
     dispatch_errors_[key].count += cases.count;
@@ -231,6 +272,7 @@ void Tally::Confirm(std::string_view clause, const Failing& shown, const std::st
   tally.to_repeat.settled = true;
   const Judgement& found = tally.to_repeat.worst;
   Worsen(tally.result, found);
+  dispatch_table_.Add(shown.case_index, shown.seen, found);
   TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, found, true);
   NoteCause({&shown.seen});
   if (tally.first_failing) return;
@@ -243,6 +285,7 @@ void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::
   tally.to_repeat.settled = true;
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
   TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, flaky, false);
+  dispatch_table_.Add(shown.case_index, shown.seen, flaky);
   if (Worsen(tally.result, flaky)) TellOf(shown.seen, note, tally.result);
 }
 

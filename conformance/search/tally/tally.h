@@ -44,10 +44,11 @@ class Weighing {
   // Returns a remark about versions for reports, such as " (fixed in 3.2.0)". Can be empty.
   [[nodiscard]] std::string NoteOn(const Observation& seen) const;
   // Returns the expectation for this situation, or null.
-  [[nodiscard]] const Expectation* KnownOf(std::string_view clause,
-                                           const Situation& situation) const {
-    return expectations_.Find(clause, situation);
+  [[nodiscard]] const Expectation* KnownOf(std::string_view clause, const Situation& situation,
+                                           std::string_view outcome = {}) const {
+    return expectations_.Find(clause, situation, outcome);
   }
+  [[nodiscard]] const Expectations& expectations() const { return expectations_; }
   [[nodiscard]] const TestedVersions& build() const { return build_; }
 
  private:
@@ -143,6 +144,25 @@ struct ClauseTally {
 // The cases in which a dispatch returned a listed error code, by mode and code.
 using DispatchErrorTally = std::map<std::pair<int32_t, std::string_view>, CaseCount>;
 
+// The table of cmap_dispatch (conformance/spec/dispatch_errors.h).
+class DispatchTable {
+ public:
+  void Add(int64_t case_index, const Observation& seen, const Judgement& judgement);
+  // `later` has cases that come after these.
+  void Merge(const DispatchTable& later);
+  // Returns the cells of the mode that a case has reached.
+  [[nodiscard]] std::vector<DispatchCellMet> CellsOf(int32_t mode) const;
+
+ private:
+  struct Cell {
+    Judgement worst = {Verdict::kNotReached, Verdict::kNotReached};
+    CaseCount judged;
+    CaseCount unforged;
+    CaseCount unknown;
+  };
+  std::map<std::pair<int32_t, size_t>, Cell> cells_;  // by mode and row
+};
+
 class Tally {
  public:
   // `step` is the judged step of the plan, or null. Returns true for a finding that counts at once,
@@ -163,12 +183,17 @@ class Tally {
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }
+  [[nodiscard]] const DispatchTable& dispatch_table() const { return dispatch_table_; }
+  // The cases in which a signal or an error struck a call.
+  [[nodiscard]] int64_t struck() const { return struck_.count; }
   [[nodiscard]] const DispatchErrorTally& dispatch_errors() const { return dispatch_errors_; }
 
  private:
   std::map<std::string_view, ClauseTally> clauses_;
   std::vector<CauseTally> causes_;
   DispatchErrorTally dispatch_errors_;
+  DispatchTable dispatch_table_;
+  CaseCount struck_;
 };
 
 // What was seen, in words.
