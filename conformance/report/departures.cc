@@ -17,7 +17,7 @@ using Alike = std::vector<const Expectation*>;
 
 bool IsDeparture(const Expectation& e) {
   const Clause* clause = ClauseRegister::Get().Find(e.clause);
-  return clause != nullptr && clause->level != ClauseLevel::kUndocumented;
+  return e.calls.empty() && clause->level != ClauseLevel::kUndocumented;
 }
 
 std::string Words(const Expectation& e) {
@@ -90,12 +90,28 @@ std::string Cell(std::string text) {
   return text;
 }
 
+std::string AfterFailedCalls(const Expectations& all) {
+  std::string rows;
+  for (const Expectation& e : all.list()) {
+    if (e.calls.empty()) continue;
+    rows += fmt::format("| `{}`: {} | {} | {} | {} | {} | {} |\n", e.clause, Words(e),
+                        fmt::join(e.calls, ", "),
+                        e.errnos.empty() ? "any" : fmt::format("{}", fmt::join(e.errnos, ", ")),
+                        Cell(Outcomes(e)), Cell(e.reason), LinkTo(e.evidence));
+  }
+  if (rows.empty()) return rows;
+  return "## After a failed call of the C library\n\nEach entry covers the call that was hit, and "
+         "later calls of its connection.\n\n"
+         "| where | calls | errnos | what happens | why | plan |\n|---|---|---|---|---|---|\n" +
+         rows + "\n";
+}
+
 std::string Silences(const Expectations& all) {
   std::string out;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     std::string rows;
     for (const Expectation& e : all.list()) {
-      if (e.clause != clause.id || IsDeparture(e)) continue;
+      if (e.clause != clause.id || !e.calls.empty() || IsDeparture(e)) continue;
       rows += "| " + Cell(Words(e)) + " | " + Cell(Outcomes(e)) + " | " + Cell(e.reason) + " | " +
               LinkTo(e.evidence) + " |\n";
     }
@@ -141,7 +157,8 @@ std::string FormatDepartures(const Expectations& expectations, const ReadPlanTex
       std::to_string(count) + " departures from clauses, in " + std::to_string(groups.size()) +
       " situations.\n\n";
   for (const auto& [cause, group] : groups) out += Section(expectations, group, read);
-  out += "## Where the pages are silent\n\n" + Silences(expectations);
+  out +=
+      AfterFailedCalls(expectations) + "## Where the pages are silent\n\n" + Silences(expectations);
   while (out.ends_with("\n\n")) out.pop_back();
   return out;
 }

@@ -8,6 +8,7 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
+#include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
@@ -71,7 +72,7 @@ std::string ByDispatchMode(std::string_view code) {
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
     const std::string_view why = WhyImpossible(mode, code);
     out += "  " + DispatchModeName(mode) + ": ";
-    out += why.empty() ? "possible; generated cases and the errno matrix inject its errno\n"
+    out += why.empty() ? "possible; generated cases and the errno matrix inject its cause\n"
                        : "impossible\n" + Wrapped(why, 4);
   }
   return out;
@@ -116,16 +117,23 @@ std::string Accepted(const Expectation& e) {
   return fmt::format("{}", fmt::join(e.accept, ", or "));
 }
 
+// "send, recv: EINTR"
+std::string FailedCalls(const Expectation& e) {
+  return fmt::format("{}: {}", fmt::join(e.calls, ", "),
+                     e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
+}
+
 std::string Known(const Clause& clause, const Expectations& expectations) {
   std::string out;
   for (const Expectation& e : expectations.list()) {
-    if (e.clause != clause.id) continue;
+    if (!Glob::Checked(e.clause).Matches(clause.id)) continue;
     out += "\n" + expectations.target;
     if (!e.versions.empty()) out += " " + VersionWords(e.versions);
     if (!e.libqb.empty()) out += " with libqb " + VersionWords(e.libqb);
     if (!e.situation.IsUsual()) out += ", " + e.situation.Sentence();
     out += ": " + Accepted(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence + "\n";
     if (!e.situation.IsUsual()) out += "  situation: " + e.situation.Id() + "\n";
+    if (!e.calls.empty()) out += "  calls: " + FailedCalls(e) + "\n";
     if (!e.shows.empty()) out += fmt::format("  shows: {}\n", fmt::join(e.shows, ", "));
   }
   return out;
@@ -174,7 +182,7 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
   std::string known;
   for (const Expectation& e : expectations.list()) {
     const bool same = situation.parameter().empty() ? e.situation.id() == situation.id()
-                                                    : e.situation == situation;
+                                                    : e.Covers(e.clause, situation);
     if (same) known += "  " + e.clause + " [" + e.situation.Id() + "]: " + Accepted(e) + "\n";
   }
   if (!known.empty()) out += "\nexpectations of " + expectations.target + ":\n" + known;

@@ -185,6 +185,19 @@ Outcome OutcomeOf(Reports reports, const Asking& asking) {
   return outcome;
 }
 
+std::string ShorterWaits(const TargetReport& report) {
+  std::string waits;
+  if (report.longest_wait_ms > 0)
+    waits = FormatDuration(report.longest_wait_ms * kMillisecond) + " for an event";
+  if (report.longest_reply_ms > 0) {
+    AddListed(waits, FormatDuration(report.longest_reply_ms * kMillisecond) + " for a reply",
+              " and ");
+  }
+  return waits.empty()
+             ? ""
+             : "The library keeps waking, so it got shorter waits: at most " + waits + ".\n";
+}
+
 std::string DescribeLacking(const Lacking& lacking, size_t parts) {
   if (lacking.parts.empty()) {
     return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);

@@ -49,6 +49,9 @@ struct CheckResults {
   Identity identity = {};
 };
 
+// Says that the library got shorter waits than usual, in a line. Empty: it did not.
+[[nodiscard]] std::string ShorterWaits(const TargetReport& report);
+
 struct Outcome {
   // 0: the target conforms, at least in what was asked for. 1: it does not. 2: nothing was judged,
   // evidence is lacking, a clause is flaky, or the check is not complete.

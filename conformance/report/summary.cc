@@ -10,10 +10,11 @@
 #include <utility>
 
 #include "conformance/fixed/dispatch_errnos.h"
+#include "conformance/report/dispatch_table.h"
 #include "conformance/report/error_codes.h"
-#include "conformance/report/error_codes_by_mode.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
+#include "conformance/spec/clause.h"
 #include "conformance/targets/replay_command.h"
 
 namespace cmapsim {
@@ -25,36 +26,6 @@ constexpr size_t kAlsoNamed = 6;
 constexpr size_t kLackingInSummary = 5;
 constexpr size_t kPartsInSummary = 3;
 constexpr size_t kMendedNamed = 5;
-// The columns that the table of dispatch types has at most.
-constexpr size_t kWideTable = 110;
-
-struct Mode {
-  std::string_view name;
-  std::string_view clause;  // stands for the clauses below it too
-};
-constexpr std::array<Mode, 4> kModes = {{{"ONE", "cmap_dispatch.one"},
-                                         {"ALL", "cmap_dispatch.all"},
-                                         {"BLOCKING", "cmap_dispatch.blocking"},
-                                         {"ONE_NONBLOCKING", "cmap_dispatch.one_nonblocking"}}};
-
-struct Group {
-  std::string_view title;
-  std::array<std::string_view, 2> prefixes;  // of situation ids; empty: any
-};
-constexpr std::array<Group, 5> kGroups = {{{"usual", {"usual", "usual"}},
-                                           {"deleted trackers", {"deleted_tracker", "deleted"}},
-                                           {"faults, errors", {"fault", "service"}},
-                                           {"several tasks", {"concurrent", "signal"}},
-                                           {"other situations", {"", ""}}}};
-
-size_t GroupOf(const std::string& id) {
-  for (size_t i = 0; i < kGroups.size(); ++i) {
-    for (const std::string_view prefix : kGroups[i].prefixes) {
-      if (id.starts_with(prefix)) return i;
-    }
-  }
-  return kGroups.size() - 1;
-}
 
 // The name of a verdict, in the words of the summary.
 std::string_view WordOf(Verdict verdict) {
@@ -71,15 +42,6 @@ std::string PageOf(const std::string& clause) {
   return clause.starts_with("cmap.h") ? "cmap.h" : clause.substr(0, clause.find('.'));
 }
 
-// The verdict of the errno matrix as a whole.
-Verdict ErrnoVerdict(const TargetReport& report) {
-  Verdict worst = Verdict::kSkipped;
-  for (const Result& result : report.results) {
-    if (result.clause == kDispatchErrnoClause) worst = Worse(worst, VerdictFor(report, result));
-  }
-  return worst;
-}
-
 class Summary {
  public:
   Summary(const CheckResults& check, const TextOptions& options)
@@ -88,6 +50,7 @@ class Summary {
   std::string Text() {
     if (!check_.identity.files.empty()) out_ += FormatIdentity(check_.identity);
     WriteTargets();
+    WriteWaits();
     WriteModes();
     WriteFunctions();
     WriteErrorCodes();
@@ -108,11 +71,6 @@ class Summary {
   }
 
  private:
-  [[nodiscard]] std::string Coloured(Verdict verdict, size_t width) const {
-    const bool met = verdict != Verdict::kNotReached && verdict != Verdict::kSkipped;
-    return Painted(fmt::format("{:<{}}", met ? WordOf(verdict) : "-", width), verdict, options_);
-  }
-
   void WriteTargets() {
     size_t width = 0;
     for (const TargetReport& report : reports_) {
@@ -133,82 +91,18 @@ class Summary {
     }
   }
 
-  // Writes one row for each group of situations, and below them one for each error code. If the
-  // targets differ in a group, writes a row for each target.
+  void WriteWaits() {
+    std::vector<std::string> lines;
+    for (const TargetReport& report : reports_) AddIfNew(ShorterWaits(report), lines);
+    for (const std::string& line : lines) out_ += line;
+  }
+
   void WriteModes() {
-    using Row = std::array<Verdict, kModes.size()>;
-    // The widest word is "unexpected pass". A narrow terminal has a title of 16 columns beside it,
-    // and a longer one above it.
-    const bool narrow = options_.width > 0 && options_.width < kWideTable;
-    const size_t cell = narrow ? 16 : 17;
-    std::vector<std::pair<std::string, Row>> rows;
-    size_t width = std::string_view("returns CS_ERR_").size();
-    for (size_t group = 0; group < kGroups.size(); ++group) {
-      std::vector<std::pair<std::string, Row>> of_group;
-      for (const TargetReport& report : reports_) {
-        Row row;
-        row.fill(Verdict::kSkipped);
-        if (!Meet(report, group, row)) continue;
-        of_group.emplace_back(ShortName(report), row);
-      }
-      const bool alike = std::ranges::all_of(
-          of_group, [&](const auto& one) { return one.second == of_group.front().second; });
-      for (auto& [target, row] : of_group) {
-        std::string title(kGroups[group].title);
-        if (!alike) title += " (" + target + ")";
-        width = std::max(width, title.size());
-        rows.emplace_back(std::move(title), row);
-        if (alike) break;
-      }
-    }
-    width = narrow ? cell + 1 : width + 2;
-    // The causes need the room.
-    const std::string codes =
-        fails_ ? "" : FormatCodesSeen(reports_, {.title = width, .cell = cell}, options_);
-    if (rows.empty()) {
-      out_ += codes.empty() ? "" : "\n" + codes;
-      return;
-    }
-    out_ += fmt::format("\n{:<{}}", "cmap_dispatch", width);
-    for (const Mode& mode : kModes) out_ += fmt::format("{:<{}}", mode.name, cell);
-    EndLine();
-    for (const auto& [title, row] : rows) {
-      const bool above = title.size() >= width;
-      if (above) out_ += title + "\n";
-      out_ += fmt::format("{:<{}}", above ? "" : title, width);
-      for (const Verdict verdict : row) out_ += Coloured(verdict, cell);
-      EndLine();
-    }
-    out_ += codes;
-  }
-
-  void EndLine() {
-    out_.erase(out_.find_last_not_of(' ') + 1);
-    out_ += "\n";
-  }
-
-  // Tells whether the target met a situation of the group, and adds its verdicts to `row`.
-  bool Meet(const TargetReport& report, size_t group,
-            std::array<Verdict, kModes.size()>& row) const {
-    bool met_any = false;
-    for (const SituationMet& met : report.situations) {
-      if (GroupOf(met.situation) != group) continue;
-      for (size_t i = 0; i < kModes.size(); ++i) {
-        const std::string_view clause = kModes[i].clause;
-        if (met.clause != clause && !met.clause.starts_with(std::string(clause) + ".")) continue;
-        row[i] = Worse(row[i], VerdictFor(report, met));
-        met_any = true;
-      }
-    }
-    if (group != GroupOf("fault")) return met_any;
-    for (const DispatchModeMet& met : report.dispatch_modes) {
-      const auto* const mode = std::ranges::find(kModes, met.mode, &Mode::name);
-      if (met.errnos == 0 || mode == kModes.end()) continue;
-      Verdict& verdict = row[static_cast<size_t>(mode - kModes.begin())];
-      verdict = Worse(verdict, met.errnos_differing > 0 ? ErrnoVerdict(report) : Verdict::kPass);
-      met_any = true;
-    }
-    return met_any;
+    const bool is_asked = check_.asking.clause_glob != "*";
+    const std::string table =
+        is_asked ? FormatDispatchCounts(reports_, options_) + "\n" + FormatDispatchCauses(reports_)
+                 : FormatDispatchVerdicts(reports_, fails_, options_);
+    if (table.size() > 1) out_ += "\n" + table;
   }
 
   // Groups the pages by their worst verdict over all targets, with one line for each verdict.
@@ -360,6 +254,11 @@ class Summary {
 };
 
 }  // namespace
+
+bool HasSummary(std::string_view clause_glob) {
+  const ClauseRegister& all = ClauseRegister::Get();
+  return clause_glob == "*" || all.Match(clause_glob) == all.Match("cmap_dispatch.*");
+}
 
 std::string FormatSummary(const CheckResults& check, const TextOptions& options) {
   return Summary(check, options).Text();

@@ -17,6 +17,10 @@
 namespace cmapsim {
 inline namespace report {
 
+// Tells whether the glob asks for all clauses, or for just those of cmap_dispatch. The summary of
+// the latter has the table of the modes with counts, and the injection of each error code.
+[[nodiscard]] bool HasSummary(std::string_view clause_glob);
+
 [[nodiscard]] std::string FormatSummary(const CheckResults& check, const TextOptions& options = {});
 
 }  // namespace report

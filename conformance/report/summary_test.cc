@@ -26,44 +26,49 @@ std::string SummaryOf(std::vector<TargetReport> reports) {
   return FormatSummary({std::move(reports)});
 }
 
-TEST(Summary, ShowsDispatchTypesByGroupsOfSituations) {
+// The words of the table's row, with single spaces between them.
+std::string RowOfTable(const std::string& text, const std::string& title) {
+  const size_t begin = text.find("\n" + title + " ");
+  if (begin == text.npos) return "no such row";
+  std::string row = text.substr(begin + 1, text.find('\n', begin + 1) - begin - 1);
+  const auto doubled = std::ranges::unique(row, [](char a, char b) { return a == ' ' && b == a; });
+  row.erase(doubled.begin(), doubled.end());
+  return row;
+}
+
+TEST(Summary, NamesFunctionsByTheirVerdictsAndHasNoEmptyTable) {
   const std::string text =
       SummaryOf({Named("libcmap, simulated, shm"), Named("libcmap, live, shm")});
-  EXPECT_TRUE(Has(text, "\nusual             pass             -"));
-  EXPECT_TRUE(Has(text, "\ndeleted trackers  known departure  -"));
+  EXPECT_FALSE(Has(text, "ONE_NONBLOCKING"));
   EXPECT_TRUE(Has(text, "\npass: cmap_get\n"));
   EXPECT_TRUE(Has(text, "\nknown departure: cmap_dispatch (1)\n"));
   EXPECT_TRUE(text.ends_with("\nconforms\n"));
 }
 
-TEST(Summary, ShowsAsSeenOnlyTheErrorCodesThatATargetReturned) {
+TEST(Summary, HasACellForEachServiceFromTheCasesThatWereJudgedThere) {
   TargetReport simulated = Named("libcmap, simulated, shm");
   TargetReport live = Named("libcmap, live, shm");
-  EXPECT_FALSE(Has(SummaryOf({simulated}), "TRY_AGAIN"));
-  simulated.dispatch_modes = {{.mode = "ONE", .generated = {{"CS_ERR_ACCESS", 3}}},
-                              {.mode = "ALL", .fixed = {{"CS_ERR_TRY_AGAIN", 1}}}};
-  live.dispatch_modes = {{.mode = "BLOCKING", .generated = {{"CS_ERR_ACCESS", 1}}}};
+  simulated.target.service = "sim";
+  live.target.service = "corosync";
+  simulated.dispatch_modes = {{.mode = "ONE", .cells = {{"signal", kPass, kPass, 3}}},
+                              {.mode = "ALL", .cells = {{"CS_ERR_TRY_AGAIN", kKnown, kPass, 1}}}};
+  live.dispatch_modes = {{.mode = "ONE", .cells = {{"signal", kFail, kFail, 1}}}};
   const std::string text = SummaryOf({simulated, live});
-  for (const char* line :
-       {"\nreturns CS_ERR_   ONE              ALL              BLOCKING         ONE_NONBLOCKING\n",
-        "\nTRY_AGAIN         impossible       seen             impossible       not seen\n",
-        "\nACCESS            seen             not seen         seen             not seen\n",
-        "\nNO_MEMORY         not seen         not seen         not seen         not seen\n",
-        " cmapsim explain cmap_dispatch.errors.CS_ERR_TRY_AGAIN\n"}) {
-    EXPECT_TRUE(Has(text, line));
-  }
+  EXPECT_TRUE(Has(text, "cmap_dispatch with the simulated / real service\n"));
+  EXPECT_TRUE(RowOfTable(text, "signal").starts_with("signal pass / fail not seen / not seen "));
+  EXPECT_EQ(RowOfTable(text, "TRY_AGAIN"),
+            "TRY_AGAIN impossible known / not seen impossible not seen / not seen");
 }
 
-TEST(Summary, CountsTheErrnoMatrixAmongTheFaultsOfEachMode) {
+TEST(Summary, CallsAForgedErrnoByItsName) {
   TargetReport report = Named("libcmap, simulated, shm");
-  report.results.push_back(
-      Of("undocumented.dispatch_errno", "dispatch-errno/poll/1", kPass, kFail));
-  report.dispatch_modes = {{.mode = "ONE", .errnos = 90},
-                           {.mode = "ALL"},
-                           {.mode = "BLOCKING", .errnos = 90, .errnos_differing = 1}};
-  const std::string text = SummaryOf({report});
-  EXPECT_TRUE(
-      Has(text, "\nfaults, errors    pass             -                fail             -\n"));
+  report.dispatch_modes = {
+      {.mode = "ONE",
+       .cells = {{"signal", kPass, kPass, 3}, {"CS_ERR_INTERRUPT", kPass, kPass, 2, 2}}}};
+  EXPECT_TRUE(RowOfTable(SummaryOf({report}), "INTERRUPT").starts_with("INTERRUPT pass* "));
+  EXPECT_TRUE(Has(SummaryOf({report}), "only the forged errno EINTR did"));
+  report.dispatch_modes[0].cells[1].forged = 1;
+  EXPECT_FALSE(Has(SummaryOf({report}), "forged"));
 }
 
 TEST(Summary, SaysHowManyCasesWereLeftOut) {
@@ -82,15 +87,6 @@ TEST(Summary, NamesFunctionsThatAreNotOffered) {
   EXPECT_TRUE(Has(SummaryOf({report}),
                   "\nnot reached: all clauses of functions that are not offered: cmap_dec, "
                   "cmap_inc\n"));
-}
-
-TEST(Summary, SplitsRowsWhereTargetsDiffer) {
-  TargetReport live = Named("libcmap, live, shm");
-  live.situations[1].verdict = kFail;
-  const std::string text = SummaryOf({Named("libcmap, simulated, shm"), live});
-  EXPECT_TRUE(Has(text, "\nusual "));
-  EXPECT_TRUE(Has(text, "\ndeleted trackers (simulated, shm)  known departure"));
-  EXPECT_TRUE(Has(text, "\ndeleted trackers (live, shm)       fail"));
 }
 
 TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
@@ -185,10 +181,11 @@ TEST(WrapLines, GivesColoursNoRoom) {
 TEST(Summary, FitsANarrowTerminal) {
   TargetReport other = Named("libcmap, simulated, socket");
   other.situations.clear();
+  other.dispatch_modes = {{.mode = "ONE", .cells = {{"signal", kPass, kPass, 3}}}};
   const std::string text =
       FormatSummary({{Named("libcmap, simulated, shm"), other}}, {.width = 80});
   for (const std::string_view line : SplitAt(text, '\n')) EXPECT_LE(line.size(), 80U) << line;
-  EXPECT_TRUE(Has(text, "ONE             ALL             BLOCKING        ONE_NONBLOCKING\n"));
+  EXPECT_TRUE(Has(text, " ONE_NONBLOCKING\n"));
 }
 
 }  // namespace

@@ -7,8 +7,8 @@
 #include <map>
 #include <set>
 
+#include "conformance/report/dispatch_table.h"
 #include "conformance/report/error_codes.h"
-#include "conformance/report/error_codes_by_mode.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
@@ -138,6 +138,11 @@ class Table {
       out_ += fmt::format("  {} more cases, for clauses that had too little evidence\n",
                           report_.cases_steered);
     }
+    if (report_.cases_struck > 0) {
+      out_ +=
+          fmt::format("  a signal or an error struck in {}\n", Count(report_.cases_struck, "case"));
+    }
+    if (const std::string waits = ShorterWaits(report_); !waits.empty()) out_ += "  " + waits;
     if (report_.cases_left_out > 0) {
       out_ += fmt::format("  {} more cases were {}\n", report_.cases_left_out, kLeftOut);
     }
@@ -147,7 +152,7 @@ class Table {
   void WriteErrorCodes() {
     const std::string codes = FormatErrorCodes(report_.results, options_.error_details);
     if (!codes.empty()) out_ += codes + "\n";
-    const std::string by_mode = FormatCodesCounted(report_);
+    const std::string by_mode = FormatDispatchCounts({&report_, 1}, options_);
     if (!by_mode.empty()) out_ += by_mode + "\n";
     for (const std::string& table : report_.tables) out_ += table + "\n";
   }
@@ -167,14 +172,15 @@ class Table {
     out_ += "\n";
   }
 
-  // Results that say the same about a clause stand together; the first ones are shown in full.
+  // Results that say the same about a clause stand together; the first ones are shown in full. A
+  // property without evidence is shown only if no other has any.
   void WriteDetails() {
     for (const Row& row : rows_) {
       std::map<std::pair<Verdict, Verdict>, std::vector<const Result*>> groups;
       for (const Result* result : row.results) {
         if (result->verdict == Verdict::kSkipped) {
           skipped_[result->detail].insert(result->property);
-        } else if (!Passes(*result)) {
+        } else if (!Passes(*result) && (result->cases > 0 || row.sum.cases == 0)) {
           groups[{result->verdict, result->compatible}].push_back(result);
         }
       }

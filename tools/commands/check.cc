@@ -10,9 +10,11 @@
 #include "conformance/report/results/compare.h"
 #include "conformance/report/results/result_file.h"
 #include "conformance/report/results/update_expectations.h"
+#include "conformance/report/summary.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
+#include "sim/core/match/glob.h"
 #include "sim/host/process/imports.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/cluster/searches.h"
@@ -59,13 +61,22 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
 
+// Each build of corosync's libcmap calls libqb.
+bool IsReimplementation(const std::string& library) {
+  const auto symbols = ReadDynamicSymbols(library);
+  return symbols && std::ranges::none_of(symbols->imports, [](const std::string& name) {
+           return name.starts_with("qb_");
+         });
+}
+
 // Writes new expectations from this run, and prints each change.
 ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckOutcome& outcome) {
   const std::string& input = options.check.expectations;
-  const std::string& own = options.check.default_expectations;
+  // The first file of another library must not excuse defects that only corosync's has.
   const auto text = !input.empty() ? ReadFile(input)
-                    : own.empty()  ? std::string(CorosyncExpectationsText())
-                                   : own;
+                    : IsReimplementation(options.check.target.library)
+                        ? ShownDeparturesOfCorosync(outcome.reports)
+                        : std::string(CorosyncExpectationsText());
   if (!text) return Error("--expectations=" + input + ": " + text.error());
   const std::string& path = options.update_expectations;
   const auto update = UpdateExpectations(*text, outcome.reports, outcome.identity.command);
@@ -73,14 +84,6 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   for (const std::string& change : update->changes) Inform(change);
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
-}
-
-// Each build of corosync's libcmap calls libqb.
-bool IsReimplementation(const std::string& library) {
-  const auto symbols = ReadDynamicSymbols(library);
-  return symbols && std::ranges::none_of(symbols->imports, [](const std::string& name) {
-           return name.starts_with("qb_");
-         });
 }
 
 ErrorOr<int> Run(CheckCommandOptions& options) {
@@ -92,10 +95,8 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
   }
   const auto baseline = ReadBaseline(search.baseline, search.limits.shard);
   if (!baseline) return Error(baseline.error());
-  options.check.is_brief = search.clause == "*" && !options.verbose;
-  // Its first file must not excuse the defects of corosync's library.
-  if (!options.update_expectations.empty() && IsReimplementation(options.check.target.library))
-    options.check.default_expectations = "target: this library\n";
+  options.check.is_brief =
+      Glob::Parse(search.clause) && HasSummary(search.clause) && !options.verbose;
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);

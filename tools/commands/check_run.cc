@@ -65,8 +65,7 @@ class Check {
     if (auto fits = CheckSearchOptions(search_); !fits) return Error(fits.error());
     if (auto fits = CheckClauseGlob(search_.clause); !fits) return Error(fits.error());
     auto expectations =
-        ReadExpectations(options_.expectations, !options_.target.service_command.empty(),
-                         options_.default_expectations);
+        ReadExpectations(options_.expectations, !options_.target.service_command.empty());
     if (!expectations) return Error(expectations.error());
     expectations_ = std::move(*expectations);
     TargetOptions target = options_.target;
@@ -191,6 +190,9 @@ class Check {
     runner.open = [this, transport, live] {
       return live ? bench_.OpenLive(transport) : bench_.OpenSimulated(transport);
     };
+    if (!live || !bench_.real_time) {
+      runner.open_simulated = [this, transport] { return bench_.OpenSimulated(transport); };
+    }
     runner.threads = search_.limits.jobs;
     if (live && bench_.real_time) {
       runner.threads *= kLiveThreadsOfJob;
@@ -307,7 +309,7 @@ ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress) {
 
 SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& outcome,
                            TextOptions text) {
-  const bool is_summary = outcome.asking.clause_glob == "*" && !text.verbose;
+  const bool is_summary = HasSummary(outcome.asking.clause_glob) && !text.verbose;
   text.error_details = !is_summary && AsksForErrorCodes(outcome.asking.clause_glob);
   SearchReport report = {
       is_summary ? FormatSummary(outcome, text) : FormatTable(outcome, text),

@@ -31,8 +31,7 @@ struct CheckOptions {
   SearchOptions search;
 
   // Not on the command line.
-  std::string default_expectations;  // their text, in place of corosync's
-  bool is_brief = false;             // only the first finding is announced, and no plan is shown
+  bool is_brief = false;  // only the first finding is announced, and no plan is shown
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
 };

@@ -78,6 +78,7 @@ void Fields(auto& field, Result& result) {
   field("verdict", AsWord(result.verdict));
   field("compatible", AsWord(result.compatible));
   field("cases", result.cases);
+  field("unknown", result.unknown, Key::kIfSet);
   field("situation", result.situation, Key::kSpare);
   field("detail", result.detail);
   field("plan", OrNull{result.plan});
@@ -123,12 +124,22 @@ void Fields(auto& field, search::Lacking& lacking) {
   field("parts", lacking.parts, Key::kSpare);
 }
 
+void Fields(auto& field, DispatchCellMet& cell) {
+  field("row", cell.row);
+  field("verdict", AsWord(cell.verdict));
+  field("compatible", AsWord(cell.compatible));
+  field("cases", cell.cases);
+  field("forged", cell.forged);
+  field("unknown", cell.unknown);
+}
+
 void Fields(auto& field, DispatchModeMet& met) {
   field("mode", met.mode);
   field("generated", met.generated);
   field("fixed", met.fixed);
   field("errnos", met.errnos);
   field("errnos_differing", met.errnos_differing);
+  field("cells", met.cells, Key::kLater);
 }
 
 void Fields(auto& field, PlanTrace& trace) {
@@ -232,6 +243,9 @@ void Fields(auto& field, RecordedTarget& report) {
   field("cases", report.cases, Key::kSpare);
   field("cases_steered", report.cases_steered, Key::kLater);
   field("cases_left_out", report.cases_left_out, Key::kLater);
+  field("cases_struck", report.cases_struck, Key::kLater);
+  field("longest_wait_ms", report.longest_wait_ms, Key::kIfSet);
+  field("longest_reply_ms", report.longest_reply_ms, Key::kIfSet);
   field("trouble", OrNull{report.problem}, Key::kSpare);
   field("results", report.results);
   field("situations", report.situations, Key::kSpare);

@@ -259,7 +259,8 @@ Json SituationSchema() {
   Json alone = Json::array();
   Json with_parameter = Json::array();
   for (const SituationRow& row : SituationTable()) {
-    const bool maybe = row.parameter == SituationParameter::kMaybeFunction;
+    const bool maybe = row.parameter == SituationParameter::kMaybeFunction ||
+                       row.parameter == SituationParameter::kFailedCall;
     if (row.parameter == SituationParameter::kNone || maybe) alone.push_back(row.id);
     if (row.parameter == SituationParameter::kNone) continue;
     with_parameter.push_back({{"pattern", Exactly(row.id, "\\(.+\\)")}});
@@ -311,6 +312,9 @@ std::string ExpectationsSchema() {
   const Json expectation = Object(
       {{"clause", Described(kText, "The id of a clause: cmapsim explain lists them.")},
        {"situation", Described(SituationSchema(), "The id of a situation; usual by default.")},
+       {"calls",
+        Described(texts, "For a situation such as errno.in_request: the calls that fail.")},
+       {"errnos", Described(texts, "The errnos of these calls; all by default.")},
        {"accept", Described(texts, "The outcomes that are accepted.")},
        {"versions",
         Described({{"type", {"string", "number", "array"}}},

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "conformance/fixed/abi.h"
@@ -257,6 +258,33 @@ class Updating {
 };
 
 }  // namespace
+
+std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) {
+  std::set<const Expectation*> shown;  // in the order of the file
+  for (const TargetReport& report : reports) {
+    for (const SituationMet& met : report.situations) {
+      const auto situation = met.known.empty() ? Error("") : ParseSituation(met.situation);
+      for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {
+        const std::string& outcome = met.outcomes[i].first;
+        const Expectation* const e = CorosyncExpectations().Find(met.clause, *situation, outcome);
+        if (e != nullptr && e->Accepts(outcome) && !e->is_of_service) shown.insert(e);
+      }
+    }
+  }
+  std::string text = "target: this library\n";
+  if (!shown.empty()) text += std::string(kList) + "\n";
+  const std::vector<std::string> lines = LinesOf(CorosyncExpectationsText());
+  for (const Expectation* e : shown) {
+    auto line = lines.begin() + e->line - 1;
+    do {
+      // The versions are those of corosync and of libqb.
+      const bool of_version = line->starts_with("    versions:") ||
+                              line->starts_with("    libqb:") || line->starts_with("    mended:");
+      if (!of_version) text += *line;
+    } while (++line != lines.end() && line->starts_with("    "));
+  }
+  return text;
+}
 
 ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
                                                const std::vector<TargetReport>& reports,

@@ -23,6 +23,10 @@ struct ExpectationsUpdate {
   std::vector<std::string> changes;  // a line for each, for people
 };
 
+// Returns a first file for a library that is not corosync's, from a check with corosync's
+// expectations. It has only the departures of corosync's library that this one has shown too.
+[[nodiscard]] std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports);
+
 // `text` is the file that the check used. `command` repeats the check. It is the evidence for
 // departures without a plan. The error says why the file cannot be changed.
 [[nodiscard]] ErrorOr<ExpectationsUpdate> UpdateExpectations(

@@ -31,8 +31,17 @@ void AddSituation(const SituationMet& met, SituationMet& sum) {
   sum.mended = (sum.mended || met.mended) && sum.verdict == Verdict::kPass;
 }
 
+void AddMode(const DispatchModeMet& met, DispatchModeMet& sum) {
+  AddCounts(met.generated, sum.generated);
+  for (const DispatchCellMet& cell : met.cells) {
+    const auto same = std::ranges::find(sum.cells, cell.row, &DispatchCellMet::row);
+    same != sum.cells.end() ? same->Add(cell) : sum.cells.push_back(cell);
+  }
+}
+
 void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
   sum.cases += shard.cases;
+  sum.cases_struck += shard.cases_struck;
   sum.cases_left_out += shard.cases_left_out;
   if (sum.unprepared.empty()) sum.unprepared = shard.unprepared;
   for (const Result& result : shard.results) {
@@ -53,7 +62,7 @@ void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
     for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
   }
   for (size_t i = 0; i < std::min(shard.dispatch_modes.size(), sum.dispatch_modes.size()); ++i)
-    AddCounts(shard.dispatch_modes[i].generated, sum.dispatch_modes[i].generated);
+    AddMode(shard.dispatch_modes[i], sum.dispatch_modes[i]);
 }
 
 // Each clause keeps the plan of the first shard in which it has its gravest verdict.

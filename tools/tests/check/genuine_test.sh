@@ -7,10 +7,10 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 regressions=fixtures/plans/regressions
 
-# --- Undefined behaviour is a known departure, whichever signal ends it.
-call 1 shrink --seconds=1 --clause=cmap_get.returns $regressions/read-beyond-buffer.yaml
+# --- Undefined behaviour is a known departure of the interrupted request, whichever signal ends it.
+call 1 shrink --seconds=1 --clause=cmap_track_add.returns $regressions/read-beyond-buffer.yaml
 says 'known departure: '
-call 1 shrink --seconds=1 --clause=cmap_get.returns --driver='python3 fixtures/drivers/driver.py' \
+call 1 shrink --seconds=1 --clause=cmap_track_add.returns --driver='python3 fixtures/drivers/driver.py' \
   $regressions/read-beyond-buffer.yaml
 says 'known departure: '
 
