@@ -1,4 +1,4 @@
-// Judges runs of a plan with faults by the run of the same plan without faults.
+// Judges runs of a plan with faults by the run of the same plan without faults, and by the clauses.
 //
 //   const auto seen = SignaturesOf(plan, *target);
 //   // {"event lost: cmap_dispatch ONE: host.recv.errno EINTR: shm"}
@@ -14,6 +14,7 @@
 
 #include "conformance/judge/baseline/judge_run.h"
 #include "conformance/judge/baseline/run_record.h"
+#include "conformance/judge/judge.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -28,12 +29,17 @@ struct PlanBaseline {
   [[nodiscard]] ErrorOr<void> Take(Plan given, Target& target);
   // Runs it with these faults. The result is valid until the target's next run.
   [[nodiscard]] ErrorOr<RunRecord> RunWith(std::span<const Fault> faults, Target& target);
+  // Judges the last run by the baseline run. If that finds nothing, judges it by the clauses, as
+  // `check` does, for departures that the baseline run does not have.
+  [[nodiscard]] std::vector<RunFinding> Judge(const RunRecord& last) const;
   // `faults`: their text.
   [[nodiscard]] std::string SignatureOf(const RunFinding& finding, const std::string& faults) const;
 
   Plan plan;  // with the faults of the last run
   std::string trace;
-  std::optional<RunRecord> run;   // nothing: the trace cannot be read
+  std::string_view last_trace;
+  std::vector<Observation> departures;  // without faults
+  std::optional<RunRecord> run;         // nothing: the trace cannot be read
   std::optional<RunJudge> judge;  // nothing: the run does not finish, so nothing can be compared
 };
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/spec/embedded.h"
+#include "conformance/spec/expectations.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/yaml_tree.h"
 
@@ -31,6 +32,11 @@ ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text, std::string_view
     all.list.push_back({std::move(*glob), std::move(reason), std::move(evidence)});
   }
   return all;
+}
+
+bool IsFileOfCorosync(std::string_view text) {
+  const auto root = ReadYaml(text, "");
+  return root && FieldReader(*root, "").TextOr("target", "") == CorosyncExpectations().target;
 }
 
 const KnownFindings& CorosyncKnownFindings() {

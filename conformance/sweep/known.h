@@ -20,6 +20,9 @@ inline namespace sweep {
 
 [[nodiscard]] ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text,
                                                        std::string_view file_name);
+// Tells whether such a file says `target: corosync`.
+[[nodiscard]] bool IsFileOfCorosync(std::string_view text);
+
 // The known findings of corosync 3.1.7's library.
 [[nodiscard]] const KnownFindings& CorosyncKnownFindings();
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/judge/judge.h"
+#include "conformance/search/judged_case.h"
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
@@ -55,7 +56,11 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
                              std::vector<PlanFinding>& known) const {
   const bool too_long = IsTooLong(trace_);
   for (const Observation& seen :
-       cmapsim::Judge(plan, trace_, {.live = live_, .in_world = target_.info().in_world()})) {
+       cmapsim::Judge(plan, trace_,
+                      {.live = live_,
+                      .in_world = target_.info().in_world(),
+                      .known = &weighing_.expectations(),
+                      .blocks_without_faults = BlocksWithoutFaults(target_, plan)})) {
     if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;
     PlanFinding finding = {{NameOf(seen), seen.detail}, std::string(seen.clause)};
     const bool fails = weighing_.Fails(weighing_.Of(seen));

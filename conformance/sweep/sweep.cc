@@ -117,7 +117,7 @@ class PlanSubject : public SweepSubject {
     if (!injected) {
       tried.not_taken = scenario_.name + ": " + TextOf(trial) + " nth=" + std::to_string(last.nth);
     }
-    for (RunFinding& finding : baseline_.judge->Judge(trial.faults, *run)) {
+    for (RunFinding& finding : baseline_.Judge(*run)) {
       const auto shows_alone = [&](const Fault& one) {
         return of_one_.contains(finding.kind + ": " + FaultText(one));
       };
@@ -133,6 +133,9 @@ class PlanSubject : public SweepSubject {
       found.detail = std::move(finding.detail);
       found.scenario = scenario_.name;
       found.plan = baseline_.plan;
+      if (finding.of_corosync == nullptr || !options_.is_corosync) continue;
+      found.known = finding.of_corosync->reason;
+      found.known_as = "departs: " + finding.of_corosync->situation.Id();
     }
     if (!options_.pairs || turn.is_pair || !injected || !BeginsPair(last)) return tried;
     tried.ended_early = !run->has_summary || run->ending != EndingKind::kFinished;

@@ -34,6 +34,8 @@ inline namespace sweep {
 struct SweepOptions {
   bool pairs = false;  // after each fault, also inject each one that is possible then
   FaultChoice choice;
+  // What corosync's expectations accept after a failed call is a known finding.
+  bool is_corosync = true;
   // Hangs and crashes cost time. After this many with one call and error in one scenario, the
   // others are left out, and the report says so.
   int64_t most_hangs = 3;

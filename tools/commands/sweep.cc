@@ -132,6 +132,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (!bench) return Error(bench.error());
   SweepOptions sweep;
   sweep.pairs = options.of_program.pairs;
+  const std::string& file = options.of_program.program.expectations.file;
+  sweep.is_corosync = file.empty() || IsFileOfCorosync(ReadFile(file).value_or(""));
   sweep.choice.robustness = !options.documented_only;
   sweep.choice.wrong_service = options.wrong_service;
   sweep.every_point = options.of_program.every_point;
