@@ -22,6 +22,9 @@ constexpr C kAllocations[] = {C::malloc, C::calloc, C::realloc, C::posix_memalig
 constexpr C kOpenings[] = {
     C::socket,    C::connect, C::open, C::mmap,  C::epoll_create,    C::epoll_create1,
     C::epoll_ctl, C::eventfd, C::pipe, C::pipe2, C::posix_fallocate, C::pthread_create};
+// A real daemon may stop serving if one of these fails between a request and its byte.
+constexpr C kOthers[] = {C::bind, C::setsockopt, C::getsockopt, C::fcntl,      C::stat,
+                         C::read, C::write,      C::sem_post,   C::sem_trywait};
 constexpr int kAnyTime[] = {EINTR,  ENOMEM, EAGAIN, EACCES,     ENOBUFS,     EMFILE,
                             ENFILE, ENOSPC, EPIPE,  ECONNRESET, ECONNREFUSED};
 
@@ -81,6 +84,10 @@ class Chooser {
   }
 
   void Place(Fault fault) {
+    if (fault.kind == FaultKind::kHostErrno && fault.number == 0) {
+      if (const auto any = AnyErrno()) Add(*any);
+      return;
+    }
     if (fault.kind == FaultKind::kHostErrno && fault.call == C::kCount) {
       // A wait is repeated after EINTR, so only a receive shows that errno.
       std::vector<C> calls =
@@ -147,9 +154,19 @@ class Chooser {
     Add(fault);
   }
 
-  // Returns false if the step makes no request.
+  // Corosync's library writes requests into the ring of a lost connection until that is full, and
+  // then returns CS_ERR_TRY_AGAIN (docs/corosync/findings.md).
+  [[nodiscard]] bool MayFillRing() const {
+    constexpr size_t kRequestBytes = 512;
+    size_t bytes = 0;
+    for (const Step* one : StepsById(plan_))
+      bytes += kRequestBytes + (one->value ? one->value->bytes.size() : 0);
+    return bytes > size_t{1} << 19;
+  }
+
+  // Returns false if the step makes no request, or the plan too many.
   bool Loss() {
-    if (!MayAdd(FaultKind::kServiceConnectionClose)) return false;
+    if (!MayAdd(FaultKind::kServiceConnectionClose) || MayFillRing()) return false;
     // A real daemon costs its start, and comes back without the first keys of the plan.
     const bool may_die = !HasOutage() && (!s_.live() || (!plan_.keys && s_.OneIn(4)));
     const uint32_t way = may_die ? s_.Below(3) : 0;
@@ -174,12 +191,16 @@ class Chooser {
     if (const std::vector<C> calls = Made({kAllocations}); !calls.empty()) {
       faults.push_back({.kind = FaultKind::kHostErrno, .call = s_.Pick(calls), .number = ENOMEM});
     }
-    const std::vector<C> calls = Made({kWaits, kReceives, kSends, kSemaphores, kOpenings});
-    if (!calls.empty() && step_.op != Op::kFinalize) {
-      const C call = s_.Pick(calls);
-      faults.push_back({.kind = FaultKind::kHostErrno, .call = call, .number = ErrnoOf(call)});
-    }
+    if (const auto any = AnyErrno()) faults.push_back(*any);
     if (!faults.empty()) Add(s_.Pick(faults));
+  }
+
+  std::optional<Fault> AnyErrno() {
+    const std::vector<C> calls = Made({kWaits, kReceives, kSends, kSemaphores, kOpenings,
+                                       s_.live() ? std::span<const C>() : kOthers});
+    if (calls.empty() || step_.op == Op::kFinalize) return std::nullopt;
+    const C call = s_.Pick(calls);
+    return Fault{.kind = FaultKind::kHostErrno, .call = call, .number = ErrnoOf(call)};
   }
 
   int ErrnoOf(C call) {
@@ -188,10 +209,12 @@ class Chooser {
     if (sends && s_.live() && plan_.transport == Transport::kShm) return EAGAIN;
     std::vector<int> errnos;
     std::ranges::copy_if(kAnyTime, std::back_inserter(errnos), [=](int number) {
+      // EAGAIN is how sem_trywait tells its count, and nobody can recover from a wrong count.
+      if (call == C::sem_trywait && number == EAGAIN) return false;
       // The page of writev has errnos of files too.
       return std::ranges::count(DocumentedErrnos(call), number) > 0 && !(sends && number == ENOSPC);
     });
-    return s_.Pick(errnos);
+    return errnos.empty() ? DocumentedErrnos(call).front() : s_.Pick(errnos);
   }
 
   Script& s_;

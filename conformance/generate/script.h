@@ -42,7 +42,8 @@ inline constexpr Nanos kLongestDelay = 50 * kDay;
 struct Aim {
   DispatchRow kind = DispatchRow::kSignal;  // kDelay, kSignal, kError or kDeath
   // The fault, without its occurrence. Without a call, an errno goes to one that waits or receives;
-  // malloc stands for any allocation. Nothing: any fault of the kind.
+  // errno 0 stands for any errno of any call, and malloc for any allocation. Nothing: any fault of
+  // the kind.
   std::optional<Fault> fault = {};
   bool at_first = false;  // it strikes at the step's first opportunity
   size_t step = 0;        // its place in the plan

@@ -71,7 +71,15 @@ class Aftermath {
     // A table of handles belongs to the whole process.
     const bool same_table =
         EffectOf(op) == EffectOf(failed.in->step->op) && Allocates(failed.hit.fault->call);
-    if (MakesConnection(op) || (op == Op::kTrackAdd && same_table)) return same_table;
+    if (MakesConnection(op)) return same_table;
+    const auto lacks_tracker = [&](const Operation& add) {
+      return add.step->op == Op::kTrackAdd && !add.Ok() && add.returned > failed.hit.line &&
+             add.called <= call->called && ConnectionOf(add) == ConnectionOf(*call);
+    };
+    if (failed.in->step->op == Op::kTrackAdd && Allocates(failed.hit.fault->call) &&
+        std::ranges::any_of(history_.operations, lacks_tracker)) {
+      return true;
+    }
     const bool any_key =
         op == Op::kDispatch || op == Op::kPoll || EffectOf(op) == OpEffect::kIterates;
     return std::ranges::any_of(history_.operations, [&](const Operation& change) {
@@ -86,10 +94,12 @@ class Aftermath {
                                                     const Observation& seen) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_slow = [&](const Operation& request) {
+      // The service never sends a reply that is larger than the connection allows.
+      const bool is_unanswered = request.step->buffer_size.value_or(0) >= 1U << 20;
       return request.called > failed.hit.line &&
              (call == nullptr || request.called <= call->returned) &&
              ConnectionOf(request) == ConnectionOf(*failed.in) && SendsRequest(request.step->op) &&
-             (request.hits.slow || request.hits.Has(DispatchRow::kDelay));
+             (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
     if (std::ranges::any_of(history_.operations, is_slow))
@@ -106,7 +116,8 @@ class Aftermath {
     if (call != nullptr && call->returned == kNotReturned) {
       const bool died =
           history_.ending == EndingKind::kCrash || history_.ending == EndingKind::kExit;
-      return died ? "crash" : "never returns";
+      if (!died) return "never returns";
+      return call == failed.in ? "crash in the call" : "crash";
     }
     return call == failed.in ? std::string(call->result) : "wrong result";
   }
@@ -178,7 +189,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
   const auto accepted = [&](std::string_view clause, const Situation& met,
                             std::string_view outcome) {
     return known.Accepts(clause, met, outcome) ||
-           CorosyncExpectations().Accepts(clause, met, outcome);
+           (known.compatible && CorosyncExpectations().Accepts(clause, met, outcome));
   };
   using Harm = std::pair<const FailedCall*, std::string>;
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {

@@ -10,6 +10,7 @@
 // call, and its outcome says what happens afterwards:
 //
 //   a result, such as CS_OK    the call that was hit has returned it
+//   crash in the call          it has ended the process
 //   wrong result               a later call has returned something wrong
 //   wrong callback, event lost, left open, never returns, crash
 //   wrong after a slow reply   any of these, once the service has been slow to answer again

@@ -1,5 +1,5 @@
-// Lets each request meet each error code of the service, and a long delay. The steps after it show
-// whether it had an effect.
+// Lets each request meet each error code of the service, a long delay, a signal, errnos and a
+// failed allocation. The steps after it show whether it had an effect.
 #include <cerrno>
 
 #include "conformance/generate/fault_points.h"
@@ -13,26 +13,43 @@ namespace {
 constexpr char kKey[] = "test.a";
 constexpr size_t kAnswersPerCase = 4;
 
+Aim HostFails(LibcCall call, int number) {
+  return {.kind = DispatchRow::kError,
+          .fault = Fault{.kind = FaultKind::kHostErrno, .call = call, .number = number}};
+}
+
+// It comes last in its case, because an errno may break the connection.
+Aim OtherFault(Script& s) {
+  switch (s.plan().seed % 5) {
+    case 0:
+      return {.kind = DispatchRow::kDelay,
+              .fault = Fault{
+                  .kind = s.Pick({FaultKind::kServiceReplyDelay, FaultKind::kServiceProcessPause}),
+                  .delay_ns = s.OneIn(8) ? kHour
+                              : s.live() ? 6 * kSecond
+                                         : 90 * kSecond}};
+    case 1:
+      return HostFails(LibcCall::malloc, ENOMEM);
+    case 2:
+      return {.kind = DispatchRow::kSignal};
+    default:
+      return HostFails(LibcCall::kCount, 0);
+  }
+}
+
 // Calls `request` five times, and gives it a function that strikes the step it has added last. The
-// plan's seed is the number of the case, and selects the codes.
+// plan's seed is the number of the case, and selects the faults.
 void MeetAnswers(Script& s,
                  const std::function<void(const std::function<void()>& strike)>& request) {
   s.Connect();
-  for (size_t i = 0; i <= kAnswersPerCase; ++i) {
+  s.Add(ContextSet(7));
+  for (size_t i = 0; i < kAnswersPerCase; ++i) {
     const size_t answer = (s.plan().seed * kAnswersPerCase + i) % AllAnswers().size();
-    Aim aim = {
-        .kind = DispatchRow::kError,
-        .fault = Fault{.kind = FaultKind::kServiceReplyError, .number = AllAnswers()[answer]}};
-    if (i == kAnswersPerCase) {
-      aim = {.kind = DispatchRow::kDelay,
-             .fault = Fault{
-                 .kind = s.Pick({FaultKind::kServiceReplyDelay, FaultKind::kServiceProcessPause}),
-                 .delay_ns = s.OneIn(8) ? kHour
-                             : s.live() ? 6 * kSecond
-                                        : 90 * kSecond}};
-    }
-    request([&] { s.Strike(aim); });
+    const Fault fault = {.kind = FaultKind::kServiceReplyError, .number = AllAnswers()[answer]};
+    request([&] { s.Strike({.kind = DispatchRow::kError, .fault = fault}); });
   }
+  request([&] { s.Strike(OtherFault(s)); });
+  s.Add(ContextGet());
 }
 
 Value NewNumber(Script& s) { return Value::Integer(ValueType::kUInt32, 7 * s.NextNumber() + 3); }
@@ -108,6 +125,17 @@ void InTracking(Script& s) {
   });
 }
 
+// The read shows which map the connection has.
+void ChoosingMap(Script& s) {
+  int32_t slot = 0;
+  MeetAnswers(s, [&](const auto& strike) {
+    s.Add(InitializeMap(kStatsMap, ++slot));
+    strike();
+    s.Add(Get("stats.ipcs.global.active", 8, slot));
+    s.Add(Finalize(slot));
+  });
+}
+
 // Each connection is refused, late, or hit by an error of the host. The one after it must work.
 void Connecting(Script& s) {
   const bool by_map = s.OneIn(3);
@@ -131,9 +159,7 @@ void Allocating(Script& s) {
         s.Pick({Get(kKey, 64), GetTyped(ValueType::kString, kKey), TrackAdd(0, kKey, kTrackAll),
                 Set(kKey, Value::String("other")), IterInit(0, "test."), Dispatch(kDispatchAll)});
     s.Add(step);
-    s.Strike({.kind = DispatchRow::kError,
-              .fault = Fault{
-                  .kind = FaultKind::kHostErrno, .call = LibcCall::malloc, .number = ENOMEM}});
+    s.Strike(HostFails(LibcCall::malloc, ENOMEM));
     s.Add(step);
     s.Add(ByPeer(Set(kKey, Value::String(std::to_string(s.NextNumber())))));
   });
@@ -145,7 +171,7 @@ void AddAnswerProperties(std::vector<Property>& out) {
   const Adder add(out, "answers", /*real_time=*/false);
   const auto add_request = [&](std::string_view name, const std::string& function,
                                void (*write)(Script&)) {
-    add(name, "the service answers " + function + " with each error, or late",
+    add(name, "the service answers " + function + " with each error or late, or the host fails",
         {function + ".returns"}, write);
   };
   add_request("set", "cmap_set", &OnTrackedKey<&SetAny>);
@@ -161,6 +187,7 @@ void AddAnswerProperties(std::vector<Property>& out) {
   add_request("iter-finalize", "cmap_iter_finalize", &InIteration<Op::kIterFinalize>);
   add_request("track-add", "cmap_track_add", &InTracking<Op::kTrackAdd>);
   add_request("track-delete", "cmap_track_delete", &InTracking<Op::kTrackDelete>);
+  add_request("initialize-map", "cmap_initialize_map", &ChoosingMap);
   const Adder add_fault(out, "faults", /*real_time=*/false);
   add_fault("connect",
             "a connection that is refused or fails leaves nothing, and the next one works",

@@ -205,6 +205,14 @@ cases:
       < 3 CS_OK type=uint8 len=1 value=uint8:3
       = finished
     departs: cmap_inc.returns [errno.in_request(send.ENOMEM)] wrong result
+  - name: what is known of later calls does not excuse a crash of the call itself
+    plan: SEND_FAILS
+    steps: INC_AND_GET
+    trace: |
+      INC_BEGINS
+      * 0 host.send.errno nth=3
+      = crash SIGABRT
+    departs: cmap_inc.returns [] crash SIGABRT
   - name: CS_OK after an errno means done
     plan: SEND_FAILS
     steps: INC_AND_GET
@@ -270,3 +278,20 @@ cases:
       < 3 CS_ERR_NOT_EXIST
       = finished
     departs: cmap_get.errors.CS_ERR_LIBRARY [] CS_ERR_NOT_EXIST
+  - name: a library may try to connect until the service is back
+    plan: |
+      faults: [{fault: service.process.restart, delay: 1s}]
+    steps: |
+      {op: initialize}
+      {op: delete, key: test.a}
+      {op: initialize, connection: 1}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 delete
+      * 0 service.process.restart nth=1
+      < 1 CS_ERR_LIBRARY
+      > 2 initialize
+      2000000000 < 2 CS_OK handle=h2
+      2000000000 = finished
+    conforms: cmap_initialize.returns [] CS_OK

@@ -58,9 +58,10 @@ std::optional<bool> Linearization::ByConnection(const Operation& operation) {
   }
   // An error about the arguments needs no service.
   if (c.dead && AsksService(operation.step->op) && operation.Ok()) return false;
-  if (c.dead && operation.result == "CS_ERR_NOT_EXIST") return false;
-  if (c.dead && !operation.Ok()) return true;
-  return std::nullopt;
+  if (!c.dead || operation.Ok()) return std::nullopt;
+  constexpr std::string_view kErrors[] = {"CS_ERR_LIBRARY", "CS_ERR_BAD_HANDLE",
+                                          "CS_ERR_INVALID_PARAM", "CS_ERR_NAME_TOO_LONG"};
+  return !SendsRequest(operation.step->op) || std::ranges::count(kErrors, operation.result) > 0;
 }
 
 bool Linearization::Apply(const Operation& operation) {

@@ -6,6 +6,7 @@
 // took effect before.
 #include <algorithm>
 
+#include "conformance/judge/function_clauses.h"
 #include "conformance/judge/sequential/rules.h"
 #include "sim/plan/operations.h"
 
@@ -39,10 +40,13 @@ bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns
   if (at == state.under_way.end()) return false;
   if (step.op == Op::kService) state.service.UnderWay(step.action, -1);
   if (succeeded && ChangesKey(step)) {
+    const Nanos delay_ns =
+        MostEventDelay(state.plan, static_cast<int64_t>(state.delivery.events().next().number()),
+                       state.options.live);
     if (!at->committed) {
-      Commit(state, *at, now_ns, now_ns);
+      Commit(state, *at, now_ns, now_ns + delay_ns);
     } else if (at->change) {
-      state.delivery.DueBy(at->change, now_ns);
+      state.delivery.DueBy(at->change, now_ns + delay_ns);
     }
   }
   state.under_way.erase(at);

@@ -165,8 +165,10 @@ void Walk::JudgeReturn(Call& call) {
   if (call.step->op == Op::kTrackAdd && !call.Ok()) {
     state_.failed_trackers.insert(call.step->tracker);
   }
-  if (MakesConnection(call.step->op) && call.Ok() && state_.service.Answered()) {
-    call.surely_dead = false;
+  if (MakesConnection(call.step->op) && call.Ok()) {
+    // A library may try again until the service is back.
+    state_.service.Answered();
+    call.surely_dead = call.surely_dead && state_.service.SurelyDead();
   }
   if (JudgedByFault(state_, call)) return;
   switch (PageOf(call.step->op)) {

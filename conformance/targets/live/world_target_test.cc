@@ -136,6 +136,28 @@ steps:
   EXPECT_EQ(trace.find("CS_ERR_"), trace.npos) << trace;
 }
 
+// In a plan with a fault, cmapsim queues the events in place of the daemon.
+TEST_P(WorldTargetTest, EventsThatFindNoRoomComeLaterInAPlanWithAFault) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto world = OpenLiveForTest(GetParam());
+  if (!world) GTEST_SKIP() << world.error();
+  std::string text = R"(
+faults: [{fault: service.reply.delay, nth: 1000, delay: 1s}]
+steps:
+  - {op: initialize}
+  - {op: track_add, key: test.a, track: [add, modify]}
+)";
+  constexpr int kEvents = 90;
+  for (int i = 0; i < kEvents; ++i) {
+    text += "  - {op: set, by: peer, key: test.a, value: binary:" + std::to_string(10 + i) +
+            "*16384}\n";
+  }
+  for (int i = 0; i < kEvents; ++i) text += "  - {op: dispatch, mode: ONE}\n";
+  const auto ending = EndingOf(TraceOf(**world, PlanOf(text)));
+  ASSERT_TRUE(ending);
+  EXPECT_EQ(ending->kind, EndingKind::kFinished);
+}
+
 INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest, BothTransports(), NameOfTransport);
 
 }  // namespace

@@ -2,6 +2,8 @@
 // without a definition would reach the real host unnoticed.
 #include <dlfcn.h>
 #include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include <array>
@@ -84,6 +86,23 @@ TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
   });
   EXPECT_EQ(host.ending(), "limit world");
   EXPECT_EQ(ends[1], -1);
+}
+
+TEST(CallsTest, AWriteToAStreamThatHasEndedRaisesSigpipe) {
+  TestHost& host = TestHost::Get();
+  for (const int flags : {0, static_cast<int>(MSG_NOSIGNAL)}) {
+    host.Run([&] {
+      host->EnterClient();
+      const sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = "\0cmap"};
+      const int fd = socket(AF_UNIX, SOCK_STREAM, 0);
+      if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
+        shutdown(fd, SHUT_WR);
+        send(fd, "x", 1, flags);
+      }
+      host->LeaveClient();
+    });
+    EXPECT_EQ(host.ending(), flags == 0 ? "crash SIGPIPE" : "finished") << host.trace();
+  }
 }
 
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {

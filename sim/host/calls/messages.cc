@@ -1,5 +1,6 @@
 // Sends and receives on sockets, and waits until that is possible.
 #include <algorithm>
+#include <csignal>
 #include <cstring>
 #include <string>
 
@@ -57,9 +58,13 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 
 ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t size, int flags) {
   const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
-  return Persist(
+  const ssize_t result = Persist(
       call.host, socket, flags, socket.options.send_timeout_ns, "write",
       [&] { return socket.Write(message); }, [&] { return socket.CanWrite(); });
+  if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && socket.As<ServiceStream>() != nullptr) {
+    call.host.delivery().RaiseHere(SIGPIPE);
+  }
+  return result;
 }
 
 ssize_t SendParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts, int flags) {

@@ -41,6 +41,11 @@ ends 1 bash -c "$cmapsim${next#cmapsim}=$work/own.yaml --findings=$work/findings
 call 0 "${own[@]}" --expectations="$work/own.yaml"
 ! grep -q crash "$work/own.yaml" || fail "$next" "excuses the crashes of corosync's library"
 
+# --- that command keeps the verdict of a library that opens corosync's with dlopen
+wrapper=("${check[@]}" --library=fixtures/wrong/right.so --cases=100)
+call 0 "${wrapper[@]}" --update-expectations="$work/wrapper.yaml"
+call 0 "${wrapper[@]}" --expectations="$work/wrapper.yaml"
+
 # --- so it is for wrong libraries, whatever the seed, the version and the old file
 RANDOM=${CMAPSIM_SEED:-1}
 wrong=(fixtures/wrong/*.so)
