@@ -60,15 +60,21 @@ class Subject:
         self.judged_by = {'pages': pages, 'habits': habits, 'recorded': recorded}
 
 
-SUBJECTS = {
-    'reimplementation': Subject(
+def reimplementation(habits: list[str] | None) -> Subject:
+    return Subject(
         'fixtures/reimplementation', 'fixtures/reimplementation/libcmap.so.4',
         options=['-fno-exceptions', '-fno-rtti', '-fvisibility=hidden'],
         link=['-shared', '-pthread', '-Wl,-soname,libcmap.so.4',
               '-Wl,--version-script={root}/fixtures/reimplementation/exports.map'],
         arguments=['--library={target}'],
         pages=['--expectations={root}/fixtures/expectations/reimplementation.yaml'],
-        habits=['--expectations={root}/tools/dev/mutants/unlike.yaml']),
+        habits=habits)
+
+
+SUBJECTS = {
+    'reimplementation': reimplementation(['--expectations={root}/tools/dev/mutants/unlike.yaml']),
+    # Its lines that handle errors, signals and timeouts, judged by the manual pages alone.
+    'error-handling': reimplementation(None),
     # Checked with the machine's libcmap. Only the worker contains this service.
     'service': Subject('sim/cmap', 'sim/host/worker', recorded=[]),
 }

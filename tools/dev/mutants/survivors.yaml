@@ -50,9 +50,35 @@ equivalent:
   # corosync would already have used freed memory, and may then do anything.
   iterator.LeaveNode.deletion.22b49a9c: A node that had to go stays behind when the iterator leaves it.
   key_tree.Stand.condition.960482b8: A node goes under the iterator that stands on it.
+  # Mutants of error handling whose effect is the same, or needs an invalid message.
+  socket_transport.Receive.constant.1be98263.pages: Without a limit poll never returns 0.
+  socket_transport.Receive.operator.47cc9e69.pages: Without a limit poll never returns 0.
+  ring_transport.WaitForEvent.constant.2229cf15.pages: poll waits without a limit for every negative number.
+  ring_transport.WaitForEvent.operator.0e513f8b.pages: Whoever waits was told before that no event and no byte is left.
+  connection.Open.deletion.81a8792c.pages: In glibc a semaphore of zeros has the count 0 already.
+  socket_transport.NextEvent.operator.375d8420.pages: No event is empty.
+  ring.Write.operator.c398eed7.pages: The ring holds one request at a time, and has room for the largest.
+  connection.Ask.deletion.bbb803d0.pages: A datagram is sent whole, or not at all.
+  ring.Peek.operator.b245fa5e.pages: No chunk is as large as its ring.
+  ring.Peek.constant.03f6559b.pages: No chunk is as large as its ring.
+  descriptor.Map.deletion.0cd7e968.pages: The service's files have their sizes.
+  setup.Understand.constant.dbb85d20.pages: The service sends no positive error.
+  setup.MakeAddress.deletion.96433623.pages: The service gives names that fit.
+  # Mutants of error handling that keep the contract in another way.
+  socket_transport.Open.deletion.44388aaf.pages: The next call fails with EBADF, which gives CS_ERR_LIBRARY.
+  setup.SetUp.deletion.13f04df7.pages: The next call fails with EBADF, which gives CS_ERR_LIBRARY.
+  ring_transport.Send.operator.eeae2992.pages: An errno of sem_post gives CS_ERR_LIBRARY if the service is gone.
+  ring_transport.Send.condition.57354fbc.pages: An errno of sem_post gives CS_ERR_LIBRARY.
+  ring_transport.Send.operator.a52bcb8e.pages: Each errno of send gives CS_ERR_LIBRARY.
+  ring_transport.TakeReply.operator.60b2f9ed.pages: It waits on after each errno.
+  ring_transport.TakeReply.operator.ba118546.pages: EINTR gives CS_ERR_INTERRUPT, and it waits on after other errnos.
+  socket_transport.Receive.operator.6eb316e3.pages: EINTR gives CS_ERR_INTERRUPT, and it waits on after other errnos.
+  setup.WaitReadable.operator.87ac17bd.pages: EINTR gives CS_ERR_INTERRUPT, and it waits on after other errnos.
 
 # No check detects these, but a client may be able to see them. They count against the rate.
 open:
+  ring_transport.TakeReply.constant.b57e6f1b.pages: A reply just before the end of the service gives CS_ERR_ACCESS.
+  ring_transport.NextEvent.operator.92fbf9ac.pages: After a failed recv, the descriptor is readable once without an event.
   handles.Remove.operator.db05250a: Two threads that finalize one handle at one instant both get CS_OK.
   messages.Understand.operator.2a59ce56: A value without bytes has another pointer.
   ring.TakeBack.operator.1ce9ed8e: A request that fails can take an earlier one out of the ring, too.
