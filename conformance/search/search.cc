@@ -109,8 +109,8 @@ class Searcher {
                                      std::string_view trace) const {
     const auto ending = EndingOf(trace);
     return ending && std::any_of(observations.begin(), observations.end(), [&](const auto& seen) {
-             // The effect of a failed call is named without its signal.
-             return ExpectedForm(seen.outcome) == ExpectedForm(ending->words) &&
+             // The effect of a failed call is named without its signal, and may say more.
+             return ExpectedForm(seen.outcome).starts_with(ExpectedForm(ending->words)) &&
                     weighing_.expectations().Accepts(seen.clause, seen.situation, seen.outcome);
            });
   }

@@ -354,6 +354,7 @@ cases:
     departs: cmap_set.returns [errno.in_request(send.EINTR)] never returns
   - name: unless a real service waits for the missing byte
     live: true
+    in_world: true
     plan: |
       faults: [{fault: host.send.errno, errno: EINTR, nth: 2}, {fault: service.reply.delay, nth: 1, delay: 3s}]
       IDLE_TASK

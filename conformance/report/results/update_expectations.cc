@@ -263,7 +263,7 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
   std::set<const Expectation*> shown;  // in the order of the file
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
-      const auto situation = met.known.empty() ? Error("") : ParseSituation(met.situation);
+      const auto situation = ParseSituation(met.situation);
       for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {
         const std::string& outcome = met.outcomes[i].first;
         const Expectation* const e = CorosyncExpectations().Find(met.clause, *situation, outcome);

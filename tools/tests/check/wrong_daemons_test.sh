@@ -71,7 +71,8 @@ steps:
   - {op: set, key: test.a, value: uint8:2}
 PLAN
 call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
-call 0 shrink --service=corosync "$work/blocked.yaml"
+call 1 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
+says 'known departure: '
 
 # --- Ctrl-C ends the wait for a worker. This daemon never starts, which the worker would wait for.
 mkfifo "$work/started"
