@@ -103,6 +103,7 @@ void ReadCases(const std::filesystem::path& path, std::vector<JudgeCase>& cases)
                      .trace = expand(fields.Text("trace")),
                      .plan = expand(fields.TextOr("plan", "")),
                      .live = fields.TextOr("live", "false") == "true",
+                     .in_world = fields.TextOr("in_world", "false") == "true",
                      .departs = fields.TextsOrNone("departs"),
                      .unknown = fields.TextsOrNone("unknown"),
                      .conforms = fields.TextsOrNone("conforms"),

@@ -263,6 +263,8 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
   std::set<const Expectation*> shown;  // in the order of the file
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
+      // Beside a failure, a known outcome has no reason.
+      if (met.known.empty() && met.verdict != Verdict::kFail) continue;
       const auto situation = ParseSituation(met.situation);
       for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {
         const std::string& outcome = met.outcomes[i].first;

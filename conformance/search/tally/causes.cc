@@ -196,7 +196,7 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
   for (Cause& cause : merged) ChooseExample(failing, met, cause);
   for (const Result* result : failing) {
     if (!told.insert(result->clause).second) continue;
-    if (!result->judged_as.empty() && told.contains(result->judged_as)) continue;
+    if (asked.contains(result->judged_as)) continue;
     merged.push_back({.clause = result->clause,
                       .situation = result->situation,
                       .cases = result->cases,
