@@ -1,5 +1,7 @@
 #include "conformance/fixed/errors.h"
 
+#include <algorithm>
+
 #include "conformance/fixed/breakdowns.h"
 #include "conformance/fixed/project_plans.h"
 #include "conformance/judge/function_clauses.h"

@@ -138,6 +138,10 @@ const std::string kInSet =
     "0 > 0 initialize connection=0\n0 < 0 CS_OK handle=h1\n0 > 1 set connection=0\n";
 const std::string kInjected = kInSet + "0 * 0 host.send.errno nth=2\n";
 
+FixedCase Returned(const std::string& result) {
+  return Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
+}
+
 TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
   const FixedCase shown = Shown(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
@@ -147,14 +151,14 @@ TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
 
 TEST(ErrorWitness, ShowsNothingIfTheFaultAllowsTheOtherResult) {
   for (const std::string result : {"CS_OK", "CS_ERR_LIBRARY"}) {
-    const FixedCase shown = Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
+    const FixedCase shown = Returned(result);
     EXPECT_FALSE(shown.seen.has_value()) << shown.detail;
   }
 }
 
 TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
   for (const std::string result : {"CS_ERR_ACCESS", "CS_ERR_NO_MEMORY"}) {
-    const FixedCase shown = Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
+    const FixedCase shown = Returned(result);
     ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
     EXPECT_EQ(shown.seen->outcome, result);

@@ -245,6 +245,7 @@ const std::vector<int32_t>& AllAnswers() {
   static const std::vector<int32_t> answers = [] {
     constexpr int32_t kGreatest = 100;
     std::vector<int32_t> all;
+    all.reserve(kGreatest);
     for (const std::string_view code : kDispatchErrorCodes) all.push_back(*ParseCsError(code));
     for (int32_t code = 2; code <= kGreatest; ++code) {
       if (CsErrorName(code).starts_with("CS_") && std::ranges::count(all, code) == 0)
