@@ -26,6 +26,7 @@ equivalent:
   # The change has an effect only if the service sends an invalid message.
   socket_transport.NextEvent.operator.8c2b827d: Every event is longer than its head, and states its size.
   socket_transport.Receive.operator.21289dbc: Every reply is longer than its head.
+  socket_transport.NextEvent.constant.132c89c1: No event is empty.
   messages.IsResult.operator.5cf6df5d: The service never sends this code.
   messages.IsResult.operator.3ad70402: The service sends no number that is no code.
   messages.Understand.operator.4f4760ef: Every event states its size.
