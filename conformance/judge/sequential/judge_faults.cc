@@ -13,7 +13,9 @@ void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   if (!closed && !call.hits().Has(FaultMeaning::kRestarts)) return;
   if (!AsksService(call.step->op)) return;
   const bool recovered = call.result != kLibrary && excuse == Excuse::kNone;
-  if (recovered && !closed) state.service.Answered();
+  // After a failed system call, the answer may be a stale reply.
+  const bool is_shaken = call.connection != nullptr && call.connection->shaken;
+  if (recovered && !closed && !is_shaken) state.service.Answered();
   call.surely_dead = !recovered || state.service.SurelyDead();
   call.died = call.died && !recovered;
   if (call.connection == nullptr) return;
