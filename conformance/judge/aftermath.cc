@@ -94,10 +94,11 @@ class Aftermath {
                                                     const Observation& seen) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_slow = [&](const Operation& request) {
-      // The service may also have died, or have had no room for the reply.
+      // The service may also have died, or have had no room for the reply. A signal ends the wait.
       const Nanos begun_ns = history_.moments[static_cast<size_t>(request.called)].event->at_ns;
       const bool is_unanswered =
-          request.outputs != nullptr && request.outputs->at_ns - begun_ns >= kSecond;
+          request.hits.Has(DispatchRow::kSignal) ||
+          (request.outputs != nullptr && request.outputs->at_ns - begun_ns >= kSecond);
       return request.called > failed.hit.line &&
              (call == nullptr || request.called <= call->returned) &&
              ConnectionOf(request) == ConnectionOf(*failed.in) && SendsRequest(request.step->op) &&
