@@ -111,9 +111,8 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     if (shown.seen) breakdowns.Count(shown.seen->outcome);
     // What else the run shows. A departure from the code's own clause tells it already.
     if (!shown.seen || shown.seen->conformity != Conformity::kDeparts) {
-      Plan plan = runs[i].witness->plan;
-      plan.transport = target.info().transport;
-      options.AddFindings(runs[i].witness->path, plan, trace, cases);
+      const ErrorWitness& witness = *runs[i].witness;
+      options.AddFindings(witness.path, witness.plan, target.info().transport, trace, cases);
     }
     return !breakdowns.Enough();
   });

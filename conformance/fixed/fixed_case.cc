@@ -47,9 +47,10 @@ FixedCase FixedCase::Unprepared(std::string why) const {
   return one;
 }
 
-void FixedCaseOptions::AddFindings(const std::string& path, const Plan& plan,
+void FixedCaseOptions::AddFindings(const std::string& path, Plan plan, Transport ran_over,
                                    std::string_view trace, std::vector<FixedCase>& cases) const {
   if (!findings) return;
+  plan.transport = ran_over;
   constexpr std::string_view kDirectory = "fixtures/";
   const std::string property = path.substr(kDirectory.size(), path.rfind('.') - kDirectory.size());
   std::set<std::tuple<std::string_view, std::string, std::string>> broken;

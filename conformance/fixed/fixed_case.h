@@ -81,7 +81,7 @@ struct FixedCaseOptions {
   std::function<std::vector<Observation>(const Plan&, std::string_view trace)> findings = {};
 
   // Adds a case for each way in which the run of a shipped plan breaks a clause.
-  void AddFindings(const std::string& path, const Plan& plan, std::string_view trace,
+  void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
                    std::vector<FixedCase>& cases) const;
 };
 

@@ -54,13 +54,12 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
   for (auto [file, plan] : plans) {
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
-    plan.transport = target.info().transport;
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
     // The plans of error codes are judged where they run as such. A driver runs no tasks.
     if (!IsOfErrorCode(file) && (plan.tasks.empty() || !target.info().is_driver)) {
-      options.AddFindings(file.path, plan, *trace, cases);
+      options.AddFindings(file.path, std::move(plan), target.info().transport, *trace, cases);
     }
     const auto ending = EndingOf(*trace);
     if (ending && ending->kind == EndingKind::kHang) ++hangs;

@@ -109,9 +109,7 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
     if (!trace) return Error(file.path + ": " + trace.error());
     if (const auto ending = EndingOf(*trace)) breakdowns.Count(ending->words);
     cases.push_back(CompareWithRecording(file, FindRecording(file.stem(), info.transport), *trace));
-    Plan as_run = plan;
-    as_run.transport = info.transport;
-    options.AddFindings(file.path, as_run, *trace, cases);
+    options.AddFindings(file.path, plan, info.transport, *trace, cases);
   }
   return cases;
 }

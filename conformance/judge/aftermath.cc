@@ -95,10 +95,8 @@ class Aftermath {
     const Operation* const call = CallOf(history_, seen);
     const auto is_slow = [&](const Operation& request) {
       // The service may also have died, or have had no room for the reply. A signal ends the wait.
-      const Nanos begun_ns = history_.moments[static_cast<size_t>(request.called)].event->at_ns;
       const bool is_unanswered =
-          request.hits.Has(DispatchRow::kSignal) ||
-          (request.outputs != nullptr && request.outputs->at_ns - begun_ns >= kSecond);
+          request.hits.Has(DispatchRow::kSignal) || request.Took() >= kSecond;
       return request.called > failed.hit.line &&
              (call == nullptr || request.called <= call->returned) &&
              ConnectionOf(request) == ConnectionOf(*failed.in) && SendsRequest(request.step->op) &&
@@ -120,7 +118,7 @@ class Aftermath {
       const bool died =
           history_.ending == EndingKind::kCrash || history_.ending == EndingKind::kExit;
       if (!died) return "never returns";
-      return call == failed.in ? "crash in the call" : "crash";
+      return call == failed.in ? std::string(kCrashInCall) : "crash";
     }
     return call == failed.in ? std::string(call->result) : "wrong result";
   }

@@ -19,6 +19,7 @@
 // of a connection or a tracker also covers later attempts to make one.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "conformance/judge/history.h"
@@ -26,6 +27,8 @@
 
 namespace cmapsim {
 inline namespace judge {
+
+inline constexpr std::string_view kCrashInCall = "crash in the call";
 
 // Restates the departures that `known` or corosync's expectations accept in this way. Others keep
 // their clause, and their detail names the failed call.

@@ -47,8 +47,6 @@ bool CanHave(const Fault& fault) {
   return FailsCall(fault) && std::ranges::count(DocumentedErrnos(fault.call), fault.number) > 0;
 }
 
-bool IsErrno(const Fault& fault) { return FailsCall(fault) && !Allocates(fault.call); }
-
 // The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.
 bool IsReason(int refusal) { return refusal == EACCES || refusal == EAGAIN || refusal == ENOMEM; }
 

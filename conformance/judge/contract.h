@@ -60,6 +60,11 @@ struct Hits {
   return fault.kind == FaultKind::kHostErrno;
 }
 
+// Tells whether it fails a system call, and not an allocation.
+[[nodiscard]] inline bool IsErrno(const Fault& fault) {
+  return FailsCall(fault) && !Allocates(fault.call);
+}
+
 // Settles `hits.slow` for a call that has returned. Only a request can time out, and only if it has
 // waited.
 void NoteWait(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits);

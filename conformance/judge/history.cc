@@ -79,6 +79,7 @@ class HistoryReader {
     operation.step = moment.step;
     operation.task = task_;
     operation.called = line();
+    operation.begun_ns = moment.event->at_ns;
     return operation;
   }
 

@@ -41,6 +41,7 @@ struct Operation {
   int32_t task = 0;
   int32_t called = 0;  // lines of the API level, from 0
   int32_t returned = kNotReturned;
+  Nanos begun_ns = 0;
   std::string_view result;              // empty: it never returned
   const TraceEvent* outputs = nullptr;  // the line of its return, or "@"
   int32_t callbacks = 0;                // that ran in it, without signal handlers
@@ -62,6 +63,8 @@ struct Operation {
   SituationId confused = SituationId::kUsual;
 
   [[nodiscard]] bool Ok() const { return result == "CS_OK"; }
+  // 0 if it never returned.
+  [[nodiscard]] Nanos Took() const { return outputs != nullptr ? outputs->at_ns - begun_ns : 0; }
   // Tells whether the peer or the service did it. It then takes one line.
   [[nodiscard]] bool ByOther() const { return IsOtherStep(*step); }
   [[nodiscard]] bool MayBeConfused() const { return confused != SituationId::kUsual; }

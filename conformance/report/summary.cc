@@ -3,13 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <string_view>
 #include <utility>
 
-#include "conformance/fixed/dispatch_errnos.h"
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/wrap.h"

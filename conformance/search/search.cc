@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/generate/cases.h"
+#include "conformance/judge/aftermath.h"
 #include "conformance/search/case_budget.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/targets/jobs.h"
@@ -109,8 +110,10 @@ class Searcher {
                                      std::string_view trace) const {
     const auto ending = EndingOf(trace);
     return ending && std::any_of(observations.begin(), observations.end(), [&](const auto& seen) {
-             // The effect of a failed call is named without its signal, and may say more.
-             return ExpectedForm(seen.outcome).starts_with(ExpectedForm(ending->words)) &&
+             // The effect of a failed call is named without its signal.
+             const std::string_view form =
+                 seen.outcome == kCrashInCall ? "crash" : ExpectedForm(seen.outcome);
+             return form == ExpectedForm(ending->words) &&
                     weighing_.expectations().Accepts(seen.clause, seen.situation, seen.outcome);
            });
   }

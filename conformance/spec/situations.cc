@@ -186,10 +186,7 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
   const SituationRow* const row = FindSituationRow(id);
   if (row == nullptr) return UnknownId(id);
   const bool given = open < text.size();
-  const bool may_be_bare = row->parameter == SituationParameter::kNone ||
-                           row->parameter == SituationParameter::kMaybeFunction ||
-                           row->parameter == SituationParameter::kFailedCall;
-  if (!given && may_be_bare) return Situation(row->situation);
+  if (!given && row->MayBeBare()) return Situation(row->situation);
   if (!given) {
     return Error("situation " + Quoted(id) + " needs a parameter: " + std::string(id) + "(" +
                  std::string(ParameterForm(row->parameter)) + ")");

@@ -51,6 +51,13 @@ struct SituationRow {
   std::string_view clauses;  // globs, with spaces between them
   std::string_view sentence;
   bool of_departures;  // the judge names it only for departures
+
+  // Tells whether its id may stand without a parameter.
+  [[nodiscard]] constexpr bool MayBeBare() const {
+    return parameter == SituationParameter::kNone ||
+           parameter == SituationParameter::kMaybeFunction ||
+           parameter == SituationParameter::kFailedCall;
+  }
 };
 
 // "FUNCTION", "MODE", ...; empty: none.

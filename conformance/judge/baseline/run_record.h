@@ -7,7 +7,6 @@
 //   run->Left("fds")                             // descriptors that the client left open
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string_view>

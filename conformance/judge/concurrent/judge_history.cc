@@ -39,6 +39,7 @@ class HistoryJudge {
         history_(history),
         from_(from),
         live_(live),
+        event_delay_ns_(MostEventDelay(*history.plan, std::ssize(history.moments), live)),
         worlds_(CmapModel{&history}) {}
 
   void Judge() {
@@ -286,13 +287,11 @@ class HistoryJudge {
   // it began.
   int64_t SurelyPending(const Linearization& world, const Operation& dispatch) const {
     if (dispatch.hits.HidesEvents()) return 0;
-    const Nanos delay_ns = MostEventDelay(*history_.plan, std::ssize(history_.moments), live_);
-    if (delay_ns > 0 && history_.stops) return 0;
-    const Nanos begun_ns = history_.moments[static_cast<size_t>(dispatch.called)].event->at_ns;
+    if (event_delay_ns_ > 0 && history_.stops) return 0;
     return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
       return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
              !world.IsDeleted(n.tracker) && At(n.cause).returned < dispatch.called &&
-             At(n.cause).outputs->at_ns + delay_ns <= begun_ns;
+             At(n.cause).outputs->at_ns + event_delay_ns_ <= dispatch.begun_ns;
     });
   }
 
@@ -474,7 +473,7 @@ class HistoryJudge {
       return Departs(id, "blocked", dispatch, "this dispatch type may not block");
     }
     // A daemon that is stopped does not send the events that it holds back, so the wait is right.
-    if (history_.stops && (flooded_ || MostEventDelay(*history_.plan, 0, live_) > 0)) return;
+    if (history_.stops && (flooded_ || event_delay_ns_ > 0)) return;
     if (dispatch.hits.HidesEvents()) return;
     const bool right = worlds_.Keep([&](const Linearization& world) {
       return std::ranges::none_of(world.pending(), [&](const Linearization::Notification& n) {
@@ -492,6 +491,7 @@ class HistoryJudge {
   History& history_;
   int32_t from_;
   bool live_;
+  Nanos event_delay_ns_;  // at most
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
   Index<Operation> last_;         // the call that was made last

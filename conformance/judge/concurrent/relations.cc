@@ -1,7 +1,6 @@
 #include "conformance/judge/concurrent/relations.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <string_view>
@@ -55,8 +54,7 @@ class Relating {
     if (moment.kind != Moment::Kind::kFault) return;
     const Fault& fault = *moment.fault;
     if (!IsInContract(fault)) EndAt(line_);
-    if (MeaningOf(fault.kind) == FaultMeaning::kCuts ||
-        (FailsCall(fault) && !Allocates(fault.call))) {
+    if (MeaningOf(fault.kind) == FaultMeaning::kCuts || IsErrno(fault)) {
       for (const Operation* operation : open_) shaken_.emplace(ConnectionOf(*operation), line_);
     }
   }
@@ -138,8 +136,7 @@ class Relating {
     };
     operation.shaken = before_return(shaken_);
     if (operation.outputs != nullptr) {
-      const Nanos begun_ns = history_.moments[static_cast<size_t>(operation.called)].event->at_ns;
-      NoteWait(*operation.step, has_delays_, operation.outputs->at_ns - begun_ns, operation.hits);
+      NoteWait(*operation.step, has_delays_, operation.Took(), operation.hits);
       operation.excuse = ExcuseFor(operation.hits, operation.result);
       const bool is_open = operation.interrupts && !operation.Ok() && !IsAnswer(operation.result);
       if (is_open && IsOfLibrary(operation.step->op)) operation.excuse = Excuse::kOpenCode;

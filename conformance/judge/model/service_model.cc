@@ -9,10 +9,8 @@ void ServiceModel::Reach(Nanos now_ns) {
   back_ns_.reset();
 }
 
-bool ServiceModel::Answered() {
-  if (!back_ns_ || !restarts_) return false;
-  Reach(*back_ns_ + 1);
-  return true;
+void ServiceModel::Answered() {
+  if (back_ns_ && restarts_) Reach(*back_ns_ + 1);
 }
 
 void ServiceModel::Follow(const Moment& moment) {

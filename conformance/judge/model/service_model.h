@@ -24,8 +24,8 @@ class ServiceModel {
   // If the service comes back by itself, it counts as away until after that instant.
   void Follow(const Moment& moment);
   void Reach(Nanos now_ns);
-  // The service has answered. Returns true if that shows the end of a restart.
-  bool Answered();
+  // The service has answered, so a restart is over.
+  void Answered();
   // A step of the service took effect.
   void Carried(ServiceAction action);
   // In a live run, a step of the service is now in flight (`delta` 1) or no longer (-1). It can

@@ -29,9 +29,8 @@ bool CleanUpFailed(const History& history) {
   return std::ranges::any_of(history.operations, [](const Operation& call) {
     return std::ranges::any_of(call.hits.faults, [&](const Hit& hit) {
       const LibcCall failed = hit.fault->call;
-      return FailsCall(*hit.fault) && !Allocates(failed) &&
-             (call.step->op == Op::kFinalize || failed == LibcCall::close ||
-              failed == LibcCall::munmap || failed == LibcCall::shutdown);
+      return IsErrno(*hit.fault) && (call.step->op == Op::kFinalize || failed == LibcCall::close ||
+                                     failed == LibcCall::munmap || failed == LibcCall::shutdown);
     });
   });
 }

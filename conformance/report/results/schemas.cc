@@ -259,9 +259,7 @@ Json SituationSchema() {
   Json alone = Json::array();
   Json with_parameter = Json::array();
   for (const SituationRow& row : SituationTable()) {
-    const bool maybe = row.parameter == SituationParameter::kMaybeFunction ||
-                       row.parameter == SituationParameter::kFailedCall;
-    if (row.parameter == SituationParameter::kNone || maybe) alone.push_back(row.id);
+    if (row.MayBeBare()) alone.push_back(row.id);
     if (row.parameter == SituationParameter::kNone) continue;
     with_parameter.push_back({{"pattern", Exactly(row.id, "\\(.+\\)")}});
   }

@@ -39,7 +39,7 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
     met.outcomes.emplace_back(one.outcome, one.cases.count);
     if (IsFinding(one.finding)) met.findings[one.outcome] = one.finding;
   }
-  if (const Expectation* known = weighing.KnownOf(
+  if (const Expectation* known = weighing.expectations().Find(
           clause.id, tally.situation, tally.outcomes.empty() ? "" : tally.outcomes[0].outcome)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // A departure is not reported as mended if its expectation already says so for this version.

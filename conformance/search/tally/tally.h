@@ -43,11 +43,6 @@ class Weighing {
   [[nodiscard]] const Expectation* ExpectationFor(const Observation& seen) const;
   // Returns a remark about versions for reports, such as " (fixed in 3.2.0)". Can be empty.
   [[nodiscard]] std::string NoteOn(const Observation& seen) const;
-  // Returns the expectation for this situation, or null.
-  [[nodiscard]] const Expectation* KnownOf(std::string_view clause, const Situation& situation,
-                                           std::string_view outcome = {}) const {
-    return expectations_.Find(clause, situation, outcome);
-  }
   [[nodiscard]] const Expectations& expectations() const { return expectations_; }
   [[nodiscard]] const TestedVersions& build() const { return build_; }
 
