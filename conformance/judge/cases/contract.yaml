@@ -295,3 +295,48 @@ cases:
       2000000000 < 2 CS_OK handle=h2
       2000000000 = finished
     conforms: cmap_initialize.returns [] CS_OK
+
+  # --- faults that outlast the call which they hit
+  - name: a paused service may take the change of a peer before a request
+    plan: |
+      faults: [{fault: service.process.pause, delay: 3s}]
+    steps: |
+      {op: initialize}
+      {op: get, key: test.b}
+      {op: set, by: peer, key: test.a, value: uint8:1}
+      {op: track_add, key: test., track: [add, prefix]}
+      {op: dispatch, mode: ALL}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 get
+      * 0 service.process.pause nth=1
+      2000000000 < 1 CS_ERR_TIMEOUT
+      2000000000 > 3 track_add
+      3000000000 @ 2 set CS_OK
+      3000000000 < 3 CS_OK track=k1
+      3000000000 > 4 dispatch
+      3000000000 < 4 CS_OK
+      3000000000 = finished
+    conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
+  - name: the late event of a deleted tracker outlasts a dispatch of all
+    plan: |
+      faults: [{fault: service.event.delay, delay: 1s}]
+    steps: |
+      CONNECT_AND_TRACK
+      {op: set, by: peer, key: test.a, value: uint8:1}
+      {op: track_delete}
+      {op: dispatch, mode: ALL}
+      {op: dispatch, mode: ONE}
+    trace: |
+      CONNECTED
+      * 0 service.event.delay nth=1
+      @ 3 set CS_OK
+      > 4 track_delete
+      < 4 CS_OK
+      > 5 dispatch
+      < 5 CS_OK
+      > 6 dispatch
+      1000000000 < 6 CS_ERR_BAD_HANDLE
+      1000000000 = finished
+    departs: cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks

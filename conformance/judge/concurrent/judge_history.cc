@@ -392,7 +392,10 @@ class HistoryJudge {
       if (!LeavesNothing(dispatch)) {
         return Missed(id, "callbacks left waiting", dispatch, "it left some pending");
       }
-      worlds_.ForEach([&](Linearization& world) { world.DropGhosts(dispatch.connection); });
+      // It may have missed events that a fault delays or hides.
+      if (event_delay_ns_ == 0 && !dispatch.hits.HasErrno()) {
+        worlds_.ForEach([&](Linearization& world) { world.DropGhosts(dispatch.connection); });
+      }
     }
     if (dispatch.Ok()) return Conforms(id, outcome, dispatch);
     constexpr std::string_view kTryAgain = "cmap_dispatch.one_nonblocking.try_again";

@@ -116,13 +116,13 @@ void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
   DropGhostsBefore(c, e.change);
 }
 
-void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
+void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change, Nanos now_ns) {
   if (!std::exchange(c.may_have_ghosts_, false)) return;
   std::erase_if(c.queue_, [&](Index<Event> index) {
     Event& e = events_[index];
     if (e.state != Event::State::kGhost) return false;
-    if (e.change >= change || e.held_back) {
-      // An older ghost that may have been held back stays, but the dispatch may have taken it.
+    if (e.change >= change || e.held_back || e.due_ns > now_ns) {
+      // An older ghost that may not have arrived stays, but the dispatch may have taken it.
       e.optional = e.optional || e.change < change;
       c.may_have_ghosts_ = true;
       return false;

@@ -143,9 +143,9 @@ class Delivery {
 
   void Dispatched(Connection& c, Index<Event> event, int32_t serial);
   // Drops ghosts that are older than this change. The dispatch that reached the change must have
-  // met them, unless they were held back.
-  void DropGhostsBefore(Connection& c, Index<MapChange> change);
-  void DropGhosts(Connection& c) { DropGhostsBefore(c, changes_.next()); }
+  // met them, unless they were held back, or were not due at `now_ns`.
+  void DropGhostsBefore(Connection& c, Index<MapChange> change, Nanos now_ns = kNever);
+  void DropGhosts(Connection& c, Nanos now_ns) { DropGhostsBefore(c, changes_.next(), now_ns); }
   void DropOldestGhost(Connection& c);
   // A dispatch has failed, and may have taken ghosts before.
   void DoubtGhosts(const Connection& c) {

@@ -121,7 +121,7 @@ void JudgeAll(RunState& state, const Call& call) {
   }
   NoteUntold(state, call);
   if (call.hits().HasErrno()) return state.delivery.DoubtGhosts(*call.connection);
-  state.delivery.DropGhosts(*call.connection);
+  state.delivery.DropGhosts(*call.connection, call.outputs->at_ns);
 }
 
 void JudgeOneNonblocking(RunState& state, const Call& call) {

@@ -254,7 +254,7 @@ void Walk::OnReturn() {
   NoteDelays(call, call.outputs->at_ns);
   // After a fault, the request that counts may have reached the service at any time in the call.
   std::span<const Operation* const> later = call.others;
-  if (!later.empty() && call.hits().kinds != 0) {
+  if (!later.empty() && (call.hits().kinds != 0 || (call.perhaps_stopped && state_.struck))) {
     for (size_t n = state_.assumed.Choose(later.size() + 1); n > 0; --n) {
       Carry(*later.front());
       later = later.subspan(1);
