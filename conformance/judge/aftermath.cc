@@ -231,6 +231,24 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
   observations = std::move(kept);
 }
 
+void LeaveHandlersOpen(const History& history, const Expectations& known,
+                       std::vector<Observation>& observations) {
+  const auto first = std::ranges::find_if(history.operations, [](const Operation& call) {
+    return call.interrupts && IsOfLibrary(call.step->op);
+  });
+  if (first == history.operations.end()) return;
+  for (Observation& seen : observations) {
+    const Operation* const call = CallOf(history, seen);
+    if (seen.conformity != Conformity::kDeparts || call == nullptr ||
+        call->returned < first->called ||
+        known.Accepts(seen.clause, seen.situation, seen.outcome)) {
+      continue;
+    }
+    seen.conformity = Conformity::kUnknown;
+    seen.situation = SituationId::kHandlerWithinCall;
+  }
+}
+
 void MarkDispatchRows(const History& history, std::vector<Observation>& observations) {
   for (Observation& seen : observations) {
     const Operation* const call = CallOf(history, seen);

@@ -35,6 +35,11 @@ inline constexpr std::string_view kCrashInCall = "crash in the call";
 void AttributeToFailedCalls(const History& history, const Expectations& known,
                             std::vector<Observation>& observations);
 
+// No page allows a signal handler to call libcmap. So from such a call on, a departure is unknown,
+// unless `known` lists it.
+void LeaveHandlersOpen(const History& history, const Expectations& known,
+                       std::vector<Observation>& observations);
+
 // Sets `struck`, `mode`, `rows` and `is_forged`.
 void MarkDispatchRows(const History& history, std::vector<Observation>& observations);
 

@@ -157,6 +157,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     RunState state(plan, steps, options, assumed);
     std::vector<Observation> seen = JudgeOnce(state, history, trace);
     AttributeToFailedCalls(history, known, seen);
+    LeaveHandlersOpen(history, known, seen);
     MarkDispatchRows(history, seen);
     const bool has_more = assumed.Next();
     if (!has_more && !least) return seen;
