@@ -29,11 +29,19 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
   if (target.info().live() || !plan.tasks.empty() || std::ranges::none_of(plan.faults, allocates))
     return {};
   Plan without = plan;
+  const auto blocks = [&]() -> std::optional<int64_t> {
+    const auto trace = target.Run(without, TraceLevel::kHost);
+    const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+    if (!ending || ending->kind != EndingKind::kFinished) return {};
+    return NumberIn(SummaryIn(*trace, "left"), "heap_blocks");
+  };
+  // Other faults may make a library's tables grow, or keep it from making them.
+  std::erase_if(without.faults, allocates);
+  const auto with_others = blocks();
+  if (!with_others || without.faults.empty()) return with_others;
   without.faults.clear();
-  const auto trace = target.Run(without, TraceLevel::kHost);
-  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
-  if (!ending || ending->kind != EndingKind::kFinished) return {};
-  return NumberIn(SummaryIn(*trace, "left"), "heap_blocks");
+  const auto with_none = blocks();
+  return with_none ? std::max(with_none, with_others) : std::nullopt;
 }
 
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
