@@ -2,7 +2,10 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "programs",
-    deps = ["//conformance/sweep"],
+    deps = [
+        "//conformance/sweep",
+        "//sim/fairness",
+    ],
 )
 
 cc_room_tests(

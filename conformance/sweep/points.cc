@@ -115,45 +115,6 @@ std::string ReventsText(int revents) {
   return text;
 }
 
-struct FairRow {
-  std::vector<LibcCall> calls;
-  std::vector<int> errnos;
-};
-
-// Calls that are not in this table fail only by a mistake of the caller.
-const std::vector<FairRow>& FairRows() {
-  using C = LibcCall;
-  static const auto* const rows = new std::vector<FairRow>{
-      {{C::malloc, C::calloc, C::realloc, C::posix_memalign, C::mmap}, {ENOMEM}},
-      {{C::socket, C::socketpair}, {EMFILE, ENFILE, ENOMEM}},
-      {{C::open}, {EMFILE, ENFILE, ENOMEM}},
-      {{C::pipe, C::pipe2, C::dup, C::dup3}, {EMFILE}},
-      {{C::eventfd, C::timerfd_create, C::signalfd, C::epoll_create, C::epoll_create1},
-       {EMFILE, ENOMEM}},
-      {{C::epoll_ctl}, {ENOMEM, ENOSPC}},
-      {{C::posix_fallocate}, {ENOSPC}},
-      // EAGAIN: the queue of the listening socket is full. ECONNREFUSED: nobody listens.
-      {{C::connect}, {EAGAIN, ECONNREFUSED}},
-      {{C::send, C::sendto, C::sendmsg, C::writev}, {EAGAIN, ENOBUFS}},
-      {{C::pthread_create}, {EAGAIN}},
-      // These fail after SIGCONT even without a handler.
-      {{C::epoll_wait, C::epoll_pwait, C::epoll_pwait2, C::sigtimedwait}, {EINTR}},
-  };
-  return *rows;
-}
-
-// The numbers of CS_ERR_TRY_AGAIN and CS_ERR_NO_MEMORY in cs_error_t.
-constexpr std::array kFairAnswers = {6, 8};
-constexpr std::array kFairRefusals = {EAGAIN, ENOMEM};
-
-// The errnos with which a call can fail at any time.
-std::span<const int> FairErrnos(LibcCall call) {
-  for (const FairRow& row : FairRows()) {
-    if (IsListed(call, row.calls)) return row.errnos;
-  }
-  return {};
-}
-
 }  // namespace
 
 std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& until,
@@ -235,25 +196,6 @@ std::string FaultsText(std::span<const Fault> faults) {
   std::string text;
   for (const Fault& fault : faults) AddListed(text, FaultText(fault), " + ");
   return text;
-}
-
-bool IsFair(const Fault& fault) {
-  switch (fault.kind) {
-    case FaultKind::kHostErrno:
-      return IsListed(fault.number, FairErrnos(fault.call));
-    case FaultKind::kServiceReplyError:
-      return IsListed(fault.number, kFairAnswers);
-    case FaultKind::kServiceAcceptRefuse:
-      return IsListed(fault.number, kFairRefusals);
-    case FaultKind::kHostShort:
-    case FaultKind::kHostEnd:
-    case FaultKind::kHostReady:
-    // If a service is stopped for ever, a client can only wait, and is not to blame.
-    case FaultKind::kServiceProcessStop:
-      return false;
-    default:
-      return !RowOf(fault.kind).Lies();
-  }
 }
 
 }  // namespace sweep

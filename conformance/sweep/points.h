@@ -50,15 +50,6 @@ void PassOver(const Fault& first, Occurrences& after);
 [[nodiscard]] std::string FaultText(const Fault& fault);
 // Joins their texts by " + ".
 [[nodiscard]] std::string FaultsText(std::span<const Fault> faults);
-// Tells which faults a correct kernel and a correct service can cause.
-//
-//   IsFair(fault)      // host.malloc.errno ENOMEM: yes; host.recv.errno EBADF: no
-//
-// Resources run out, services are slow, busy, restarted or gone, and clocks are set. But no kernel
-// returns EBADF for an open descriptor, or reports a reset of a connection that goes on working.
-// Faults of the service break connections in a realistic way. EINTR comes with a signal
-// (host.signal). Without one, only the calls that fail after SIGCONT return it, see signal(7).
-[[nodiscard]] bool IsFair(const Fault& fault);
 
 }  // namespace sweep
 }  // namespace cmapsim

@@ -13,6 +13,7 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
+#include "sim/fairness/leaks.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -48,26 +49,9 @@ std::string Untyped(const std::string& function) {
   return function;
 }
 
-// Tells whether a cmap_initialize that failed has not closed all that it had opened.
-bool FailedConnectionLeaks(std::string_view trace) {
-  std::set<std::string_view> open;
-  std::string_view call;  // the number of the cmap_initialize that is under way
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    const std::string_view word = line.Word(0);
-    if (line.mark == '>' && line.Word(1).starts_with("initialize")) {
-      if (call.empty()) open.clear();
-      call = word;
-    } else if (line.mark == '<' && word == call) {
-      if (line.Word(1) != "CS_OK" && !open.empty()) return true;
-      call = {};
-    } else if (word == "close") {
-      open.erase(line.Word(1));
-    } else if ((word == "socket" || word == "open") && NumberIn(line.rest, "result") >= 0) {
-      open.insert(FieldIn(line.rest, "result"));
-    }
-  }
-  return false;
+int64_t LeaksOfLibrary(const ProgramOutcome& run) {
+  return std::ranges::count_if(OpenDescriptorsIn(run.trace),
+                               [](const auto& one) { return one.second.is_of_library; });
 }
 
 class LibraryJudge {
@@ -87,12 +71,10 @@ class LibraryJudge {
       return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not come back";
     }
     if (kind_ == FindingKind::kMisuses || KeepsConnections()) return {};
-    // A program that got no handle has nothing to finalize.
-    if (kind_ == FindingKind::kLeftOpen && FailedConnectionLeaks(run_.trace) &&
-        std::ranges::any_of(run_.injected, [](const std::string& place) {
-          return SiteOf(place).function.starts_with("cmap_initialize");
-        })) {
-      return "a connection that could not be made stays open";
+    if (kind_ == FindingKind::kLeftOpen && LeaksOfLibrary(run_) > LeaksOfLibrary(baseline_.run)) {
+      const std::string known = Known();
+      return known.empty() ? "a connection that was finalized, or could not be made, stays open"
+                           : known;
     }
     if (IsDeafOverSockets()) {
       return "over sockets the descriptor of a dead connection never becomes ready";

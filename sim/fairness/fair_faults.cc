@@ -1,0 +1,85 @@
+#include "sim/fairness/fair_faults.h"
+
+#include <algorithm>
+#include <cerrno>
+
+namespace cmapsim {
+inline namespace fairness {
+namespace {
+
+// A sweep sees whose code a fault has hit, and knows the defects of libcmap and libqb. A unit test
+// does neither, so some faults would fail it whatever the client does.
+enum class Use { kAnywhere, kOnlySweeps };
+
+struct FairRow {
+  std::vector<LibcCall> calls;
+  std::vector<int> numbers;
+  Use use = Use::kAnywhere;
+  FaultKind kind = FaultKind::kHostErrno;
+};
+
+// Calls that are not in this table fail only by a mistake of the caller.
+const std::vector<FairRow>& FairRows() {
+  using C = LibcCall;
+  constexpr int kTryAgain = 6;  // in cs_error_t
+  constexpr int kNoMemory = 8;
+  static const auto* const rows = new std::vector<FairRow>{
+      {{C::kCount}, {kTryAgain, kNoMemory}, Use::kAnywhere, FaultKind::kServiceReplyError},
+      {{C::kCount}, {EAGAIN, ENOMEM}, Use::kAnywhere, FaultKind::kServiceAcceptRefuse},
+      // Libqb crashes without memory, and so does the test's own code.
+      {{C::malloc, C::calloc, C::realloc, C::posix_memalign}, {ENOMEM}, Use::kOnlySweeps},
+      {{C::mmap}, {ENOMEM}},
+      {{C::socket, C::socketpair, C::open}, {EMFILE, ENFILE, ENOMEM}},
+      {{C::pipe, C::pipe2, C::dup, C::dup3}, {EMFILE}},
+      {{C::eventfd, C::timerfd_create, C::signalfd, C::epoll_create, C::epoll_create1},
+       {EMFILE, ENOMEM}},
+      {{C::epoll_ctl}, {ENOMEM, ENOSPC}},
+      {{C::posix_fallocate}, {ENOSPC}},
+      // EAGAIN: the queue of the listening socket is full. ECONNREFUSED: nobody listens.
+      {{C::connect}, {EAGAIN, ECONNREFUSED}},
+      // Libqb may then take each reply for that of the next request.
+      {{C::send, C::sendto, C::sendmsg, C::writev}, {EAGAIN, ENOBUFS}, Use::kOnlySweeps},
+      // A test starts threads of its own.
+      {{C::pthread_create}, {EAGAIN}, Use::kOnlySweeps},
+      // These fail after SIGCONT even without a handler.
+      {{C::epoll_wait, C::epoll_pwait, C::epoll_pwait2, C::sigtimedwait}, {EINTR}},
+  };
+  return *rows;
+}
+
+}  // namespace
+
+bool IsFair(const Fault& fault) {
+  switch (fault.kind) {
+    case FaultKind::kHostErrno:
+    case FaultKind::kServiceReplyError:
+    case FaultKind::kServiceAcceptRefuse:
+      return std::ranges::any_of(FairRows(), [&](const FairRow& row) {
+        return row.kind == fault.kind && std::ranges::count(row.calls, fault.call) > 0 &&
+               std::ranges::count(row.numbers, fault.number) > 0;
+      });
+    case FaultKind::kHostShort:
+    case FaultKind::kHostEnd:
+    case FaultKind::kHostReady:
+    // If a service is stopped for ever, a client can only wait, and is not to blame.
+    case FaultKind::kServiceProcessStop:
+      return false;
+    default:
+      return !RowOf(fault.kind).Lies();
+  }
+}
+
+std::vector<Fault> FairErrorsOfTests(FaultKind kind) {
+  std::vector<Fault> faults;
+  for (const FairRow& row : FairRows()) {
+    if (row.kind != kind || row.use == Use::kOnlySweeps) continue;
+    for (const LibcCall call : row.calls) {
+      for (const int number : row.numbers)
+        faults.push_back({.kind = kind, .call = call, .number = number});
+    }
+  }
+  return faults;
+}
+
+}  // namespace fairness
+}  // namespace cmapsim

@@ -1,0 +1,34 @@
+// Tells whose leak a descriptor is, for sweeps of programs and for users' unit tests.
+//
+//   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) ...
+//   open.is_of_library      // libqb has not closed it, although cmap_initialize has failed
+//
+// All that a client can do about a connection is to finalize its handle. So what a connection has
+// opened is the library's leak once that is done, or if the client never got a handle.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace fairness {
+
+// The views point into the trace.
+struct OpenDescriptor {
+  std::string_view call;         // that opened it
+  std::string_view handle = {};  // of its connection; empty: it has none
+  bool is_of_library = false;
+};
+
+// Returns the descriptors that the first process has opened and not closed, by their numbers. A
+// trace does not show those of pipes and pairs of sockets.
+[[nodiscard]] std::map<int64_t, OpenDescriptor> OpenDescriptorsIn(std::string_view trace);
+
+// Tells whether libqb has made this file for a connection. No client can remove it.
+[[nodiscard]] inline bool IsFileOfLibqb(std::string_view path) {
+  return path.starts_with("/dev/shm/qb-");
+}
+
+}  // namespace fairness
+}  // namespace cmapsim
