@@ -86,7 +86,15 @@ enum class FaultMeaning : uint8_t {
 };
 
 // What `nth` counts.
-enum class FaultCounts : uint8_t { kCalls, kReadings, kRequests, kEvents, kConnections, kChunks };
+enum class FaultCounts : uint8_t {
+  kCalls,
+  kReadings,
+  kRequests,
+  kEvents,
+  kConnections,
+  kChunks,
+  kMulticasts
+};
 
 struct FaultRow {
   FaultKind kind;

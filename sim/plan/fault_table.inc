@@ -79,5 +79,7 @@ CMAPSIM_FAULT(kServiceProcessStop, "service.process.stop", kStops, kRequests, 0,
     "The service stops (SIGSTOP) when the nth request reaches it, before it carries the request out.")
 CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests, CMAPSIM_F(kDelay),
     "The service stops when the nth request reaches it, and goes on `delay` later.")
+CMAPSIM_FAULT(kServiceMulticastRefuse, "service.multicast.refuse", kAnswers, kMulticasts, 0,
+    "The nth cpg_mcast_joined of a program returns CS_ERR_TRY_AGAIN, as while the real corosync synchronises.")
 
 #undef CMAPSIM_F

@@ -18,6 +18,7 @@ cc_room(
     without = PRELOADED + [
         "guest/*.cc",
         "program_calls.cc",
+        "program_multicasts.cc",
     ],
     deps = ["//sim/calls/counted:definitions"],
     alwayslink = 1,
@@ -40,7 +41,10 @@ cc_library(
 # Writes a process's calls of libcmap to its trace. Its definitions come before libcmap's own.
 cc_library(
     name = "program_calls",
-    srcs = ["program_calls.cc"],
+    srcs = [
+        "program_calls.cc",
+        "program_multicasts.cc",
+    ],
     deps = [":process"],
     alwayslink = 1,
 )

@@ -181,17 +181,6 @@ void* FindBeside(const void* address, const char* name) {
   return at == Remembered().end() ? found : at->second;
 }
 
-// Finds libcmap's own function. If libcmap was loaded with RTLD_LOCAL, it can only be found through
-// a function of libcmap that the program has looked up, or through the module of the caller. The
-// first one comes first: where libcmap ends one function by a jump to another, the caller seems to
-// be this library.
-void* Find(const char* name, void* caller) {
-  if (void* const next = dlsym(RTLD_NEXT, name)) return next;
-  if (const auto at = Remembered().find(name); at != Remembered().end()) return at->second;
-  if (!Remembered().empty()) return FindBeside(Remembered().begin()->second, name);
-  return FindBeside(caller, name);
-}
-
 // The program's arguments of cmap_track_add. Never freed, because a notification may still be in
 // flight when the tracker is deleted.
 struct Tracked {
@@ -235,6 +224,17 @@ void AddNext(TraceWriter& line, const char* key, const size_t* size) {
 
 }  // namespace
 
+// If libcmap was loaded with RTLD_LOCAL, it can only be found through
+// a function of libcmap that the program has looked up, or through the module of the caller. The
+// first one comes first: where libcmap ends one function by a jump to another, the caller seems to
+// be this library.
+void* FindFunction(const char* name, void* caller) {
+  if (void* const next = dlsym(RTLD_NEXT, name)) return next;
+  if (const auto at = Remembered().find(name); at != Remembered().end()) return at->second;
+  if (!Remembered().empty()) return FindBeside(Remembered().begin()->second, name);
+  return FindBeside(caller, name);
+}
+
 void RememberFunction(const char* name, void* function) {
   Remembered().try_emplace(name, function);
 }
@@ -245,9 +245,9 @@ void RememberFunction(const char* name, void* function) {
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define REAL(name)                                                                   \
-  static const auto real =                                                           \
-      reinterpret_cast<decltype(&::name)>(Find(#name, __builtin_return_address(0))); \
+#define REAL(name)                                                                           \
+  static const auto real =                                                                   \
+      reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
   if (real == nullptr) return CS_ERR_LIBRARY
 
 // TRACED(cmap_..., its parameters, what the line of the call has, and that of a return with CS_OK)

@@ -44,6 +44,7 @@ int64_t Endpoint::Counts::Of(FaultCounts counted) const {
       return chunks;
     case FaultCounts::kCalls:
     case FaultCounts::kReadings:
+    case FaultCounts::kMulticasts:
       break;
   }
   return 0;  // the client counts these

@@ -143,18 +143,20 @@ class LibraryJudge {
 
   [[nodiscard]] bool WaitsItself() const {
     if (!ended_.in_library || Interrupted()) return false;
+    const bool has_failed = injected_.in_library && !trial_.faults.empty() &&
+                            trial_.faults.front().kind == FaultKind::kHostErrno;
     // A loop of libqb has not returned since the error, so the program does not know of the error.
-    if (ended_.function.empty()) {
-      return injected_.in_library && injected_.function.empty() &&
-             injected_.program == ended_.program && !trial_.faults.empty() &&
-             trial_.faults.front().kind == FaultKind::kHostErrno;
-    }
+    if (ended_.function.empty())
+      return has_failed && injected_.function.empty() && injected_.program == ended_.program;
     // A run may end by chance inside a call of a program that polls, so the call must have hung.
     const std::vector<Call>& calls = run_.history().calls;
     if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
       return false;
-    // Only cmap_dispatch may wait for ever.
-    return ended_.function != "cmap_dispatch" && !run_.ending.waits_in.ends_with("nanosleep");
+    // Only a dispatch may wait for ever. What a failed call does to the libraries of the other
+    // services is not recorded, so they may have lost the event.
+    if (ended_.function.ends_with("_dispatch"))
+      return has_failed && ended_.function != "cmap_dispatch";
+    return !run_.ending.waits_in.ends_with("nanosleep");
   }
 
   // Tells whether a signal handler called the libraries while they were running. No manual page

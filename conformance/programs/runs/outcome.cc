@@ -18,7 +18,7 @@ void ReadPlace(std::string_view line, std::vector<FirstCallAtSite>& places) {
   place.program = TakeWord(line);
   place.call = ParseLibcCall(TakeWord(line)).value_or(LibcCall::kCount);
   for (int64_t* const number : {&place.site, &place.nth, &place.nth_of_first, &place.next_request,
-                                &place.next_connection}) {
+                                &place.next_connection, &place.next_multicast}) {
     *number = ParseNumber<int64_t>(TakeWord(line)).value_or(0);
   }
   if (place.call != LibcCall::kCount) places.push_back(std::move(place));

@@ -37,6 +37,7 @@ struct FirstCallAtSite {
   int64_t nth_of_first = 0;  // among those of the first process; 0: it is another process
   int64_t next_request = 0;  // the number of the service's next request
   int64_t next_connection = 0;
+  int64_t next_multicast = 0;
 };
 
 struct ProgramOutcome {

@@ -62,6 +62,10 @@ class Sites {
       if (place.call == LibcCall::sem_post || place.call == LibcCall::send) {
         requests_[place.next_request] = place.site;
       }
+      // A multicast is counted before it is sent.
+      if (place.call == LibcCall::sem_post || place.call == LibcCall::writev) {
+        multicasts_.emplace(place.next_multicast - 1, place.site);
+      }
       if (place.call == LibcCall::connect) connections_.emplace(place.next_connection, place.site);
     }
   }
@@ -79,6 +83,8 @@ class Sites {
         return find(requests_, fault.nth);
       case FaultCounts::kConnections:
         return find(connections_, fault.nth);
+      case FaultCounts::kMulticasts:
+        return find(multicasts_, fault.nth);
       default:
         return 0;
     }
@@ -88,6 +94,7 @@ class Sites {
   std::map<std::tuple<std::string, LibcCall, int64_t>, int64_t> calls_;
   std::map<int64_t, int64_t> requests_;
   std::map<int64_t, int64_t> connections_;
+  std::map<int64_t, int64_t> multicasts_;
 };
 
 // Indices of trials, by their kind of fault. Each sort of disturbance gets its share of the runs.
@@ -135,14 +142,18 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
 
   const std::set<int64_t> of_ring = RequestsOfRing(baseline.run.trace);
   const Sites sites(baseline.places);
+  const auto is_first_refusal = [&](const Fault& fault) {
+    if (fault.kind == FaultKind::kServiceMulticastRefuse) return sites.Of(fault) != 0;
+    return fault.kind == FaultKind::kServiceReplyError && fault.number == kTryAgain &&
+           of_ring.contains(fault.nth);
+  };
   std::set<std::pair<std::string, int64_t>> places;
   Shares firsts;
   Shares others;
   std::vector<bool> kept(trials.size());
   for (size_t i = 0; i < trials.size(); ++i) {
     const Fault* const fault = trials[i].faults.empty() ? nullptr : &trials[i].faults.front();
-    kept[i] = fault == nullptr || (fault->kind == FaultKind::kServiceReplyError &&
-                                   fault->number == kTryAgain && of_ring.contains(fault->nth));
+    kept[i] = fault == nullptr || is_first_refusal(*fault);
     if (kept[i]) continue;
     const std::string kind = KindOfFault(trials[i]);
     const int64_t site = sites.Of(*fault);

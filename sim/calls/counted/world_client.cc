@@ -241,6 +241,15 @@ InjectedFaults CountInWorld(LibcCall call) {
   return injected;
 }
 
+bool InjectsInClient(FaultKind kind) {
+  const AsHarness harness;
+  WorldClient& client = *g_world_client;
+  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
+  client.trace.Follow();
+  const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
+  return client.of_program.Inject(kind, nth, TheClock().now - TheInit().program_start) != nullptr;
+}
+
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
   if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
   if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();

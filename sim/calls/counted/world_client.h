@@ -112,6 +112,8 @@ void WorkInWorld();
 // Before a call: counts it, and returns what hits it. Delays, jumps of the clock and signals are
 // taken care of.
 [[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
+// Counts a point of a fault of the service that only the client sees. Tells whether it is injected.
+[[nodiscard]] bool InjectsInClient(FaultKind kind);
 
 inline constexpr const int64_t* kNoArgument = nullptr;
 

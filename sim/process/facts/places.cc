@@ -87,7 +87,8 @@ void NotePlace(LibcCall call) {
   }
   for (const int64_t number :
        {known->site, program.counts[index], IsFirstProcess() ? state.counts[index] : 0,
-        next(FaultKind::kServiceReplyError), next(FaultKind::kServiceAcceptRefuse)}) {
+        next(FaultKind::kServiceReplyError), next(FaultKind::kServiceAcceptRefuse),
+        next(FaultKind::kServiceMulticastRefuse)}) {
     std::array<char, 24> text = {' '};
     state.Note(
         {text.data(), std::to_chars(text.data() + 1, text.data() + text.size(), number).ptr});

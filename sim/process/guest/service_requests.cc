@@ -68,7 +68,10 @@ ErrorOr<void> AddFault(const Fault& fault) {
           "libqb.so");
     }
     // The shim in the daemon reads the faults itself, and counts from the start.
-    const int64_t before = state.lasting.counts.Of(RowOf(fault.kind).counts);
+    const FaultCounts counts = RowOf(fault.kind).counts;
+    const int64_t before = counts == FaultCounts::kMulticasts
+                               ? TheProgram().points[static_cast<size_t>(fault.kind)]
+                               : state.lasting.counts.Of(counts);
     if (fault.nth > 0) all.faults.back().nth += before;
   }
   if (auto put = PutFaults(all, TheMemory()); !put) return put;
