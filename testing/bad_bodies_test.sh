@@ -51,7 +51,7 @@ says WaitsForEver 'FAILED ' 'waits for what never comes' 'dispatch handle=h1 mod
 says CallsForEver 'FAILED ' '= livelock calls'
 says ComputesForEver 'FAILED ' '= hang'
 says Jumps 'FAILED ' 'left by longjmp'
-says LeavesAConnection 'FAILED ' 'left something open' 'connections=1'
+says LeavesAConnection 'FAILED ' 'left something open' 'connections=1 (handle h1)'
 says MayLeaveAConnection '     OK'
 says MisspellsAFault 'FAILED ' 'did you mean "service.process.kill"'
 says SetsKeysOfADeadService 'FAILED ' 'the service is not running'

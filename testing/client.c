@@ -137,3 +137,22 @@ void cmapsim_load_plan(const char* path) { for_body(__func__)->load_plan(path); 
 void cmapsim_use_plan(const char* plan) { for_body(__func__)->use_plan(plan); }
 const char* cmapsim_trace(void) { return for_body(__func__)->trace(); }
 void cmapsim_allow_leaks(void) { for_body(__func__)->allow_leaks(); }
+
+/* Ends the program if the host is too old to have the entry at this offset. */
+static void require(size_t offset, const char* function) {
+  if (g_host->size > offset) return;
+  fprintf(stderr,
+          "cmapsim: the command cmapsim is older than libcmapsim_test, and lacks %s; install both "
+          "from one package\n",
+          function);
+  _exit(2);
+}
+
+enum cmapsim_service_state cmapsim_state(void) {
+  require(offsetof(struct cmapsim_host, state), __func__);
+  return for_body(__func__)->state();
+}
+const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
+  require(offsetof(struct cmapsim_host, fair_fault), __func__);
+  return g_host->fair_fault(index);
+}

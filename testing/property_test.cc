@@ -1,7 +1,12 @@
 // RapidCheck, with the client of docs/guides/client_tests.md.
 #include <gtest/gtest.h>
+#include <poll.h>
 
+#include <algorithm>
 #include <cmapsim/rapidcheck.hpp>
+#include <map>
+#include <sstream>
+#include <string>
 #include <vector>
 
 #include "fixtures/example_workspace/client/quota.h"
@@ -11,7 +16,6 @@ namespace {
 void Check(const cmapsim::Schedule& schedule, const std::vector<cmapsim::Fault>& faults) {
   cmapsim::Property([&] {
     schedule.Begin();
-    cmapsim::AllowLeaks();  // libqb leaks if a connection fails
     cmapsim::Set("app.quota", uint32_t{20});
     for (const cmapsim::Fault& fault : faults) fault.Inject();
     quota q;
@@ -28,6 +32,64 @@ TEST(Property, HoldsWithoutFaults) {
 // The client takes every error for a missing key.
 TEST(Property, FindsTheDefectOfTheClient) {
   EXPECT_FALSE(rc::check("the quota is the key's, or not known", Check));
+}
+
+// Returns how 2,000 generated faults are printed.
+std::string Sample(int kinds) {
+  std::ostringstream text;
+  const auto faults = cmapsim::AnyFault(kinds);
+  for (uint64_t seed = 0; seed < 2000; ++seed) text << faults(rc::Random(seed)).value() << "\n";
+  return text.str();
+}
+
+TEST(Faults, AreOfTheChosenKinds) {
+  const std::map<int, std::vector<std::string>> marks = {
+      {CMAPSIM_DELAYS, {"reply.delay, delay: 1us", "pause, delay: 2h"}},
+      {CMAPSIM_SIGNALS, {"CatchSignal(SIGURG, 0)", "CatchSignal(SIGWINCH, SA_RESTART)"}},
+      {CMAPSIM_ERRORS, {"EINTR", "CS_ERR_TRY_AGAIN", "process.kill"}}};
+  for (const auto& [chosen, unused] : marks) {
+    const std::string sample = Sample(chosen);
+    for (const auto& [kind, texts] : marks) {
+      for (const std::string& text : texts)
+        EXPECT_EQ(sample.find(text) != sample.npos, kind == chosen) << text;
+    }
+  }
+}
+
+TEST(Faults, ShrinkToFewerEarlierAndShorterOnes) {
+  const auto fails = [](const std::vector<cmapsim::Fault>& faults) {
+    return std::ranges::any_of(faults,
+                               [](const auto& one) { return one.delay > std::chrono::seconds(2); });
+  };
+  int shrunk = 0;
+  for (uint64_t seed = 0; seed < 20; ++seed) {
+    const auto faults = cmapsim::SomeFaults()(rc::Random(seed));
+    if (!fails(faults.value())) continue;
+    const auto least = rc::shrinkable::findLocalMin(faults, fails).first;
+    ASSERT_EQ(least.size(), 1);
+    EXPECT_EQ(least[0].nth, 1);
+    EXPECT_TRUE(least[0].fault.ends_with("delay: 3s")) << least[0];
+    ++shrunk;
+  }
+  EXPECT_GT(shrunk, 3);
+}
+
+TEST(Faults, CanAllBeInjected) {
+  EXPECT_EQ(std::ranges::count(cmapsim::FairFaults(), "service.process.pause, delay: 1m"), 1);
+  const cmapsim::Result result = cmapsim::Run("all", [] {
+    for (const std::string& fault : cmapsim::FairFaults()) cmapsim::Inject(fault);
+  });
+  EXPECT_TRUE(result.passed) << result.message;
+}
+
+TEST(Faults, InterruptAWait) {
+  EXPECT_FALSE(rc::check("poll never fails", [] {
+    const auto faults = *cmapsim::SomeFaults(CMAPSIM_SIGNALS);
+    cmapsim::Property([&] {
+      for (const cmapsim::Fault& fault : faults) fault.Inject();
+      for (int i = 0; i < 10; ++i) RC_ASSERT(poll(nullptr, 0, 1000) == 0);
+    });
+  }));
 }
 
 }  // namespace

@@ -51,6 +51,21 @@ CMAPSIM_TEST(Real, StopsDiesAndComesBack) {
   cmap_finalize(handle);
 }
 
+CMAPSIM_TEST(Real, TakesChangesWhateverFaultsHaveDone) {
+  const cmap_handle_t handle = Connect();
+  cmapsim::Inject("service.process.pause, delay: 1s");
+  cmapsim::After(500ms, [] { cmapsim::Set("test.a", uint32_t{7}); });
+  EXPECT_EQ(cmap_set_uint8(handle, "test.b", 1), CS_OK);
+  cmapsim::Advance(1s);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:7");
+  cmapsim::Inject("service.process.kill");
+  EXPECT_NE(cmap_inc(handle, "test.a"), CS_OK);
+  EXPECT_EQ(cmapsim::ServiceState(), CMAPSIM_DEAD);
+  cmapsim::Set("test.a", uint32_t{8});
+  EXPECT_EQ(cmapsim::Get("test.a"), "");
+  cmap_finalize(handle);
+}
+
 TEST(Real, TellsWhatItCannotDo) {
   const cmapsim::Result result =
       cmapsim::Run("read-only", [] { cmapsim::Set("totem.version", uint32_t{3}); });

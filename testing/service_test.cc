@@ -1,6 +1,8 @@
 // Tests what a body can do with the service, faults and time, through a client of libcmap.
 #include <corosync/cmap.h>
+#include <fcntl.h>
 #include <pthread.h>
+#include <sys/eventfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -132,6 +134,49 @@ CMAPSIM_TEST_F(Cmap, HasKeysThatTheTestCanReadWhileItStandsStill) {
   EXPECT_NE(cmap_set_uint32(handle_, "test.a", 9), CS_OK);
   EXPECT_EQ(cmapsim::Get("test.a"), "uint32:8");
   EXPECT_EQ(cmapsim::Get("test.b"), "");
+}
+
+CMAPSIM_TEST_F(Cmap, TakesAChangeWhenItsPauseIsOver) {
+  cmapsim::Inject("service.process.pause, delay: 1m");
+  std::thread client([this] { EXPECT_EQ(cmap_set_uint32(handle_, "test.b", 1), CS_OK); });
+  cmapsim::Advance(1s);
+  EXPECT_EQ(cmapsim::ServiceState(), CMAPSIM_STOPPED);
+  cmapsim::Set("test.a", uint32_t{7});
+  EXPECT_EQ(cmapsim::Now() / 1min, 1);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:7");
+  client.join();
+}
+
+CMAPSIM_TEST_F(Cmap, DropsChangesDuringARestart) {
+  cmapsim::Set("test.a", uint32_t{7});
+  cmapsim::Inject("service.process.restart, delay: 1m");
+  EXPECT_NE(cmap_inc(handle_, "test.a"), CS_OK);
+  EXPECT_EQ(cmapsim::ServiceState(), CMAPSIM_DEAD);
+  cmapsim::Set("test.b", uint32_t{8});
+  cmapsim::Advance(1min);
+  EXPECT_EQ(cmapsim::ServiceState(), CMAPSIM_RUNNING);
+  EXPECT_EQ(cmapsim::Get("test.b"), "");
+  cmapsim::Delete("test.a");
+}
+
+// Libqb cannot remove the files of the dead service.
+CMAPSIM_TEST_F(Cmap, IsNotBlamedForFilesOfLibqb) {
+  cmapsim::Inject("host.open.errno, errno: ENFILE", 0);
+  cmapsim::Inject("service.process.kill");
+  EXPECT_NE(cmap_inc(handle_, "test.a"), CS_OK);
+}
+
+TEST(Leaks, AreNamedUnlessTheyAreOfLibqb) {
+  const cmapsim::Result result = cmapsim::Run("leaks", [] {
+    cmapsim::Inject("host.mmap.errno, errno: ENOMEM", 2);
+    cmap_handle_t handle = 0;
+    CMAPSIM_CHECK(cmap_initialize(&handle) != CS_OK);
+    CMAPSIM_CHECK(eventfd(0, 0) >= 0);
+    close(creat("/dev/shm/mine", 0600));
+  });
+  EXPECT_NE(result.message.find("open: fds=1 ("), std::string::npos) << result.message;
+  EXPECT_NE(result.message.find(" of eventfd), files=1 (/dev/shm/mine);"), std::string::npos)
+      << result.message;
 }
 
 // The output of a script.

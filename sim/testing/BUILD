@@ -36,6 +36,7 @@ cc_binary(
     linkshared = 1,
     deps = [
         ":headers",
+        "//sim/fairness",
         "//sim/process:guest",
         "//sim/process:program_calls",
     ],

@@ -2,7 +2,6 @@
 
 #include <cxxabi.h>
 #include <pthread.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -20,6 +19,7 @@
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
+#include "sim/testing/body_leaks.h"
 
 namespace cmapsim {
 inline namespace testing {
@@ -47,6 +47,21 @@ void* RunLater(void* given) {
   SetClient(Caller::kHarness);
   return nullptr;
 }
+
+// The service may also die while it has the request.
+cmapsim_service_state StateIn(std::string_view answer) {
+  if (answer == "dead" || answer == "CS_ERR_LIBRARY") return CMAPSIM_DEAD;
+  return answer == "stopped" ? CMAPSIM_STOPPED : CMAPSIM_RUNNING;
+}
+
+// Tells whether the test has such a fault, so that it cannot know the service's state.
+bool HasFault(std::initializer_list<FaultMeaning> meanings) {
+  return std::ranges::any_of(FaultsOf(TheMemory()).faults, [&](const Fault& fault) {
+    return std::ranges::count(meanings, MeaningOf(fault.kind)) > 0;
+  });
+}
+
+bool MayHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
 }  // namespace
 
@@ -86,37 +101,12 @@ void Body::Run(void (*body)(void* context), void* context) {
     reports_.NoteCopy();
     _exit(0);
   }
-  if (!reports_.allows_leaks() && reports_.empty()) CheckLeaks();
+  if (!allows_leaks_ && reports_.empty()) {
+    for (const std::string& leak : LeaksOfBody(later_, forked()))
+      reports_.Add(CMAPSIM_FAILED, "", 0, leak);
+  }
   NoteLeft(0);
   NoteEnding("finished");
-}
-
-// Finds leaks that the last lines of the trace do not show.
-void Body::CheckLeaks() {
-  const Thread& me = RunningThread();
-  const auto threads = std::ranges::count_if(UsedThreads(), [&](const Thread& thread) {
-    return thread.state != State::kFree && thread.process == me.process && &thread != &me &&
-           !later_.contains(thread.number);
-  });
-  if (threads > 0) {
-    reports_.Add(CMAPSIM_FAILED, "", 0,
-                 "the body left " + std::to_string(threads) +
-                     (threads == 1 ? " thread" : " threads") +
-                     " running; join them, or call cmapsim_allow_leaks");
-  }
-  // Ask the world as well as waitid: a script may leave a process that is no child of the body.
-  const bool runs = std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
-    return thread.state != State::kFree && thread.of_program && thread.process != me.process;
-  });
-  // Without a fork the test program has other children too, so only one that has ended counts.
-  siginfo_t child = {};
-  const bool has_child = waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
-                         (forked() || child.si_pid != 0);
-  if (runs || has_child) {
-    reports_.Add(CMAPSIM_FAILED, "", 0,
-                 "the body started a process and did not wait for its end; end it by _exit(2) and "
-                 "call waitpid(2), or call cmapsim_allow_leaks");
-  }
 }
 
 // Ends of a body other than a return -------------------------------------------------------------
@@ -164,6 +154,32 @@ std::string Body::Tell(Step step) {
   return RequestStep(step);
 }
 
+std::string Body::Read(const std::string& key) {
+  used_ = true;
+  Step step;
+  step.op = Op::kGet;
+  step.key = key;
+  return RequestStep(step);
+}
+
+cmapsim_service_state Body::State() {
+  const AsHarness harness;
+  return StateIn(Read("totem.version"));
+}
+
+void Body::AwaitService(const char* asker) {
+  const Nanos begin_ns = Now();
+  const Nanos most_ns = HasFault({FaultMeaning::kPauses}) ? 30 * kDay : 0;
+  while (State() == CMAPSIM_STOPPED) {
+    const Nanos waited_ns = Now() - begin_ns;
+    if (waited_ns >= most_ns) {
+      Misuse(asker,
+             "the service is stopped and cannot change its map; call cmapsim_continue first");
+    }
+    SleepInWorld(std::max(waited_ns / 4, kMillisecond));
+  }
+}
+
 void Body::Change(const char* asker, const std::string& key, const Value* value) {
   Step step;
   step.op = value != nullptr ? Op::kSet : Op::kDelete;
@@ -174,14 +190,17 @@ void Body::Change(const char* asker, const std::string& key, const Value* value)
   if (HasCorosync() && step.map != kIcmap) {
     Misuse(asker, key + ": only the simulated service can change statistics");
   }
-  const std::string answer = Tell(std::move(step));
-  if (answer == "CS_OK") return;
-  if (answer == "dead") {
+  std::string answer = Tell(step);
+  while (StateIn(answer) == CMAPSIM_STOPPED) {
+    AwaitService(asker);
+    // The simulated service has kept the step, and carries it out as soon as it goes on.
+    answer = HasCorosync() ? Tell(step) : "CS_OK";
+  }
+  const bool is_dead = StateIn(answer) == CMAPSIM_DEAD;
+  if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayHaveDied())) return;
+  if (is_dead) {
     Misuse(asker,
            "the service is not running, and a map has no other owner; call cmapsim_start first");
-  }
-  if (answer == "stopped") {
-    Misuse(asker, "the service is stopped and cannot change its map; call cmapsim_continue first");
   }
   if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
     Misuse(asker, key + ": is read-only in the real corosync; expected it in --config");
@@ -201,22 +220,27 @@ void Body::Delete(const char* key) {
 
 const char* Body::Get(const char* key) {
   const AsHarness harness;
-  used_ = true;
-  Step step;
-  step.op = Op::kGet;
-  step.key = key;
-  if (HasCorosync() && MapOfKey(*step.key) != kIcmap) {
-    Misuse("cmapsim_get", *step.key + ": beside the real corosync, read statistics with libcmap");
+  const std::string name = key;
+  if (HasCorosync() && MapOfKey(name) != kIcmap) {
+    Misuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
   }
-  answer_ = RequestStep(step);
+  answer_ = Read(name);
+  while (HasCorosync() && StateIn(answer_) == CMAPSIM_STOPPED &&
+         HasFault({FaultMeaning::kPauses})) {
+    AwaitService("cmapsim_get");
+    answer_ = Read(name);
+  }
   constexpr std::string_view kFound = "CS_OK ";
   if (answer_.starts_with(kFound)) return answer_.c_str() + kFound.size();
   if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
-  if (answer_ != "dead" && answer_ != "stopped") Misuse("cmapsim_get", *step.key + ": " + answer_);
+  if (StateIn(answer_) == CMAPSIM_RUNNING) Misuse("cmapsim_get", name + ": " + answer_);
   if (HasCorosync()) {
-    Misuse("cmapsim_get", "the real corosync is " + answer_ + ", and only it has the keys; call " +
-                              (answer_ == "dead" ? "cmapsim_start" : "cmapsim_continue") +
-                              " first");
+    const bool is_dead = StateIn(answer_) == CMAPSIM_DEAD;
+    if (is_dead && MayHaveDied()) return nullptr;
+    Misuse("cmapsim_get",
+           is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
+                   : "the real corosync is stopped, and only it has the keys; call "
+                     "cmapsim_continue first");
   }
   for (const FirstKey& last : LastKeys()) {
     if (last.key == key) return (answer_ = FormatValue(last.value)).c_str();

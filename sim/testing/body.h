@@ -49,13 +49,14 @@ class Body {
   void Delete(const char* key);
   [[nodiscard]] const char* Get(const char* key);
   void Act(ServiceAction action);
+  [[nodiscard]] cmapsim_service_state State();
   void Inject(const char* fault, int64_t nth);
   void Advance(int64_t duration_ns);
   void After(int64_t delay_ns, void (*function)(void* context), void* context);
   void UsePlan(const char* asker, std::string_view text, std::string_view name);
   [[nodiscard]] const char* TraceText();
   [[nodiscard]] int64_t Now() const;
-  void AllowLeaks() { reports_.AllowLeaks(true); }
+  void AllowLeaks() { allows_leaks_ = true; }
 
   // Whether a longjmp(3) of client code to this stack pointer leaves the body.
   [[nodiscard]] bool Leaves(uintptr_t stack) const;
@@ -68,7 +69,10 @@ class Body {
   [[nodiscard]] std::string Tell(Step step);
   // Without a value, it deletes the key.
   void Change(const char* asker, const std::string& key, const Value* value);
-  void CheckLeaks();
+  // Returns the service's answer to a read of the key.
+  [[nodiscard]] std::string Read(const std::string& key);
+  // Returns when the service is not stopped.
+  void AwaitService(const char* asker);
   [[noreturn]] void End(std::string_view ending);
   [[noreturn]] void EndProcess(int status) const;
 
@@ -80,6 +84,7 @@ class Body {
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
   uintptr_t body_frame_ = 0;
+  bool allows_leaks_ = false;
   bool used_ = false;  // the body has called one of these functions
 };
 

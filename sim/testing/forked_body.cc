@@ -172,7 +172,6 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
     end = run(reports, plan, body, context);
   }
   end.reports = reports.Read();
-  end.allows_leaks = reports.allows_leaks();
   end.has_copy = reports.has_copy();
   munmap(memory, kReportsSize);
   return end;

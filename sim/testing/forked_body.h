@@ -22,8 +22,7 @@ struct BodyEnd {
   std::string errors;
   std::vector<Report> reports;
   std::vector<std::string> places;  // where it crashed, the innermost function first
-  bool allows_leaks = false;
-  bool has_copy = false;  // Reports::NoteCopy
+  bool has_copy = false;            // Reports::NoteCopy
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);

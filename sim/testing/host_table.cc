@@ -18,6 +18,7 @@
 #include "sim/calls/counted/real_calls.h"
 #include "sim/testing/body.h"
 #include "sim/testing/forked_body.h"
+#include "sim/testing/generated_faults.h"
 #include "sim/testing/test_result.h"
 
 namespace cmapsim {
@@ -144,4 +145,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .trace = [] { return BodyFor("cmapsim_trace").TraceText(); },
     .allow_leaks = [] { BodyFor("cmapsim_allow_leaks").AllowLeaks(); },
     .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
+    .state = [] { return BodyFor("cmapsim_state").State(); },
+    .fair_fault = &GeneratedFault,
 };

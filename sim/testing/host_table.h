@@ -35,6 +35,8 @@ struct cmapsim_host {
   const char* (*trace)(void);
   void (*allow_leaks)(void);
   int (*in_body)(void); /* 1 while a body runs in this process; not in cmapsim/test.h */
+  enum cmapsim_service_state (*state)(void);
+  const struct cmapsim_fault_row* (*fair_fault)(size_t index);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

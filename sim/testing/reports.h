@@ -39,7 +39,6 @@ class Reports {
 
   void Clear() {
     head_->size.store(0, std::memory_order_relaxed);
-    head_->allows_leaks.store(false, std::memory_order_relaxed);
     head_->copy.store(false, std::memory_order_relaxed);
     head_->plan_size = 0;
   }
@@ -49,11 +48,6 @@ class Reports {
   }
   [[nodiscard]] std::string_view plan() const {
     return {plan_begin(), std::min(head_->plan_size, kMaxPlanTextSize)};
-  }
-  // Whether the body may leave resources open.
-  void AllowLeaks(bool allow) { head_->allows_leaks.store(allow, std::memory_order_relaxed); }
-  [[nodiscard]] bool allows_leaks() const {
-    return head_->allows_leaks.load(std::memory_order_relaxed);
   }
   // Notes that a process which the body forked has returned from the body too.
   void NoteCopy() { head_->copy.store(true, std::memory_order_relaxed); }
@@ -65,7 +59,6 @@ class Reports {
  private:
   struct Head {
     std::atomic<uint32_t> size;  // bytes of complete records after the head
-    std::atomic<bool> allows_leaks;
     std::atomic<bool> copy;
     size_t plan_size;
   };

@@ -86,29 +86,12 @@ void TestResult::AddEnding() {
   AddFailure(std::move(message));
 }
 
-// Only for a body that has returned: others cannot close what they have opened.
-void TestResult::AddLeaks() {
-  std::string leaks;
-  std::string_view left = SummaryIn(end_.trace, "left");
-  while (!left.empty()) {
-    const TraceField field = TakeField(left);
-    // Empty directories are libqb's own: no client can remove them after a service has died.
-    const bool of_client = field.name != "empty_folders" && field.name != "damaged";
-    if (field.value == "0" || !of_client) continue;
-    leaks.append(leaks.empty() ? "" : ", ").append(field.name).append("=").append(field.value);
-  }
-  if (leaks.empty()) return;
-  AddFailure("the body left something open: " + leaks +
-             "; finalize the connections and close the descriptors, or call cmapsim_allow_leaks");
-}
-
 void TestResult::Fill(BodyEnd end) {
   end_ = std::move(end);
   reports_ = std::move(end_.reports);
   failures_.clear();
   message_.clear();
   AddEnding();
-  if (reports_.empty() && !end_.allows_leaks) AddLeaks();
   if (reports_.empty() && end_.has_copy) {
     AddFailure("a process that the body forked came back from the body; end it by _exit(2)");
   }

@@ -27,7 +27,6 @@ class TestResult {
 
  private:
   void AddEnding();
-  void AddLeaks();
   void AddFailure(std::string message);
 
   BodyEnd end_;

@@ -2,8 +2,8 @@
 //
 //   #include <cmapsim/rapidcheck.hpp>
 //
-//   using Faults = std::vector<cmapsim::Fault>;
-//   rc::check("an answer is right, or there is none", [](cmapsim::Schedule schedule, Faults faults) {
+//   rc::check("an answer is right, or there is none", [](cmapsim::Schedule schedule) {
+//     const auto faults = *cmapsim::SomeFaults();    // or SomeFaults(CMAPSIM_DELAYS | CMAPSIM_SIGNALS)
 //     cmapsim::Property([&] {
 //       schedule.Begin();                             // first of all
 //       cmapsim::Set("app.quota", uint32_t{20});
@@ -13,12 +13,16 @@
 //     });
 //   });
 //
-// RapidCheck makes a failing case smaller: fewer faults, and earlier ones. Each case is a process
-// of its own, and takes some 20 milliseconds.
+// RapidCheck shrinks a failing case to fewer, earlier and shorter faults. Each case is a process of
+// its own. Link with -lrapidcheck. docs/guides/properties.md is the guide.
 #pragma once
 
 #include <rapidcheck.h>
+#include <signal.h>
+#include <string.h>
 
+#include <algorithm>
+#include <chrono>
 #include <cmapsim/test.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -31,14 +35,35 @@
 
 namespace cmapsim {
 
+// Gives the signal a handler that does nothing, unless it has one. Only then does it interrupt calls.
+inline void CatchSignal(int signal, int flags) {
+  struct sigaction action = {};
+  if (sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) return;
+  action.sa_handler = [](int /*signal*/) {};
+  action.sa_flags = flags;
+  sigaction(signal, &action, nullptr);
+}
+
 // One fault, as cmapsim_inject takes it.
 struct Fault {
   std::string fault;
-  int64_t nth;  // from 1
-  void Inject() const { cmapsim::Inject(fault, nth); }
+  int64_t nth;                        // from 1
+  std::chrono::nanoseconds delay{0};  // for how long it can hold the client up
+  int signal = 0;                     // these two are for CatchSignal
+  int signal_flags = 0;
+
+  void Inject() const {
+    if (signal != 0) CatchSignal(signal, signal_flags);
+    cmapsim::Inject(fault, nth);
+  }
 };
 
+// Prints the calls that repeat it in a test.
 inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
+  if (fault.signal != 0) {
+    out << "CatchSignal(SIG" << sigabbrev_np(fault.signal)
+        << (fault.signal_flags == 0 ? ", 0); " : ", SA_RESTART); ");
+  }
   return out << "Inject(\"" << fault.fault << "\", " << fault.nth << ")";
 }
 
@@ -62,25 +87,88 @@ inline std::ostream& operator<<(std::ostream& out, const Schedule& schedule) {
   return out << schedule.Plan();
 }
 
-// Faults that a correct kernel and a correct service can show. RapidCheck prefers the first ones.
+namespace internal {
+
+constexpr int kAllKinds = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
+
+inline std::vector<cmapsim_fault_row> FaultRows(int kinds) {
+  std::vector<cmapsim_fault_row> rows;
+  for (size_t i = 0; const cmapsim_fault_row* row = cmapsim_fair_fault(i); ++i) {
+    if ((row->kind & kinds) != 0) rows.push_back(*row);
+  }
+  return rows;
+}
+
+struct Delay {
+  const char* text;
+  int64_t ns;
+};
+
+inline Fault FaultOf(const cmapsim_fault_row& row, int64_t nth, Delay delay) {
+  if (row.longest_ns == 0) return {row.fault, nth, {}, row.signal, row.signal_flags};
+  return {std::string(row.fault) + ", delay: " + delay.text, nth,
+          std::chrono::nanoseconds(delay.ns)};
+}
+
+// Generates a number below `count` evenly, whatever the size of the case. It shrinks towards 0.
+inline rc::Gen<size_t> Below(size_t count) {
+  return rc::gen::resize(rc::kNominalSize, rc::gen::inRange<size_t>(0, count));
+}
+
+}  // namespace internal
+
+// The delays and errors that the generators draw from, each delay a minute long. Those of the
+// service come first.
 inline const std::vector<std::string>& FairFaults() {
-  static const std::vector<std::string> faults = {
-      "service.reply.error, error: CS_ERR_TRY_AGAIN",
-      "service.reply.error, error: CS_ERR_NO_MEMORY",
-      "service.reply.delay, delay: 1m",
-      "service.accept.refuse, errno: EAGAIN",
-      "service.accept.delay, delay: 1m",
-      "service.event.delay, delay: 1m",
-      "service.connection.close",
-      "service.process.pause, delay: 1m",
-      "service.process.restart, delay: 1m",
-      "service.process.kill",
-      "host.connect.errno, errno: ECONNREFUSED",
-      "host.socket.errno, errno: EMFILE",
-      "host.open.errno, errno: ENFILE",
-      "host.clock.jump, jump: 1h",
-  };
+  static const std::vector<std::string> faults = [] {
+    std::vector<std::string> all;
+    for (const cmapsim_fault_row& row : internal::FaultRows(CMAPSIM_DELAYS | CMAPSIM_ERRORS)) {
+      all.push_back(internal::FaultOf(row, 1, {"1m", CMAPSIM_MINUTE}).fault);
+    }
+    return all;
+  }();
   return faults;
+}
+
+// Generates a fault that a correct kernel and a correct service can cause. `kinds` has one or more
+// of CMAPSIM_DELAYS, CMAPSIM_SIGNALS and CMAPSIM_ERRORS. A pause is a delay, and a death an error.
+inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
+  constexpr size_t kLast = 20;  // small clients make few requests
+  static const std::vector<internal::Delay> delays = {{"1us", CMAPSIM_MICROSECOND},
+                                                      {"100us", 100 * CMAPSIM_MICROSECOND},
+                                                      {"10ms", 10 * CMAPSIM_MILLISECOND},
+                                                      {"200ms", 200 * CMAPSIM_MILLISECOND},
+                                                      {"1s", CMAPSIM_SECOND},
+                                                      {"3s", 3 * CMAPSIM_SECOND},
+                                                      {"10s", 10 * CMAPSIM_SECOND},
+                                                      {"30s", 30 * CMAPSIM_SECOND},
+                                                      {"1m", CMAPSIM_MINUTE},
+                                                      {"10m", 10 * CMAPSIM_MINUTE},
+                                                      {"2h", 2 * CMAPSIM_HOUR}};
+  const std::vector<cmapsim_fault_row> rows = internal::FaultRows(kinds);
+  if (rows.empty()) {
+    internal::ThrowWrongUse("AnyFault: expected CMAPSIM_DELAYS, CMAPSIM_SIGNALS or CMAPSIM_ERRORS");
+  }
+  std::vector<size_t> ends;  // of the rows' shares
+  for (const cmapsim_fault_row& row : rows) {
+    ends.push_back((ends.empty() ? 0 : ends.back()) + static_cast<size_t>(row.weight));
+  }
+  // The smaller of two numbers prefers early occurrences, which more runs reach.
+  const auto make = [rows, ends](size_t share, size_t one, size_t other, size_t delay) {
+    const auto row =
+        rows.begin() + (std::upper_bound(ends.begin(), ends.end(), share) - ends.begin());
+    while (delay > 0 && delays[delay].ns > row->longest_ns) --delay;
+    return internal::FaultOf(*row, static_cast<int64_t>(std::min(one, other)) + 1, delays[delay]);
+  };
+  return rc::gen::apply(make, rc::gen::noShrink(internal::Below(ends.back())),
+                        internal::Below(kLast), internal::Below(kLast),
+                        internal::Below(delays.size()));
+}
+
+// Generates up to eight such faults. With many more, a later one mostly repairs the harm of an
+// earlier one, because the client connects again.
+inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
+  return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
 // Runs a body in a world of its own, as a case of the property that calls this. RC_ASSERT, RC_PRE
@@ -106,27 +194,19 @@ namespace rc {
 
 template <>
 struct Arbitrary<cmapsim::Fault> {
-  static Gen<cmapsim::Fault> arbitrary() {
-    constexpr int64_t kLast = 20;  // small clients make few requests
-    const auto row = gen::inRange<size_t>(0, cmapsim::FairFaults().size());
-    return gen::map(
-        gen::tuple(row, gen::inRange<int64_t>(1, kLast + 1)),
-        [](const std::tuple<size_t, int64_t>& generated) {
-          return cmapsim::Fault{cmapsim::FairFaults()[std::get<0>(generated)], std::get<1>(generated)};
-        });
-  }
+  static Gen<cmapsim::Fault> arbitrary() { return cmapsim::AnyFault(); }
 };
 
 template <>
 struct Arbitrary<cmapsim::Schedule> {
   static Gen<cmapsim::Schedule> arbitrary() {
     constexpr int64_t kRarest = 50;
-    return gen::map(
-        gen::tuple(gen::inRange<uint64_t>(0, 1U << 20), gen::inRange<int64_t>(0, kRarest),
-                   gen::arbitrary<bool>()),
-        [](const std::tuple<uint64_t, int64_t, bool>& generated) {
-          return cmapsim::Schedule{std::get<0>(generated), std::get<1>(generated), std::get<2>(generated)};
-        });
+    return gen::map(gen::tuple(gen::inRange<uint64_t>(0, 1U << 20),
+                               gen::inRange<int64_t>(0, kRarest), gen::arbitrary<bool>()),
+                    [](const std::tuple<uint64_t, int64_t, bool>& generated) {
+                      return cmapsim::Schedule{std::get<0>(generated), std::get<1>(generated),
+                                               std::get<2>(generated)};
+                    });
   }
 };
 

@@ -104,12 +104,21 @@ void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const ch
  *
  * Values are texts as in plans and traces: uint32:3000  int8:-1  string:"blue"  binary:00ff
  * (docs/reference/plans.md). The service itself makes the change, so read-only keys can change too.
- * Clients that track the key are notified. Only a running service can change its map. */
+ * Clients that track the key are notified.
+ *
+ * These functions work whatever faults have done to the service:
+ *
+ *   paused  A change waits until the service goes on, so virtual time passes.
+ *   dead    A change is dropped: the service comes back with its initial keys anyway.
+ *
+ * Meanwhile cmapsim_get returns the key's last value. Beside the real corosync it waits for a
+ * paused daemon, and returns NULL for a dead one. In a test without such a fault, a change after
+ * cmapsim_stop or cmapsim_kill is a mistake, and fails the test. */
 
 void cmapsim_set(const char* key, const char* value);
 /* The same for a string, without quotes and escapes. */
 void cmapsim_set_string(const char* key, const char* text);
-/* Deletes a key, which must exist. */
+/* Deletes a key. It must exist, unless the test has a fault that kills or restarts the service. */
 void cmapsim_delete(const char* key);
 /* The key's value, as such a text; NULL if there is no such key. */
 const char* cmapsim_get(const char* key);
@@ -120,6 +129,13 @@ void cmapsim_kill(void);     /* It dies at once, and with it all connections. */
 void cmapsim_start(void);    /* It comes back, without the keys that were set since its start. */
 void cmapsim_stop(void);     /* It hangs: requests wait. */
 void cmapsim_continue(void); /* It goes on. */
+
+enum cmapsim_service_state {
+  CMAPSIM_RUNNING = 1,
+  CMAPSIM_STOPPED = 2, /* or paused by a fault */
+  CMAPSIM_DEAD = 3     /* also during a restart */
+};
+enum cmapsim_service_state cmapsim_state(void);
 
 /* In a body: what goes wrong. -----------------------------------------------------------------
  *
@@ -135,6 +151,19 @@ void cmapsim_continue(void); /* It goes on. */
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  */
 void cmapsim_inject(const char* fault, int64_t nth);
+
+/* For generators, such as those of cmapsim/rapidcheck.hpp: the faults that a correct kernel and a
+ * correct service can cause, from index 0 until it returns NULL. It also works outside a body. */
+enum cmapsim_fault_kind { CMAPSIM_DELAYS = 1, CMAPSIM_SIGNALS = 2, CMAPSIM_ERRORS = 4 };
+struct cmapsim_fault_row {
+  const char* fault; /* as cmapsim_inject takes it, without its delay */
+  enum cmapsim_fault_kind kind;
+  int weight;         /* how often to draw it, relative to the others */
+  int64_t longest_ns; /* the longest delay to give it; 0: it takes none */
+  int signal;         /* that needs a handler; 0: none */
+  int signal_flags;   /* of that handler: SA_RESTART, or 0 */
+};
+const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index);
 
 /* In a body: time. ---------------------------------------------------------------------------- */
 
@@ -158,7 +187,8 @@ void cmapsim_use_plan(const char* plan);
 /* The trace so far. */
 const char* cmapsim_trace(void);
 /* At the end of a body nothing may be left open: connections, descriptors, mappings, files,
- * threads and child processes. This turns the check off for this test. */
+ * threads and child processes. What libcmap or libqb itself leaks does not count. This turns the
+ * check off for this test. */
 void cmapsim_allow_leaks(void);
 
 /* NOLINTEND(modernize-redundant-void-arg) */

@@ -116,6 +116,7 @@ inline void Kill() { cmapsim_kill(); }
 inline void Start() { cmapsim_start(); }
 inline void Stop() { cmapsim_stop(); }
 inline void Continue() { cmapsim_continue(); }
+inline cmapsim_service_state ServiceState() { return cmapsim_state(); }
 
 inline void Inject(const std::string& fault, int64_t nth = 1) {
   cmapsim_inject(fault.c_str(), nth);
