@@ -9,6 +9,9 @@ exports_files([
     ".clang-tidy",
     # A workspace of its own, so that Bazel sees no package in it.
     "fixtures/example_workspace/README.md",
+    "fixtures/example_workspace/cache/cache.cc",
+    "fixtures/example_workspace/cache/cache.h",
+    "fixtures/example_workspace/cache/cache_test.cc",
     "fixtures/example_workspace/client/Makefile",
     "fixtures/example_workspace/client/busy_test.cc",
     "fixtures/example_workspace/client/main.c",
