@@ -24,7 +24,7 @@ class Turns {
   void Begin(const Plan& plan) {
     switches_ = plan.schedule.switches;
     std::ranges::stable_sort(switches_, {}, &Switch::at);
-    next_ = 0;
+    next_ = static_cast<size_t>(std::ranges::count(switches_, Switch::kAtCreation, &Switch::at));
     one_in_ = plan.schedule.one_in;
     // A sequence of its own, apart from those of the faults.
     random_ = Random(plan.seed ^ Random(0).Next());
@@ -40,6 +40,9 @@ class Turns {
     }
     if (one_in_ == 0 || random_.Below(static_cast<uint64_t>(one_in_)) != 0) return std::nullopt;
     return Turn{-1, random_.Next()};
+  }
+  [[nodiscard]] bool RunsAtCreation(int32_t task) const {
+    return std::ranges::count(switches_, Switch{Switch::kAtCreation, task}) > 0;
   }
   [[nodiscard]] bool armed() const { return one_in_ != 0 || next_ < switches_.size(); }
 

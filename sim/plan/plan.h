@@ -188,6 +188,9 @@ struct Task {
 // A switch to `task` before the interposed call number `at`, counted from 1 over all tasks. If the
 // task cannot run then, nothing happens.
 struct Switch {
+  // As `at`: a thread of a program runs before its pthread_create returns.
+  static constexpr int64_t kAtCreation = 0;
+
   int64_t at = 1;
   int32_t task = 0;
   bool operator==(const Switch&) const = default;

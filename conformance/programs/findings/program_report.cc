@@ -85,8 +85,10 @@ std::string DisturbanceSentences(const Trial& trial) {
     text += "  " + DisturbanceText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
   }
   for (const Switch& to : trial.switches) {
-    text += "  Thread " + std::to_string(to.task) + " goes on before call " +
-            std::to_string(to.at) + ".\n";
+    text += "  Thread " + std::to_string(to.task) +
+            (to.at == Switch::kAtCreation ? " runs before its pthread_create returns"
+                                          : " goes on before call " + std::to_string(to.at)) +
+            ".\n";
   }
   return text.empty() ? "  Nothing: it also happens without a fault.\n" : text;
 }

@@ -63,7 +63,9 @@ Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
 // returned.
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty())
-    return DisturbanceText(trial) + std::to_string(TimeOf(trial.steps.front()));
+    return DisturbanceText(trial) + std::to_string(trial.steps.empty()
+                                                       ? trial.switches.front().task
+                                                       : TimeOf(trial.steps.front()));
   const CallSite site = InjectionSite(run);
   std::string way = site.function + " " + site.program;
   const Nanos injected_ns = run.first_injection();

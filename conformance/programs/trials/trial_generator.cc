@@ -42,14 +42,17 @@ void TrialGenerator::AddPiece(Trial& trial, Random& random) const {
     const auto below = [&random](int64_t most) {
       return static_cast<int64_t>(random.Below(static_cast<uint64_t>(most)));
     };
+    const auto task = static_cast<int32_t>(below(quiet_.threads));
+    const bool runs_first = task > 0 && below(4) == 0;
     trial.switches.push_back(
-        {1 + below(quiet_.calls + 1), static_cast<int32_t>(below(quiet_.threads))});
+        {runs_first ? Switch::kAtCreation : 1 + below(quiet_.calls + 1), task});
     std::ranges::stable_sort(trial.switches, {}, &Switch::at);
     return;
   }
   const Trial& piece = pieces_[random.Below(pieces_.size())];
   trial.faults.insert(trial.faults.end(), piece.faults.begin(), piece.faults.end());
   trial.steps.insert(trial.steps.end(), piece.steps.begin(), piece.steps.end());
+  trial.switches.insert(trial.switches.begin(), piece.switches.begin(), piece.switches.end());
 }
 
 Trial TrialGenerator::Fresh(Random& random) const {

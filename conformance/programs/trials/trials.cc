@@ -198,6 +198,15 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
   AddSignals(baseline, {}, counts, {baseline.run.trace, counts, baseline.likeness}, trials);
 }
 
+// Adds trials in which a new thread runs before its creator's next statement.
+void AddNewThreadsFirst(const Occurrences& counts, std::vector<Trial>& trials) {
+  constexpr int64_t kMost = 16;
+  const int64_t threads = counts.calls[static_cast<size_t>(LibcCall::pthread_create)];
+  for (int32_t task = 1; task <= std::min(threads, kMost); ++task) {
+    trials.push_back({{}, {}, {{Switch::kAtCreation, task}}});
+  }
+}
+
 }  // namespace
 
 std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts, bool unfair) {
@@ -209,6 +218,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
                           [](auto& one) { return !RowOf(one.faults[0].kind).OfHost(); });
     const std::vector<Trial> outages = OutagesOfDaemon(baseline);
     trials.insert(trials.begin(), outages.begin(), outages.end());
+    AddNewThreadsFirst(counts, trials);
     return trials;
   }
   AddLateStart(baseline, trials);
@@ -216,6 +226,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   AddSurprises(baseline, trials);
   if (baseline.change_ns < 0) AddOtherTypes(baseline, trials);
   for (const Between& one : baseline.between) trials.push_back({one.faults, one.steps});
+  AddNewThreadsFirst(counts, trials);
   return trials;
 }
 

@@ -291,8 +291,8 @@ std::string PlanSchema() {
        {"schedule",
         Described(
             Object({{"one_in", Described(kCount, "The chance of a switch at each call.")},
-                    {"switches", ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}},
-                                                {"at", "task"}))}},
+                    {"switches",
+                     ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}}, {"task"}))}},
                    {}),
             "Scheduling: when another task runs.")},
        {"steps", Described(steps, "What the client and others do, in order.")}},

@@ -42,6 +42,16 @@ Turns& OwnTurns() {
   return *turns;
 }
 
+void SwitchTo(const Thread& next, int64_t at) {
+  if (g_world_client->traces) {
+    TraceWriter& line = WorldLine('|').Word("switch");
+    line.Field("from", RunningThread().task).Field("to", next.task);
+    if (at != Switch::kAtCreation) line.Field("at", at);
+    line.End();
+  }
+  CallKernel(kSwitch, &next - UsedThreads().data());
+}
+
 // Gives the turn to the thread that the plan's schedule chooses.
 void TakeTurns() {
   const auto turn = OwnTurns().Before(g_world_client->calls);
@@ -56,12 +66,7 @@ void TakeTurns() {
     }
   }
   if (others.empty()) return;
-  const Thread& next = *others[turn->random_number % others.size()];
-  if (g_world_client->traces) {
-    TraceWriter& line = WorldLine('|').Word("switch").Field("from", me.task).Field("to", next.task);
-    line.Field("at", g_world_client->calls).End();
-  }
-  CallKernel(kSwitch, &next - UsedThreads().data());
+  SwitchTo(*others[turn->random_number % others.size()], g_world_client->calls);
 }
 
 // The signal of a fault comes now if the call has not waited.
@@ -331,6 +336,9 @@ int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*st
     if (error != 0 || each.state == State::kFree || each.number != TheProcesses().last_number)
       continue;
     each.task = ++g_world_client->last_task;
+    if (IsFirstProcess() && OwnTurns().RunsAtCreation(each.task))
+      SwitchTo(each, Switch::kAtCreation);
+    break;
   }
   SetClient(Caller::kClient);
   return error;

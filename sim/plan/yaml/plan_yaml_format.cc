@@ -108,7 +108,8 @@ void AppendTask(const Task& task, std::string& out) {
 }
 
 void AppendSwitch(const Switch& to, std::string& out) {
-  out += "{at: " + std::to_string(to.at) + ", task: " + std::to_string(to.task) + '}';
+  out += to.at == Switch::kAtCreation ? "{" : "{at: " + std::to_string(to.at) + ", ";
+  out += "task: " + std::to_string(to.task) + '}';
 }
 
 // schedule: {one_in: 4, switches: [{at: 17, task: 1}]}

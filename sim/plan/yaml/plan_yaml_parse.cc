@@ -268,7 +268,7 @@ Task PlanReader::ReadTask(const YamlNode& node) {
   return task;
 }
 
-Schedule ReadSchedule(const YamlNode& node) {
+Schedule ReadSchedule(const YamlNode& node, bool has_tasks) {
   static constexpr std::string_view kNames[] = {"one_in", "switches"};
   static constexpr std::string_view kSwitchNames[] = {"at", "task"};
   const Fields fields(node, kNames, "a schedule");
@@ -279,8 +279,10 @@ Schedule ReadSchedule(const YamlNode& node) {
   if (const YamlNode* switches = fields.Value(1)) {
     for (const YamlNode& child : ReadList(*switches, "a list of switches")) {
       const Fields of_switch(child, kSwitchNames, "a switch");
-      schedule.switches.push_back({ReadNumber<int64_t>(of_switch.Needed(0), 1),
-                                   ReadNumber<int32_t>(of_switch.Needed(1), 0, kMaxTask)});
+      const bool has_call = has_tasks || of_switch.Value(0) != nullptr;
+      schedule.switches.push_back(
+          {has_call ? ReadNumber<int64_t>(of_switch.Needed(0), 1) : Switch::kAtCreation,
+           ReadNumber<int32_t>(of_switch.Needed(1), has_call ? 0 : 1, kMaxTask)});
     }
   }
   return schedule;
@@ -391,7 +393,8 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
       plan.tasks.push_back(ReadTask(child));
     }
   }
-  if (const YamlNode* node = fields.Value(8)) plan.schedule = ReadSchedule(*node);
+  if (const YamlNode* node = fields.Value(8))
+    plan.schedule = ReadSchedule(*node, !plan.tasks.empty());
   if (const YamlNode* node = fields.Value(9)) plan.clock_reading_ns = ReadClock(*node);
   CheckTasks(plan);
   NumberSteps(plan);
