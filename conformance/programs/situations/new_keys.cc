@@ -15,24 +15,46 @@ constexpr Nanos kAfterPlan = 60 * kSecond;  // after the last change of the plan
 constexpr size_t kMostPrefixes = 3;
 constexpr size_t kMostKeys = 16;
 
-// Returns the program's response to the last change of a key below the prefix. Null: it has none.
-const Response* ResponseBelow(const Baseline& baseline, const std::string& prefix) {
-  const auto found = std::ranges::find_if(baseline.responses, [&](const Response& one) {
-    return one.last() && one.key.starts_with(prefix) &&
-           !ValueIn(baseline.run.keys, NameInTrace(one.key)).empty();
-  });
-  return found == baseline.responses.end() ? nullptr : &*found;
+// Returns a key below the prefix that matters to the program: it responds to its last change, or
+// reads it. Empty: there is none.
+std::string SiblingBelow(const Baseline& baseline, const std::string& prefix) {
+  const auto fits = [&](const std::string& key) {
+    return key.starts_with(prefix) && key != prefix &&
+           !ValueIn(baseline.run.keys, NameInTrace(key)).empty();
+  };
+  for (const Response& response : baseline.responses) {
+    if (response.last() && fits(response.key)) return response.key;
+  }
+  for (const Call& call : baseline.run.history().calls) {
+    if (call.Reads() && call.IsOk() && fits(call.key)) return call.key;
+  }
+  return {};
 }
 
-// Tells whether the program shows the same for a change as if it starts after it. A log of changes
-// owes nothing for the kinds that it does not ask for.
-bool ShowsState(const Baseline& baseline, const Response& response, const TwinRunner& twins) {
+// Tells whether the program shows the same for a change of the key as if it starts after it. A log
+// of changes owes nothing for the kinds that it does not ask for.
+bool ShowsState(const Baseline& baseline, const std::string& key, const TwinRunner& twins) {
   Plan plan = baseline.plan;
-  for (Step& step : plan.steps) {
-    if (IsChange(step) && step.key == response.key) step.after_ns = 0;
+  LineCounts lines;
+  for (const Response& response : baseline.responses) {
+    if (response.last() && response.key == key) lines = response.lines;
   }
-  const ProgramOutcome* const fresh = twins(plan);
-  return fresh != nullptr && LinesNotIn(response.lines, baseline.Done(*fresh)).empty();
+  if (lines.empty()) {
+    const auto value = ParseValue(ValueIn(baseline.run.keys, NameInTrace(key)));
+    if (!value) return false;
+    plan = PlanOf(
+        baseline,
+        {{}, {ChangeAt(key, SecondValue(plan, key, *value), baseline.change_ns + kAfterPlan)}});
+    const ProgramOutcome* const changed = twins(plan);
+    if (changed == nullptr) return false;
+    for (const std::string& line : LinesNotIn(baseline.Done(*changed), baseline.Done(baseline.run)))
+      ++lines[line];
+  }
+  for (Step& step : plan.steps) {
+    if (IsChange(step) && step.key == key) step.after_ns = 0;
+  }
+  const ProgramOutcome* const fresh = lines.empty() ? nullptr : twins(plan);
+  return fresh != nullptr && LinesNotIn(lines, baseline.Done(*fresh)).empty();
 }
 
 // Copies the element that has this key: "node.7.name" and "node.7.id" for "node.0.name".
@@ -73,18 +95,22 @@ bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vec
   return knew;
 }
 
-// Returns the trials, each with the response that it is made from.
-std::vector<std::pair<Trial, const Response*>> NewKeysOf(const Baseline& baseline) {
-  std::vector<std::pair<Trial, const Response*>> all;
+// Returns the trials, each with the key that it is made from.
+std::vector<std::pair<Trial, std::string>> NewKeysOf(const Baseline& baseline) {
+  std::vector<std::pair<Trial, std::string>> all;
   if (baseline.change_ns < 0 || baseline.signal_ns < 0 || baseline.waits) return all;
+  const std::vector<Call>& calls = baseline.run.history().calls;
   std::set<std::string> prefixes;
-  for (const Call& call : baseline.run.history().calls) {
-    if (call.op != Op::kIterInit || all.size() == kMostPrefixes ||
-        !prefixes.insert(call.key).second)
-      continue;
-    const Response* const response = ResponseBelow(baseline, call.key);
-    if (response != nullptr && !KnewKeyBefore(call, response->key, baseline.run.history().calls))
-      all.emplace_back(CopyOf(baseline, call.key, response->key), response);
+  std::set<std::string> siblings;
+  for (const Op op : {Op::kIterInit, Op::kTrackAdd}) {
+    for (const Call& call : calls) {
+      if (call.op != op || !call.IsPrefix() || all.size() == kMostPrefixes ||
+          !prefixes.insert(call.key).second)
+        continue;
+      const std::string key = SiblingBelow(baseline, call.key);
+      if (key.empty() || KnewKeyBefore(call, key, calls) || !siblings.insert(key).second) continue;
+      all.emplace_back(CopyOf(baseline, call.key, key), key);
+    }
   }
   return all;
 }
@@ -92,7 +118,7 @@ std::vector<std::pair<Trial, const Response*>> NewKeysOf(const Baseline& baselin
 }  // namespace
 
 void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials) {
-  for (auto& [trial, response] : NewKeysOf(baseline)) trials.push_back(std::move(trial));
+  for (auto& [trial, sibling] : NewKeysOf(baseline)) trials.push_back(std::move(trial));
 }
 
 MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -105,7 +131,7 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   const auto own = std::ranges::find_if(all, [&trial](const auto& one) {
     return std::ranges::equal(one.first.steps, trial.steps, {}, &Step::key, &Step::key);
   });
-  if (own == all.end() || !ShowsState(baseline, *own->second, twins)) return {};
+  if (own == all.end() || !ShowsState(baseline, own->second, twins)) return {};
   // Both twins are made from the trial's plan, so that they run as long as the trial does.
   Plan without = PlanOf(baseline, trial);
   Plan from_start = without;

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Adds a trial for each such prefix, in which a key like one that the program shows appears.
+// Adds a trial for each prefix that it lists or tracks, in which a key like its siblings appears.
 void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials);
 
 // The program must do something for these keys, if it shows them when it starts after them.
