@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "conformance/programs/judges/judge_run.h"
+#include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/shrinker.h"
 
@@ -32,6 +33,10 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   auto finding = RunJudge(baseline).Find(trial, *run, runner);
   if (!finding || finding->kind != cause.finding.kind) return false;
   if (!key.empty() && CauseKey(*finding, *run, trial) != key) return false;
+  if (finding->later_end_ns > 0) {
+    PutEndOff(plan, finding->later_end_ns);
+    if (run = runner.Run(plan); !run) return false;
+  }
   cause.SetExample(std::move(*finding), std::move(*run), trial);
   cause.baseline = baseline.run;
   cause.plan = std::move(plan);

@@ -214,6 +214,31 @@ MaybeFinding JudgeFollowed(const Baseline& baseline, const Between& moment,
                         "unread"};
 }
 
+// Returns what the trace shows of why a new value of the key was lost. Empty: it shows no cause.
+std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
+  const std::string& key = *change.key;
+  const Nanos at_ns = TimeOf(change);
+  const std::vector<Call>& calls = run.history().calls;
+  const auto reads_before = [&](const Call& call) {
+    return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key) && call.begin_ns <= at_ns;
+  };
+  const auto tracks_after = [&](const Call& call) {
+    return call.op == Op::kTrackAdd && call.Covers(key) && call.end_ns >= at_ns;
+  };
+  if (run.history().Heard(key, at_ns, at_ns + kSecond) == 0) {
+    const bool is_between =
+        std::ranges::any_of(calls, reads_before) && std::ranges::any_of(calls, tracks_after);
+    return is_between ? " while it reads the key and calls cmap_track_add: track first, then read"
+                      : "";
+  }
+  const auto is_overtaken = [&](const Call& call) {
+    return reads_before(call) && run.history().Heard(key, at_ns, call.end_ns) > 0;
+  };
+  return std::ranges::any_of(calls, is_overtaken)
+             ? " while it reads the key: let no older value replace that of a callback"
+             : "";
+}
+
 }  // namespace
 
 MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -250,12 +275,11 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
   const LineCounts done = baseline.Done(run);
   const auto lacking = LinesNotIn(Common(done_with(0), done_with(later_ns)), done);
   if (lacking.empty()) return {};
-  return ProgramFinding{
-      baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
-      "it " + NotDone(baseline, lacking) + " if " + *change.key +
-          " changes while it reads the key and calls cmap_track_add: track first, then read, and "
-          "let no older value replace that of a callback",
-      kReadsBeforeTracks};
+  const std::string why = WhyValueIsLost(run, change);
+  return ProgramFinding{baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
+                        "it " + NotDone(baseline, lacking) + " if " + *change.key + " changes" +
+                            (why.empty() ? " between two of its calls" : why),
+                        kReadsBeforeTracks};
 }
 
 MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,

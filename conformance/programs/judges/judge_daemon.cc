@@ -258,12 +258,15 @@ class DaemonJudge {
       if (!run) return {};
       DaemonJudge judge(baseline_, trial_, std::move(longer), *run, runner_);
       judge.is_longer_ = true;
-      return judge.Find();
+      MaybeFinding finding = judge.Find();
+      if (finding) finding->later_end_ns = judge.signal_ns_;
+      return finding;
     }
-    return ProgramFinding{
-        lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
-        Seconds(kSettle) + (lost ? " after corosync is back, " : " later, ") + lack,
-        std::move(place)};
+    constexpr Nanos kMinute = 60 * kSecond;
+    return ProgramFinding{lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
+                          Seconds((signal_ns_ - over_ns + kSecond) / kMinute * kMinute) +
+                              (lost ? " after corosync is back, " : " later, ") + lack,
+                          std::move(place)};
   }
 
   [[nodiscard]] bool SaysMore() const {

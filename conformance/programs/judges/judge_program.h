@@ -67,6 +67,7 @@ struct ProgramFinding {
   int64_t line = 0;          // of the trace, from 1, if one call is the mistake
   int64_t earlier_line = 0;  // of the call with which `detail` ends
   std::string shown = {};    // the line of the program that is wrong, if there is one
+  Nanos later_end_ns = 0;    // it shows in a run whose daemon gets its signal only then
 };
 using MaybeFinding = std::optional<ProgramFinding>;
 

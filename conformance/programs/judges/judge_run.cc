@@ -234,9 +234,8 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
   auto finding = FindAny(trial, run, runner);
-  // A false reply proves a shared handle only if the map is as usual, and libqb is not at fault.
-  const DisturbanceMeaning meaning = MeaningOf(trial);
-  if (finding && !meaning.surprises && !meaning.service_goes &&
+  // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
+  if (finding && !MeaningOf(trial).service_goes &&
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
     BlameSharedHandle(baseline_, trial, run, *finding);
   }

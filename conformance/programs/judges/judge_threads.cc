@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -17,6 +18,12 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
   if (call.result.empty()) return run.ending.kind == EndingKind::kCrash;
   const auto only_delays = [](const Fault& fault) { return fault.delay_ns > 0; };
   if (call.Failed() && !std::ranges::all_of(trial.faults, only_delays)) return false;
+  // Nothing is known of the replies about what the trial changes.
+  const auto is_changed = [&call](const Step& step) {
+    return IsChange(step) &&
+           (!step.key || *step.key == call.key || EffectOf(call.op) == OpEffect::kIterates);
+  };
+  if (std::ranges::any_of(trial.steps, is_changed)) return false;
   const auto is_like = [&call](const Call& usual) {
     return usual.op == call.op && usual.name == call.name;
   };

@@ -29,6 +29,10 @@ connects_on|*start + service sync|left open
 multiplies|service kill, start, kill*|retries multiply
 END
 
+# The plan of a finding lasts as long as its words say.
+finding=$(grep -l '5m after corosync is back' "$work"/findings/member/*/finding.txt)
+[[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
+
 # The commands that a finding prints run beside the real corosync, too.
 finding=$(echo "$work"/findings/member/retries-multiply*/finding.txt)
 [[ $(grep -c -- ' --corosync ' "$finding") == 3 ]] || fail 'commands of a finding' "$(<"$finding")"
