@@ -16,8 +16,10 @@
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
+#include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"
@@ -153,6 +155,7 @@ class ProgramSubject : public SweepSubject {
       AddLostSignals(baseline_, trials);
       AddSilence(baseline_, trials);
       AddServiceGone(baseline_, trials);
+      AddStream(baseline_, trials);
     }
     if (const int64_t alike =
             AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
@@ -212,7 +215,9 @@ class ProgramSubject : public SweepSubject {
 
   void JudgeBaseline() {
     if (baseline_.waits) {
-      of_singles_.Add(0, {FindingKind::kNoEnd, "it survives SIGTERM, without any fault"},
+      of_singles_.Add(0,
+                      {FindingKind::kNoEnd,
+                       "it survives " + LastSignalName(baseline_.plan) + ", without any fault"},
                       baseline_.run, {});
     }
     if (baseline_.daemon) return;

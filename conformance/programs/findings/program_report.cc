@@ -76,6 +76,10 @@ std::string Headline(const ProgramCause& cause) {
 
 // Returns what the faults do, in the words of `explain`.
 std::string DisturbanceSentences(const Trial& trial) {
+  if (Repetitions(trial) > 0) {
+    return "  " + DisturbanceText(trial) + ", from " + FormatDuration(TimeOf(trial.steps.front())) +
+           " to " + FormatDuration(LastStep(trial.steps)) + "\n";
+  }
   std::string text;
   for (const Fault& fault : trial.faults) {
     text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) +

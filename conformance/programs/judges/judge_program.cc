@@ -13,6 +13,7 @@
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -231,7 +232,8 @@ class Judge {
     if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
-        (signalled ? "it survives SIGTERM: " : "it never ends: ") + run_.ending.text + Where()};
+        (signalled ? "it survives " + LastSignalName(baseline_.plan) + ": " : "it never ends: ") +
+            run_.ending.text + Where()};
   }
 
   MaybeFinding JudgeReactions() {
@@ -505,7 +507,8 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {
     return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, report};
   }
-  if (Repetitions(trial) > 0) return JudgeGrowth(baseline, trial, run);
+  if (Repetitions(trial) > 0 && !IsStream(baseline, trial))
+    return JudgeGrowth(baseline, trial, run);
   if (auto finding = Judge(baseline, trial, run).Find()) return finding;
   return JudgeExpected(baseline, trial, run);
 }

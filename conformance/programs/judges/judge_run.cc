@@ -18,6 +18,7 @@
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
+#include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/text.h"
@@ -255,6 +256,12 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
     const auto twin = TwinOf(plan, runner);  // `twins_` keeps the run alive
     return twin ? &twin->run : nullptr;
   };
+  if (IsStream(baseline_, trial)) {
+    auto finding = JudgeProgram(baseline_, trial, run);
+    return finding && finding->kind == FindingKind::kCrash
+               ? finding
+               : JudgeStream(baseline_, trial, run, twins);
+  }
   if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);
   auto finding = FindUsual(trial, run, runner);
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);

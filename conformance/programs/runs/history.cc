@@ -91,6 +91,8 @@ History HistoryIn(std::string_view trace) {
     } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
       history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
                                    FieldIn(line.rest, "track")});
+    } else if (line.mark == '~' && !history.callbacks.empty()) {
+      history.callbacks.back().took_ns = now_ns - history.callbacks.back().at_ns;
     } else if (line.mark == '@') {
       if (!calls.empty()) calls.back().changes = true;
       if (line.rest.find("CS_ERR_") != line.rest.npos) history.failed_steps.push_back(now_ns);

@@ -66,6 +66,7 @@ struct Callback {
   std::string_view name;   // the key, as in the trace
   std::string_view value;  // the new one, as in the trace
   std::string_view tracker;
+  Nanos took_ns = 0;  // 0 also if it never returned
 };
 
 struct Injection {

@@ -37,6 +37,13 @@ template <typename Is>
   return last_ns;
 }
 [[nodiscard]] inline Nanos LastSignal(const Plan& plan) { return LastTime(plan.steps, IsSignal); }
+// Returns its name. Empty: there is none.
+[[nodiscard]] inline std::string LastSignalName(const Plan& plan) {
+  const Nanos at_ns = LastSignal(plan);
+  const auto last = std::ranges::find_if(
+      plan.steps, [at_ns](const Step& step) { return IsSignal(step) && TimeOf(step) == at_ns; });
+  return last == plan.steps.end() ? "" : SignalName(last->signal);
+}
 // Returns when the last step comes. 0: there is none.
 [[nodiscard]] inline Nanos LastStep(const std::vector<Step>& steps) {
   return std::max<Nanos>(LastTime(steps, [](const Step& /*step*/) { return true; }), 0);

@@ -321,7 +321,7 @@ std::string DisturbanceText(const Trial& trial) {
 int64_t Repetitions(const Trial& trial) {
   const auto count = static_cast<int64_t>(trial.steps.size());
   if (count == 2 * kOutages && trial.steps.front().op == Op::kService) return kOutages;
-  return count == kChanges ? kChanges : 0;
+  return count >= kChanges ? count : 0;
 }
 
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {

@@ -25,7 +25,15 @@ twins <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
+starves_signal|peer set * times|no end after signal|one cmap_dispatch does not return
+starts_thread_early|schedule|silently stopped
+misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
+reads_beside_callback|peer set* between two calls|silently stopped|threads use one handle at once
 END
+twins --corosync <<'END'
+multicast_unchecked|service.multicast.*|waits for ever: cpg_mcast_joined
+END
+search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
 
 # --- the finding says what to correct
 while IFS='|' read -r client faults finding words; do

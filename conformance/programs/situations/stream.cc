@@ -1,0 +1,84 @@
+#include "conformance/programs/situations/stream.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "conformance/programs/runs/subject.h"
+#include "conformance/programs/trials/steps.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// A program may finish a batch of events, or work on for a set time. The stream outlasts both.
+constexpr int64_t kLeastOfStream = 300;
+constexpr Nanos kStreamLasts = 40 * kSecond;
+constexpr int64_t kBeforeSignal = 3;  // changes
+// A quicker callback would need too many changes. The work may also be done after the callback.
+constexpr Nanos kQuickestWork = 5 * kMillisecond;
+constexpr Nanos kAssumedWork = 100 * kMillisecond;
+
+// Returns the callback that took longest, of those that got a value. Null: there is none.
+const Callback* SlowestCallback(const ProgramOutcome& run) {
+  const Callback* slowest = nullptr;
+  for (const Callback& one : run.history().callbacks) {
+    const auto key = ParseTraceKey(one.name);
+    if (!key || MapOfKey(*key) != kIcmap || !ParseValue(one.value)) continue;
+    if (slowest == nullptr || one.took_ns >= slowest->took_ns) slowest = &one;
+  }
+  return slowest;
+}
+
+}  // namespace
+
+void AddStream(const Baseline& baseline, std::vector<Trial>& trials) {
+  if (baseline.signal_ns < 0 || baseline.waits || baseline.run.end_ns < baseline.signal_ns) return;
+  const Callback* const slowest = SlowestCallback(baseline.run);
+  if (slowest == nullptr) return;
+  const Nanos work_ns = slowest->took_ns >= kQuickestWork ? slowest->took_ns : kAssumedWork;
+  const Nanos gap_ns = work_ns * 9 / 10 / kMillisecond * kMillisecond;
+  const int64_t count = std::max(kStreamLasts / gap_ns + 1, kLeastOfStream) + kBeforeSignal;
+  const Nanos begin_ns = baseline.signal_ns - kBeforeSignal * gap_ns + gap_ns / 2;
+  if (begin_ns <= slowest->at_ns || begin_ns + count * gap_ns >= baseline.plan.horizon_ns) return;
+  const std::string key = *ParseTraceKey(slowest->name);
+  Value value = *ParseValue(slowest->value);
+  if (value.type == ValueType::kString && value.bytes.ends_with('\0')) value.bytes.pop_back();
+  const Value other = SecondValue(baseline.plan, key, value);
+  Trial& trial = trials.emplace_back();
+  for (int64_t i = 0; i < count; ++i) {
+    trial.steps.push_back(ChangeAt(key, i % 2 == 0 ? other : value, begin_ns + i * gap_ns));
+  }
+}
+
+bool IsStream(const Baseline& baseline, const Trial& trial) {
+  return Repetitions(trial) >= kLeastOfStream && baseline.signal_ns >= 0;
+}
+
+MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                         const TwinRunner& twins) {
+  const Nanos lasts_ns = LastStep(trial.steps) - baseline.signal_ns;
+  if (run.end_ns - baseline.signal_ns < lasts_ns) return {};
+  const ProgramOutcome* const calm =
+      twins(WithoutChangesFrom(PlanOf(baseline, trial), baseline.signal_ns));
+  if (calm == nullptr || !EndsItself(*calm) || calm->end_ns - baseline.signal_ns > lasts_ns / 2)
+    return {};
+  const bool starves = std::ranges::any_of(run.history().calls, [&](const Call& call) {
+    return call.op == Op::kDispatch && call.begin_ns <= baseline.signal_ns &&
+           call.end_ns - baseline.signal_ns >= lasts_ns;
+  });
+  return ProgramFinding{
+      FindingKind::kNoEnd,
+      fmt::format(
+          "after {} it goes on for as long as {} changes every {}, which is {}{}",
+          LastSignalName(baseline.plan), *trial.steps.front().key,
+          FormatDuration(TimeOf(trial.steps[1]) - TimeOf(trial.steps[0])),
+          FormatDuration(lasts_ns / kSecond * kSecond),
+          starves
+              ? ": one cmap_dispatch does not return in all that time; dispatch one event at a time"
+              : ""),
+      "stream"};
+}
+
+}  // namespace programs
+}  // namespace cmapsim
