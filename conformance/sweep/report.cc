@@ -98,7 +98,7 @@ ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
   FileNames names;
   for (auto& [id, found] : report.found) {
     if (!found.known.empty()) continue;
-    const std::string path = directory + "/sweep/" + names.Of(id) + ".yaml";
+    const std::string path = directory + "/" + names.Of(id) + ".yaml";
     found.debug = DebugCommand(target, path,
                                id.starts_with("crash")     ? "crash"
                                : found.plan.faults.empty() ? "auto"

@@ -2,7 +2,7 @@
 // with its plan.
 //
 //   MarkKnown(report, known);
-//   auto written = WriteFindings(report, "cmapsim-findings", info);
+//   auto written = WriteFindings(report, "cmapsim-findings/sweep", info);
 //   std::string text = FormatSweep(report);
 #pragma once
 

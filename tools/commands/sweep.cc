@@ -19,11 +19,13 @@
 #include "conformance/sweep/report.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/sweep_program.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 #include "tools/commands/target/target_options.h"
 
@@ -153,7 +155,12 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   info.library = bench->library.path;
   info.library_sha256 = bench->library.sha256;
   info.service = "sim";
-  const auto kept = WriteFindings(*report, search.findings, info);
+  std::string given;
+  for (const auto& scenario : *scenarios)
+    given += options.plans.empty() ? "" : FormatPlan(scenario.plan);
+  const PlanDirectory directory(search.findings + "/sweep", given);
+  const auto kept =
+      WriteFindings(*report, directory.path(), info).and_then([&] { return directory.Claim(); });
   RecordedSearch record = {.identity = {},
                            .outcome = {},
                            .search = "sweep",

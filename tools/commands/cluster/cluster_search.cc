@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/expected_defects.h"
 #include "conformance/cluster/runner/records.h"
 #include "conformance/cluster/runner/repeats.h"
@@ -18,6 +19,7 @@
 #include "conformance/report/results/compare_ids.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
+#include "sim/core/sha256.h"
 #include "sim/corosync/build.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
@@ -134,6 +136,9 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
       .shrink_runs = options.shrink_runs,
       .directory = fmt::format("{}/cluster-{}-{}", options.findings, builds.sha256.substr(0, 8),
                                search.seed)};
+  // The search of another plan must not replace these findings.
+  if (const std::string given = FormatClusterPlan(plan); given != FormatClusterPlan({}))
+    settings.directory += "-" + Sha256Hex(given).substr(0, 8);
   if (search.is_open_ended && options.runs == 0 && options.limits.duration == 0)
     settings.limits.duration = 60 * kSecond;
   const ExpectedDefects expected(search, VersionOf(builds),

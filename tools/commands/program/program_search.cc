@@ -13,10 +13,12 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
+#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/environment.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 #include "tools/commands/writable_option.h"
 
@@ -139,6 +141,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto plan = ReadProgramPlan(options.plan);
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
+    search.given_plan = FormatPlan(search.plan);
   }
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
@@ -179,11 +182,13 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
     }
   }
   NameCauses(found.sorted.causes, search.known);
-  const auto written =
-      WriteProgramFindings(search.command,
-                           common.findings + "/" + search.command.Name(found.baseline.run.trace) +
-                               found.directory_suffix,
-                           found.sorted.causes, found.whole && found.problem.empty());
+  const PlanDirectory directory(common.findings + "/" +
+                                    search.command.Name(found.baseline.run.trace) +
+                                    found.directory_suffix,
+                                search.given_plan);
+  const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
+                                            found.whole && found.problem.empty())
+                           .and_then([&] { return directory.Claim(); });
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},

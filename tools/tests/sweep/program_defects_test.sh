@@ -85,6 +85,14 @@ tracks_prefix|wrong answer|it takes app.limitcmapsim for app.limit
 END
 sweep 0 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/watcher_right"
 
+# --- the search of another plan neither replaces nor removes a finding
+sweep 1 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/tracks_no_add_wrong"
+cp -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan"
+sed s/uint32:3/uint32:9/ "$work/limit.yaml" >"$work/other.yaml"
+sweep 1 --faults='*peer*' --plan="$work/other.yaml" -- "$clients/tracks_no_add_wrong"
+prints "$work/findings/tracks_no_add_wrong-"
+diff -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan" || fail "$last" 'it has replaced a finding'
+
 # --- situations that compare several runs
 cat >"$work/situations.yaml" <<'END'
 cmapsim: 1
