@@ -4,6 +4,7 @@
 
 #include "conformance/generate/fault_points.h"
 #include "conformance/generate/suites/registry.h"
+#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace generate {
@@ -37,18 +38,40 @@ Aim OtherFault(Script& s) {
   }
 }
 
-// Calls `request` five times, and gives it a function that strikes the step it has added last. The
+// The same fault several times, which a library that tries again meets at each try.
+void StrikeRepeatedly(Script& s, Aim aim) {
+  aim.at_first = true;
+  for (int times = s.Pick({2, 3, 5, 5}); times > 0; --times) s.Strike(aim);
+}
+
+Aim Answer(int32_t code) {
+  return {.kind = DispatchRow::kError,
+          .fault = Fault{.kind = FaultKind::kServiceReplyError, .number = code}};
+}
+
+Aim WorthARetry(Script& s) {
+  if (s.OneIn(4))
+    return s.Pick({HostFails(LibcCall::malloc, ENOMEM), Aim{.kind = DispatchRow::kSignal}});
+  return Answer(*ParseCsError(s.OneIn(3)
+                                  ? s.Pick({"CS_ERR_BUSY", "CS_ERR_INTERRUPT", "CS_ERR_NO_MEMORY"})
+                                  : "CS_ERR_TRY_AGAIN"));
+}
+
+// Calls `request` up to five times, and gives it a function that strikes the step it has added last. The
 // plan's seed is the number of the case, and selects the faults.
 void MeetAnswers(Script& s,
                  const std::function<void(const std::function<void()>& strike)>& request) {
   s.Connect();
   s.Add(ContextSet(7));
-  for (size_t i = 0; i < kAnswersPerCase; ++i) {
-    const size_t answer = (s.plan().seed * kAnswersPerCase + i) % AllAnswers().size();
-    const Fault fault = {.kind = FaultKind::kServiceReplyError, .number = AllAnswers()[answer]};
-    request([&] { s.Strike({.kind = DispatchRow::kError, .fault = fault}); });
+  const size_t first = s.plan().seed * kAnswersPerCase;
+  if (first >= AllAnswers().size() && s.plan().seed % 3 == 0) {
+    request([&] { StrikeRepeatedly(s, WorthARetry(s)); });
+  } else {
+    for (size_t i = first; i < first + kAnswersPerCase; ++i) {
+      request([&] { s.Strike(Answer(AllAnswers()[i % AllAnswers().size()])); });
+    }
+    request([&] { s.Strike(OtherFault(s)); });
   }
-  request([&] { s.Strike(OtherFault(s)); });
   s.Add(ContextGet());
 }
 
@@ -63,6 +86,11 @@ void OnTrackedKey(Script& s) {
     const Step step = kRequest(s);
     s.Add(step);
     strike();
+    if (!ChangesKey(step.op)) {
+      // A stale reply shows only if the value has changed.
+      s.Add(ByPeer(Set(kKey, NewNumber(s))));
+      s.Add(kRequest(s));
+    }
     s.Add(Get(kKey, 64));
     s.Add(step);
     s.Add(Get(kKey, 64));
@@ -80,7 +108,7 @@ Step GetNumber(Script& s) {
   return GetTyped(value.type, kKey);
 }
 Step GetString(Script& s) {
-  s.Add(ByPeer(Set(kKey, Value::String("text"))));
+  s.Add(ByPeer(Set(kKey, Value::String("text " + std::to_string(s.NextNumber())))));
   return GetTyped(ValueType::kString, kKey);
 }
 template <Op kOp>
@@ -139,10 +167,17 @@ void ChoosingMap(Script& s) {
 // Each connection is refused, late, or hit by an error of the host. The one after it must work.
 void Connecting(Script& s) {
   const bool by_map = s.OneIn(3);
-  for (int32_t slot = 1; slot <= s.Between(1, 3); ++slot) {
+  const bool is_busy = s.OneIn(6);
+  for (int32_t slot = 1; slot <= (is_busy ? 5 : s.Between(1, 3)); ++slot) {
     s.Add(by_map ? InitializeMap(kIcmap, slot) : Initialize(slot));
-    s.Strike({.kind = s.Pick({DispatchRow::kError, DispatchRow::kError, DispatchRow::kError,
-                              DispatchRow::kSignal, DispatchRow::kDelay})});
+    if (!is_busy) {
+      s.Strike({.kind = s.Pick({DispatchRow::kError, DispatchRow::kError, DispatchRow::kError,
+                                DispatchRow::kSignal, DispatchRow::kDelay})});
+    } else if (slot == 1) {
+      StrikeRepeatedly(s,
+                       {.kind = DispatchRow::kError,
+                        .fault = Fault{.kind = FaultKind::kServiceAcceptRefuse, .number = EAGAIN}});
+    }
     s.Add(Set(kKey, NewNumber(s), slot));
     s.Add(Finalize(slot));
   }
@@ -150,16 +185,19 @@ void Connecting(Script& s) {
   s.Add(Get(kKey, 8));
 }
 
-// Requests that may allocate memory.
+// Calls that may allocate memory.
 void Allocating(Script& s) {
   s.Connect();
+  s.Add(ContextSet(1));
   s.Add(ByPeer(Set(kKey, Value::String("text"))));
   s.Repeat(1, s.live() ? 1 : 4, [&] {
     const Step step =
         s.Pick({Get(kKey, 64), GetTyped(ValueType::kString, kKey), TrackAdd(0, kKey, kTrackAll),
-                Set(kKey, Value::String("other")), IterInit(0, "test."), Dispatch(kDispatchAll)});
+                Set(kKey, Value::String("other")), IterInit(0, "test."), Dispatch(kDispatchAll),
+                ContextSet(7 + s.NextNumber()), ContextGet(), FdGet()});
     s.Add(step);
     s.Strike(HostFails(LibcCall::malloc, ENOMEM));
+    s.Add(ContextGet());
     s.Add(step);
     s.Add(ByPeer(Set(kKey, Value::String(std::to_string(s.NextNumber())))));
   });
