@@ -58,6 +58,7 @@ class Aftermath {
     const Operation* const call = CallOf(history_, seen);
     if (call == nullptr || call == failed.in) return true;
     if (call->returned < failed.hit.line) return false;
+    if (call->step->op == Op::kFinalize && !MayBreakFinalize(failed, *call)) return false;
     if (ConnectionOf(*call) == ConnectionOf(*failed.in)) return true;
     // A trace does not say which task has crashed.
     const auto is_open_there = [&](const Operation& other) {
@@ -109,6 +110,19 @@ class Aftermath {
   }
 
  private:
+  // cmap_finalize needs no reply, so only damaged memory breaks it: a table that got no memory, or
+  // the buffer of a read that got a stale reply.
+  [[nodiscard]] bool MayBreakFinalize(const FailedCall& failed, const Operation& finalize) const {
+    const auto reads_later = [&](const Operation& call) {
+      const OpEffect effect = EffectOf(call.step->op);
+      return (effect == OpEffect::kReads || effect == OpEffect::kIterates) &&
+             call.returned > failed.hit.line;
+    };
+    const bool crashes = finalize.returned == kNotReturned && history_.ending == EndingKind::kCrash;
+    return Allocates(failed.hit.fault->call) ||
+           (crashes && std::ranges::any_of(history_.operations, reads_later));
+  }
+
   [[nodiscard]] std::string HarmOf(const FailedCall& failed, const Observation& seen) const {
     if (seen.aspect == Aspect::kCallback) return "wrong callback";
     if (seen.aspect == Aspect::kMissingEvent) return "event lost";

@@ -340,3 +340,34 @@ cases:
       1000000000 < 6 CS_ERR_BAD_HANDLE
       1000000000 = finished
     departs: cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks
+  - name: the known harm of an errno does not cover cmap_finalize
+    plan: SEND_FAILS
+    steps: |
+      {op: initialize}
+      {op: set, key: test.a, value: uint8:1}
+      {op: inc, key: test.a}
+      {op: finalize}
+    trace: |
+      INC_BEGINS
+      * 0 host.send.errno nth=3
+      < 2 CS_ERR_NO_MEMORY
+      > 3 finalize
+      = crash SIGABRT
+    departs: cmap_finalize.returns [] crash SIGABRT
+
+  # --- signal handlers that call libcmap
+  - name: what a handler's call leads to is open
+    steps: |
+      {op: sigaction, signal: SIGUSR1, on_signal: [{steps: [{op: get, key: test.a}]}]}
+      {op: initialize}
+      {op: delete, key: test.a}
+    trace: |
+      > 0 sigaction signal=SIGUSR1 restart=false
+      < 0 CS_OK
+      > 2 initialize
+      < 2 CS_OK handle=h1
+      > 3 delete
+      ! 0 signal=SIGUSR1
+      > 1 get
+      = deadlock pthread_spin_lock
+    unknown: cmap_get.returns [signal.within_call] blocked

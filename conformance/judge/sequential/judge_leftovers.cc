@@ -28,6 +28,7 @@ bool AllFinalized(const RunState& state) {
 bool CleanUpFailed(const History& history) {
   return std::ranges::any_of(history.operations, [](const Operation& call) {
     return std::ranges::any_of(call.hits.faults, [&](const Hit& hit) {
+      if (call.step->op == Op::kFinalize && !call.Ok()) return true;
       const LibcCall failed = hit.fault->call;
       return IsErrno(*hit.fault) && (call.step->op == Op::kFinalize || failed == LibcCall::close ||
                                      failed == LibcCall::munmap || failed == LibcCall::shutdown);
