@@ -149,6 +149,7 @@ std::string Legend(std::span<const ServiceCells> services, std::span<const size_
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
     AddListed(words, "?: unknown, no evidence", "; ");
   }
+  if (rows.size() < kDispatchRowCount) AddListed(words, "only codes that fail are shown", "; ");
   if (!words.empty()) words += "\n";
   const auto has_cases = [](const DispatchCellMet& cell) { return cell.cases > 0; };
   const bool by_signal =
