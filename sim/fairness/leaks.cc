@@ -11,6 +11,13 @@ namespace cmapsim {
 inline namespace fairness {
 namespace {
 
+struct Connection {
+  std::set<int64_t> sockets;  // that were opened during its cmap_initialize, and are open
+  std::string_view handle;
+  bool is_held = false;   // the client has its handle, and has not called cmap_finalize
+  bool may_leak = false;  // the library has had an error after which it may never close it
+};
+
 class DescriptorReader {
  public:
   void OnHostCall(const TraceLine& line) {
@@ -18,45 +25,70 @@ class DescriptorReader {
                                              "dup",      "eventfd",      "timerfd_create",
                                              "signalfd", "epoll_create", "epoll_create1"};
     const std::string_view call = line.Word(0);
-    if (call == "close") {
-      const int64_t fd = ParseNumber<int64_t>(line.Word(1)).value_or(-1);
-      open.erase(fd);
-      for (auto& [number, sockets] : connecting_) sockets.erase(fd);
-    }
+    if (call == "close") return OnClose(ParseNumber<int64_t>(line.Word(1)).value_or(-1));
     if (std::ranges::count(kOpening, call) == 0) return;
     const int64_t fd = NumberIn(line.rest, "result").value_or(-1);
     if (fd < 0) return;
     // Libqb needs the descriptor of a file only until it has mapped it.
-    open[fd] = {.call = call, .is_of_library = IsFileOfLibqb(line.Word(1))};
-    // A line does not name its thread, so the call that began last counts.
-    if (call == "socket" && !connecting_.empty()) connecting_.rbegin()->second.insert(fd);
+    open_[fd] = {.call = call, .is_of_library = IsFileOfLibqb(line.Word(1))};
+    if (call != "socket") return;
+    // A line does not name its thread, so it may be of any connection that is being made.
+    for (const auto& [number, begun] : calls_) {
+      if (MakesConnection(begun.op)) connections_[number].sockets.insert(fd);
+    }
   }
 
   void OnCall(int64_t number, const TraceLine& line) {
-    const auto op = ParseOp(line.Word(1));
-    if (op && MakesConnection(*op)) connecting_[number];
-    if (op == Op::kFinalize) finalizing_[number] = FieldIn(line.rest, "handle");
+    if (const auto op = ParseOp(line.Word(1))) calls_[number] = {*op, FieldIn(line.rest, "handle")};
   }
 
   void OnReturn(int64_t number, const TraceLine& line) {
-    const bool is_ok = line.Word(1) == "CS_OK";
-    if (const auto made = connecting_.extract(number)) {
-      for (const int64_t fd : made.mapped()) {
-        open[fd].handle = FieldIn(line.rest, "handle");
-        open[fd].is_of_library = !is_ok;
+    const auto begun = calls_.extract(number);
+    if (!begun) return;
+    const std::string_view result = line.Word(1);
+    const bool is_ok = result == "CS_OK";
+    const bool ends = begun.mapped().op == Op::kFinalize;
+    // After these errors libcmap keeps a reference to the handle (docs/corosync/departures.md).
+    const bool keeps = result == "CS_ERR_NO_MEMORY" || result == "CS_ERR_NAME_TOO_LONG";
+    for (auto& [made_by, one] : connections_) {
+      if (made_by == number) {
+        one.handle = FieldIn(line.rest, "handle");
+        one.is_held = is_ok;
+        one.may_leak = !is_ok;
+      } else if (one.is_held && one.handle == begun.mapped().handle) {
+        one.may_leak = one.may_leak || keeps || (ends && !is_ok);
+        one.is_held = !ends;
       }
-    }
-    if (const auto ended = finalizing_.extract(number); ended && is_ok) {
-      for (auto& [fd, one] : open) one.is_of_library |= one.handle == ended.mapped();
     }
   }
 
-  std::map<int64_t, OpenDescriptor> open;
+  std::map<int64_t, OpenDescriptor> Take() {
+    for (const auto& [made_by, one] : connections_) {
+      for (const int64_t fd : one.sockets) {
+        OpenDescriptor& open = open_[fd];
+        if (one.is_held) open.handle = one.handle;
+        open.has_rings = open.has_rings || one.is_held || one.may_leak;
+        open.is_of_library = open.has_rings && open.handle.empty();
+      }
+    }
+    return std::move(open_);
+  }
 
  private:
-  // By the numbers of calls that have not returned: their sockets, and their handle.
-  std::map<int64_t, std::set<int64_t>> connecting_;
-  std::map<int64_t, std::string_view> finalizing_;
+  struct Begun {
+    Op op;
+    std::string_view handle;
+  };
+
+  void OnClose(int64_t fd) {
+    open_.erase(fd);
+    for (auto& [made_by, one] : connections_) one.sockets.erase(fd);
+    std::erase_if(connections_, [](const auto& one) { return one.second.sockets.empty(); });
+  }
+
+  std::map<int64_t, OpenDescriptor> open_;
+  std::map<int64_t, Begun> calls_;             // that have not returned, by their numbers
+  std::map<int64_t, Connection> connections_;  // by the numbers of their calls
 };
 
 }  // namespace
@@ -70,7 +102,7 @@ std::map<int64_t, OpenDescriptor> OpenDescriptorsIn(std::string_view trace) {
     if (line.mark == '>') reader.OnCall(number, line);
     if (line.mark == '<') reader.OnReturn(number, line);
   }
-  return std::move(reader.open);
+  return reader.Take();
 }
 
 }  // namespace fairness

@@ -3,8 +3,8 @@
 //   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) ...
 //   open.is_of_library      // libqb has not closed it, although cmap_initialize has failed
 //
-// All that a client can do about a connection is to finalize its handle. So what a connection has
-// opened is the library's leak once that is done, or if the client never got a handle.
+// All that a client can do about a connection is to finalize its handle. If that is done, or the
+// client never got a handle, what stays open after an error of the library is the library's leak.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,8 @@ inline namespace fairness {
 // The views point into the trace.
 struct OpenDescriptor {
   std::string_view call;         // that opened it
-  std::string_view handle = {};  // of its connection; empty: it has none
+  std::string_view handle = {};  // of its connection, if the client has not finalized that
+  bool has_rings = false;        // its connection is open, with its mappings
   bool is_of_library = false;
 };
 

@@ -24,7 +24,19 @@ TEST(Leaks, AreTheClientsUntilItHasFinalizedTheConnection) {
   const std::string connected = "0 < 0 CS_OK handle=h1\n";
   EXPECT_EQ(OwnersAfter(connected), "3:h1 ");
   EXPECT_EQ(OwnersAfter(connected + "0 > 1 finalize handle=h2\n0 < 1 CS_OK\n"), "3:h1 ");
-  EXPECT_EQ(OwnersAfter(connected + "0 > 1 finalize handle=h1\n0 < 1 CS_OK\n"), "3:library ");
+  const std::string failed = connected + "0 > 1 get handle=h1\n0 < 1 CS_ERR_NO_MEMORY\n";
+  const std::string finalizes = "0 > 2 finalize handle=h1\n0 < 2 ";
+  EXPECT_EQ(OwnersAfter(failed), "3:h1 ");
+  EXPECT_EQ(OwnersAfter(failed + finalizes + "CS_OK\n"), "3:library ");
+  EXPECT_EQ(OwnersAfter(connected + finalizes + "CS_ERR_BAD_HANDLE\n"), "3:library ");
+  // Another thread has opened it meanwhile.
+  EXPECT_EQ(OwnersAfter(connected + finalizes + "CS_OK\n"), "3:socket ");
+}
+
+TEST(Leaks, OfOneOfTwoConnectionsThatAreMadeAtOnceCount) {
+  EXPECT_EQ(OwnersAfter("0 > 1 initialize\n0 | socket 1 result=4\n0 | close 3 result=0\n"
+                        "0 < 1 CS_ERR_LIBRARY\n0 < 0 CS_OK handle=h1\n"),
+            "4:h1 ");
 }
 
 TEST(Leaks, OfAFailedConnectionHideNoneOfTheClient) {

@@ -65,8 +65,8 @@ std::string LeftOpen() {
   for (int fd = 0; fd < std::ssize(g_world_client->counted_fds); ++fd) {
     if (!IsCounted(fd)) continue;
     const OpenDescriptor open =
-        traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe, socketpair or a copy"};
-    has_rings = has_rings || !open.handle.empty();
+        traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe or another call"};
+    has_rings = has_rings || open.has_rings;
     if (open.is_of_library) continue;
     if (open.handle.empty()) {
       descriptors.push_back(std::to_string(fd) + " of " + std::string(open.call));
