@@ -18,6 +18,7 @@
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/sha256.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/cluster/searches.h"
@@ -156,9 +157,9 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   info.library_sha256 = bench->library.sha256;
   info.service = "sim";
   std::string given;
-  for (const auto& scenario : *scenarios)
-    given += options.plans.empty() ? "" : FormatPlan(scenario.plan);
-  const PlanDirectory directory(search.findings + "/sweep", given);
+  for (const auto& scenario : *scenarios) given += FormatPlan(scenario.plan);
+  const PlanDirectory directory(search.findings + "/sweep",
+                                options.plans.empty() ? "" : Sha256Hex(given));
   const auto kept =
       WriteFindings(*report, directory.path(), info).and_then([&] { return directory.Claim(); });
   RecordedSearch record = {.identity = {},

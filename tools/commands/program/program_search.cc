@@ -11,6 +11,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/sha256.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -141,7 +142,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto plan = ReadProgramPlan(options.plan);
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
-    search.given_plan = FormatPlan(search.plan);
+    search.plan_hash = Sha256Hex(FormatPlan(search.plan));
   }
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
@@ -185,7 +186,7 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
   const PlanDirectory directory(common.findings + "/" +
                                     search.command.Name(found.baseline.run.trace) +
                                     found.directory_suffix,
-                                search.given_plan);
+                                search.plan_hash);
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
                                             found.whole && found.problem.empty())
                            .and_then([&] { return directory.Claim(); });

@@ -50,7 +50,7 @@ struct ProgramSearch {
   ProgramCommand command;
   std::string path;  // of the program's file
   Plan plan;
-  std::string given_plan;  // that of --plan, formatted; empty: there is none
+  std::string plan_hash;  // for PlanDirectory
   BaselineOptions baseline;
   KnownFindings known;
   std::vector<std::unique_ptr<WorldProgram>> worlds;

@@ -14,8 +14,11 @@
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/sha256.h"
+#include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/search/status_screen.h"
 
 namespace cmapsim {
@@ -85,6 +88,11 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto search = PrepareProgramSearch(common, options.program,
                                      [&](Plan& plan) { return ChangePlan(options, plan); });
   if (!search) return Error(search.error());
+  if (IsFinding(options.again) && options.program.plan.empty()) {
+    search->plan_hash = PlanDirectory::OwnerOf(options.again + "/..");
+  } else if (options.transport == "socket") {
+    search->plan_hash = Sha256Hex(FormatPlan(search->plan));
+  }
   ProgramSweepOptions sweep;
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;

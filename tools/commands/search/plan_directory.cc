@@ -21,11 +21,13 @@ bool HasFindings(const std::string& directory) {
 
 }  // namespace
 
-PlanDirectory::PlanDirectory(const std::string& usual, const std::string& plans)
-    : owner_(plans.empty() ? "" : Sha256Hex(plans) + "\n"),
-      path_(usual + "-" + Sha256Hex(plans).substr(0, 8)) {
-  const bool is_own = ReadFile(usual + "/" + kOwnerFile).value_or("") == owner_;
-  if (HasFindings(usual) ? is_own : !HasFindings(path_)) path_ = usual;
+PlanDirectory::PlanDirectory(const std::string& usual, const std::string& owner)
+    : owner_(owner), path_(usual + "-" + Sha256Hex(owner).substr(0, 8)) {
+  if (HasFindings(usual) ? OwnerOf(usual) == owner : !HasFindings(path_)) path_ = usual;
+}
+
+std::string PlanDirectory::OwnerOf(const std::string& directory) {
+  return ReadFile(directory + "/" + kOwnerFile).value_or("");
 }
 
 ErrorOr<void> PlanDirectory::Claim() const {

@@ -1,6 +1,6 @@
 // Keeps the searches of different plans from replacing each other's findings.
 //
-//   const PlanDirectory directory("cmapsim-findings/client", FormatPlan(plan));
+//   const PlanDirectory directory("cmapsim-findings/client", Sha256Hex(FormatPlan(plan)));
 //   directory.path()       // that, or cmapsim-findings/client-5d41402a if another plan has it
 //   directory.Claim();     // once the findings are written
 //
@@ -16,15 +16,16 @@ inline namespace tools {
 
 class PlanDirectory {
  public:
-  // `plans`: the text of what is searched. Empty: the user has given no plan.
-  PlanDirectory(const std::string& usual, const std::string& plans);
+  // `owner`: a hash of what is searched. Empty: the user has given no plan.
+  PlanDirectory(const std::string& usual, const std::string& owner);
 
+  [[nodiscard]] static std::string OwnerOf(const std::string& directory);
   [[nodiscard]] const std::string& path() const { return path_; }
   // Notes whose findings the directory has. Without any, it is free for another plan.
   [[nodiscard]] ErrorOr<void> Claim() const;
 
  private:
-  std::string owner_;  // a hash of the plans; empty: there are none
+  std::string owner_;
   std::string path_;
 };
 

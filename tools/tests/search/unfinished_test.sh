@@ -43,6 +43,10 @@ is_not_complete
 printf '%s\n' 'cmapsim: 1' 'nodes: 1' 'talk: none' 'steps: [{run: echo no, prints: "yes"}]' >wrong.yaml
 fuzz=(fuzz --cluster --clause='command.*' --runs=1 --shrink-runs=0 wrong.yaml)
 call 1 "${fuzz[@]}"
+# The search of another plan leaves that finding alone.
+sed 's/echo no/echo other/' wrong.yaml >other.yaml
+call 1 "${fuzz[@]/wrong.yaml/other.yaml}"
+grep -q 'echo no' cmapsim-findings/cluster-*/*.yaml || fail "$last" 'it has replaced a finding'
 for file in cmapsim-findings/cluster-*/*.trace; do rm "$file" && mkdir "$file"; done
 call 1 "${fuzz[@]}"
 prints 'its plan, which could not be written'

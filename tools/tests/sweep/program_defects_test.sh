@@ -91,6 +91,9 @@ cp -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan"
 sed s/uint32:3/uint32:9/ "$work/limit.yaml" >"$work/other.yaml"
 sweep 1 --faults='*peer*' --plan="$work/other.yaml" -- "$clients/tracks_no_add_wrong"
 prints "$work/findings/tracks_no_add_wrong-"
+other=$(echo "$work"/findings/tracks_no_add_wrong-*/*)
+sweep 1 --again="$other" -- "$clients/tracks_no_add_wrong"
+prints "$other"
 diff -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan" || fail "$last" 'it has replaced a finding'
 
 # --- situations that compare several runs
