@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/runs/daemon_life.h"
 #include "conformance/programs/runs/lines.h"
@@ -61,6 +62,7 @@ class DaemonJudge {
     if (auto finding = JudgeChildren()) return finding;
     if (stays_ ? !census_.has_first : census_.alive.empty()) return JudgeEarlyEnd();
     if (auto finding = JudgeReturn()) return finding;
+    if (auto finding = JudgeMulticast()) return finding;
     if (auto finding = JudgeStandstill()) return finding;
     return JudgeDescriptors();
   }
@@ -242,6 +244,32 @@ class DaemonJudge {
                baseline_.signal_ns / 2;
   }
 
+  [[nodiscard]] bool HadTime(Nanos over_ns) const {
+    return signal_ns_ - over_ns >= kSettle - kSecond;
+  }
+
+  // Judges a run in which the daemon has time to recover from `over_ns` on.
+  MaybeFinding JudgeLonger(Nanos over_ns) {
+    if (is_longer_) return {};
+    Plan longer = plan_;
+    PutEndOff(longer, (over_ns / kSecond + 1) * kSecond + kSettle);
+    const auto run = runner_.Run(longer);
+    if (!run) return {};
+    DaemonJudge judge(baseline_, trial_, std::move(longer), *run, runner_);
+    judge.is_longer_ = true;
+    MaybeFinding finding = judge.Find();
+    if (finding) finding->later_end_ns = judge.signal_ns_;
+    return finding;
+  }
+
+  // A message at shutdown needs no retry, and a heartbeat has the next one.
+  MaybeFinding JudgeMulticast() {
+    const Nanos refused_ns = run_.first_injection();
+    MaybeFinding finding = JudgeLostMulticast(baseline_, trial_, run_);
+    if (!finding || refused_ns >= signal_ns_) return {};
+    return HadTime(refused_ns) ? finding : JudgeLonger(refused_ns);
+  }
+
   MaybeFinding JudgeReturn() {
     const bool lost = life_.lost_ns >= 0;
     // A daemon may do less after an error if it says so. A silent one may log elsewhere.
@@ -250,18 +278,7 @@ class DaemonJudge {
     if (life_.is_away || over_ns >= signal_ns_) return {};
     auto [lack, place] = Lack(over_ns);
     if (lack.empty()) return {};
-    if (signal_ns_ - over_ns < kSettle - kSecond) {
-      if (is_longer_) return {};
-      Plan longer = plan_;
-      PutEndOff(longer, (over_ns / kSecond + 1) * kSecond + kSettle);
-      const auto run = runner_.Run(longer);
-      if (!run) return {};
-      DaemonJudge judge(baseline_, trial_, std::move(longer), *run, runner_);
-      judge.is_longer_ = true;
-      MaybeFinding finding = judge.Find();
-      if (finding) finding->later_end_ns = judge.signal_ns_;
-      return finding;
-    }
+    if (!HadTime(over_ns)) return JudgeLonger(over_ns);
     constexpr Nanos kMinute = 60 * kSecond;
     return ProgramFinding{lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
                           Seconds((signal_ns_ - over_ns + kSecond) / kMinute * kMinute) +

@@ -266,6 +266,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   auto finding = FindUsual(trial, run, runner);
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
+  if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);
   if (finding) return finding;
 
   for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,

@@ -108,5 +108,21 @@ bool ExitsEarly(const Baseline& baseline, const Trial& trial, const ProgramOutco
   return run.ending.kind == EndingKind::kExit && run.end_ns + kSecond < usual_ns;
 }
 
+MaybeFinding JudgeLostMulticast(const Baseline& baseline, const Trial& trial,
+                                const ProgramOutcome& run) {
+  if (trial.size() != 1 || trial.faults.empty() || run.ending != baseline.run.ending) return {};
+  const Fault& fault = trial.faults.front();
+  if (fault.kind != FaultKind::kServiceMulticastRefuse) return {};
+  const auto record = ReadRun(run.trace);
+  if (!record || record->counts.kinds[static_cast<size_t>(fault.kind)] != fault.nth) return {};
+  const auto said = [&](const ProgramOutcome& one) {
+    return CountLines(AllTextOf(one), baseline.ignored);
+  };
+  if (!LinesNotIn(said(run), said(baseline.run)).empty()) return {};
+  return ProgramFinding{FindingKind::kGivesUp,
+                        "cpg_mcast_joined returns CS_ERR_TRY_AGAIN, and it neither sends the "
+                        "message again nor prints an error"};
+}
+
 }  // namespace programs
 }  // namespace cmapsim

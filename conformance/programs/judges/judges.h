@@ -89,6 +89,11 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 [[nodiscard]] bool ExitsEarly(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run);
 
+// Finds a program that takes a refused multicast for sent: it says nothing, sends none again, and
+// ends as usual.
+[[nodiscard]] MaybeFinding JudgeLostMulticast(const Baseline& baseline, const Trial& trial,
+                                              const ProgramOutcome& run);
+
 // --- judge_threads.cc
 
 // Says which requests of two threads overlap on one handle, if one of them then has an outcome

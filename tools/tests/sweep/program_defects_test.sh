@@ -33,6 +33,11 @@ END
 twins --corosync <<'END'
 multicast_unchecked|service.multicast.*|waits for ever: cpg_mcast_joined
 END
+for seconds in 0 1000; do
+  sweep 1 --corosync --faults='service.multicast.*' -- "$clients/multicast_unchecked_wrong" $seconds
+  prints 'finding: gives up: cpg_mcast_joined'
+  sweep 0 --corosync --faults='service.multicast.*' -- "$clients/multicast_unchecked_right" $seconds
+done
 search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
 
 # --- the finding says what to correct
