@@ -89,7 +89,7 @@ bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vec
   bool knew = false;
   for (const Call& call : calls) {
     if (call.op != Op::kTrackAdd || !call.Covers(key)) continue;
-    if (call.IsPrefix() || call.line > iteration.line) return false;
+    if ((call.IsPrefix() && call.Covers(iteration.key)) || call.line > iteration.line) return false;
     knew = true;
   }
   return knew;
