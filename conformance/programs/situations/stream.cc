@@ -14,10 +14,10 @@ namespace {
 // A program may finish a batch of events, or work on for a set time. The stream outlasts both.
 constexpr int64_t kLeastOfStream = 300;
 constexpr Nanos kStreamLasts = 40 * kSecond;
-constexpr int64_t kBeforeSignal = 3;  // changes
+constexpr int64_t kBacklog = 4;  // changes that come at once, before the signal
 // A quicker callback would need too many changes. The work may also be done after the callback.
 constexpr Nanos kQuickestWork = 5 * kMillisecond;
-constexpr Nanos kAssumedWork = 100 * kMillisecond;
+constexpr Nanos kAssumedWork = 20 * kMillisecond;
 
 // Returns the callback that took longest, of those that got a value. Null: there is none.
 const Callback* SlowestCallback(const ProgramOutcome& run) {
@@ -38,16 +38,17 @@ void AddStream(const Baseline& baseline, std::vector<Trial>& trials) {
   if (slowest == nullptr) return;
   const Nanos work_ns = slowest->took_ns >= kQuickestWork ? slowest->took_ns : kAssumedWork;
   const Nanos gap_ns = work_ns * 9 / 10 / kMillisecond * kMillisecond;
-  const int64_t count = std::max(kStreamLasts / gap_ns + 1, kLeastOfStream) + kBeforeSignal;
-  const Nanos begin_ns = baseline.signal_ns - kBeforeSignal * gap_ns + gap_ns / 2;
-  if (begin_ns <= slowest->at_ns || begin_ns + count * gap_ns >= baseline.plan.horizon_ns) return;
+  const int64_t count = std::max(kStreamLasts / gap_ns + 2, kLeastOfStream) + kBacklog;
+  const Nanos begin_ns = baseline.signal_ns - gap_ns / 2;
+  if (begin_ns <= slowest->at_ns) return;
   const std::string key = *ParseTraceKey(slowest->name);
   Value value = *ParseValue(slowest->value);
   if (value.type == ValueType::kString && value.bytes.ends_with('\0')) value.bytes.pop_back();
   const Value other = SecondValue(baseline.plan, key, value);
   Trial& trial = trials.emplace_back();
   for (int64_t i = 0; i < count; ++i) {
-    trial.steps.push_back(ChangeAt(key, i % 2 == 0 ? other : value, begin_ns + i * gap_ns));
+    trial.steps.push_back(ChangeAt(key, i % 2 == 0 ? other : value,
+                                   begin_ns + std::max<int64_t>(i + 1 - kBacklog, 0) * gap_ns));
   }
 }
 
@@ -59,6 +60,9 @@ MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const Pro
                          const TwinRunner& twins) {
   const Nanos lasts_ns = LastStep(trial.steps) - baseline.signal_ns;
   if (run.end_ns - baseline.signal_ns < lasts_ns) return {};
+  const std::string& key = *trial.steps.front().key;
+  if (EndsItself(run) && run.history().Heard(key, baseline.signal_ns, INT64_MAX) < kLeastOfStream)
+    return {};
   const ProgramOutcome* const calm =
       twins(WithoutChangesFrom(PlanOf(baseline, trial), baseline.signal_ns));
   if (calm == nullptr || !EndsItself(*calm) || calm->end_ns - baseline.signal_ns > lasts_ns / 2)
@@ -70,10 +74,9 @@ MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const Pro
   return ProgramFinding{
       FindingKind::kNoEnd,
       fmt::format(
-          "after {} it goes on for as long as {} changes every {}, which is {}{}",
-          LastSignalName(baseline.plan), *trial.steps.front().key,
-          FormatDuration(TimeOf(trial.steps[1]) - TimeOf(trial.steps[0])),
-          FormatDuration(lasts_ns / kSecond * kSecond),
+          "after {} it goes on for all the {} in which {} changes every {}{}",
+          LastSignalName(baseline.plan), FormatDuration(lasts_ns / kSecond * kSecond), key,
+          FormatDuration(TimeOf(trial.steps.back()) - TimeOf(trial.steps.rbegin()[1])),
           starves
               ? ": one cmap_dispatch does not return in all that time; dispatch one event at a time"
               : ""),

@@ -101,7 +101,11 @@ void AddSignals(const Baseline& baseline, const Occurrences& after, const Occurr
 
 // Moves the signal that ends the program, so that the program has time after the last change.
 void AllowChange(Plan& plan, const Trial& trial) {
-  if (Repetitions(trial) > 0) return;
+  if (Repetitions(trial) > 0) {
+    const Nanos last_ns = LastStep(trial.steps);
+    if (last_ns >= plan.horizon_ns) plan.horizon_ns = last_ns + kSettle;
+    return;
+  }
   const Nanos change_ns = LastTime(trial.steps, IsChange);
   const Nanos end_ns = LastSignal(plan);
   const Nanos late_ns = change_ns + kSettle - end_ns;
@@ -290,7 +294,7 @@ std::string DisturbanceText(const Trial& trial) {
     const bool service = trial.steps.front().op == Op::kService;
     return (service ? "service kill, start "
                     : "peer set " + trial.steps.front().key.value_or("") + " ") +
-           std::to_string(times) + " times";
+           (times > kChanges ? "steadily" : std::to_string(times) + " times");
   }
   if (IsBetween(trial.faults, trial.steps)) {
     return DisturbanceText({{}, trial.steps}) + " between two calls";

@@ -65,7 +65,7 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 //
 // Adds trials only for long-running programs, which go on after the last change.
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials);
-// Returns how often the trial repeats its event. 0: it is no such trial.
+// Returns how often the trial repeats its event. 0: it is no such trial, nor a stream of changes.
 [[nodiscard]] int64_t Repetitions(const Trial& trial);
 
 }  // namespace programs

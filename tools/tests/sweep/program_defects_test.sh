@@ -25,7 +25,7 @@ twins <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
-starves_signal|peer set * times|no end after signal|one cmap_dispatch does not return
+starves_signal|peer set * steadily|no end after signal|one cmap_dispatch does not return
 starts_thread_early|schedule|silently stopped
 misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
 reads_beside_callback|peer set* between two calls|silently stopped|threads use one handle at once
