@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 namespace cmapsim {
 inline namespace host {
@@ -119,7 +120,8 @@ void* Arena::Take(size_t size, bool& zero) {
     klass = static_cast<uint32_t>(k);
     if (free_[k] != nullptr) {
       block = reinterpret_cast<char*>(free_[k]);
-      free_[k] = free_[k]->next;
+      // The link is an address, which a read beyond a tiny block would show.
+      free_[k] = std::exchange(free_[k]->next, nullptr);
     } else if (ClassSize(k) + sizeof(Header) <=
                static_cast<size_t>(begin_ + kSmallCapacity - small_)) {
       block = small_ + sizeof(Header);
@@ -221,6 +223,8 @@ void Arena::ClearZeroed() {
 }
 
 void Arena::Reset() {
+  // A read beyond a block must not find what an earlier case has left.
+  std::memset(begin_, 0, static_cast<size_t>(small_ - begin_));
   small_ = begin_;
   ClearLarge();
   ClearZeroed();
