@@ -206,6 +206,12 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
     return known.Accepts(clause, met, outcome) ||
            (known.compatible && CorosyncExpectations().Accepts(clause, met, outcome));
   };
+  // The tested build may have the fix, and a failed call is then the only explanation.
+  const auto is_known_anyway = [&](const Observation& seen) {
+    const Expectation* const own = known.Find(seen.clause, seen.situation, seen.outcome);
+    const bool has_fix = own != nullptr && !(own->mended.empty() && own->mended_libqb.empty());
+    return !has_fix && accepted(seen.clause, seen.situation, seen.outcome);
+  };
   using Harm = std::pair<const FailedCall*, std::string>;
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {
     for (const FailedCall* cause : causes) {
@@ -231,7 +237,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
           known.Find(seen.clause, seen.situation) != nullptr) {
         continue;
       }
-    } else if (!causes.empty() && !accepted(seen.clause, seen.situation, seen.outcome)) {
+    } else if (!causes.empty() && !is_known_anyway(seen)) {
       if (const auto harm = known_harm(causes, seen)) {
         if (!harms[harm->first].insert(harm->second).second) continue;
         Restate(*harm->first, harm->second, seen);
@@ -260,6 +266,7 @@ void LeaveHandlersOpen(const History& history, const Expectations& known,
     }
     seen.conformity = Conformity::kUnknown;
     seen.situation = SituationId::kHandlerWithinCall;
+    seen.adds_to_outcome = false;
   }
 }
 
