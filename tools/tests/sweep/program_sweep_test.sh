@@ -93,7 +93,7 @@ search 1 'finding: wrong answer' fuzz --runs=${#cases[@]} --corpus="$work/corpus
 search 0 'no finding' fuzz --runs=300 -- $clients/watcher_right
 
 # --- for a program with threads, fuzz generates their turns
-search 1 'with schedule' fuzz --runs=64 -- $clients/threads_unlocked_wrong
+search 1 'with schedule' fuzz --runs=256 -- $clients/threads_unlocked_wrong
 
 # --- large programs of Debian
 cat >"$work/version.py" <<'END'
