@@ -16,7 +16,7 @@ void AddStream(const Baseline& baseline, std::vector<Trial>& trials);
 
 [[nodiscard]] bool IsStream(const Baseline& baseline, const Trial& trial);
 
-// The program must end before the stream does, if it ends soon where the stream stops at the signal.
+// The program must end before the stream does, if it ends soon without the stream.
 [[nodiscard]] MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run, const TwinRunner& twins);
 
