@@ -58,7 +58,9 @@ class Aftermath {
     const Operation* const call = CallOf(history_, seen);
     if (call == nullptr || call == failed.in) return true;
     if (call->returned < failed.hit.line) return false;
-    if (call->step->op == Op::kFinalize && !MayBreakFinalize(failed, *call)) return false;
+    // One that has succeeded may still be blamed, as the last call, for the service's end.
+    const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
+    if (fails_to_finalize && !MayBreakFinalize(failed, *call)) return false;
     if (ConnectionOf(*call) == ConnectionOf(*failed.in)) return true;
     // A trace does not say which task has crashed.
     const auto is_open_there = [&](const Operation& other) {
