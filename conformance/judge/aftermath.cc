@@ -280,7 +280,10 @@ void MarkDispatchRows(const History& history, std::vector<Observation>& observat
     if (call->step->op != Op::kDispatch || !IsDispatchType(call->step->mode)) continue;
     seen.mode = call->step->mode;
     seen.rows = RowsOf(history, *call, seen);
-    seen.is_forged = call->hits.IsForged(call->result);
+    // A departure also counts for the code that it has failed to return.
+    constexpr std::string_view kInterrupted = "CS_ERR_INTERRUPT";
+    const bool of_eintr = (seen.rows & RowOfCode(kInterrupted)) != 0;
+    seen.is_forged = call->hits.IsForged(of_eintr ? kInterrupted : call->result);
   }
 }
 
