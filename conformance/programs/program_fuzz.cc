@@ -11,6 +11,7 @@
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/trials/trial_generator.h"
+#include "conformance/search/lists.h"
 #include "sim/core/fnv.h"
 #include "sim/trace/trace.h"
 
@@ -155,7 +156,7 @@ class Fuzzer {
     }
     result.finding = ground.judge.Find(one.trial, *run, runner);
     result.features = FeaturesOf(*run);
-    if (result.finding) result.run = std::move(*run);
+    if (result.finding || MayNeedPreemption(one.trial, *run)) result.run = std::move(*run);
     return result;
   }
 
@@ -173,6 +174,8 @@ class Fuzzer {
       watch_.Keep(one);
     }
     if (result.finding) TakeFinding(one, result);
+    if (MayNeedPreemption(one.trial, result.run))
+      AddIfNew(std::string(kNotPreempted), report_.baseline.told);
   }
 
   void TakeFinding(const FuzzCase& one, Result& result) {

@@ -122,8 +122,9 @@ class ProgramSubject : public SweepSubject {
           options_.shard.Has(static_cast<int64_t>(rank)))
         AddSeconds(trial, *run, tried);
     }
-    if (!finding) return tried;
     const std::lock_guard lock(mutex_);
+    needs_preemption_ = needs_preemption_ || MayNeedPreemption(trial, *run);
+    if (!finding) return tried;
     if (turn.is_pair && IsOfOne(*finding, *run, trial)) {
       tried.of_one = 1;
       return tried;
@@ -278,6 +279,7 @@ class ProgramSubject : public SweepSubject {
     ProgramSweepReport report = {
         swept, SortOut(std::move(confirmed)), baseline_, share_, not_in_sample_, points_of_whole_};
     report.pairs.of_one += report.of_one;
+    if (needs_preemption_) report.baseline.told.emplace_back(kNotPreempted);
     for (const ProgramCause& cause : report.not_repeated)
       report.baseline.told.push_back(NotRepeated(cause));
     for (ProgramCause& cause : report.causes) {
@@ -302,6 +304,7 @@ class ProgramSubject : public SweepSubject {
   std::set<std::string> alone_;  // keys of causes that one fault shows alone
   ProgramShare share_;
   SweepState state_;
+  bool needs_preemption_ = false;
 };
 
 }  // namespace

@@ -233,11 +233,13 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 
 }  // namespace
 
+bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
+  return run.ending.kind == EndingKind::kHang &&
+         std::ranges::count(trial.switches, Switch::kAtCreation, &Switch::at) > 0;
+}
+
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
-  // A new thread may spin until its creator goes on. Linux would preempt it, and a world does not.
-  if (run.ending.kind == EndingKind::kHang &&
-      std::ranges::count(trial.switches, Switch::kAtCreation, &Switch::at) > 0)
-    return {};
+  if (MayNeedPreemption(trial, run)) return {};
   auto finding = FindAny(trial, run, runner);
   // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
   if (finding && !MeaningOf(trial).service_goes &&

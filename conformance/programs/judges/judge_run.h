@@ -45,5 +45,12 @@ class RunJudge {
   std::map<std::string, std::shared_ptr<const Baseline>> twins_;  // by plan
 };
 
+// A new thread may spin until its creator goes on. Linux would preempt it, and a world does not, so
+// such a run is not judged.
+[[nodiscard]] bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run);
+inline constexpr char kNotPreempted[] =
+    "not judged: it computes without end when a new thread runs first, and may only wait for "
+    "another thread";
+
 }  // namespace programs
 }  // namespace cmapsim
