@@ -264,9 +264,10 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   };
   if (IsStream(baseline_, trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    return finding && finding->kind == FindingKind::kCrash
-               ? finding
-               : JudgeStream(baseline_, trial, run, twins);
+    using enum FindingKind;
+    const bool breaks_down =
+        finding && (finding->kind == kCrash || finding->kind == kHang || finding->kind == kSpins);
+    return breaks_down ? finding : JudgeStream(baseline_, trial, run, twins);
   }
   if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);
   auto finding = FindUsual(trial, run, runner);
