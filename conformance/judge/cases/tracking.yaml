@@ -168,6 +168,26 @@ cases:
       < 3 CS_OK
       = finished
     records: undocumented.track_add.null_key [changes.no_prefix] not told
+  - name: a dispatch whose poll fails does not show that a null key tells nothing
+    plan: |
+      faults: [{fault: host.poll.errno, nth: 1, errno: EINTR}]
+    steps: |
+      {op: initialize}
+      {op: track_add, key: null, track: [add, prefix]}
+      SET_A
+      {op: dispatch, mode: ONE_NONBLOCKING}
+      {op: dispatch, mode: ALL}
+    trace: |
+      CONNECTED
+      TRACKED
+      @ 2 set CS_OK
+      > 3 dispatch
+      * 0 host.poll.errno nth=1
+      < 3 CS_ERR_TRY_AGAIN
+      > 4 dispatch
+      CALLBACK_A
+      < 4 CS_OK
+      = finished
   - name: null for the track handle
     steps: |
       {op: initialize}

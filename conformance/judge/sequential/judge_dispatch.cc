@@ -86,7 +86,7 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
 // Records trackers of NULL that were told nothing, although the call dispatched all that was
 // pending.
 void RecordUntold(Delivery& delivery, const Call& call) {
-  if (call.hits().HidesEvents()) return;
+  if (call.hits().HidesEvents() || call.hits().HasErrno()) return;
   while (const auto untold =
              delivery.TakeUntold(*call.connection, [&](Index<Event> index, const Event& e) {
                return e.state == Event::State::kWaiting && index < call.at_begin.next &&
