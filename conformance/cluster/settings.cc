@@ -78,7 +78,6 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   if (has("auto_tie_breaker")) rules.options = by_list ? "tie-list" : "tie-breaker";
   if (has("last_man_standing")) rules.options += rules.options.empty() ? "last-man" : "-last-man";
   rules.waits_for_all = has("wait_for_all");
-  rules.has_udpu = std::ranges::count(first, AllValues::value_type("totem.transport", "udpu")) != 0;
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");
     const bool harmless = key == "totem.config_version" || key.starts_with("logging.") ||

@@ -20,7 +20,6 @@ struct ClusterRules {
   // The options that let half of the nodes or fewer be quorate, for ids: "tie-breaker-last-man".
   std::string options = {};
   bool waits_for_all = false;
-  bool has_udpu = false;
   bool by_majority = true;    // a part is quorate if, and only if, it has most of the nodes
   bool whole_quorate = true;  // all nodes together are quorate
   bool one_verdict = true;    // all members of a part are quorate, or none is

@@ -31,8 +31,8 @@ std::string ProcessesText(const ClusterTrace& trace, std::span<const int64_t> pr
 std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool verbose) {
   switch (event.kind) {
     case EventKind::kQuorum:
-      return (QuorumIn(event).is_quorate ? "quorate: " : "not quorate: ") +
-             trace.NamesOf(QuorumIn(event).members);
+      return (event.As<ev::Quorum>().is_quorate ? "quorate: " : "not quorate: ") +
+             trace.NamesOf(event.As<ev::Quorum>().members);
     case EventKind::kStep:
       return event.As<ev::Step>().verb + ": " + event.As<ev::Step>().details;
     case EventKind::kMissed:

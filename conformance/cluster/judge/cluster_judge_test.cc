@@ -35,7 +35,8 @@ Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
     text += std::string(line) + "\n";
     EXPECT_TRUE(ParseEvent("0 " + std::string(line))) << line;
   }
-  ClusterJudge judge({*plan, RulesOf(*plan, plan->corosync), source});
+  ClusterJudge judge(
+      {*plan, RulesOf(*plan, plan->corosync), source, std::vector(3, plan->corosync)});
   judge.Read(text);
   const auto has = [&](EventKind kind) { return judge.trace().First(kind) != nullptr; };
   if (!has(EventKind::kCalm) && !has(EventKind::kRestless) && !has(EventKind::kStorm)) {

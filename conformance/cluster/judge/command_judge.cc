@@ -63,8 +63,9 @@ class CommandJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
+  void Before(const ClusterEvent& event) override { JudgeErrors(event.at - kLogDelay); }
+
   void Take(const ClusterEvent& event) override {
-    JudgeErrors(event.at - kLogDelay);
     switch (event.kind) {
       case EventKind::kStep:
         return OnStep(event.As<ev::Step>().index);
@@ -93,7 +94,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kFenceResult:
         // pacemaker ends when it hears that its node was fenced, which is wrong after a boot.
         if (const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
-            succeeds && !Has(rebooted_, target)) {
+            succeeds && !cluster_[target].has_lost_power) {
           fenced_alive_ |= Only(target);
           LoseDaemon(target, /*unnoticed=*/true);
         }
@@ -201,7 +202,6 @@ class CommandJudge : public EventJudge {
   }
 
   void OnKill(const ClusterEvent& event) {
-    rebooted_ |= Only(event.node);
     errors_logged_.erase(event.node);
     for (auto& [key, command] : commands_) {
       if (key.node != event.node) continue;
@@ -295,8 +295,7 @@ class CommandJudge : public EventJudge {
       return;
     // When pacemaker decides to stay down, it stops corosync too. So the loss of corosync does not
     // excuse this status.
-    const bool stays_down = key.source == Source::kService && status == kPacemakerStaysDown;
-    if (stays_down && !Has(fenced_alive_, key.node)) {
+    if (PacemakerStaysDown(event) && !Has(fenced_alive_, key.node)) {
       // pacemaker has exited on purpose, so its call stack explains nothing.
       verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
       return Blame(event);
@@ -346,7 +345,6 @@ class CommandJudge : public EventJudge {
   std::map<Key, Command> commands_;
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
   std::map<int, std::vector<std::string>> errors_logged_;  // in the system log of each node
-  NodeSet rebooted_ = 0;
   NodeSet fenced_alive_ = 0;  // nodes that were fenced without a reset, as from the storage
   bool has_oracles_ = false;  // at least one oracle has started
 };

@@ -75,10 +75,9 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
 
 // One corosync, from its start to its end.
 struct DaemonLife {
-  bool runs = false;
-  bool joined = false;  // it has had a membership, if only with itself
-  bool served = false;  // its services have been ready
-  bool stops = false;
+  bool joined = false;           // it has had a membership, if only with itself
+  bool served = false;           // its services have been ready
+  bool stops = false;            // a step has stopped or killed it
   bool has_reason = false;       // it has logged a reason why it must end
   bool was_asked = false;        // a step has asked for a reload during its life
   bool was_down = false;         // its interface has been down during its life
@@ -103,8 +102,9 @@ class DaemonJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
+  void Before(const ClusterEvent& event) override { JudgeRefusals(event.at - kLogDelay); }
+
   void Take(const ClusterEvent& event) override {
-    JudgeRefusals(event.at - kLogDelay);
     // With a CIB, kFormed comes only after pacemaker's first work. Its first line in the log
     // already shows that corosync has formed the cluster.
     if (event.kind == EventKind::kFormed ||
@@ -115,7 +115,7 @@ class DaemonJudge : public EventJudge {
     DaemonHome& home = HomeOf(event.node);
     switch (event.kind) {
       case EventKind::kStart:
-        home.daemon = {.runs = true, .was_down = home.down};
+        home.daemon = {.was_down = home.down};
         return;
       case EventKind::kStop:
         home.daemon.stops = true;
@@ -137,7 +137,6 @@ class DaemonJudge : public EventJudge {
       case EventKind::kKill:
         Report(home.daemon.sanitizer.Finish(), home.daemon, event.at);
         if (event.kind == EventKind::kEnd) OnEnd(event, home);
-        home.daemon.runs = false;
         verdicts_.DropStack(event.node, kDaemonProgram);
         return;
       default:
@@ -168,7 +167,7 @@ class DaemonJudge : public EventJudge {
       home.unproven = home.unproven || step.changes_nodelist();
       if (step.reloads()) home.daemon.was_asked = true;
       if (!step.is_on(i)) continue;
-      has_daemon = has_daemon || home.daemon.runs;
+      has_daemon = has_daemon || cluster_[i].runs;
       if (step.row().target == StepRow::kInterface) home.down = home.daemon.was_down = true;
       if (step.has(StepRow::kKillsDaemon)) {
         home.daemon.signals.insert(SIGKILL);
@@ -176,7 +175,7 @@ class DaemonJudge : public EventJudge {
       }
       if (step.has(StepRow::kRestoresLinks)) home.down = false;
       if (step.has(StepRow::kReloadsSections)) home.unproven = true;
-      if (step.has(StepRow::kStartsDaemon) && (!home.daemon.runs || home.daemon.stops)) {
+      if (step.has(StepRow::kStartsDaemon) && (!cluster_[i].runs || home.daemon.stops)) {
         if (!step.sections.empty()) home.has_edited_files = false;
         home.unproven = home.unproven || !step.sections.empty() || step.build >= 0;
       }
@@ -216,7 +215,7 @@ class DaemonJudge : public EventJudge {
     // Only the daemon that was asked answers, but each one reads its own file.
     if (reloads_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
-                     PlaceOfComplaint(case_, files_.Of(at.node), says.line) +
+                     PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +
                          "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
     }
   }
@@ -232,7 +231,8 @@ class DaemonJudge : public EventJudge {
     for (; !refusals_.empty() && refusals_.front().at <= until; refusals_.pop_front()) {
       const ClusterEvent& event = refusals_.front();
       const DaemonLife& daemon = HomeOf(event.node).daemon;
-      if (!daemon.runs || daemon.stops || daemon.has_reason || !daemon.served) continue;
+      if (!cluster_[event.node].runs || daemon.stops || daemon.has_reason || !daemon.served)
+        continue;
       const auto& refused = event.As<ev::Refused>();
       if (refused.source == Source::kStep) {
         if (!daemon.was_asked) continue;  // the request was for the daemon before this one
@@ -310,7 +310,7 @@ class DaemonJudge : public EventJudge {
     }
     const bool refuses = IsRefusal(event.As<ev::End>().status);
     const std::string place =
-        refuses ? PlaceOfComplaint(case_, files_.Of(event.node), complaint) : "";
+        refuses ? PlaceOfComplaint(case_, cluster_.FileOf(event.node), complaint) : "";
     verdicts_.GiveUp({place + DaemonOn(event.node) +
                           (formed_ ? " did not start" : " ended before the cluster formed") +
                           (refuses && !complaint.empty() ? ": " + complaint : ""),

@@ -52,14 +52,13 @@ struct Hearer {
   std::set<Process> arriving = {};      // processes that join in the callback that is being read
   std::map<Process, Nanos> added = {};  // when each last came into the view
   Nanos synchronised_at = 0;            // when cpg last reported a ring to it
-  bool is_synchronising = false;        // its daemon synchronises, in any service
   // For each member: the number of its last message, and when that was first delivered anywhere.
   // The number is 0 if the member has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
   std::map<Process, int64_t> highest = {};
   std::vector<Receipt> got = {};
   std::vector<Stretch> stretches = {};
-  NodeSet members = 0;    // the membership that the quorum service reports
+  NodeSet members = 0;    // the membership of its node when the cluster had recovered
   int64_t last_said = 0;  // its last message at the last look; 0: it could send none
   // libcpg gave up its long message after that look, and the message has not come since.
   bool is_stuck_in_parts = false;
@@ -113,6 +112,7 @@ class GroupJudge {
   }
 
   void Hear(const ClusterEvent& event) {
+    cluster_.Take(event);
     if (event.kind == EventKind::kWatch) {
       living_[event.node] = &hearers_.emplace_back(Hearer{event.As<ev::Watch>().process});
       hearers_.back().synchronised_at = event.at;
@@ -130,13 +130,6 @@ class GroupJudge {
     if (found == living_.end()) return;
     Hearer& hearer = *found->second;
     switch (event.kind) {
-      case EventKind::kQuorum:
-        hearer.members = event.As<ev::Quorum>().members;
-        return;
-      case EventKind::kPhase:
-        if (const Phase phase = event.As<ev::Phase>().phase; phase >= Phase::kMembership)
-          hearer.is_synchronising = phase != Phase::kReady;
-        return;
       case EventKind::kLast:
         hearer.last_said = event.As<ev::Last>().message;
         return;
@@ -230,7 +223,8 @@ class GroupJudge {
     const bool synchronises = std::ranges::any_of(rings_[event.node], [&](const auto& ring) {
       return ring.second >= hearer.synchronised_at && ring.second <= event.at + kLogDelay;
     });
-    Find(event, synchronises || hearer.is_synchronising ? "group.leave" : "group.leave/settled",
+    const bool is_settled = !synchronises && cluster_[event.node].synchronised == Phase::kReady;
+    Find(event, is_settled ? "group.leave/settled" : "group.leave",
          "hears that a process of " + NameOf(gone) + " leaves, which is not in the CPG group",
          gone);
   }
@@ -428,6 +422,7 @@ class GroupJudge {
     for (const auto& [node, hearer] : living_) {
       const TimeAndNode at = {calm.at, node};
       hearer->calm = &calm;
+      hearer->members = cluster_[node].quorum().members;
       LookForGhosts(at, *hearer, hearer->members);
       for (const Process process : hearer->view) {
         const int home = NodeOfProcess(process);
@@ -461,6 +456,7 @@ class GroupJudge {
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
+  ObservedCluster cluster_;  // its own, because it reads the trace again after the run
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // when each daemon has logged each ring
   std::map<Process, Nanos> ended_;

@@ -39,8 +39,6 @@ class JoinJudge : public EventJudge {
   void Take(const ClusterEvent& event) override {
     using enum EventKind;
     if (event.kind == kAsks || event.kind == kSees || event.kind == kSends) busy_at_ = event.at;
-    if (event.kind == kLook) looked_at_ = event.at;
-    if (event.kind == kQuorum) members_[event.node] = QuorumIn(event).members;
     if (event.kind == kStart) closed_ &= ~Only(event.node);
     // A daemon that stops closes its connections before it ends.
     if (event.kind == kStop || event.kind == kEnd || event.kind == kKill ||
@@ -147,7 +145,7 @@ class JoinJudge : public EventJudge {
 
   void JudgeEnd(Nanos now) {
     const bool is_interrupted = recoveries_.interrupted_at() <= now;
-    if (is_interrupted || busy_at_ + kLogDelay > looked_at_) {
+    if (is_interrupted || busy_at_ + kLogDelay > cluster_.looked_at()) {
       return verdicts_.LeaveOut(
           {now}, Omission::kPartial, "group.ghost,group.absent,group.flow",
           "the members of the groups of `join`",
@@ -156,7 +154,7 @@ class JoinJudge : public EventJudge {
     for (const auto& [name, group] : groups_) {
       for (const auto& [process, joiner] : group) {
         if (!joiner.is_in || joiner.is_calling) continue;
-        const NodeSet members = members_[NodeOfProcess(process)];
+        const NodeSet members = cluster_[NodeOfProcess(process)].last_quorum.members;
         const auto find = [&, &name = name, process = process](
                               const std::string& id, std::string_view text, Process other) {
           Find(now, id, name, process, text, other);
@@ -188,10 +186,8 @@ class JoinJudge : public EventJudge {
   }
 
   std::map<std::string, JoinedGroup> groups_;
-  std::map<int, NodeSet> members_;  // the membership that quorum reports on each node
-  NodeSet closed_ = 0;              // nodes whose daemons have ended, or are about to
-  Nanos busy_at_ = 0;               // the time of the last call or change in any group
-  Nanos looked_at_ = 0;
+  NodeSet closed_ = 0;  // nodes whose daemons have ended, or are about to
+  Nanos busy_at_ = 0;   // the time of the last call or change in any group
 };
 
 }  // namespace

@@ -13,10 +13,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-using Settings = std::map<std::string, std::string>;
-
 struct LinkedNode {
-  Settings settings;  // as its daemon has read them last
   // The `link_mode` at the daemon's start. corosync.conf(5) does not say that a reload changes it.
   std::string mode;
   std::string crypto;  // the cipher and the hash at the daemon's start
@@ -83,8 +80,8 @@ class LinkJudge : public EventJudge {
   }
 
   void OnStart(const ClusterEvent& event) {
-    const Settings settings = ConfigurationFile(files_.Of(event.node)).Keys();
-    nodes_[event.node] = {settings, ModeIn(settings), CryptoIn(settings), event.at};
+    const Settings& settings = cluster_.SettingsOf(event.node);
+    nodes_[event.node] = {ModeIn(settings), CryptoIn(settings), event.at};
     for (const auto& [index, other] : nodes_)
       has_crypto_ |= knows_crypto_ && other.crypto != nodes_[event.node].crypto;
   }
@@ -94,7 +91,7 @@ class LinkJudge : public EventJudge {
   void JudgeCrypto(const ClusterEvent& event) {
     const LinkedNode& node = nodes_[event.node];
     for (const auto& [index, other] : nodes_) {
-      if (!knows_crypto_ || !Has(QuorumIn(event).members, index) ||
+      if (!knows_crypto_ || !Has(cluster_[event.node].quorum().members, index) ||
           other.started_at > node.started_at || other.crypto == node.crypto)
         continue;
       verdicts_.Find(event, "links.crypto",
@@ -108,10 +105,10 @@ class LinkJudge : public EventJudge {
     if (meaning == LogMeaning::kRefusesReload) why_unknown_ = "a daemon refuses its file";
     if (meaning != LogMeaning::kReloads) return;
     LinkedNode& node = nodes_[index];
-    node.settings = ConfigurationFile(files_.Of(index)).Keys();
+    const Settings& settings = cluster_.SettingsOf(index);
     node.links.clear();
-    knows_crypto_ = knows_crypto_ && CryptoIn(node.settings) == node.crypto;
-    if (ModeIn(node.settings) != node.mode) why_unknown_ = "a reload changes `link_mode`";
+    knows_crypto_ = knows_crypto_ && CryptoIn(settings) == node.crypto;
+    if (ModeIn(settings) != node.mode) why_unknown_ = "a reload changes `link_mode`";
   }
 
   // The states have a character for each node: "n" for its own, and "3" for one that is connected.
@@ -145,7 +142,8 @@ class LinkJudge : public EventJudge {
     const auto priority = [&](const auto& link) {
       const std::string key = fmt::format("totem.interface.{}.knet_link_priority", link.first);
       // corosync takes 0 for the default.
-      return std::max(ParseNumber<int>(SettingIn(node.settings, key, "")).value_or(0), 1);
+      return std::max(
+          ParseNumber<int>(SettingIn(cluster_.SettingsOf(at.node), key, "")).value_or(0), 1);
     };
     const int best = std::ranges::max_element(uses, {}, priority)->first;
     for (const auto& [number, count] : uses) {

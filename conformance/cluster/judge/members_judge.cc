@@ -14,20 +14,12 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-struct NodeState {
-  bool runs = false;
-  bool stops = false;
+// What this judge keeps about one daemon, beside the observed state.
+struct MemberNotes {
   bool has_old_nodelist = false;
   // Its interface is down, and the daemon has not checked it since.
   bool is_down_unchecked = false;
-  NodeSet reach = 0;
-  Nanos held_until = 0;
-  Phase phase = Phase::kNone;
-  Nanos phase_at = 0;
-  // The quorum that the daemon reports to its clients. `members` is 0 if nothing is known.
-  NodeSet members = 0;
-  bool quorate = false;
-  Nanos since = 0;
+  Nanos since = 0;            // when the quorum that it reports last changed
   bool is_moved_out = false;  // it has lost its quorum in a change that brought other nodes
   bool has_old_vote = false;  // it has become quorate by a vote that the device does not give it
   int rings = 0;              // its memberships since it last had all nodes as members
@@ -44,8 +36,9 @@ class MembersJudge : public EventJudge {
     if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", why);
   }
 
+  void Before(const ClusterEvent& event) override { LookForSplit(event.at); }
+
   void Take(const ClusterEvent& event) override {
-    LookForSplit(event.at);
     if (event.node == kNoNode) {
       OfCluster(event);
     } else {
@@ -56,10 +49,7 @@ class MembersJudge : public EventJudge {
   void Finish(Nanos now, bool /*whole*/) override { LookForSplit(now + 1); }
 
  private:
-  NodeState& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
-  [[nodiscard]] NodeSet Running() const {
-    return plan_.Where([this](size_t i) { return nodes_[i].runs; });
-  }
+  MemberNotes& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
   [[nodiscard]] std::string WithOptions(const std::string& clause) const {
     return rules_.options.empty() ? clause : clause + "/" + rules_.options;
   }
@@ -68,17 +58,18 @@ class MembersJudge : public EventJudge {
   // split brain at once only if each has just the nodes that it reaches. Otherwise they must last
   // longer than noticing takes.
   void LookForSplit(Nanos now) {
-    const NodeSet running = Running();
+    const NodeSet running = cluster_.running();
     for (int i = 0; i < plan_.size(); ++i) {
       for (int j = i + 1; j < plan_.size(); ++j) {
-        const NodeState& one = At(i);
-        const NodeState& other = At(j);
-        if (!one.quorate || !other.quorate || (one.members & other.members) != 0) continue;
+        const ev::Quorum one = cluster_[i].quorum();
+        const ev::Quorum other = cluster_[j].quorum();
+        if (!one.is_quorate || !other.is_quorate || (one.members & other.members) != 0) continue;
         if (one.members == 0 || other.members == 0 || verdicts_.IsSuspended("quorum.split"))
           continue;
-        const Nanos begin = std::max({one.since, other.since, one.held_until, other.held_until});
-        const bool real =
-            one.members == (one.reach & running) && other.members == (other.reach & running);
+        const Nanos begin =
+            std::max({At(i).since, At(j).since, cluster_[i].held_until, cluster_[j].held_until});
+        const bool real = one.members == (cluster_[i].reach & running) &&
+                          other.members == (cluster_[j].reach & running);
         if (now < begin + (real ? 0 : 2 * rules_.timing.detect)) continue;
         const std::string text =
             "split brain: two partitions are quorate: " + trace_.NamesOf(one.members) + " | " +
@@ -86,11 +77,11 @@ class MembersJudge : public EventJudge {
         if (rules_.may_split.empty()) {
           // The known defects of votequorum's options need a second change of membership, so a
           // split at the first change gets the plain id.
-          const bool is_first = one.rings == 1 && other.rings == 1;
+          const bool is_first = At(i).rings == 1 && At(j).rings == 1;
           // Wait, because the log may still show a second change at this instant.
           if (is_first && !rules_.options.empty() && now == begin) continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
-          if (one.has_old_vote || other.has_old_vote) id = "quorum.split/old-vote";
+          if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           verdicts_.Find({now}, id, text, one.members | other.members);
         } else if (case_.rules.may_split.empty()) {
           verdicts_.Remark({now}, text);
@@ -110,11 +101,10 @@ class MembersJudge : public EventJudge {
         for (int i = 0; i < plan_.size(); ++i)
           At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
         if (!StepOf(event).changes_nodelist()) return;
-        for (NodeState& node : nodes_) node.has_old_nodelist = node.runs;
+        for (int i = 0; i < plan_.size(); ++i) At(i).has_old_nodelist = cluster_[i].runs;
         return;
       case EventKind::kLook:
-        looked_at_ = event.at;
-        for (NodeState& node : nodes_) {
+        for (MemberNotes& node : nodes_) {
           node.cmap.reset();
           node.answers.reset();
         }
@@ -127,12 +117,13 @@ class MembersJudge : public EventJudge {
       }
       case EventKind::kStorm: {
         // The known storm consists of join messages, so it needs a node that forms a membership.
-        const bool forms = std::ranges::any_of(nodes_, [&](const NodeState& node) {
+        const NodeSet forming = plan_.Where([&](int i) {
+          const ObservedNode& node = cluster_[i];
           return node.runs &&
                  (node.phase < Phase::kMembership || event.at - node.phase_at < kSecond);
         });
         return verdicts_.Find(
-            event, forms ? "daemon.storm" : "daemon.storm/settled",
+            event, forming != 0 ? "daemon.storm" : "daemon.storm/settled",
             fmt::format("{} datagrams in one second", event.As<ev::Storm>().datagrams));
       }
       case EventKind::kUnjudged:
@@ -141,7 +132,7 @@ class MembersJudge : public EventJudge {
         return JudgeUnrest(event);
       case EventKind::kCalm:
         for (int i = 0; i < plan_.size(); ++i) {
-          if (At(i).runs) JudgeCalm({event.at, i}, At(i));
+          if (cluster_[i].runs) JudgeCalm({event.at, i}, At(i));
         }
         return;
       default:
@@ -149,49 +140,27 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  void OfNode(const ClusterEvent& event, NodeState& node) {
+  void OfNode(const ClusterEvent& event, MemberNotes& node) {
+    const ObservedNode& observed = cluster_[event.node];
     switch (event.kind) {
       case EventKind::kStart:
-        node = {.runs = true, .reach = node.reach, .held_until = node.held_until, .rings = 1};
-        return;
-      case EventKind::kStop:
-        node.stops = true;
-        return;
-      case EventKind::kKill:
-        node = {.reach = node.reach};
+        node = {.rings = 1};
         return;
       case EventKind::kEnd:
         ended_at_ = event.at;
-        node = {.reach = node.reach, .held_until = node.held_until};
+        [[fallthrough]];
+      case EventKind::kKill:
+        node = {};
         return;
       case EventKind::kReach:
-        node.reach = event.As<ev::Reach>().nodes;
-        if (node.reach != Only(event.node)) node.is_down_unchecked = false;
-        return;
-      case EventKind::kHeld:
-        node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
+        if (observed.reach != Only(event.node)) node.is_down_unchecked = false;
         return;
       case EventKind::kPhase:
-        node.phase = event.As<ev::Phase>().phase;
-        node.phase_at = event.at;
-        node.rings += node.phase == Phase::kMembership ? 1 : 0;
+        node.rings += observed.phase == Phase::kMembership ? 1 : 0;
         return;
       case EventKind::kBlind:
-      case EventKind::kQuorum: {
-        const std::pair view(QuorumIn(event).is_quorate, QuorumIn(event).members);
-        if (view != std::pair(node.quorate, node.members)) {
-          node.has_old_vote = rules_.device_poll != 0 && view == std::pair(true, node.members) &&
-                              !Has(node.members, 0);
-          node.since = event.at;
-          // A client does not hear of a membership whose synchronisation is interrupted.
-          node.is_moved_out =
-              node.quorate && !view.first &&
-              ((view.second & ~node.members) != 0 || recoveries_.interrupted_at() <= event.at);
-        }
-        std::tie(node.quorate, node.members) = view;
-        if (node.members == plan_.members()) node.rings = 0;
-        return;
-      }
+      case EventKind::kQuorum:
+        return OnQuorum(event, node);
       case EventKind::kNoProvider:
         return verdicts_.Suspend(0, "quorum.*,members.answers",
                                  "corosync.conf has no `quorum.provider`", "quorum");
@@ -217,6 +186,20 @@ class MembersJudge : public EventJudge {
       default:
         return;
     }
+  }
+
+  void OnQuorum(TimeAndNode at, MemberNotes& node) {
+    const ev::Quorum before = cluster_.previous().quorum();
+    const ev::Quorum now = cluster_[at.node].quorum();
+    if (now.members == plan_.members()) node.rings = 0;
+    if (now.is_quorate == before.is_quorate && now.members == before.members) return;
+    node.since = at.at;
+    node.has_old_vote = rules_.device_poll != 0 && now.is_quorate &&
+                        now.members == before.members && !Has(now.members, 0);
+    // A client does not hear of a membership whose synchronisation is interrupted.
+    node.is_moved_out =
+        before.is_quorate && !now.is_quorate &&
+        ((now.members & ~before.members) != 0 || recoveries_.interrupted_at() <= at.at);
   }
 
   void JudgeSpin(const ClusterEvent& event) {
@@ -249,13 +232,13 @@ class MembersJudge : public EventJudge {
   void TellUnformed() {
     std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
     for (int i = 0; i < plan_.size(); ++i) {
-      const NodeState& node = At(i);
-      if (!node.runs) continue;
-      states += fmt::format("  {} {}\n", trace_.NameOf(i),
-                            node.members == 0
-                                ? "reports no quorum state"
-                                : (node.quorate ? "is quorate with " : "is not quorate with ") +
-                                      trace_.NamesOf(node.members));
+      if (!cluster_[i].runs) continue;
+      const ev::Quorum quorum = cluster_[i].quorum();
+      states += fmt::format(
+          "  {} {}\n", trace_.NameOf(i),
+          quorum.members == 0 ? "reports no quorum state"
+                              : (quorum.is_quorate ? "is quorate with " : "is not quorate with ") +
+                                    trace_.NamesOf(quorum.members));
     }
     verdicts_.GiveUp({"the cluster has not formed after " +
                           FormatDuration(rules_.timing.patience / kSecond * kSecond),
@@ -266,10 +249,7 @@ class MembersJudge : public EventJudge {
     if (!rules_.must_merge) {
       return LeaveOutEnd(event, "the nodes have different settings");
     }
-    const auto is_behind = [](const NodeState& node) {
-      return node.has_old_nodelist && !node.stops;
-    };
-    if (std::ranges::any_of(nodes_, is_behind)) {
+    if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {
       return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
     }
     // A request to end can wait behind other messages until the run's time is over.
@@ -277,7 +257,7 @@ class MembersJudge : public EventJudge {
       return LeaveOutEnd(event, "a daemon has only just ended");
     }
     LeaveOutEnd(event, "the cluster has not recovered", /*knows_return=*/true);
-    const NodeSet running = Running();
+    const NodeSet running = cluster_.running();
     const std::string late =
         FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
     const auto find = [&](int node, const std::string& id, const std::string& text) {
@@ -286,7 +266,8 @@ class MembersJudge : public EventJudge {
     // Only one reason is reported, because an earlier one in this list likely causes the others.
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
       for (int i = 0; i < plan_.size(); ++i) {
-        const NodeState& node = At(i);
+        const ObservedNode& node = cluster_[i];
+        const ev::Quorum quorum = node.quorum();
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
         const auto known = IdOfStall("members.return", node.reach, event.at);
@@ -295,71 +276,73 @@ class MembersJudge : public EventJudge {
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
-          const std::string how = node.is_down_unchecked && rules_.has_udpu ? "interface-unchecked"
-                                  : alone                                   ? "forming-alone"
-                                                                            : "forming";
+          const bool is_unchecked = At(i).is_down_unchecked && HasUdpu(cluster_.SettingsOf(i));
+          const std::string how = is_unchecked ? "interface-unchecked"
+                                  : alone      ? "forming-alone"
+                                               : "forming";
           return find(i, known.value_or("members.return/" + how), "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
           return find(i, known.value_or("members.return/synchronising"), "still synchronises");
         }
-        if (reason == "apart" && node.members != (node.reach & running)) {
-          const bool more = (node.members & ~(node.reach & running)) != 0;
+        if (reason == "apart" && quorum.members != (node.reach & running)) {
+          const bool more = (quorum.members & ~(node.reach & running)) != 0;
           return find(i, more ? "members.return/stale" : "members.return/apart",
-                      "has the members " + trace_.NamesOf(node.members) + ", but reaches " +
+                      "has the members " + trace_.NamesOf(quorum.members) + ", but reaches " +
                           trace_.NamesOf(node.reach & running));
         }
       }
     }
   }
 
-  void JudgeCalm(TimeAndNode at, const NodeState& node) {
-    const std::string members = trace_.NamesOf(node.members);
+  void JudgeCalm(TimeAndNode at, const MemberNotes& node) {
+    const ev::Quorum quorum = cluster_[at.node].quorum();
+    const std::string members = trace_.NamesOf(quorum.members);
     if (!node.cmap) {
       verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/no-answer",
                        "corosync does not answer a client of CMAP");
-    } else if (*node.cmap != node.members) {
+    } else if (*node.cmap != quorum.members) {
       verdicts_.Find(
           at, "members.cmap",
           "runtime.members has " + trace_.NamesOf(*node.cmap) + ", quorum has " + members);
     }
-    if (node.answers && node.since < looked_at_) JudgeAnswers(*node.answers, node);
-    const int first = std::countr_zero(node.members);
-    const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
-    if (first < plan_.size() && At(first).quorate != node.quorate) {
+    if (node.answers && node.since < cluster_.looked_at()) JudgeAnswers(*node.answers, quorum);
+    const int first = std::countr_zero(quorum.members);
+    const bool most = 2 * std::popcount(quorum.members) > std::popcount(plan_.members());
+    if (first < plan_.size() && cluster_[first].quorum().is_quorate != quorum.is_quorate) {
       // The known defect of wait_for_all: a node loses its quorum while its majority moves.
       const NodeSet losers = plan_.Where([this](size_t i) { return nodes_[i].is_moved_out; });
       const bool waits_again =
-          rules_.waits_for_all && rules_.options.empty() && most && (losers & node.members) != 0;
+          rules_.waits_for_all && rules_.options.empty() && most && (losers & quorum.members) != 0;
       return verdicts_.Find(
           at, waits_again ? "quorum.agreed/wait-for-all" : WithOptions("quorum.agreed"),
-          "only some members of one partition are quorate: " + members, node.members);
+          "only some members of one partition are quorate: " + members, quorum.members);
     }
-    const bool whole = node.members == plan_.members();
-    if ((rules_.by_majority || whole) && node.quorate != most) {
+    const bool whole = quorum.members == plan_.members();
+    if ((rules_.by_majority || whole) && quorum.is_quorate != most) {
       verdicts_.Find(at, WithOptions("quorum.majority"),
-                     (node.quorate ? "is quorate with " : "is not quorate with ") + members);
+                     (quorum.is_quorate ? "is quorate with " : "is not quorate with ") + members);
     }
   }
 
-  void JudgeAnswers(const ClusterEvent& event, const NodeState& node) {
+  void JudgeAnswers(const ClusterEvent& event, ev::Quorum quorum) {
     const auto& answers = event.As<ev::Answers>();
     const auto differs = [&](const std::string& id, const std::string& text) {
       verdicts_.Find(event, "members.answers/" + id,
                      fmt::format("{}, but its clients last received \"{}quorate: {}\"", text,
-                                 node.quorate ? "" : "not ", trace_.NamesOf(node.members)));
+                                 quorum.is_quorate ? "" : "not ", trace_.NamesOf(quorum.members)));
     };
-    if ((answers.quorate != 0) != node.quorate) {
+    if ((answers.quorate != 0) != quorum.is_quorate) {
       differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.quorate));
     }
-    if (answers.has_quorate_flag != node.quorate) {
-      differs("flag", node.quorate ? "votequorum_getinfo lacks the quorate flag"
-                                   : "votequorum_getinfo has the quorate flag");
+    if (answers.has_quorate_flag != quorum.is_quorate) {
+      differs("flag", quorum.is_quorate ? "votequorum_getinfo lacks the quorate flag"
+                                        : "votequorum_getinfo has the quorate flag");
     }
-    if (const NodeSet voters = answers.voters; voters != node.members) {
+    if (const NodeSet voters = answers.voters; voters != quorum.members) {
       return differs("voters", "votequorum_getinfo calls these members: " + trace_.NamesOf(voters));
     }
-    if (rules_.by_majority && (answers.votes != std::popcount(node.members) ||
+    if (rules_.by_majority && (answers.votes != std::popcount(quorum.members) ||
                                answers.expected_votes != std::popcount(plan_.members()))) {
       differs("votes", fmt::format("votequorum_getinfo counts {} of {} expected votes",
                                    answers.votes, answers.expected_votes));
@@ -367,9 +350,8 @@ class MembersJudge : public EventJudge {
   }
 
   ClusterRules rules_ = case_.rules;
-  std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
+  std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
   std::optional<Nanos> ended_at_;  // when a daemon last ended
-  Nanos looked_at_ = 0;
 };
 
 }  // namespace

@@ -20,7 +20,8 @@ class RealTimeJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  // A delay must be known before the other judges find that it has made them miss a deadline.
+  void Before(const ClusterEvent& event) override {
     if (event.kind == EventKind::kRealTime) {
       is_real_ = true;
       verdicts_.Doubt("resource.outage", "in real time it depends on this machine's processors");

@@ -6,19 +6,16 @@
 namespace cmapsim {
 inline namespace cluster {
 
-void RecoveryLog::FollowSynchronisation(const ClusterEvent& event) {
-  has_formed_ = has_formed_ || event.kind == EventKind::kFormed;
-  if (event.kind == EventKind::kStart) synchronised_[event.node] = Phase::kReady;
-  if (const auto* entered = event.If<ev::Phase>(); entered && entered->phase >= Phase::kMembership)
-    synchronised_[event.node] = entered->phase;
+void RecoveryLog::FollowSynchronisation(const ClusterEvent& event, const ObservedCluster& cluster) {
   const auto* const says = event.If<ev::Says>();
   if (says == nullptr || says->meaning != LogMeaning::kNewRing) return;
-  if (has_formed_ && synchronised_[event.node] != Phase::kReady)
+  const Phase synchronised = cluster[event.node].synchronised;
+  if (cluster.formed() && synchronised != Phase::kReady)
     interrupted_at_ = std::min(interrupted_at_, event.at);
-  if (synchronised_[event.node] == Phase::kCmap) after_abort_.emplace(event.node, says->name);
+  if (synchronised == Phase::kCmap) after_abort_.emplace(event.node, says->name);
 }
 
-void RecoveryLog::FollowForming(const ClusterEvent& event) {
+void RecoveryLog::FollowForming(const ClusterEvent& event, const ObservedCluster& cluster) {
   if (event.kind == EventKind::kStep) broken_off_ = 0;
   if (event.kind == EventKind::kKill || event.kind == EventKind::kEnd) forming_.erase(event.node);
   const auto* const says = event.If<ev::Says>();
@@ -40,9 +37,8 @@ void RecoveryLog::FollowForming(const ClusterEvent& event) {
   if (says->phase == Phase::kNone) return;
   const bool gathers = says->phase == Phase::kGather;
   if (!gathers || says->meaning == LogMeaning::kGathersAtTimeout) node.joins = 0;
-  node.has_broken_off |= gathers && node.phase == Phase::kRecovery;
+  node.has_broken_off |= gathers && cluster[event.node].phase == Phase::kRecovery;
   if (says->phase == Phase::kReady) node.stalls_until = std::min(node.stalls_until, event.at);
-  node.phase = says->phase;
 }
 
 bool RecoveryLog::HasEndedEarly(NodeSet nodes, Nanos from, Nanos to) const {
@@ -61,9 +57,9 @@ std::optional<std::string> RecoveryLog::IdOfStall(const std::string& clause, Nod
   return std::nullopt;
 }
 
-void RecoveryLog::Take(const ClusterEvent& event) {
-  FollowSynchronisation(event);
-  FollowForming(event);
+void RecoveryLog::Take(const ClusterEvent& event, const ObservedCluster& cluster) {
+  FollowSynchronisation(event, cluster);
+  FollowForming(event, cluster);
   const auto* const says = event.If<ev::Says>();
   if (says == nullptr) return;
   Recovery& recovery = recoveries_[event.node];

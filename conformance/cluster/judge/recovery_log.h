@@ -1,7 +1,7 @@
 // The signs of known defects in what the daemons log about their recovery and synchronisation.
 //
 //   RecoveryLog log;
-//   log.Take(event);                       // each one
+//   log.Take(event, cluster);              // each one
 //   log.IdOfStall("quorum.stale", nodes, since) // "quorum.stale/failed-list"
 #pragma once
 
@@ -14,14 +14,15 @@
 #include <utility>
 #include <vector>
 
-#include "sim/trace/cluster/events.h"
+#include "conformance/cluster/judge/observed_cluster.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
 class RecoveryLog {
  public:
-  void Take(const ClusterEvent& event);
+  // A line of a log comes before the event of its phase, so `cluster` has the phase that it ends.
+  void Take(const ClusterEvent& event, const ObservedCluster& cluster);
 
   // The clause with the name of the known defect that has kept one of these nodes from a working
   // membership, at some time from `since` on.
@@ -40,8 +41,8 @@ class RecoveryLog {
   }
 
  private:
-  void FollowSynchronisation(const ClusterEvent& event);
-  void FollowForming(const ClusterEvent& event);
+  void FollowSynchronisation(const ClusterEvent& event, const ObservedCluster& cluster);
+  void FollowForming(const ClusterEvent& event, const ObservedCluster& cluster);
 
   static constexpr int kManyRecoveries = 10;
   static constexpr int kManyJoins = 200;
@@ -57,7 +58,6 @@ class RecoveryLog {
   };
 
   struct Forming {
-    Phase phase = Phase::kNone;
     int joins = 0;                // join messages merged since the last timeout or commit
     bool has_broken_off = false;  // it has aborted a recovery, and has completed none since
     std::string_view cause = {};  // the known defect that explains its last stall
@@ -69,8 +69,6 @@ class RecoveryLog {
   std::map<int, std::vector<Nanos>> misses_;
   std::vector<TimeAndNode> early_ends_;
   int broken_off_ = 0;  // recoveries that join messages have aborted since the last timeout or step
-  bool has_formed_ = false;
-  std::map<int, Phase> synchronised_;  // how far each daemon has come in its last membership
   std::set<std::pair<int, std::string>> after_abort_;
   Nanos interrupted_at_ = INT64_MAX;
 };

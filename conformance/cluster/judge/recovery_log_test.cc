@@ -12,8 +12,11 @@ inline namespace cluster {
 namespace {
 
 void Log(RecoveryLog& log, std::initializer_list<const char*> lines) {
+  ObservedCluster cluster;
   for (const char* const line : lines) {
-    log.Take({{5, 0}, MeaningOfLog(std::string("debug   [TOTEM ] ") + line).value()});
+    const ev::Says says = MeaningOfLog(std::string("debug   [TOTEM ] ") + line).value();
+    log.Take({{5, 0}, says}, cluster);
+    if (says.phase != Phase::kNone) cluster.Take({{5, 0}, ev::Phase{says.phase}});
   }
 }
 

@@ -16,7 +16,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/missing_program.h"
-#include "conformance/cluster/judge/node_files.h"
+#include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
@@ -130,7 +130,7 @@ struct Judging {
   const ClusterCase given;
   ClusterTrace trace = {};
   RecoveryLog recoveries = {};
-  NodeFiles files{given.plan, given.files};
+  ObservedCluster cluster{given.plan, given.files};
   Verdicts verdicts{given.plan.allow};
 };
 
@@ -140,10 +140,13 @@ class EventJudge {
       : case_(all.given),
         trace_(all.trace),
         recoveries_(all.recoveries),
-        files_(all.files),
+        cluster_(all.cluster),
         verdicts_(all.verdicts) {}
   virtual ~EventJudge() = default;
-  virtual void Take(const ClusterEvent& event) = 0;
+  // The clock has reached the event, but `cluster_` has not taken it. Deadlines are judged here.
+  virtual void Before(const ClusterEvent& /*event*/) {}
+  // `cluster_` has taken the event.
+  virtual void Take(const ClusterEvent& /*event*/) {}
   // No more events come. `whole`: the first process has come to the end of the plan.
   virtual void Finish(Nanos /*now*/, bool /*whole*/) {}
 
@@ -162,7 +165,7 @@ class EventJudge {
   const ClusterPlan& plan_ = case_.plan;
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
-  const NodeFiles& files_;
+  const ObservedCluster& cluster_;
   Verdicts& verdicts_;
 };
 

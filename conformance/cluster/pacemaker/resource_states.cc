@@ -56,14 +56,13 @@ bool ResourceStates::Take(const ClusterEvent& event) {
     frozen_until_.erase(first);
     Place(until);
   }
+  cluster_.Take(event);
   if (event.node == kNoNode) return false;
   bool changes = false;
   if (event.kind == EventKind::kResource) {
     changes = Change(event.node, event.As<ev::Resource>());
   } else if (const auto* clients = event.If<ev::ReachedFrom>()) {
     clients_[clients->id] = event.node;
-  } else if (const auto* reach = event.If<ev::Reach>()) {
-    reach_[event.node] = reach->nodes;
   } else if (const auto* held = event.If<ev::Held>(); held && held->is_frozen) {
     frozen_until_[event.node] = std::max(frozen_until_[event.node], held->until);
   } else if (event.kind == EventKind::kKill) {
@@ -79,7 +78,7 @@ bool ResourceStates::Take(const ClusterEvent& event) {
     }
   } else if (fence != nullptr && fence->effect == FenceEffect::kStorageOn) {
     for (auto& [id, state] : all_) Unfence(fence->target, state);
-  } else {
+  } else if (event.kind != EventKind::kReach) {
     return false;
   }
   Place(event.at);
@@ -118,7 +117,8 @@ void ResourceStates::Place(Nanos at) {
       placement.serving |= instance.serves ? Only(key.first) & active : 0;
       placement.promoted |= instance.leads ? Only(key.first) & active : 0;
     }
-    if (clients_.contains(id)) placement.unreached = placement.serving & ~reach_[clients_[id]];
+    if (clients_.contains(id))
+      placement.unreached = placement.serving & ~cluster_[clients_[id]].reach;
     const Placement& last = state.now();
     if (placement.serving != last.serving || placement.promoted != last.promoted ||
         placement.unreached != last.unreached)

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/observed_cluster.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -63,6 +64,8 @@ class ResourceStates {
   [[nodiscard]] const std::map<std::string, ResourceState>& all() const { return all_; }
   // What runs there has no effect.
   [[nodiscard]] NodeSet frozen() const;
+  // The nodes after the same events.
+  [[nodiscard]] const ObservedCluster& cluster() const { return cluster_; }
 
  private:
   bool Change(int node, const ev::Resource& told);
@@ -71,7 +74,7 @@ class ResourceStates {
   std::map<std::string, ResourceState> all_;
   std::map<int, Nanos> frozen_until_;
   std::map<std::string, int> clients_;  // the host of each resource with `reached_from`
-  std::map<int, NodeSet> reach_;
+  ObservedCluster cluster_;
 };
 
 // Of these nodes, the first of those that serve the most resources at time 0.

@@ -66,10 +66,10 @@ std::string StackStory::EndWishes(const ClusterTrace& trace, NodeSet nodes,
 
 std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.Take(event);
-  if (event.kind == EventKind::kQuorum) members_[event.node] = QuorumIn(event).members;
   if (const auto* const end = event.If<ev::Rest>()) {
     const bool are_back = std::ranges::all_of(wishes_, [&](const auto& wish) {
-      return !wish.second || Has(members_[wish.first.first], wish.first.second);
+      const auto [node, target] = wish.first;
+      return !wish.second || Has(states_.cluster()[node].last_quorum.members, target);
     });
     return EndWishes(trace, ~NodeSet{0},
                      are_back && end->rest == Rest::kAtRest

@@ -26,7 +26,6 @@ class StackStory {
 
   ResourceStates states_;
   NodeSet coordinators_ = 0;
-  std::map<int, NodeSet> members_;  // as each node sees them
   // Who has wanted to fence whom since the last boot, and whether nothing has followed yet.
   std::map<std::pair<int, int>, bool> wishes_;
 };

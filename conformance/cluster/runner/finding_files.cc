@@ -7,12 +7,12 @@
 #include <span>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
 #include "conformance/cluster/shown/picture.h"
 #include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
-#include "sim/plan/cluster/services.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {
@@ -54,8 +54,7 @@ bool IsOfConfiguration(const ClusterTrace& trace, const ClusterEvent& finding) {
   if (NamesClause("resource.*", ClauseOfId(id))) return PlaceOfInvariant(trace, finding).empty();
   return id == "program.exit/pacemakerd" &&
          std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
-           const auto* const end = event.If<ev::Status>();
-           return end != nullptr && event.at == finding.at && end->status == kPacemakerStaysDown;
+           return event.at == finding.at && PacemakerStaysDown(event);
          });
 }
 

@@ -12,7 +12,6 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "conformance/search/lists.h"
-#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -51,24 +50,6 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
     if (const int count = counts[sentence]; count > 1) sentence += fmt::format(" {} times", count);
   }
   return sentences;
-}
-
-// They have power, but their pacemaker has ended for good, or could not start.
-NodeSet NodesThatStayOut(const ClusterTrace& trace) {
-  const auto is_pacemaker = [](const auto* event) {
-    return event != nullptr && event->source == Source::kService &&
-           static_cast<Service>(event->index) == Service::kPacemaker;
-  };
-  NodeSet nodes = 0;
-  for (const ClusterEvent& event : trace.events) {
-    const auto* const end = event.If<ev::Status>();
-    if (event.kind == EventKind::kKill || is_pacemaker(event.If<ev::Runs>()))
-      nodes &= ~Only(event.node);
-    if (event.kind == EventKind::kSbdTimesOut || event.kind == EventKind::kSbdStaysOut ||
-        (is_pacemaker(end) && end->status == kPacemakerStaysDown))
-      nodes |= Only(event.node);
-  }
-  return nodes;
 }
 
 bool HasFailedCommand(const ClusterTrace& trace) {
@@ -138,32 +119,25 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
               (stopped == 0 ? "" : ", but not on " + trace.NamesOf(stopped))};
 }
 
-struct QuorumCourse {
-  NodeSet quorate = 0;                  // in the end
-  std::map<int, NodeSet> members = {};  // as each node sees them in the end
-  NodeSet forming = 0;                  // likewise; these have no working membership
-  Nanos missing = 0;  // the longest time in which no node was quorate, apart from frozen ones
-};
-
-QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
-  QuorumCourse course;
+// The longest time in which no node was quorate, apart from frozen ones.
+Nanos LongestWithoutQuorum(const ClusterTrace& trace) {
+  Nanos longest = 0;
   ResourceStates states;
   Nanos last = trace.formed();  // at which a node was quorate
   for (const ClusterEvent& event : trace.events) {
-    if ((course.quorate & ~states.frozen()) != 0) last = std::max(last, event.at);
-    course.missing = std::max(course.missing, event.at - last);
+    if ((states.cluster().quorate() & ~states.frozen()) != 0) last = std::max(last, event.at);
+    longest = std::max(longest, event.at - last);
     states.Take(event);
-    if (event.kind == EventKind::kPhase) {
-      const bool is_ready = event.As<ev::Phase>().phase == Phase::kReady;
-      course.forming = (course.forming & ~Only(event.node)) | (is_ready ? 0 : Only(event.node));
-    }
-    const bool ends = event.kind == EventKind::kKill || event.kind == EventKind::kEnd;
-    if (event.node == kNoNode || (!ends && event.kind != EventKind::kQuorum)) continue;
-    course.quorate &= ~Only(event.node);
-    course.members[event.node] = QuorumIn(event).members;
-    if (QuorumIn(event).is_quorate) course.quorate |= Only(event.node);
   }
-  return course;
+  return longest;
+}
+
+// Whether none of the nodes has a working membership.
+bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
+  for (; nodes != 0; nodes &= nodes - 1) {
+    if (cluster[std::countr_zero(nodes)].phase >= Phase::kReady) return false;
+  }
+  return true;
 }
 
 // Whether a daemon has begun to form a membership in the last quarter of the run.
@@ -181,20 +155,21 @@ bool HasUnsettledRing(const ClusterTrace& trace) {
 FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                         const std::string& glob, bool must_serve) {
   std::vector<std::string> sentences = PowerEventsOf(trace);
-  if (const NodeSet out = NodesThatStayOut(trace); out != 0) {
+  const ResourceStates states(trace);
+  const ObservedCluster& cluster = states.cluster();
+  if (const NodeSet out = cluster.With(&ObservedNode::stays_out); out != 0) {
     sentences.push_back(trace.NamesOf(out) + (std::has_single_bit(out) ? " stays" : " stay") +
                         " out of the cluster");
   }
-  const ResourceStates states(trace);
   std::map<Course, std::vector<std::string>> by_course;
-  const QuorumCourse quorum = CourseOfQuorum(trace);
+  const NodeSet quorate = cluster.quorate();
   Outages worst;
   std::vector<std::string> assumed;
   for (const ClusterEvent& event : trace.events) {
     if (const auto* const one = event.If<ev::Assumed>()) assumed.push_back(one->id);
   }
   for (const auto& [id, state] : states.all()) {
-    Course course = CourseOfResource(trace, state, quorum.quorate);
+    Course course = CourseOfResource(trace, state, quorate);
     if (course[0].empty()) continue;
     // Which instance is promoted, if any, follows from scores that the real agent may not have.
     if (IsListed(id, assumed) && state.Wanted(state.now()) != 0) course[2] += " (assumed)";
@@ -222,21 +197,20 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
-  const bool has_quorum = quorum.quorate != 0;
+  const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
-    const bool is_stalled = has_quorum && (quorum.quorate & ~quorum.forming) == 0;
-    worst = {.longest = quorum.missing, .lasts = !has_quorum || is_stalled};
+    const bool is_stalled = has_quorum && AreForming(cluster, quorate);
+    worst = {.longest = LongestWithoutQuorum(trace), .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
-      sentences.push_back("quorate, but without a working membership: " +
-                          trace.NamesOf(quorum.quorate));
+      sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
     } else if (has_quorum &&
-               (quorum.quorate & ~quorum.members.at(std::countr_zero(quorum.quorate))) != 0) {
+               (quorate & ~cluster[std::countr_zero(quorate)].last_quorum.members) != 0) {
       sentences.push_back("split brain, quorate in different partitions: " +
-                          trace.NamesOf(quorum.quorate));
+                          trace.NamesOf(quorate));
     } else if (has_quorum) {
-      sentences.push_back((quorum.missing > 0 ? "no quorum, then quorate: " : "quorate: ") +
-                          trace.NamesOf(quorum.quorate));
+      sentences.push_back((worst.longest > 0 ? "no quorum, then quorate: " : "quorate: ") +
+                          trace.NamesOf(quorate));
     }
   }
   std::vector<std::string_view> clauses;
@@ -285,7 +259,9 @@ ClusterTrace BeforeLastStep(ClusterTrace trace) {
   return trace;
 }
 
-NodeSet QuorateInEnd(const ClusterTrace& trace) { return CourseOfQuorum(trace).quorate; }
+NodeSet QuorateInEnd(const ClusterTrace& trace) {
+  return ResourceStates(trace).cluster().quorate();
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

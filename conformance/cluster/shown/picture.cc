@@ -120,8 +120,6 @@ class Picture {
 
  private:
   struct Lane {
-    NodeSet members = 0;
-    bool quorate = false;
     Nanos held_until = 0;
     Nanos held_since = -1;
     Nanos forming_since = -1;
@@ -305,16 +303,18 @@ class Picture {
   void UpdateBands(Nanos at) {
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       Lane& lane = At(node);
-      const bool split =
-          lane.held_until <= at && std::ranges::any_of(lanes_, [&](const Lane& other) {
-            return other.quorate && other.held_until <= at && (other.members & lane.members) == 0;
-          });
-      const std::string_view look = !lane.quorate ? "alone" : split ? "split" : "quorate";
-      if (look == lane.look && lane.members == lane.shown) continue;
+      const ev::Quorum quorum = cluster_[node].last_quorum;
+      bool split = false;
+      for (int other = 0; other < std::ssize(lanes_) && lane.held_until <= at; ++other) {
+        const auto [is_quorate, members] = cluster_[other].last_quorum;
+        split |= is_quorate && At(other).held_until <= at && (members & quorum.members) == 0;
+      }
+      const std::string_view look = !quorum.is_quorate ? "alone" : split ? "split" : "quorate";
+      if (look == lane.look && quorum.members == lane.shown) continue;
       EndBand(node, at);
       lane.since = at;
       lane.look = look;
-      lane.shown = lane.members;
+      lane.shown = quorum.members;
     }
   }
 
@@ -380,10 +380,7 @@ class Picture {
     } else if (phase && lane.forming_since < 0) {
       lane.forming_since = event.at;
     }
-    if (ends || event.kind == EventKind::kQuorum) {
-      lane.quorate = QuorumIn(event).is_quorate;
-      lane.members = QuorumIn(event).members;
-    }
+    cluster_.Take(event);
     UpdateBands(event.at);
   }
 
@@ -393,6 +390,7 @@ class Picture {
   const int zoom_;
   Nanos end_;
   std::vector<Lane> lanes_;
+  ObservedCluster cluster_;
   const ResourceStates resources_;
   const bool has_links_;
   StackStory story_;

@@ -158,11 +158,6 @@ struct ClusterEvent : TimeAndNode {
   std::any fields;
 };
 
-// Of a Quorum, or of an event such as Blind, after which nothing is known.
-[[nodiscard]] inline ev::Quorum QuorumIn(const ClusterEvent& event) {
-  return event.kind == EventKind::kQuorum ? event.As<ev::Quorum>() : ev::Quorum();
-}
-
 [[nodiscard]] std::string FormatEvent(ClusterEvent event);
 // Nothing: the line is no event.
 [[nodiscard]] std::optional<ClusterEvent> ParseEvent(std::string_view line);

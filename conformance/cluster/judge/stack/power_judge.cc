@@ -16,10 +16,13 @@ class PowerJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void Before(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at && std::exchange(has_changed_, false))
       MarkOutvoted();
-    if (event.kind == EventKind::kFormed) has_changed_ = has_formed_ = true;
+  }
+
+  void Take(const ClusterEvent& event) override {
+    if (event.kind == EventKind::kFormed) has_changed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
     // A step `run` restarts the count of resets only if its command may have caused a failure.
     if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
@@ -27,19 +30,16 @@ class PowerJudge : public EventJudge {
     const NodeSet self = Only(event.node);
     switch (event.kind) {
       case EventKind::kReach:
-        reach_.at(static_cast<size_t>(event.node)) = event.As<ev::Reach>().nodes;
         break;
       case EventKind::kStart:
-        running_ |= self;
-        off_ &= ~self;
+        stood_still_ &= ~self;
         fenced_by_.erase(event.node);
         break;
-      case EventKind::kKill:
-        off_ |= self;
-        [[fallthrough]];
-      case EventKind::kEnd:
       case EventKind::kHeld:
-        running_ &= ~self;
+        stood_still_ |= self;
+        [[fallthrough]];
+      case EventKind::kKill:
+      case EventKind::kEnd:
         suspects_ |= self;
         break;
       case EventKind::kShutdown:
@@ -64,10 +64,12 @@ class PowerJudge : public EventJudge {
       default:
         return;
     }
-    has_changed_ = has_formed_;
+    has_changed_ = cluster_.formed().has_value();
   }
 
  private:
+  [[nodiscard]] NodeSet working() const { return cluster_.running() & ~stood_still_; }
+
   void OnEffect(NodeSet self, const ev::Effect& done) {
     if (done.effect == CommandEffect::kSignalsDaemon) suspects_ |= self;
     const bool may_hit_sbd = done.effect == CommandEffect::kWritesDisk && !plan_.sbd.empty();
@@ -79,7 +81,8 @@ class PowerJudge : public EventJudge {
     if (const auto* failed = event.If<ev::OperationFails>()) {
       const auto& [operation, instance, result] = *failed;
       const PartFault injected =
-          FaultAfter(plan_, steps_, instance.substr(0, instance.find(':')), operation, event.node);
+          FaultAfter(plan_, cluster_.steps_taken(), instance.substr(0, instance.find(':')),
+                     operation, event.node);
       return (operation == "monitor" && injected == PartFault()) || operation == "asyncmon";
     }
     const auto* const done = event.If<ev::Effect>();
@@ -88,7 +91,6 @@ class PowerJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
-    steps_ = event.As<ev::Step>().index + 1;
     has_new_command_ = step.has(StepRow::kIsCommand);
     if (!has_new_command_) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
@@ -105,24 +107,25 @@ class PowerJudge : public EventJudge {
   void MarkOutvoted() {
     const int all = std::popcount(plan_.members());
     for (int node = 0; node < plan_.size(); ++node) {
-      const NodeSet reach = reach_[static_cast<size_t>(node)];
-      const NodeSet part = reach & running_;
-      const NodeSet others = plan_.Where([&](size_t i) { return (reach_[i] & running_) != part; });
-      const bool is_whole = Has(running_, node) && (part & others) == 0;
+      const NodeSet reach = cluster_[node].reach;
+      const NodeSet part = reach & working();
+      const NodeSet others =
+          plan_.Where([&](int i) { return (cluster_[i].reach & working()) != part; });
+      const bool is_whole = Has(working(), node) && (part & others) == 0;
       const bool has_device = plan_.qnetd < 0 || Has(reach & ~suspects_, plan_.qnetd);
       const bool is_enough = 2 * std::popcount(part) > all ||
-                             (2 * std::popcount(part) == all && part == running_ && has_device);
+                             (2 * std::popcount(part) == all && part == working() && has_device);
       if (Has(plan_.members(), node) && !(is_whole && is_enough)) suspects_ |= Only(node);
     }
   }
 
   void JudgeHealth(const ClusterEvent& event, int node, const std::string& how) {
-    if (Has(suspects_ | ~running_, node)) return;
+    if (Has(suspects_ | ~working(), node)) return;
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
     verdicts_.Find({event.at, node}, "fencing.healthy",
                    "is " + how + ", though nothing has happened to it, and it reaches " +
-                       (std::popcount(running_) == 1 ? "all that is left" : "a majority"));
+                       (std::popcount(working()) == 1 ? "all that is left" : "a majority"));
   }
 
   void OnFence(const ClusterEvent& event, const ev::Fence& fence) {
@@ -143,7 +146,8 @@ class PowerJudge : public EventJudge {
     }
     const int by = power.by;
     if (power.cause == PowerCause::kFenced) fenced_by_[event.node] = by;
-    if ((plan_.members() & ~off_ & ~Only(event.node)) != 0) return;
+    if ((plan_.members() & cluster_.With(&ObservedNode::has_power) & ~Only(event.node)) != 0)
+      return;
     const auto first = fenced_by_.find(by);
     if (by != event.node && first != fenced_by_.end() && first->second == event.node) {
       return verdicts_.Find({event.at}, "fencing.all-off/race",
@@ -156,17 +160,13 @@ class PowerJudge : public EventJudge {
                    Only(event.node));
   }
 
-  std::vector<NodeSet> reach_ = std::vector<NodeSet>(plan_.nodes.size());
-  NodeSet running_ = 0;  // nodes whose corosync runs, and has not stood still since its start
-  NodeSet off_ = plan_.members();
-  NodeSet suspects_ = 0;  // nodes that there has ever been a reason to fence
+  NodeSet stood_still_ = 0;  // nodes that have paused or frozen since their daemon started
+  NodeSet suspects_ = 0;     // nodes that there has ever been a reason to fence
   std::map<int, int> resets_;
   std::map<int, int> fenced_by_;
   std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect
   bool has_new_command_ = false;  // the last step was a command, and no node was reset since
-  size_t steps_ = 0;
   Nanos now_ = 0;
-  bool has_formed_ = false;
   bool has_changed_ = false;  // who runs or who reaches whom has changed at this instant
 };
 

@@ -21,8 +21,6 @@ inline namespace cluster {
 namespace {
 
 struct NodeView {
-  bool quorate = false;  // in the end also true if pacemaker ignores quorum
-  NodeSet members = 0;
   std::string output = {};  // of Service::kSimulation
   SchedulerAnswer answer = {};
   // Resources whose start or promotion has failed since the node booted.
@@ -51,10 +49,9 @@ class ResourceJudge : public EventJudge {
   void Take(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
     if (states_.Take(event) || states_.frozen() != frozen) JudgeNumbers(event);
-    if (event.kind == EventKind::kStep) steps_ = event.As<ev::Step>().index + 1;
-    if (event.kind == EventKind::kFormed) formed_ = event.at;
     CountStart(event);
-    if (event.kind == EventKind::kFormed && !has_had_coordinator_ && !has_lost_power_)
+    if (event.kind == EventKind::kFormed && !has_had_coordinator_ &&
+        cluster_.With(&ObservedNode::has_lost_power) == 0)
       GiveUp("pacemaker has elected no DC");
     if (event.kind == EventKind::kRest) JudgeEnd({event.at}, event.As<ev::Rest>().rest);
     if (event.node != kNoNode) OfNode(event, nodes_.at(static_cast<size_t>(event.node)));
@@ -88,7 +85,9 @@ class ResourceJudge : public EventJudge {
   void CountStart(const ClusterEvent& event) {
     constexpr int kMostAtFirst = 20;
     constexpr int kMostAtEnd = 200;
-    if (formed_ && (steps_ < plan_.steps.size() || event.at <= *formed_ + plan_.until))
+    const std::optional<Nanos> formed = cluster_.formed();
+    if (formed &&
+        (cluster_.steps_taken() < plan_.steps.size() || event.at <= *formed + plan_.until))
       return starts_.clear();
     const auto* const told = event.If<ev::Resource>();
     const auto* const failed = event.If<ev::OperationFails>();
@@ -98,7 +97,7 @@ class ResourceJudge : public EventJudge {
     if (!starts) return;
     const std::string id = told != nullptr ? told->id : failed->instance;
     if (++starts_[{event.node, id, told != nullptr ? told->instance : 0}] <
-        (formed_ ? kMostAtEnd : kMostAtFirst))
+        (formed ? kMostAtEnd : kMostAtFirst))
       return;
     GiveUp("pacemaker never becomes idle, because it starts or promotes " + id +
            " again and again");
@@ -108,23 +107,11 @@ class ResourceJudge : public EventJudge {
     switch (event.kind) {
       case EventKind::kKill:
         node = {};
-        has_lost_power_ = true;
-        shutting_down_ &= ~Only(event.node);
         return;
       case EventKind::kStatus:
         if (!IsOfScheduler(event.If<ev::Status>())) return;
         node.answer = SchedulerAnswer(std::exchange(node.output, {}));
         lacks_answer_ |= !node.answer.exists();
-        return;
-      case EventKind::kShutdown:
-        shutting_down_ |= Only(event.node);
-        return;
-      case EventKind::kEnd:
-        shutting_down_ &= ~Only(event.node);
-        [[fallthrough]];
-      case EventKind::kQuorum:
-        node.quorate = QuorumIn(event).is_quorate;
-        node.members = QuorumIn(event).members;
         return;
       case EventKind::kCoordinator:
         has_had_coordinator_ = true;
@@ -242,9 +229,9 @@ class ResourceJudge : public EventJudge {
           at, "a node is reset again and again",
           std::ranges::any_of(plan_.resources, has_place) ? Omission::kAsked : Omission::kPartial);
     }
-    if (Answer().IgnoresQuorum()) {
-      for (NodeView& node : nodes_) node.quorate = node.members != 0;
-    }
+    quorate_ = cluster_.quorate();
+    if (Answer().IgnoresQuorum())
+      quorate_ = plan_.Where([&](int i) { return cluster_[i].last_quorum.members != 0; });
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
       return LeaveOutPlaces(at, "the cluster does not settle");
@@ -253,8 +240,8 @@ class ResourceJudge : public EventJudge {
     is_unstable_ = rest == Rest::kUnstable;
     if (is_unstable_)
       verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
-    if (shutting_down_ != 0)
-      verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(shutting_down_) + " has not ended");
+    if (const NodeSet nodes = cluster_.With(&ObservedNode::shuts_down); nodes != 0)
+      verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(nodes) + " has not ended");
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
@@ -317,8 +304,7 @@ class ResourceJudge : public EventJudge {
     if (!resource.is_enabled) return TellOfDisabled(at, device);
     const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
     // Without quorum everything stops, which the summary says anyway.
-    if (Answer().exists() && std::ranges::any_of(nodes_, &NodeView::quorate) &&
-        std::ranges::none_of(nodes_, runs)) {
+    if (Answer().exists() && quorate_ != 0 && std::ranges::none_of(nodes_, runs)) {
       verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
       return verdicts_.Remark(
           at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
@@ -354,18 +340,19 @@ class ResourceJudge : public EventJudge {
     // An unstable cluster may have had no DC, so this reason needs no answer of the scheduler.
     if (is_unstable_ && resource.is_enabled && state.placements.size() > 1)
       return {"unstable", ": the membership does not settle"};
-    const bool has_quorum = std::ranges::any_of(nodes_, &NodeView::quorate);
+    const bool has_quorum = quorate_ != 0;
     for (int i = 0; i < plan_.size(); ++i) {
-      const NodeView& node = At(i);
-      if (!node.answer.Starts(resource.id) || (has_quorum && !node.quorate) ||
+      const NodeSet members = cluster_[i].last_quorum.members;
+      if (!At(i).answer.Starts(resource.id) || (has_quorum && !Has(quorate_, i)) ||
           Has(without_storage_, i)) {
         continue;
       }
-      const std::string though = ", though it could on " + trace_.NamesOf(node.members);
+      const std::string though = ", though it could on " + trace_.NamesOf(members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
-      if (node.quorate) return {"blocked", though + ": pacemaker does not execute its transition"};
+      if (Has(quorate_, i))
+        return {"blocked", though + ": pacemaker does not execute its transition"};
       // Losing quorum is intended if several nodes are missing, but hardly if only one is.
-      if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
+      if (std::popcount(plan_.members() & ~members) <= 1 && IsOnlyLoss(members))
         return {"no-quorum", though + ": there is no quorum"};
     }
     if (!has_quorum) return {"", ": there is no quorum"};
@@ -378,9 +365,9 @@ class ResourceJudge : public EventJudge {
         !resource.forgets_failures && Answer().HasFailed(resource.id).value_or(true);
     for (int i = 0; i < plan_.size() && is_remembered; ++i) {
       const auto is_sound = [&](const char* operation) {
-        return FaultAfter(plan_, steps_, resource.id, operation, i) == PartFault();
+        return FaultAfter(plan_, cluster_.steps_taken(), resource.id, operation, i) == PartFault();
       };
-      if (At(i).quorate && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
+      if (Has(quorate_, i) && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
           is_sound("promote") && state.instances.empty() &&
           !Answer().Excludes(resource.id, trace_.NameOf(i))) {
         return {"failed-start", ": its start has failed on " + trace_.NameOf(i) +
@@ -399,8 +386,9 @@ class ResourceJudge : public EventJudge {
   }
   // The scheduler's answer, from a quorate DC if there is one.
   [[nodiscard]] const SchedulerAnswer& Answer() const {
-    const auto rank = [](const NodeView& node) {
-      return std::pair(node.answer.exists(), node.quorate);
+    const auto rank = [this](const NodeView& node) {
+      return std::pair(node.answer.exists(),
+                       Has(quorate_, static_cast<int>(&node - nodes_.data())));
     };
     return std::ranges::max_element(nodes_, {}, rank)->answer;
   }
@@ -408,11 +396,12 @@ class ResourceJudge : public EventJudge {
   // Whether the quorum device, if there is one, has been left alone.
   [[nodiscard]] bool IsOnlyLoss(NodeSet part) const {
     return plan_.qnetd < 0 ||
-           std::ranges::none_of(std::span(plan_.steps).first(steps_), [&](const ClusterStep& step) {
-             if (step.changes_links())
-               return step.Concerns(std::countr_zero(part) & kStranger, plan_.qnetd);
-             return step.nodes != 0 && Has(step.nodes, plan_.qnetd);
-           });
+           std::ranges::none_of(
+               std::span(plan_.steps).first(cluster_.steps_taken()), [&](const ClusterStep& step) {
+                 if (step.changes_links())
+                   return step.Concerns(std::countr_zero(part) & kStranger, plan_.qnetd);
+                 return step.nodes != 0 && Has(step.nodes, plan_.qnetd);
+               });
   }
 
   [[nodiscard]] const NodeView& At(int node) const { return nodes_.at(static_cast<size_t>(node)); }
@@ -423,12 +412,9 @@ class ResourceJudge : public EventJudge {
   std::map<std::pair<int, int>, FencingFailures> fencing_;
   std::vector<std::string> errors_;  // the first ones that pacemaker has logged
   std::map<std::tuple<int, std::string, int64_t>, int> starts_;  // by node, id and instance
-  std::optional<Nanos> formed_;
-  size_t steps_ = 0;
-  NodeSet shutting_down_ = 0;
+  NodeSet quorate_ = 0;  // at the last look; all members if pacemaker ignores quorum
   NodeSet without_storage_ = 0;
   bool has_had_coordinator_ = false;
-  bool has_lost_power_ = false;
   bool lacks_answer_ = false;  // crm_simulate has failed
   bool is_at_rest_ = false;
   bool is_unstable_ = false;

@@ -62,17 +62,17 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
   Heal();
 }
 
-void Conditions::Read(std::string_view sections) {
-  file_ = WithSections(file_, sections);
+void Conditions::Read(std::string_view text) {
+  const ConfigurationFile file(text);
+  udpu_ = HasUdpu(file.Keys());
   settings_ = {};
   int listed = 0;  // nodes, of which some may have no machine
-  for (const Setting& setting : ConfigurationFile(file_).settings()) {
+  for (const Setting& setting : file.settings()) {
     const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
     if (setting.key == "totem.token") settings_.token_ms = number;
     if (setting.key == "totem.token_coefficient") settings_.coefficient_ms = number;
     if (setting.key == "totem.consensus") settings_.consensus_ms = number;
     if (setting.key == "nodelist.node.ring0_addr") ++listed;
-    if (setting.key == "totem.transport") udpu_ = setting.value == "udpu";
     is_known_ = is_known_ && KeepsTimes(setting);
   }
   is_known_ = is_known_ && listed <= std::popcount(plan_.members()) &&
@@ -98,7 +98,7 @@ void Conditions::Heal() {
   loses_ = plan_.loss != 0;
 }
 
-bool Conditions::Take(const ClusterStep& step) {
+bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster) {
   if (step.has(StepRow::kRestoresLinks)) {
     uneven_ = true;
     if (step.nodes == 0 && step.others == 0 && step.ring < 0) Heal();
@@ -113,11 +113,11 @@ bool Conditions::Take(const ClusterStep& step) {
   } else if (step.reloads()) {
     const bool was_udpu = udpu_;
     const Nanos old_token = TimeoutsOfFile().token;
-    Read(step.sections);
+    Read(cluster.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
     // Running daemons keep their transport, and those that start take the new one.
     if (udpu_ != was_udpu) is_known_ = false;
     const auto [token, consensus] = TimeoutsOfFile();
-    has_late_pings_ = !udpu_ && old_token > token_of_pings_;
+    if (!udpu_ && old_token > token_of_pings_) late_pings_since_ = now;
     token_of_pings_ = old_token;
     shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
     longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};

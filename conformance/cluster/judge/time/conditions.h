@@ -2,14 +2,16 @@
 // good or fully cut, and its settings are those whose effect on time is known.
 //
 //   Conditions conditions(plan, text_of_corosync_conf);
-//   conditions.Take(step);
+//   conditions.Take(step, now, cluster);
 //   if (conditions.are_good()) ...
 #pragma once
 
 #include <bit>
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "conformance/cluster/judge/observed_cluster.h"
 #include "sim/plan/cluster/cluster_plan.h"
 #include "sim/plan/corosync/configuration_file.h"
 
@@ -21,7 +23,7 @@ class Conditions {
   Conditions(const ClusterPlan& plan, std::string_view configuration);
 
   // Returns whether the step is a reason for a new membership.
-  bool Take(const ClusterStep& step);
+  bool Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster);
   // All daemons have read the file of the last reload.
   void TakeReloaded() { shortest_ = longest_ = TimeoutsOfFile(); }
 
@@ -47,9 +49,9 @@ class Conditions {
   [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // A link that has come back may stay unused for this time.
   [[nodiscard]] Nanos longest_disuse() const;
-  // Whether knet's pings have just become rarer. A reload derives their interval from the `token`
+  // When knet's pings have last become rarer. A reload derives their interval from the `token`
   // before it, so this happens at the next reload after one that raised `token` (findings.md).
-  [[nodiscard]] bool has_late_pings() const { return has_late_pings_; }
+  [[nodiscard]] std::optional<Nanos> late_pings_since() const { return late_pings_since_; }
   // Datagrams that the links have delayed arrive within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
@@ -57,7 +59,7 @@ class Conditions {
   // corosync's default of `totem.merge`. With a file that sets it, the times are not known.
   static constexpr Nanos kDefaultMerge = 200 * kMillisecond;
 
-  void Read(std::string_view sections);
+  void Read(std::string_view text);
   [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
   }
@@ -65,14 +67,13 @@ class Conditions {
   void Heal();
 
   const ClusterPlan& plan_;
-  std::string file_;
   TokenSettings settings_;
   // The bounds of the daemons' timeouts. They differ only while a reload is under way.
   TokenTimeouts shortest_;
   TokenTimeouts longest_;
   Nanos longest_delay_ = 0;
   Nanos token_of_pings_ = 0;  // the `token` from which knet's present ping times are derived
-  bool has_late_pings_ = false;
+  std::optional<Nanos> late_pings_since_;
   bool udpu_ = false;
   bool is_known_ = true;
   bool spoiled_ = false;  // links are slow, lossy or down; only healing all links ends that

@@ -19,25 +19,24 @@ constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 constexpr int kManyRings = 8;
 
 struct TimedNode {
-  NodeSet reach = 0;
-  NodeSet members = 0;
-  bool quorate = false;
-  bool is_synchronising = false;
-  Nanos held_until = 0;
   std::optional<Nanos> stalled_at = {};  // when it lost its working membership
   int rings = 0;                         // its memberships since the last disturbance
 };
 
-// The nodes of `owing` must have a membership without those of `lost` in time.
+// A change that the nodes must notice in time. After a death or a leave, those of `owing` must have
+// a membership without those of `lost`. After a merge, any nodes must agree on a new one.
 struct Notice {
-  bool is_leave = false;
-  // The bounds for noticing a death, by the timeouts that were in force when it happened.
+  enum Kind : uint8_t { kDeath, kLeave, kMerge };
+
+  Kind kind;
+  // The bounds, by the timeouts that were in force when it happened.
   Nanos earliest = 0;  // the first instant at which the new membership may form
   Nanos longest = 0;
   NodeSet lost = 0;
   NodeSet owing = 0;
   // When the time for noticing began. Nothing: a daemon that leaves has not ended yet.
   std::optional<Nanos> since = {};
+  bool is_new = false;  // `lost` and `owing` are known only when this instant is over
 };
 
 class TimeJudge : public EventJudge {
@@ -49,10 +48,12 @@ class TimeJudge : public EventJudge {
     FollowConditions();
   }
 
-  void Take(const ClusterEvent& event) override {
+  void Before(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at) Pass();
+  }
+
+  void Take(const ClusterEvent& event) override {
     if (event.kind == EventKind::kFormed) {
-      formed_ = now_;
       for (TimedNode& node : nodes_) node.rings = 0;
     }
     if (event.kind == EventKind::kStep) OnStep(StepOf(event));
@@ -62,7 +63,7 @@ class TimeJudge : public EventJudge {
   void Finish(Nanos now, bool /*whole*/) override {
     now_ = now;
     RemarkOnRings();
-    for (int i = 0; i < plan_.size(); ++i) EndStall(i);
+    for (int i = 0; i < plan_.size(); ++i) EndStall(i, cluster_[i]);
     if (bad_since_)
       verdicts_.Suspend(*bad_since_, kTimeClauses,
                         "the links are neither good nor cleanly partitioned");
@@ -73,11 +74,13 @@ class TimeJudge : public EventJudge {
 
  private:
   TimedNode& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
+  [[nodiscard]] NodeSet MembersOf(int node) const { return cluster_[node].quorum().members; }
+  [[nodiscard]] bool Awaits(Notice::Kind kind) const { return notice_ && notice_->kind == kind; }
   [[nodiscard]] bool is_good() const {
-    return formed_ && !verdicts_.IsSuspended("members.stable") && conditions_.are_good();
+    return cluster_.formed() && !verdicts_.IsSuspended("members.stable") && conditions_.are_good();
   }
   [[nodiscard]] Nanos undisturbed() const {
-    return now_ - reason_at_.value_or(formed_.value_or(0));
+    return now_ - reason_at_.value_or(cluster_.formed().value_or(0));
   }
   // Whether no pause or freeze can still contribute to a timeout of the token.
   [[nodiscard]] bool is_past_hold() const {
@@ -93,16 +96,17 @@ class TimeJudge : public EventJudge {
         (reason_at_ && undisturbed() < timing_.detect)) {
       return false;
     }
+    const NodeSet running = cluster_.running();
     const NodeSet unsettled = plan_.Where(
-        [&](int i) { return At(i).stalled_at || At(i).members != (At(i).reach & running_); });
-    return (unsettled & running_) == 0;
+        [&](int i) { return At(i).stalled_at || MembersOf(i) != (cluster_[i].reach & running); });
+    return (unsettled & running) == 0;
   }
 
   // Records a disturbance, such as a fault, which justifies new memberships until `until`.
   void Disturb(Nanos until) {
-    if (!formed_) return;
+    if (!cluster_.formed()) return;
     RemarkOnRings();
-    healed_at_.reset();
+    if (Awaits(Notice::kMerge)) notice_.reset();
     reason_at_ = std::max(reason_at_.value_or(0), until);
     for (TimedNode& node : nodes_) node.rings = 0;
   }
@@ -120,7 +124,7 @@ class TimeJudge : public EventJudge {
     const bool is_timing_key = IsKeyOfDaemon(done.key) && !done.key.starts_with("logging.") &&
                                !done.key.starts_with("uidgid.") && !done.key.starts_with("quorum.");
     if (AsksDaemonToEnd(done)) {
-      stopping_ |= Only(node) & running_;
+      stopping_ |= Only(node) & cluster_.running();
       notice_.reset();
       Disturb(now_);
     } else if (done.effect == kRegistersDevice) {
@@ -135,10 +139,10 @@ class TimeJudge : public EventJudge {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
     const bool had_loss = conditions_.loses();
-    if (step.has(StepRow::kReloadsSections)) unread_ = running_;
-    if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
+    if (step.has(StepRow::kReloadsSections)) unread_ = cluster_.running();
+    if (conditions_.Take(step, now_, cluster_))
+      Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
-    if (step.reloads() && conditions_.has_late_pings()) late_pings_until_ = now_ + timing_.detect;
     if (step.has(StepRow::kSuspends)) {
       const bool is_harmless =
           was_calm && step.duration <= conditions_.harmless_hold() && is_past_hold();
@@ -150,29 +154,29 @@ class TimeJudge : public EventJudge {
     // A merge is timed only with udpu, because knet finds a healed link by timeouts of its own.
     const bool heals = was_calm && step.has(StepRow::kRestoresLinks) && conditions_.is_udpu() &&
                        !had_loss && now_ >= held_until_;
-    healed_at_ = heals ? std::optional(now_) : std::nullopt;
+    if (heals)
+      notice_ = {.kind = Notice::kMerge, .longest = conditions_.latest_meeting(), .since = now_};
     // Only the leave of a single node is timed. A second leave can come while the others form a
     // ring, and they then drop its message.
     const bool leaves =
-        step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & running_);
+        step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & cluster_.running());
     const bool parts =
         step.is_partition() || step.has(StepRow::kEndsSilently) || (leaves && plan_.cib.empty());
-    if (was_calm && parts) ExpectNotice(leaves);
+    if (was_calm && parts) ExpectNotice(leaves ? Notice::kLeave : Notice::kDeath);
   }
 
-  void ExpectNotice(bool is_leave) {
+  void ExpectNotice(Notice::Kind kind) {
     if (now_ < held_until_ || conditions_.loses()) return;
-    notice_ = {.is_leave = is_leave,
+    notice_ = {.kind = kind,
                .earliest = is_past_hold() ? now_ + conditions_.earliest_notice() : 0,
-               .longest = conditions_.latest_notice()};
-    is_new_notice_ = true;
+               .longest = kind == Notice::kLeave ? 0 : conditions_.latest_notice(),
+               .is_new = true};
   }
 
   void OfNode(const ClusterEvent& event, TimedNode& node) {
     const NodeSet self = Only(event.node);
     switch (event.kind) {
       case EventKind::kStart:
-        running_ |= self;
         notice_.reset();
         return Disturb(now_);
       case EventKind::kEffect:
@@ -181,28 +185,21 @@ class TimeJudge : public EventJudge {
         return notice_.reset();
       case EventKind::kStop:
         // With a CIB, corosync stops long after its step, so the leave is expected only now.
-        if (!plan_.cib.empty()) IsCalm() ? ExpectNotice(/*is_leave=*/true) : notice_.reset();
+        if (!plan_.cib.empty()) IsCalm() ? ExpectNotice(Notice::kLeave) : notice_.reset();
         stopping_ |= self;
         return Disturb(now_);
       case EventKind::kEnd:
       case EventKind::kKill:
         return OnEnd(event, node);
-      case EventKind::kReach:
-        node.reach = event.As<ev::Reach>().nodes;
-        return;
-      case EventKind::kHeld:
-        node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
-        return;
-      case EventKind::kBlind:
-      case EventKind::kQuorum:
+      case EventKind::kQuorum: {
+        const ObservedNode& before = cluster_.previous();
         // The probe may tell the new membership before the log does.
-        if (event.kind == EventKind::kQuorum && node.is_synchronising) EndStall(event.node);
-        if (formed_ && !first_loss_ && (node.members & ~QuorumIn(event).members) != 0 &&
-            event.kind == EventKind::kQuorum)
+        if (before.phase >= Phase::kMembership) EndStall(event.node, before);
+        if (cluster_.formed() && !first_loss_ &&
+            (before.quorum().members & ~MembersOf(event.node)) != 0)
           first_loss_ = reason_at_.value_or(now_);
-        node.quorate = QuorumIn(event).is_quorate;
-        node.members = QuorumIn(event).members;
         return;
+      }
       case EventKind::kPhase:
         return OnPhase(event, node);
       case EventKind::kSays:
@@ -219,41 +216,41 @@ class TimeJudge : public EventJudge {
   void OnEnd(const ClusterEvent& event, TimedNode& node) {
     const NodeSet self = Only(event.node);
     if (event.kind == EventKind::kEnd && !Has(stopping_, event.node)) notice_.reset();
-    EndStall(event.node);
-    node = {.reach = node.reach, .held_until = node.held_until};
-    running_ &= ~self;
+    EndStall(event.node, cluster_.previous());
+    node = {};
     if (notice_) notice_->owing &= ~self;
     stopping_ &= ~self;
     Disturb(now_);
-    if (notice_ && notice_->is_leave && stopping_ == 0) notice_->since = now_;
+    if (Awaits(Notice::kLeave) && stopping_ == 0) notice_->since = now_;
   }
 
   void OnPhase(const ClusterEvent& event, TimedNode& node) {
-    const auto phase = event.As<ev::Phase>().phase;
+    const Phase phase = cluster_[event.node].phase;
     if (phase == Phase::kGather && IsCalm()) {
-      const bool is_known = now_ < late_pings_until_;
+      const std::optional<Nanos> late = conditions_.late_pings_since();
+      const bool is_known = late && now_ < *late + timing_.detect;
       verdicts_.Find(event, is_known ? "members.stable/late-pings" : "members.stable/no-reason",
                      "abandons its membership, though no node or link has failed");
       if (is_known) Disturb(now_);
     }
     last_phase_ = now_;
-    if (phase > Phase::kGather) healed_at_.reset();
-    node.is_synchronising = phase >= Phase::kMembership;
-    if (phase == Phase::kReady) return EndStall(event.node);
+    // Only the first consensus is timed: a node that is just too late for it may cost a timeout.
+    if (phase > Phase::kGather && Awaits(Notice::kMerge)) notice_.reset();
+    if (phase == Phase::kReady) return EndStall(event.node, cluster_.previous());
     if (phase == Phase::kGather && !node.stalled_at) node.stalled_at = now_;
     if (phase != Phase::kMembership) return;
     ++node.rings;
-    if (notice_ && !notice_->is_leave && Has(notice_->owing, event.node) && is_good() &&
+    if (Awaits(Notice::kDeath) && Has(notice_->owing, event.node) && is_good() &&
         now_ < notice_->earliest) {
-      verdicts_.Find(
-          event, "members.stable/hasty",
-          fmt::format("gives up {} after {}, before `token` and `consensus` are over",
-                      trace_.NamesOf(notice_->lost & node.members), FormatTenths(undisturbed())));
+      verdicts_.Find(event, "members.stable/hasty",
+                     fmt::format("gives up {} after {}, before `token` and `consensus` are over",
+                                 trace_.NamesOf(notice_->lost & MembersOf(event.node)),
+                                 FormatTenths(undisturbed())));
     }
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
-      const auto known = IdOfStall("members.stable", node.reach, now_);
+      const auto known = IdOfStall("members.stable", cluster_[event.node].reach, now_);
       verdicts_.Find(event, known.value_or("members.stable/endless"), RingsOf(node));
     }
   }
@@ -265,18 +262,18 @@ class TimeJudge : public EventJudge {
       conditions_.TakeReloaded();
       reread_at_.reset();
     }
-    if (std::exchange(is_new_notice_, false) && notice_) BeginNotice();
+    if (notice_ && std::exchange(notice_->is_new, false)) BeginNotice();
     if (notice_ && notice_->since) JudgeNotice();
-    if (healed_at_) JudgeMerge(*healed_at_);
     if (!IsOverdue()) return;
     for (int i = 0; i < plan_.size(); ++i) {
-      const TimedNode& node = At(i);
-      if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
+      const ObservedNode& node = cluster_[i];
+      const std::optional<Nanos> stalled_at = At(i).stalled_at;
+      if (!node.quorum().is_quorate || !stalled_at || now_ < *stalled_at + timing_.patience / 2) {
         continue;
       }
       verdicts_.Find({now_, i},
                      IdOfStall("quorum.stale", node.reach, now_).value_or("quorum.stale"),
-                     StallOf(node) + ", though its links are good");
+                     StallOf(*stalled_at, node) + ", though its links are good");
     }
   }
 
@@ -287,30 +284,27 @@ class TimeJudge : public EventJudge {
   }
 
   void BeginNotice() {
-    const NodeSet staying = running_ & ~stopping_;
+    const NodeSet staying = cluster_.running() & ~stopping_;
     for (int i = 0; i < plan_.size(); ++i) {
       if (!Has(staying, i)) continue;
-      const NodeSet now = At(i).reach & staying;
+      const NodeSet now = cluster_[i].reach & staying;
       // If the node also meets new nodes, its `consensus` timeout starts again, and no bound holds.
-      if ((now & ~At(i).members) != 0) return notice_.reset();
-      if (now == At(i).members) continue;
+      if ((now & ~MembersOf(i)) != 0) return notice_.reset();
+      if (now == MembersOf(i)) continue;
       notice_->owing |= Only(i);
-      notice_->lost |= At(i).members & ~now;
+      notice_->lost |= MembersOf(i) & ~now;
     }
-    if (!notice_->is_leave) notice_->since = reason_at_;
+    if (notice_->kind == Notice::kDeath) notice_->since = reason_at_;
   }
 
   // Forming takes a few turns of the token, and a join message may have to be sent again.
   [[nodiscard]] Nanos forming() const { return 300 * kMillisecond + 10 * conditions_.turn(); }
 
-  // Only the first consensus is timed: a node that comes just too late for it may cost a timeout.
-  void JudgeMerge(Nanos since) {
-    const Nanos bound = conditions_.latest_meeting() + forming();
-    if (now_ <= since + bound) return;
-    healed_at_.reset();
+  void JudgeMerge(Nanos since, Nanos bound) {
+    const NodeSet running = cluster_.running();
     const NodeSet apart =
-        running_ & plan_.Where([&](int i) { return (running_ & ~At(i).members) != 0; });
-    if (apart == 0 || !is_good()) return;
+        running & plan_.Where([&](int i) { return (running & ~MembersOf(i)) != 0; });
+    if (apart == 0) return;
     verdicts_.Find({since + bound, std::countr_zero(apart)}, "members.prompt/merge",
                    fmt::format("has agreed on no new membership {} after the partition has ended",
                                FormatTenths(bound)),
@@ -318,22 +312,25 @@ class TimeJudge : public EventJudge {
   }
 
   void JudgeNotice() {
-    const Nanos bound = (notice_->is_leave ? 0 : notice_->longest) + forming();
+    const Nanos bound = notice_->longest + forming();
     if (now_ <= *notice_->since + bound) return;
     const Notice notice = *std::exchange(notice_, std::nullopt);
-    if (notice.owing == 0 || !is_good()) return;
+    if (!is_good()) return;
+    if (notice.kind == Notice::kMerge) return JudgeMerge(*notice.since, bound);
+    if (notice.owing == 0) return;
+    const bool is_leave = notice.kind == Notice::kLeave;
     const int node = std::countr_zero(notice.owing);
     verdicts_.Find({*notice.since + bound, node},
-                   notice.is_leave ? "members.prompt/leave" : "members.prompt/death",
+                   is_leave ? "members.prompt/leave" : "members.prompt/death",
                    fmt::format("has no new membership {} after it has lost {}{}",
-                               FormatTenths(bound), trace_.NamesOf(notice.lost & At(node).members),
-                               notice.is_leave ? ", which has left cleanly" : ""),
+                               FormatTenths(bound), trace_.NamesOf(notice.lost & MembersOf(node)),
+                               is_leave ? ", which has left cleanly" : ""),
                    notice.owing);
   }
 
-  [[nodiscard]] std::string StallOf(const TimedNode& node) const {
+  [[nodiscard]] std::string StallOf(Nanos since, const ObservedNode& node) const {
     return fmt::format("has called itself quorate for {} without a working membership",
-                       FormatTenths(now_ - std::max(*node.stalled_at, node.held_until)));
+                       FormatTenths(now_ - std::max(since, node.held_until)));
   }
   [[nodiscard]] std::string RingsOf(const TimedNode& node) const {
     return fmt::format("has had {} memberships in {}, in which no node or link has changed",
@@ -342,18 +339,17 @@ class TimeJudge : public EventJudge {
 
   // A long stall that is no finding becomes a remark: on bad links corosync promises nothing, but
   // an administrator wants to know.
-  void EndStall(int index) {
-    TimedNode& node = At(index);
-    if (node.stalled_at && node.quorate && !verdicts_.HasClause("quorum.stale") &&
-        now_ > std::max(*node.stalled_at, node.held_until) + 4 * timing_.detect) {
-      verdicts_.Remark({now_, index}, StallOf(node));
+  void EndStall(int index, const ObservedNode& node) {
+    const std::optional<Nanos> since = std::exchange(At(index).stalled_at, std::nullopt);
+    if (since && node.quorum().is_quorate && !verdicts_.HasClause("quorum.stale") &&
+        now_ > std::max(*since, node.held_until) + 4 * timing_.detect) {
+      verdicts_.Remark({now_, index}, StallOf(*since, node));
     }
-    node.stalled_at.reset();
   }
 
   void RemarkOnRings() {
     const auto most = std::ranges::max_element(nodes_, {}, &TimedNode::rings);
-    if (!formed_ || most->rings < kManyRings || undisturbed() < 4 * timing_.detect ||
+    if (!cluster_.formed() || most->rings < kManyRings || undisturbed() < 4 * timing_.detect ||
         verdicts_.HasClause("members.stable")) {
       return;
     }
@@ -361,23 +357,16 @@ class TimeJudge : public EventJudge {
   }
 
   const Timing& timing_ = case_.rules.timing;
-  Conditions conditions_{plan_, case_.files.empty() ? "" : case_.files.front()};
+  Conditions conditions_{plan_, cluster_.FileOf(0)};
   std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
-  NodeSet running_ = 0;
-  NodeSet stopping_ = 0;
-  NodeSet unread_ = 0;  // nodes that have not read the file of the last reload yet
+  NodeSet stopping_ = 0;  // nodes whose daemons a step or a command has asked to end
+  NodeSet unread_ = 0;    // nodes that have not read the file of the last reload yet
   Nanos now_ = 0;
   Nanos last_phase_ = 0;
-  // Until then, a lost token counts as the known defect of Conditions::has_late_pings.
-  Nanos late_pings_until_ = 0;
   Nanos held_until_ = 0;
-  std::optional<Nanos> formed_;
   std::optional<Nanos> reason_at_;
   std::optional<Nanos> reread_at_;
   std::optional<Notice> notice_;
-  bool is_new_notice_ = false;
-  // When a partition was healed. It is reset as soon as some nodes agree on a membership.
-  std::optional<Nanos> healed_at_;
   std::optional<Nanos> bad_since_;   // since when the conditions have not been good
   std::optional<Nanos> first_loss_;  // the time of the fault by which a node first lost a member
   bool has_timed_loss_ = false;

@@ -35,7 +35,7 @@ class VotesJudge : public EventJudge {
 
  private:
   [[nodiscard]] std::optional<Voting> VotingOf(int node) const {
-    std::optional<Voting> voting = VotingIn(files_.Of(node), nodes_);
+    std::optional<Voting> voting = VotingIn(cluster_.FileOf(node), nodes_);
     if (voting) voting->unlisted = unlisted_;
     return voting;
   }
@@ -63,6 +63,7 @@ class VotesJudge : public EventJudge {
 
   void OfNode(const ClusterEvent& event) {
     const int node = event.node;
+    const ObservedNode& observed = cluster_[node];
     switch (event.kind) {
       case EventKind::kStart:
         if (VotingOf(node) != voting_) return Suspend(event, kDiffer);
@@ -73,12 +74,12 @@ class VotesJudge : public EventJudge {
       case EventKind::kKill:
         return model_->End(node);
       case EventKind::kReach:
-        return model_->Reach(node, event.As<ev::Reach>().nodes);
+        return model_->Reach(node, observed.reach);
       case EventKind::kPhase:
-        return model_->Enter(node, event.As<ev::Phase>().phase);
+        return model_->Enter(node, observed.phase);
       case EventKind::kBlind:
       case EventKind::kQuorum:
-        return model_->Tell(node, QuorumIn(event).members, QuorumIn(event).is_quorate);
+        return model_->Tell(node, observed.quorum().members, observed.quorum().is_quorate);
       case EventKind::kSays:
         return OnLog(event, event.As<ev::Says>());
       case EventKind::kEffect:

@@ -1,0 +1,107 @@
+// The state of a cluster after the events so far. All judges of a run share one, and whoever shows
+// a trace makes another. No other code turns events of quorum, reach or power into state.
+//
+//   ObservedCluster cluster(plan, files);
+//   cluster.Take(event);                   // each one
+//   cluster[node].quorum().members == (cluster[node].reach & cluster.running())
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/trace/cluster/events.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// One corosync, from its start to its end.
+struct ObservedDaemon {
+  bool runs = false;
+  bool shuts_down = false;  // the programs that depend on it have been asked to end
+  bool stops = false;       // a step has asked it to end
+  Phase phase = Phase::kNone;
+  Nanos phase_at = 0;
+  // How far it has come in its last membership, even if it already forms the next one.
+  Phase synchronised = Phase::kReady;
+  ev::Quorum last_quorum = {};  // as it has last told a probe
+  bool has_probe = false;       // that probe still listens
+
+  // What its clients know now. `members` is 0 if they know nothing.
+  [[nodiscard]] ev::Quorum quorum() const { return has_probe ? last_quorum : ev::Quorum(); }
+};
+
+struct ObservedNode : ObservedDaemon {
+  bool has_power = false;       // from the start of its daemon until it is killed or reset
+  bool has_lost_power = false;  // at some time of the run
+  bool stays_out = false;  // it has power, but its pacemaker has ended for good, or never starts
+  NodeSet reach = 0;
+  Nanos held_until = 0;  // the end of its last pause or freeze
+};
+
+// The keys of a corosync.conf, named as in CMAP.
+using Settings = std::map<std::string, std::string>;
+[[nodiscard]] bool HasUdpu(const Settings& settings);
+
+// Whether pacemaker ends with the status by which it asks not to be started again.
+[[nodiscard]] bool PacemakerStaysDown(const ClusterEvent& event);
+
+class ObservedCluster {
+ public:
+  // For a trace without its plan. It knows no files and no settings.
+  ObservedCluster() = default;
+  // `files`: the corosync.conf with which each node begins.
+  ObservedCluster(const ClusterPlan& plan, const std::vector<std::string>& files);
+
+  void Take(const ClusterEvent& event);
+
+  [[nodiscard]] const ObservedNode& operator[](int node) const {
+    return nodes_.at(static_cast<size_t>(node));
+  }
+  // The node of the last event, as it was before that event.
+  [[nodiscard]] const ObservedNode& previous() const { return previous_; }
+  [[nodiscard]] NodeSet With(bool ObservedNode::*fact) const;
+  [[nodiscard]] NodeSet running() const { return With(&ObservedNode::runs); }
+  // The nodes whose daemons have last called themselves quorate.
+  [[nodiscard]] NodeSet quorate() const;
+  // When the plan's time began. Nothing: it has not yet.
+  [[nodiscard]] std::optional<Nanos> formed() const { return formed_; }
+  [[nodiscard]] size_t steps_taken() const { return steps_taken_; }
+  // When the probes were last asked what they see.
+  [[nodiscard]] Nanos looked_at() const { return looked_at_; }
+
+  // The node's corosync.conf, as the steps have changed it. What commands do to it is not known.
+  [[nodiscard]] const std::string& FileOf(int node) const {
+    return configurations_.at(static_cast<size_t>(node)).file;
+  }
+  // What the node's daemon has read at its start or its last reload. It keeps its transport.
+  [[nodiscard]] const Settings& SettingsOf(int node) const {
+    return configurations_.at(static_cast<size_t>(node)).in_force;
+  }
+
+ private:
+  struct Configuration {
+    std::string file;
+    Settings in_force;
+    std::string next_sections;     // the settings of a `start` that has not happened yet
+    bool is_being_killed = false;  // the daemon still runs, but a `start` begins a new one
+  };
+
+  void EditFiles(const ClusterStep& step);
+  static void ReadFile(const ClusterEvent& event, Configuration& configuration);
+
+  const ClusterPlan* plan_ = nullptr;
+  std::array<ObservedNode, kStranger + 1> nodes_ = {};
+  int size_ = 0;  // no node from this index on has had an event
+  ObservedNode previous_;
+  std::vector<Configuration> configurations_;
+  std::optional<Nanos> formed_;
+  size_t steps_taken_ = 0;
+  Nanos looked_at_ = 0;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim
