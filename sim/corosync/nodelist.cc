@@ -36,11 +36,14 @@ NodeAddress AddressOf(const std::string& text, size_t ring, size_t number, bool 
           text};
 }
 
+bool UsesIpv6(std::string_view configuration) {
+  return ConfigurationFile(configuration).Keys()["totem.ip_version"] == "ipv6";
+}
+
 std::vector<ListedNode> NodesOf(std::string_view configuration) {
   std::vector<ListedNode> nodes;
-  const ConfigurationFile file(configuration);
-  const bool is_ipv6 = file.Keys()["totem.ip_version"] == "ipv6";
-  for (const auto& section : file.Nodes()) {
+  const bool is_ipv6 = UsesIpv6(configuration);
+  for (const auto& section : ConfigurationFile(configuration).Nodes()) {
     ListedNode& node = nodes.emplace_back();
     for (const auto& [key, value] : section.settings) {
       if (key == "name") node.name = value;

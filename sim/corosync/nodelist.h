@@ -23,6 +23,8 @@ struct ListedNode {
   std::vector<NodeAddress> addresses = {};  // by ring
 };
 
+// Whether the names in the file stand for addresses of IPv6.
+[[nodiscard]] bool UsesIpv6(std::string_view configuration);
 // A name gets the address 10.0.RING.NUMBER, or fd00:0:0:RING::NUMBER.
 [[nodiscard]] NodeAddress AddressOf(const std::string& text, size_t ring, size_t number,
                                     bool is_ipv6 = false);

@@ -32,10 +32,9 @@ CorosyncSetup WithNodes(const CorosyncBuild& build, const std::string& shim,
 
 void CorosyncSetup::AddHost(const std::string& name, const std::string& address) {
   constexpr size_t kFirstHost = 201;  // of its address
-  const bool is_ipv6 = ConfigurationFile(configuration).Keys()["totem.ip_version"] == "ipv6";
   nodes.push_back({.name = name,
                    .addresses = {AddressOf(address.empty() ? name : address, 0,
-                                           kFirstHost + nodes.size(), is_ipv6)}});
+                                           kFirstHost + nodes.size(), UsesIpv6(configuration))}});
   own.emplace_back();
 }
 

@@ -225,18 +225,13 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   return CheckWritable().map([&] { return builds; });
 }
 
-ErrorOr<std::string> ReadConfiguration(const std::string& path) {
-  if (IsPacked(path)) return ReadClusterFile(path, ClusterFileKind::kConfiguration);
-  return ReadFile(path).map_error([&](const std::string& why) { return path + ": " + why; });
-}
-
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
   std::vector<std::string> names;
   for (const PlannedNode& node : plan.nodes) {
     if (node.member) names.push_back(node.name);
   }
   if (!plan.configuration.empty()) {
-    const auto text = ReadConfiguration(plan.configuration);
+    const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
     if (!text) return Error(text.error());
     return AsCorosync3(*text, names).value_or(*text) + "\n" + plan.corosync;
   }
@@ -254,7 +249,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   for (size_t i = 0; i < plan.nodes.size(); ++i) judged.files.push_back(corosync->FileOf(i));
   // The equivalent of a file of corosync 2 has other lines.
   if (!plan.configuration.empty() &&
-      configuration->starts_with(ReadConfiguration(plan.configuration).value_or(""))) {
+      configuration->starts_with(
+          ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration).value_or(""))) {
     judged.own_lines = static_cast<int>(std::ranges::count(*configuration, '\n') -
                                         std::ranges::count(plan.corosync, '\n'));
   }

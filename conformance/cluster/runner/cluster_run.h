@@ -42,8 +42,6 @@ struct Builds {
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 
-// As the user has it. The error has the path.
-[[nodiscard]] ErrorOr<std::string> ReadConfiguration(const std::string& path);
 // The corosync.conf with which all nodes begin.
 [[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
 

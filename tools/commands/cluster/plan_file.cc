@@ -135,11 +135,12 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
       (!IsClusterPlan(*text) && (KindOfText(*text) || !AdviceOnShownCib(*text).empty()));
   if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
-    return ReadConfiguration(configuration).and_then([&](const std::string& all) {
-      return ConfigurationFile::Check(all)
-          .map([&] { return NamesInNodelist(AsCorosync3(all).value_or(all)); })
-          .map_error([&](const std::string& why) { return configuration + ": " + why; });
-    });
+    return ReadClusterFile(configuration, ClusterFileKind::kConfiguration)
+        .and_then([&](const std::string& all) {
+          return ConfigurationFile::Check(all)
+              .map([&] { return NamesInNodelist(AsCorosync3(all).value_or(all)); })
+              .map_error([&](const std::string& why) { return configuration + ": " + why; });
+        });
   };
   PlanSource source;
   auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
@@ -188,7 +189,9 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   };
   PlanSource own = {.file = plan.configuration};
   if (!own.file.empty())
-    own.settings = ConfigurationFile(ReadConfiguration(own.file).value_or("")).settings();
+    own.settings =
+        ConfigurationFile(ReadClusterFile(own.file, ClusterFileKind::kConfiguration).value_or(""))
+            .settings();
   say(NotesOnSettings(own, build_knows));
   say(NotesOnSettings(file.source, build_knows));
   say(file.notes);
