@@ -6,6 +6,7 @@
 #include "conformance/cluster/pacemaker/references.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
+#include "sim/trace/cluster/events.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -17,8 +18,6 @@ int ScoreIn(const std::string& text) {
   if (text.ends_with("INFINITY")) return text.starts_with('-') ? -kInfiniteScore : kInfiniteScore;
   return std::clamp(ParseNumber<int>(text).value_or(0), -kInfiniteScore, kInfiniteScore);
 }
-
-std::string WithoutInstance(const std::string& id) { return id.substr(0, id.find(':')); }
 
 bool FindPrimitive(const XmlElement& element, const std::string& id,
                    std::vector<const XmlElement*>& path) {
@@ -61,7 +60,7 @@ SchedulerAnswer::SchedulerAnswer(const std::string& output) {
   for (const XmlElement* const action : simulation.All("rsc_action", "blocked", "")) {
     constexpr std::string_view kStarting[] = {"start", "move", "recover", "promote"};
     if (IsListed(action->Get("action"), kStarting))
-      starts_.insert(WithoutInstance(action->Get("resource")));
+      starts_.insert(ResourceOfInstance(action->Get("resource")));
   }
   for (const XmlElement* const action : simulation.All("node_action")) {
     const std::string task = action->Get("task");
@@ -84,7 +83,7 @@ std::set<std::string> SchedulerAnswer::ReadPlaces(const XmlElement& resource, bo
       nodes.insert(child.Get("name"));
     }
   }
-  places_[{WithoutInstance(resource.Get("id")), promoted}].insert(nodes.begin(), nodes.end());
+  places_[{ResourceOfInstance(resource.Get("id")), promoted}].insert(nodes.begin(), nodes.end());
   return nodes;
 }
 

@@ -119,7 +119,7 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
       return fmt::format("{} could not fence {}: {}", node, trace.NameOf(target), why);
     }
     case EventKind::kOperationFails: {
-      const auto& [operation, instance, result] = event.As<ev::OperationFails>();
+      const auto& [operation, instance, result, id] = event.As<ev::OperationFails>();
       return fmt::format("the {} of {} on {} gives: {}", operation, instance, node, result);
     }
     default:

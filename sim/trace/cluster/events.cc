@@ -46,6 +46,7 @@ struct EventRow {
 #define NUMBERS(name) all.Numbers(event.name);
 #define NAME(name, end) all.strings.push_back({&event.name, end, false});
 #define TEXT(name, end) all.strings.push_back({&event.name, end, true});
+#define DERIVED(name)
 #define EVENT(name, word, fields)                                           \
   {word, [](TimeAndNode where) { return ClusterEvent(where, ev::name()); }, \
    [](std::any& any, [[maybe_unused]] EventFields& all) {                   \
@@ -106,6 +107,10 @@ std::optional<ClusterEvent> ParseEvent(std::string_view line) {
   for (const auto& [value, end, is_text] : all.strings) {
     *value = end.empty() ? line : line.substr(0, line.find(end));
     line.remove_prefix(std::min(value->size() + end.size(), line.size()));
+  }
+  if (event.kind == EventKind::kOperationFails) {
+    auto& failed = std::any_cast<ev::OperationFails&>(event.fields);
+    failed.id = ResourceOfInstance(failed.instance);
   }
   return event;
 }

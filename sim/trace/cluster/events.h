@@ -40,6 +40,11 @@ enum class ResourceChange : uint8_t {
   kCrashed,
 };
 
+// pacemaker names the instances of a clone "db:0" and "db:1".
+[[nodiscard]] inline std::string ResourceOfInstance(const std::string& instance) {
+  return instance.substr(0, instance.find(':'));
+}
+
 // Whether the nodes have come to rest. If not, one is reset again and again, the time is over, or
 // corosync forms one membership after the other.
 enum class Rest : uint8_t { kAtRest, kResetLoop, kBusy, kUnstable };
@@ -117,6 +122,7 @@ namespace ev {
 #define NUMBERS(name) std::vector<int64_t> name = {};
 #define NAME(name, end) std::string name = {};
 #define TEXT NAME
+#define DERIVED(name) std::string name = {};
 #define EVENT(name, word, fields)                          \
   struct name {                                            \
     static constexpr EventKind kKind = EventKind::k##name; \
@@ -128,6 +134,7 @@ namespace ev {
 #undef NUMBERS
 #undef NAME
 #undef TEXT
+#undef DERIVED
 #undef EVENT
 }  // namespace ev
 

@@ -6,6 +6,7 @@
 //   NUMBERS(name)        all further numbers
 //   NAME(name, end)      a string of cmapsim or of the plan; `end` separates it from the next one
 //   TEXT(name, end)      the same, but it may contain a secret of the CIB
+//   DERIVED(name)        a string that is not in the line; ParseEvent computes it
 
 // Of the first process.
 EVENT(RealTime, "real-time", )  // the run has real processes, on the machine's clock
@@ -108,7 +109,8 @@ EVENT(FenceWanted, "wanted", NUMBER(int, target) EXTRA(FenceReason, reason) TEXT
 EVENT(FenceDeclined, "declined", TEXT(why, ""))
 EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // a process id
 EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why, ""))
-EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, ""))
+EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, "")
+      DERIVED(id))                  // the resource of the instance
 EVENT(PoisonPill, "pill", )         // sbd has read on its disk that it must reset the node
 EVENT(SbdStaysOut, "stays-out", )   // it has found such a message at its start
 EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ended its start

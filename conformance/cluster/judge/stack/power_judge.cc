@@ -79,10 +79,9 @@ class PowerJudge : public EventJudge {
   // Whether a command may have made something fail that had worked since the last boot.
   [[nodiscard]] bool MayBeOfCommand(const ClusterEvent& event) const {
     if (const auto* failed = event.If<ev::OperationFails>()) {
-      const auto& [operation, instance, result] = *failed;
+      const auto& [operation, instance, result, id] = *failed;
       const PartFault injected =
-          FaultAfter(plan_, cluster_.steps_taken(), instance.substr(0, instance.find(':')),
-                     operation, event.node);
+          FaultAfter(plan_, cluster_.steps_taken(), id, operation, event.node);
       return (operation == "monitor" && injected == PartFault()) || operation == "asyncmon";
     }
     const auto* const done = event.If<ev::Effect>();

@@ -124,8 +124,7 @@ class ResourceJudge : public EventJudge {
         node.failed_stops.erase(event.As<ev::Resource>().id);
         return;
       case EventKind::kOperationFails: {
-        const auto& [operation, instance, result] = event.As<ev::OperationFails>();
-        const std::string id(instance.substr(0, instance.find(':')));
+        const auto& [operation, instance, result, id] = event.As<ev::OperationFails>();
         if (operation == "start" || operation == "promote") node.failed_starts.insert(id);
         if (operation == "stop") node.failed_stops.insert(id);
         node.noticed.insert(id);

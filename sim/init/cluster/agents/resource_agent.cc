@@ -237,7 +237,7 @@ class ResourceAgent {
 
 int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
   const std::string instance = Variable("OCF_RESOURCE_INSTANCE");
-  const PlannedResource added = {instance.substr(0, instance.find(':'))};  // added by a command
+  const PlannedResource added = {ResourceOfInstance(instance)};  // added by a command
   const PlannedResource* const known = plan.FindResource(added.id);
   return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);
 }
@@ -249,7 +249,7 @@ void CrashResource(const Node& node, const std::string& id) {
   for (const auto& entry : std::filesystem::directory_iterator(kStateDirectory, error))
     files.insert(entry.path().filename());
   for (const std::string& file : files) {
-    if (file.substr(0, file.find(':')) != id || file.ends_with('=')) continue;
+    if (ResourceOfInstance(file) != id || file.ends_with('=')) continue;
     std::ofstream(kStateDirectory + file) << kFailed << "\n";
     Note(node.index(), ev::Resource{ResourceChange::kCrashed, InstanceIn(file), 0, 0, id});
   }
