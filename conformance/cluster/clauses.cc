@@ -152,17 +152,23 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
   return kOracleId + ("/" + (name.empty() ? std::to_string(index + 1) : name));
 }
 
-ErrorOr<void> CheckOracleGlob(const std::string& glob, const ClusterPlan& plan) {
-  // No other id of this clause has three parts.
+ClusterGlob ReadClusterGlob(const std::string& text) {
+  // No other id of this clause has three parts, and no id has a space.
   const bool has_name =
-      ClauseOfId(glob) == ClauseOfId(kOracleId) && std::ranges::count(glob, '/') > 1;
-  if (!has_name && glob.find("/oracle") == glob.npos) return {};
+      ClauseOfId(text) == ClauseOfId(kOracleId) && std::ranges::count(text, '/') > 1;
+  return {.text = text,
+          .is_of_rows = text == "none" || text.find(' ') != text.npos,
+          .is_of_oracles = has_name || text.find("/oracle") != text.npos};
+}
+
+ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan) {
+  if (!glob.is_of_oracles) return {};
   std::string ids;
   for (size_t i = 0; i < plan.oracles.size(); ++i) {
-    if (MatchesId(glob, IdOfOracle(plan, i))) return {};
+    if (MatchesId(glob.text, IdOfOracle(plan, i))) return {};
     ids += (i == 0 ? "; expected " : " or ") + IdOfOracle(plan, i);
   }
-  return Error("--clause=" + glob + ": the plan has no such oracle" + ids);
+  return Error("--clause=" + glob.text + ": the plan has no such oracle" + ids);
 }
 
 }  // namespace cluster

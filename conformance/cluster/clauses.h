@@ -47,10 +47,8 @@ struct ClusterClause {
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
-// Whether an entry of a plan's `allow` is about rows of the table of failures. No id has a space.
-[[nodiscard]] inline bool IsGlobOfRows(const std::string& glob) {
-  return glob == "none" || glob.find(' ') != glob.npos;
-}
+// Decides what a pattern of the user is about. Nothing else looks into its text for that.
+[[nodiscard]] ClusterGlob ReadClusterGlob(const std::string& text);
 
 // The text as a part of an id, which also names files.
 [[nodiscard]] inline std::string WordForId(std::string_view text) {
@@ -64,7 +62,7 @@ inline constexpr char kOracleId[] = "command.expected/oracle";
 // That id, with the oracle's name or number. A plan's only oracle without a name has none.
 [[nodiscard]] std::string IdOfOracle(const ClusterPlan& plan, size_t index);
 // Fails if the glob is about oracles with certain names, and the plan has none of them.
-[[nodiscard]] ErrorOr<void> CheckOracleGlob(const std::string& glob, const ClusterPlan& plan);
+[[nodiscard]] ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan);
 
 }  // namespace cluster
 }  // namespace cmapsim

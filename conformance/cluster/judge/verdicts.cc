@@ -11,7 +11,7 @@ inline namespace cluster {
 void Verdicts::Find(TimeAndNode at, const std::string& id, const std::string& text, NodeSet nodes,
                     const std::vector<std::string>& report) {
   if (IsSuspended(ClauseOfId(id)) || !ids_.insert(id).second) return;
-  if (std::ranges::any_of(allowed_, [&](const std::string& glob) { return MatchesId(glob, id); })) {
+  if (std::ranges::any_of(allowed_, [&](auto& glob) { return MatchesId(glob.text, id); })) {
     events_.emplace_back(at, ev::Allowed{id, "allowed: " + id + " " + text});
   } else if (const auto doubt = doubts_.find(ClauseOfId(id)); doubt != doubts_.end()) {
     return LeaveOut(at, Omission::kAsked, std::string(doubt->first), id + " (" + text + ")",

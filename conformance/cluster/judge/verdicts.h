@@ -51,7 +51,7 @@ struct KeptStack {
 class Verdicts {
  public:
   // `allowed`: globs of the ids that are no findings.
-  explicit Verdicts(std::vector<std::string> allowed) : allowed_(std::move(allowed)) {}
+  explicit Verdicts(std::vector<ClusterGlob> allowed) : allowed_(std::move(allowed)) {}
 
   // `report`: lines of the daemon that belong to it.
   void Find(TimeAndNode at, const std::string& id, const std::string& text, NodeSet nodes = 0,
@@ -100,7 +100,7 @@ class Verdicts {
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
-  const std::vector<std::string> allowed_;
+  const std::vector<ClusterGlob> allowed_;
   std::map<std::pair<int, StackOwner>, KeptStack> stacks_;
   std::set<std::string> ids_;
   std::set<std::string> noted_;

@@ -6,7 +6,6 @@
 #include <bit>
 #include <map>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
@@ -189,8 +188,8 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
     // Without a CIB, time 0 does not wait for the start of sbd.
     plan.steps[0].settled = plan.cib.empty() && !plan.sbd.empty();
   }
-  std::erase_if(plan.allow, &IsGlobOfRows);
-  for (const std::string& id : allow) AddIfNew(id, plan.allow);
+  std::erase_if(plan.allow, [](const ClusterGlob& glob) { return glob.is_of_rows; });
+  for (const std::string& id : allow) AddIfNew(ClusterGlob{id}, plan.allow);
   for (PlannedResource& resource : plan.resources) {
     if (resource.host < 0 && IsListed(resource.id, boards)) resource.host = node;
   }

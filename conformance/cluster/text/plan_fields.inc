@@ -65,7 +65,7 @@ OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     "Your invariants: commands that run beside each corosync when the cluster has recovered, and must "
     "exit with 0. `{name: NAME, run: COMMAND}` gives one a name.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
-PLAIN(allow, Texts("a clause", &CheckGlob),
+PLAIN(allow, Globs(),
       "Globs of ids that are remarks instead of findings, and of rows of the table of failures, such "
       "as `alpha dies`, that may be `down` or `unstable`.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),

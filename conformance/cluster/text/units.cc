@@ -140,14 +140,6 @@ void CheckOwnPath(const YamlNode& node, const std::string& path) {
   Fail(node, Quoted(path) + " is not a node's own; expected a file below /run");
 }
 
-void CheckGlob(const YamlNode& node, const std::string& glob) {
-  if (IsGlobOfRows(glob)) {
-    if (const auto parsed = Glob::Parse(glob); !parsed) Fail(node, parsed.error());
-  } else if (auto known = CheckClauseGlob(glob); !known) {
-    Fail(node, known.error());
-  }
-}
-
 Unit<int64_t> Number(const std::string& form, int least, int most) {
   return {form, fmt::format(R"({{"type": "integer", "minimum": {}, "maximum": {}}})", least, most),
           [=](auto& node, auto&) { return ReadNumber<int>(node, least, most); },
@@ -268,6 +260,27 @@ Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
     return texts;
   };
   return {"TEXTS", kTextsSchema, Alone(read), Alone(FormatScalars)};
+}
+
+Unit<std::vector<ClusterGlob>> Globs() {
+  const auto read = [](const YamlNode& node) {
+    std::vector<ClusterGlob> globs;
+    for (const std::string& text : ReadTexts(&node, "a clause")) {
+      const YamlNode& place = node.children.empty() ? node : node.children[globs.size()];
+      if (globs.emplace_back(ReadClusterGlob(text)).is_of_rows) {
+        if (const auto parsed = Glob::Parse(text); !parsed) Fail(place, parsed.error());
+      } else if (const auto known = CheckClauseGlob(text); !known) {
+        Fail(place, known.error());
+      }
+    }
+    return globs;
+  };
+  const auto format = [](const std::vector<ClusterGlob>& globs) {
+    std::vector<std::string> texts(globs.size());
+    std::ranges::transform(globs, texts.begin(), &ClusterGlob::text);
+    return FormatScalars(std::move(texts));
+  };
+  return {"TEXTS", kTextsSchema, Alone(read), Alone(format)};
 }
 
 }  // namespace units

@@ -58,7 +58,7 @@ enum class Among : uint8_t {
   kTargets
 };  // the last: those that the step can act on
 using TextCheck = void(const YamlNode&, const std::string&);
-TextCheck CheckOwnPath, CheckGlob;
+TextCheck CheckOwnPath;
 
 Unit<int64_t> Number(const std::string& form, int least, int most);
 Unit<int64_t> Choice(std::string_view what, std::span<const std::string_view> words);
@@ -78,6 +78,7 @@ Unit<std::string> Group();  // of CPG
 Unit<std::string> Part();
 Unit<std::string> Operation();
 Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check = nullptr);
+Unit<std::vector<ClusterGlob>> Globs();
 
 // Returns visit(unit, pointer to the member of ClusterStep).
 auto VisitField(ClusterField field, const auto& visit) {

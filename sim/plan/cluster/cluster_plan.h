@@ -84,6 +84,15 @@ struct PlannedResource {
   bool operator==(const PlannedResource&) const = default;
 };
 
+// A pattern of `allow` or --clause. ReadClusterGlob (conformance/cluster/clauses.h) makes it.
+struct ClusterGlob {
+  std::string text;
+  bool is_of_rows = false;     // of the table of failures, and not of the ids of findings
+  bool is_of_oracles = false;  // it can match only the findings of oracles
+
+  bool operator==(const ClusterGlob&) const = default;
+};
+
 inline constexpr Nanos kUsualBoot = 60 * kSecond;
 inline constexpr Nanos kNeverBoots = -1;
 
@@ -113,7 +122,7 @@ struct ClusterPlan {
   std::vector<std::string> programs;
   std::vector<PlannedOracle> oracles;
   std::vector<std::string> once;
-  std::vector<std::string> allow;
+  std::vector<ClusterGlob> allow;
   std::vector<ClusterStep> steps;
   Nanos until = 0;
 

@@ -398,7 +398,8 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
     if (auto able = CheckRealTime(plan, file->source); !able) return Error(able.error());
   }
   if (!builds) return Error(builds.error());
-  if (auto named = CheckOracleGlob(search.clause, plan); !named) return Error(named.error());
+  if (auto named = CheckOracleGlob(ReadClusterGlob(search.clause), plan); !named)
+    return Error(named.error());
   SayNotes(*file, *builds);
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();

@@ -81,7 +81,8 @@ ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
                                        const Builds& builds) {
   auto file = ReadClusterPlan(paths, builds);
   if (!file) return file;
-  if (auto named = CheckOracleGlob(options.clause, file->plan); !named) return Error(named.error());
+  if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), file->plan); !named)
+    return Error(named.error());
   SayNotes(*file, builds);
   return file;
 }
@@ -105,7 +106,8 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   if (!builds) return Error(builds.error());
   if (files.empty()) {
     if (faults != "*") return Error("--faults: expected your plan beside it");
-    if (auto named = CheckOracleGlob(options.clause, {}); !named) return Error(named.error());
+    if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), {}); !named)
+      return Error(named.error());
   }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
@@ -165,7 +167,8 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
 ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  if (auto named = CheckOracleGlob(options.clause, {}); !named) return Error(named.error());
+  if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), {}); !named)
+    return Error(named.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = GeneratorOptionsFor(*builds);
   std::vector<ClusterPlan> fixed;

@@ -145,18 +145,17 @@ class TableRun {
     return plan;
   }
 
-  [[nodiscard]] static bool Allows(const std::string& glob, const RowRuns& row) {
-    return IsGlobOfRows(glob) && Glob::Checked(glob).Matches(row.planned.name);
+  [[nodiscard]] static bool Allows(const ClusterGlob& glob, const RowRuns& row) {
+    return glob.is_of_rows && Glob::Checked(glob.text).Matches(row.planned.name);
   }
 
   [[nodiscard]] ErrorOr<void> CheckAllowedRows() const {
     std::vector<std::string_view> names;
     for (const RowRuns& row : rows_) names.emplace_back(row.planned.name);
-    for (const std::string& glob : files_.plan.allow) {
-      if (!IsGlobOfRows(glob) || std::ranges::any_of(rows_, std::bind_front(&Allows, glob)))
-        continue;
-      return Error(settings_.source.file + ": `allow` names " + Quoted(glob) +
-                   ", which is no row of this table; " + Suggestion(glob, names));
+    for (const ClusterGlob& glob : files_.plan.allow) {
+      if (!glob.is_of_rows || std::ranges::any_of(rows_, std::bind_front(&Allows, glob))) continue;
+      return Error(settings_.source.file + ": `allow` names " + Quoted(glob.text) +
+                   ", which is no row of this table; " + Suggestion(glob.text, names));
     }
     return {};
   }
