@@ -99,7 +99,7 @@ std::vector<FixedCase> CheckAbi(const TargetInfo& target, const std::vector<std:
   std::string why = "a driver makes the calls, and no library is loaded";
   if (!target.is_driver) {
     const auto symbols = ReadDynamicSymbols(target.library);
-    if (symbols) return CompareAbi(*symbols, target.LackingFunctions(), known);
+    if (symbols) return CompareAbi(*symbols, target.lacking_functions, known);
     why = target.library + ": " + symbols.error();
   }
   return {AbiCase("soname").Skipped(why), AbiCase("symbol_versions").Skipped(why),

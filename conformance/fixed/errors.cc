@@ -74,7 +74,7 @@ std::string CannotInject(const Plan& plan, const TargetInfo& info) {
   if (info.is_driver && !plan.faults.empty()) {
     return "faults can be injected into a driver's C library calls only with the simulated service";
   }
-  if (std::string beyond = WhyBeyond(plan, info.not_offered); !beyond.empty()) return beyond;
+  if (std::string beyond = WhyBeyond(plan, info.not_offered()); !beyond.empty()) return beyond;
   const auto possible = CheckLiveFaults(plan, info.real_time);
   return possible ? std::string() : possible.error();
 }

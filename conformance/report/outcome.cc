@@ -102,10 +102,10 @@ std::string CasesLeftOut(Reports reports) {
 }
 
 // The functions that a library or a driver lacks.
-std::vector<std::string> LackingFunctions(Reports reports) {
+std::vector<std::string> LackedByAny(Reports reports) {
   std::vector<std::string> functions;
   for (const TargetReport& report : reports) {
-    for (const std::string& name : report.target.LackingFunctions()) AddIfNew(name, functions);
+    for (const std::string& name : report.target.lacking_functions) AddIfNew(name, functions);
   }
   return functions;
 }
@@ -145,7 +145,7 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
     return {
         2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
   }
-  if (std::ranges::count(LackingFunctions(reports), "cmap_initialize") > 0) {
+  if (std::ranges::count(LackedByAny(reports), "cmap_initialize") > 0) {
     return {2, "not complete: nearly each case needs cmap_initialize"};
   }
   const size_t judged = ClausesWith(reports, IsJudged).size();
@@ -179,7 +179,7 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
 Outcome OutcomeOf(Reports reports, const Asking& asking) {
   Outcome outcome = ResultOf(reports, asking);
   outcome.line += CasesLeftOut(reports);
-  if (const auto functions = LackingFunctions(reports); !functions.empty()) {
+  if (const auto functions = LackedByAny(reports); !functions.empty()) {
     outcome.line += "; not offered: " + Few(functions, kClausesNamed);
   }
   return outcome;

@@ -126,7 +126,7 @@ class Summary {
     std::set<std::string> functions;
     std::set<std::string> of_service;
     for (const TargetReport& report : reports_) {
-      for (const std::string& name : report.target.not_offered) {
+      for (const std::string& name : report.target.not_offered()) {
         (name.starts_with("cmap_") ? functions : of_service).insert(name);
       }
     }

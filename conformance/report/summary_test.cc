@@ -83,7 +83,7 @@ TEST(Summary, SaysHowManyCasesWereLeftOut) {
 
 TEST(Summary, NamesFunctionsThatAreNotOffered) {
   TargetReport report = Named("libcmap, simulated, shm");
-  report.target.not_offered = {"cmap_inc", "cmap_dec"};
+  report.target.lacking_functions = {"cmap_inc", "cmap_dec"};
   EXPECT_TRUE(Has(SummaryOf({report}),
                   "\nnot reached: all clauses of functions that are not offered: cmap_dec, "
                   "cmap_inc\n"));

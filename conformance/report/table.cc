@@ -106,7 +106,7 @@ class Table {
   // Tells whether the library lacks the clause's function. The head names such functions once.
   [[nodiscard]] bool IsNotOffered(const Result& result) const {
     return result.verdict == Verdict::kNotReached &&
-           !LackingFunction(report_.target.not_offered, result.clause).empty();
+           !LackingFunction(report_.target.lacking_functions, result.clause).empty();
   }
 
   // The columns that a line has beside others with this width.
@@ -256,7 +256,7 @@ class Table {
     if (not_offered_.empty()) return;
     out_ += fmt::format("  {}: {} clauses of functions that are not offered: {}\n",
                         Coloured(Verdict::kNotReached), not_offered_.size(),
-                        fmt::join(report_.target.not_offered, ", "));
+                        fmt::join(report_.target.not_offered(), ", "));
   }
 
   void WriteSummary() {

@@ -116,7 +116,7 @@ TEST(Table, NamesFunctionsThatAreNotOfferedInsteadOfTheirClauses) {
   TargetReport report = Report({Of("c.one", "p/a", kPass, kPass),
                                 Of("cmap_inc.returns", "p/b", kNotReached, kNotReached),
                                 Of("cmap_inc.errors.X", "", kNotReached, kNotReached)});
-  report.target.not_offered = {"cmap_inc"};
+  report.target.lacking_functions = {"cmap_inc"};
   const std::string text = FormatTable({{report}});
   EXPECT_TRUE(Has(text, "not reached: 2 clauses of functions that are not offered: cmap_inc\n"));
   EXPECT_FALSE(Has(text, "cmap_inc.returns"));

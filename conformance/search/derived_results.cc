@@ -73,7 +73,7 @@ std::string WhyNotDerived(const Clause& clause) {
 
 // Empty: the library has the function of the clause.
 std::string WhyNotOffered(const TargetInfo& target, std::string_view clause) {
-  const std::string function(LackingFunction(target.not_offered, clause));
+  const std::string function(LackingFunction(target.lacking_functions, clause));
   return function.empty() ? "" : "not offered: " + function;
 }
 

@@ -88,7 +88,7 @@ TEST_F(DerivedResults, OfAnOfferedFunctionPassOnceACaseCalledIt) {
 }
 
 TEST_F(DerivedResults, OfAMissingFunctionSaySo) {
-  target_.not_offered = {"cmap_inc"};
+  target_.lacking_functions = {"cmap_inc"};
   results_ = {Of("cmap_get.value", "p/a", kPass, kPass)};
   for (const char* clause : {"cmap_inc.signature", "cmap_inc.name", "cmap_inc.header",
                              "cmap.h.cmap_inc.declared", "cmap.h.cmap_inc.increases"}) {

@@ -98,7 +98,7 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
     if (!exercised.contains(clause.id) || !asked.Needs(clause.id)) continue;
     if (clause.level == ClauseLevel::kUndocumented) continue;
     if (live && clause.id == kClauseOnlySimulated) continue;
-    if (!LackingFunction(target.not_offered, clause.id).empty()) continue;
+    if (!LackingFunction(target.lacking_functions, clause.id).empty()) continue;
     const auto evidence = [&of_clause = tallies[clause.id]](Part part) {
       int64_t sum = 0;
       for (const ClauseTally* tally : of_clause) sum += EvidenceIn(*tally, part);
@@ -116,7 +116,7 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
     const std::vector<std::string>& parts = PartsOf(clause.id);
     for (size_t i = 0; i < parts.size(); ++i) {
       // The service may lack the feature that the part is about.
-      if (IsListed(parts[i], target.not_offered) || is_beyond(i)) continue;
+      if (IsListed(parts[i], target.not_offered()) || is_beyond(i)) continue;
       if (evidence(i) < kShownWanted) lacking.parts.push_back(parts[i]);
     }
     if (!lacking.parts.empty()) all.push_back(std::move(lacking));

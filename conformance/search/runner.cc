@@ -130,7 +130,7 @@ class CheckRun {
     if (!property.RunsWith(options_.generate)) {
       return property.in_world ? kOnlyVirtual : kOnlySimulated;
     }
-    if (info_.no_service_faults.empty() && info_.not_offered.empty()) return {};
+    if (info_.no_service_faults.empty() && info_.not_offered().empty()) return {};
     constexpr int64_t kLooks = 4;
     const auto generate = [&](int64_t i, int64_t count) {
       return GenerateCase(property, options_.generate, options_.seed, i, count);
@@ -142,9 +142,9 @@ class CheckRun {
       if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;
     }
     // The property is skipped only if each of several cases needs something that the target lacks.
-    std::string why = WhyBeyond(generate(0, kLooks), info_.not_offered);
+    std::string why = WhyBeyond(generate(0, kLooks), info_.not_offered());
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
-      why = WhyBeyond(generate(i, kLooks), info_.not_offered);
+      why = WhyBeyond(generate(i, kLooks), info_.not_offered());
     }
     return why;
   }
@@ -191,7 +191,7 @@ class CheckRun {
 
   // Returns a function that cases of the job call and the target lacks. Empty: there is none.
   [[nodiscard]] std::string LackingCallOf(const SearchJob& job) const {
-    const std::vector<std::string> lacking = info_.LackingFunctions();
+    const std::vector<std::string> lacking = info_.lacking_functions;
     GenerateOptions as_written = options_.generate;
     as_written.rehearse = {};
     for (int64_t i = 0; i < job.cases && !lacking.empty(); ++i) {

@@ -35,7 +35,8 @@ struct TargetInfo {
   std::vector<std::string> calls_without_row = {};
   // Functions of libcmap that the library lacks, and features that the service lacks. Their clauses
   // cannot be judged.
-  std::vector<std::string> not_offered = {};
+  std::vector<std::string> lacking_functions = {};
+  std::vector<std::string> lacking_features = {};
   // A driver makes the calls (docs/guides/porting.md), and nobody loads a library.
   bool is_driver = false;
   // Why a plan's faults of the service cannot be injected, and what to do; empty: they can.
@@ -47,10 +48,10 @@ struct TargetInfo {
   [[nodiscard]] bool live() const { return service != "sim"; }
   [[nodiscard]] bool in_world() const { return live() && !real_time; }
   [[nodiscard]] bool takes_gdb() const { return !is_driver && !real_time; }
-  [[nodiscard]] std::vector<std::string> LackingFunctions() const {
-    std::vector<std::string> functions = not_offered;
-    std::erase_if(functions, [](const std::string& name) { return !name.starts_with("cmap_"); });
-    return functions;
+  [[nodiscard]] std::vector<std::string> not_offered() const {
+    std::vector<std::string> all = lacking_functions;
+    all.insert(all.end(), lacking_features.begin(), lacking_features.end());
+    return all;
   }
 };
 

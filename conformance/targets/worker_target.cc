@@ -88,7 +88,7 @@ TargetInfo WorkerTarget::InfoOf(const TargetSpec& spec, std::string_view how,
           .libqb = spec.libqb,
           .service = "sim",
           .transport = spec.transport,
-          .not_offered = ListOf(LineOf(said, "lacks")),
+          .lacking_functions = ListOf(LineOf(said, "lacks")),
           .is_driver = is_driver};
 }
 

@@ -110,7 +110,7 @@ class Check {
   // The entry would hide that the function is lost again.
   void NameRegained(const TargetInfo& target) {
     for (const std::string& function : expectations_.lacks) {
-      if (!IsListed(function, target.LackingFunctions()))
+      if (!IsListed(function, target.lacking_functions))
         progress_.Say("fixed: " + function + " is there; take it out of `lacks`");
     }
   }

@@ -15,6 +15,10 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
+// Where a released format has a fact only within a text or a mixed list, the reader recovers it.
+template <typename Visitor>
+constexpr bool kReads = std::is_same_v<Visitor, JsonReader&>;
+
 Word<Verdict> AsWord(Verdict& verdict) { return {verdict, kAllVerdicts, &VerdictName, "verdict"}; }
 
 Word<Transport> AsWord(Transport& transport) {
@@ -83,7 +87,7 @@ void Fields(auto& field, Result& result) {
   field("detail", result.detail);
   field("plan", OrNull{result.plan});
   field("outcome", result.outcome, Key::kIfSet);
-  if constexpr (std::is_same_v<decltype(field), JsonReader&>) {
+  if constexpr (kReads<decltype(field)>) {
     NamedCounts seen;
     field("parts", seen, Key::kIfSet);
     for (const std::string& part : PartsOf(result.clause)) {
@@ -234,7 +238,13 @@ void Fields(auto& field, RecordedTarget& report) {
     inner("service", target.service);
     inner("transport", AsWord(target.transport));
     inner("calls_without_row", target.calls_without_row, Key::kLater);
-    inner("not_offered", target.not_offered, Key::kLater);
+    std::vector<std::string> not_offered = target.not_offered();
+    inner("not_offered", not_offered, Key::kLater);
+    if constexpr (kReads<decltype(inner)>) {
+      for (const std::string& name : not_offered)
+        (name.starts_with("cmap_") ? target.lacking_functions : target.lacking_features)
+            .push_back(name);
+    }
   });
   field("seed", report.seed);
   field("claims_compatibility", report.claims_compatibility, Key::kLater);

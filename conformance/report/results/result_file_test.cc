@@ -16,7 +16,7 @@ TargetReport SavedReport() {
   report.target.version = "3.1.7";
   report.target.transport = Transport::kSocket;
   report.target.calls_without_row = {"process_vm_readv of libx.so"};
-  report.target.not_offered = {"cmap_inc"};
+  report.target.lacking_functions = {"cmap_inc"};
   report.seed = UINT64_MAX;
   report.results.push_back({.clause = "cmap_dispatch.one",
                             .property = "dispatch/one/a",

@@ -66,7 +66,7 @@ ByClauseInSituation WhatWasShown(const std::vector<TargetReport>& reports) {
 std::optional<std::vector<std::string>> LacksIn(const std::vector<TargetReport>& reports) {
   for (const TargetReport& report : reports) {
     if (std::ranges::count(report.situations, kFunctionsClause, &SituationMet::clause) > 0)
-      return report.target.LackingFunctions();
+      return report.target.lacking_functions;
   }
   return {};
 }

@@ -48,7 +48,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
                            said);
   info.service = spec.service;
   info.real_time = real_time;
-  info.not_offered.insert(info.not_offered.end(), spec.not_offered.begin(), spec.not_offered.end());
+  info.lacking_features = spec.not_offered;
   info.no_service_faults = LineOf(said, "no faults of the service");
   if (is_driver) info.no_service_faults = "the daemon's shim does not know a driver's connections";
   return std::unique_ptr<LiveTarget>(new LiveTarget(std::move(info), std::move(*worker)));
