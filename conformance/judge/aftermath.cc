@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/judge/function_clauses.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -61,10 +62,10 @@ class Aftermath {
     // One that has succeeded may still be blamed, as the last call, for the service's end.
     const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
     if (fails_to_finalize && !MayBreakFinalize(failed, *call)) return false;
-    if (ConnectionOf(*call) == ConnectionOf(*failed.in)) return true;
+    if (MayShareConnection(*call, *failed.in)) return true;
     // A trace does not say which task has crashed.
     const auto is_open_there = [&](const Operation& other) {
-      return other.returned == kNotReturned && ConnectionOf(other) == ConnectionOf(*failed.in);
+      return other.returned == kNotReturned && MayShareConnection(other, *failed.in);
     };
     if (call->returned == kNotReturned && history_.ending == EndingKind::kCrash &&
         std::ranges::any_of(history_.operations, is_open_there)) {
@@ -77,7 +78,7 @@ class Aftermath {
     if (MakesConnection(op)) return same_table;
     const auto lacks_tracker = [&](const Operation& add) {
       return add.step->op == Op::kTrackAdd && !add.Ok() && add.returned > failed.hit.line &&
-             add.called <= call->called && ConnectionOf(add) == ConnectionOf(*call);
+             add.called <= call->called && MayShareConnection(add, *call);
     };
     if (failed.in->step->op == Op::kTrackAdd && Allocates(failed.hit.fault->call) &&
         std::ranges::any_of(history_.operations, lacks_tracker)) {
@@ -86,7 +87,7 @@ class Aftermath {
     const bool any_key =
         op == Op::kDispatch || op == Op::kPoll || EffectOf(op) == OpEffect::kIterates;
     return std::ranges::any_of(history_.operations, [&](const Operation& change) {
-      return ChangesKey(change.step->op) && ConnectionOf(change) == ConnectionOf(*failed.in) &&
+      return ChangesKey(change.step->op) && MayShareConnection(change, *failed.in) &&
              change.returned > failed.hit.line && change.called < call->returned &&
              (any_key || change.step->key == call->step->key);
     });
@@ -102,7 +103,7 @@ class Aftermath {
           request.hits.Has(DispatchRow::kSignal) || request.Took() >= kSecond;
       return request.called > failed.hit.line &&
              (call == nullptr || request.called <= call->returned) &&
-             ConnectionOf(request) == ConnectionOf(*failed.in) && SendsRequest(request.step->op) &&
+             MayShareConnection(request, *failed.in) && SendsRequest(request.step->op) &&
              (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
@@ -139,8 +140,10 @@ class Aftermath {
     return call == failed.in ? std::string(call->result) : "wrong result";
   }
 
-  [[nodiscard]] const Operation* ConnectionOf(const Operation& call) const {
-    return connections_[call.index.number()];
+  // libqb accepts an unchecked handle for the connection that has its index.
+  [[nodiscard]] bool MayShareConnection(const Operation& one, const Operation& other) const {
+    return IsUnchecked(one.step->raw_handle) || IsUnchecked(other.step->raw_handle) ||
+           connections_[one.index.number()] == connections_[other.index.number()];
   }
 
   const History& history_;

@@ -340,6 +340,20 @@ cases:
       1000000000 < 6 CS_ERR_BAD_HANDLE
       1000000000 = finished
     departs: cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks
+  - name: the known harm of an errno reaches a call with an unchecked handle
+    plan: SEND_FAILS
+    steps: |
+      {op: initialize}
+      {op: set, key: test.a, value: uint8:1}
+      {op: inc, key: test.a}
+      {op: get, connection: 1, handle: 0xffffffff00000000, key: test.b}
+    trace: |
+      INC_BEGINS
+      * 0 host.send.errno nth=3
+      < 2 CS_ERR_NO_MEMORY
+      > 3 get
+      = crash SIGSEGV
+    departs: cmap_inc.returns [errno.in_request(send.ENOMEM)] crash
   - name: the known harm of an errno does not cover cmap_finalize
     plan: SEND_FAILS
     steps: |
