@@ -21,8 +21,9 @@ void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& f
   const int members = std::popcount(plan.members());
   for (int node = 0; node < members && members > 1; ++node) {
     for (int ring = 0; ring < rings && rings > 1; ++ring) {
-      failures.push_back({fmt::format("link {} of {} fails", ring, plan.NameOf(node)),
-                          {.verb = Verb::kCut, .nodes = Only(node), .ring = ring}});
+      failures.push_back({fmt::format("link {} of {{}} fails", ring),
+                          {.verb = Verb::kCut, .nodes = Only(node), .ring = ring},
+                          node});
     }
     // With only two machines, cutting their link is the same as cutting one of them off.
     for (int other = node + 1; other < plan.size() && plan.size() > 2; ++other) {
@@ -47,21 +48,21 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
                                            const ResourceStates& placed) {
   std::vector<ClusterFailure> failures;
   for (int node = 0; node < plan.size(); ++node) {
-    const std::string& name = plan.NameOf(node);
-    failures.push_back({name + " dies", {.verb = Verb::kKill, .nodes = Only(node)}});
+    failures.push_back({"{} dies", {.verb = Verb::kKill, .nodes = Only(node)}, node});
     if (!Has(plan.members(), node)) continue;
     failures.push_back(
-        {name + " hangs", {.verb = Verb::kFreeze, .nodes = Only(node), .duration = kLongHang}});
+        {"{} hangs", {.verb = Verb::kFreeze, .nodes = Only(node), .duration = kLongHang}, node});
     if (plan.size() > 1)
-      failures.push_back({name + " is cut off", {.verb = Verb::kCut, .nodes = Only(node)}});
+      failures.push_back({"{} is cut off", {.verb = Verb::kCut, .nodes = Only(node)}, node});
   }
   AddLinks(plan, rings, failures);
   for (size_t i = 0; i < plan.disks.size(); ++i) {
     const std::string name = plan.disks.size() == 1 ? "the disk" : fmt::format("disk {}", i + 1);
     failures.push_back({name + " fails", {.verb = Verb::kFail, .part = plan.disks[i]}});
     for (int node = 0; node < std::popcount(plan.members()); ++node) {
-      failures.push_back({plan.NameOf(node) + " loses " + name,
-                          {.verb = Verb::kFail, .nodes = Only(node), .part = plan.disks[i]}});
+      failures.push_back({"{} loses " + name,
+                          {.verb = Verb::kFail, .nodes = Only(node), .part = plan.disks[i]},
+                          node});
     }
   }
   for (const PlannedResource& resource : plan.resources) {

@@ -11,8 +11,9 @@ namespace cmapsim {
 inline namespace cluster {
 
 struct ClusterFailure {
-  std::string name;  // "alpha dies"
+  std::string kind;  // of its row: "{} dies"
   ClusterStep step;
+  int node = kNoNode;  // whose name replaces the braces
 };
 
 // `placed`: where the resources run before. One that is not there fails wherever it runs.

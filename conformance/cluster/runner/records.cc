@@ -211,8 +211,8 @@ std::string JunitOfClusters(const ClusterResults& results, const Identity& ident
   }
   for (const FailureRow& row : results.table.rows) {
     if (!results.table.is_strict || !row.fails_if_strict()) continue;
-    suite.AddCase(row.failure,
-                  JunitElement("failure", {{"message", row.course}, {"type", row.verdict}},
+    suite.AddCase(row.failure(),
+                  JunitElement("failure", {{"message", row.course}, {"type", row.verdict()}},
                                "# replay: " + row.replay + "\n" + row.plan));
   }
   suite.AddCompleteness(results.lacks_rows() ? results.LastLine() : results.WhyNotComplete());

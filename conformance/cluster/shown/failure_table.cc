@@ -213,7 +213,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                           trace.NamesOf(quorate));
     }
   }
-  std::vector<std::string_view> clauses;
+  std::vector<std::string> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
   // The commands of such a row cause its failure, and undo it.
@@ -228,23 +228,25 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.
   const bool is_down = worst.lasts || (!has_quorum && states.all().empty());
-  const Severity severity = !is_judged    ? Severity::kNotJudged
-                            : is_down     ? Severity::kDown
-                            : is_unstable ? Severity::kUnstable
-                                          : Severity::kOk;
-  if (clauses.empty() || !is_judged) clauses = {kVerdictsOfRows.at(static_cast<size_t>(severity))};
+  const Severity severity = !is_judged         ? Severity::kNotJudged
+                            : !clauses.empty() ? Severity::kFinding
+                            : is_down          ? Severity::kDown
+                            : is_unstable      ? Severity::kUnstable
+                                               : Severity::kOk;
   const int64_t longest = (worst.longest + kMillisecond - 1) / kMillisecond;
-  FailureRow row = {failure,
-                    sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
-                    FormatOutage(longest, worst.lasts),
-                    fmt::format("{}", fmt::join(clauses, " ")),
-                    longest,
-                    worst.lasts};
-  if (!must_serve || row.severity() >= Severity::kDown) return row;
+  FailureRow row = {
+      .kind = failure,
+      .course = sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
+      .outage = FormatOutage(longest, worst.lasts),
+      .severity = severity,
+      .clauses = std::move(clauses),
+      .longest_outage_ms = longest,
+      .outage_lasts = worst.lasts};
+  if (!must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);
   if (!waiting.outage_lasts) return row;
   waiting.course += ", until that is undone";
-  waiting.verdict = kVerdictsOfRows.at(static_cast<size_t>(Severity::kDown));
+  waiting.severity = Severity::kDown;
   return waiting;
 }
 

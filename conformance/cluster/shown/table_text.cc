@@ -26,18 +26,15 @@ std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
   return lines;
 }
 
-std::string WithWord(std::string_view text, std::string_view word, std::string_view other) {
+// What happened, with "that node" for the row's own.
+std::string CourseWithoutNode(const FailureRow& row) {
   std::string changed;
-  while (!text.empty()) {
+  for (std::string_view text = row.course; !text.empty();) {
     const std::string_view next = text.substr(0, std::max<size_t>(text.find_first_of(" ,;"), 1));
-    changed += next == word ? other : next;
+    changed += next == row.node ? "that node" : next;
     text.remove_prefix(next.size());
   }
   return changed;
-}
-
-std::string WithoutNode(const FailureRow& row, const std::string& text) {
-  return WithWord(text, row.node, "that node");
 }
 
 struct RowGroup {
@@ -49,11 +46,10 @@ struct RowGroup {
 
   bool Add(const FailureRow& row) {
     const bool literal = is_literal && row.course == first->course;
-    const bool about_node =
-        is_about_node && WithoutNode(row, row.course) == WithoutNode(*first, first->course);
+    const bool about_node = is_about_node && CourseWithoutNode(row) == CourseWithoutNode(*first);
     if (row.node.empty() || first->node.empty() || !(literal || about_node) ||
         row.outage != first->outage || row.CountedVerdict() != first->CountedVerdict() ||
-        WithoutNode(row, row.failure) != WithoutNode(*first, first->failure))
+        row.kind != first->kind)
       return false;
     is_literal = literal;
     is_about_node = about_node;
@@ -64,10 +60,9 @@ struct RowGroup {
 
 std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& is_named) {
   std::erase_if(rows, [&](const FailureRow& row) { return !is_named(row); });
-  for (FailureRow& row : rows)
-    row = {.failure = row.failure, .course = {}, .outage = {}, .verdict = {}, .node = row.node};
+  for (FailureRow& row : rows) row = {.kind = row.kind, .node = row.node};
   std::vector<std::string> names;
-  for (const FailureRow& row : MergedRows(rows)) names.push_back(row.failure);
+  for (const FailureRow& row : MergedRows(rows)) names.push_back(row.failure());
   return names;
 }
 
@@ -85,9 +80,8 @@ std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows) {
     if (nodes.size() == 1) continue;
     const std::string last = std::move(nodes.back());
     nodes.pop_back();
-    row.failure =
-        WithWord(row.failure, row.node, fmt::format("{} or {}", fmt::join(nodes, ", "), last));
-    if (!is_literal) row.course = WithoutNode(row, row.course);
+    if (!is_literal) row.course = CourseWithoutNode(row);
+    row.node = fmt::format("{} or {}", fmt::join(nodes, ", "), last);
   }
   return merged;
 }
@@ -96,7 +90,7 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
   std::vector<std::array<std::string, 4>> cells = {
       {"failure", "what happened", "outage", "verdict"}};
   for (const FailureRow& row : MergedRows(rows))
-    cells.push_back({row.failure, row.course, row.outage, row.CountedVerdict()});
+    cells.push_back({row.failure(), row.course, row.outage, row.CountedVerdict()});
   std::array<size_t, 4> widths = {};
   for (const auto& row : cells) {
     for (size_t i = 0; i < row.size(); ++i) widths.at(i) = std::max(widths.at(i), row.at(i).size());
@@ -129,8 +123,8 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
 std::string RowsOfRemedy(const FailureTable& table, const std::string& id) {
   const auto has_it = [&](const FailureRow& row) {
     if (!id.empty()) return IsListed(id, row.remedies);
-    return row.remedies.empty() && (row.severity() == Severity::kFinding ||
-                                    (row.severity() == Severity::kDown && !row.is_allowed));
+    return row.remedies.empty() && (row.severity == Severity::kFinding ||
+                                    (row.severity == Severity::kDown && !row.is_allowed));
   };
   return Few(NamesOfRows(table.rows, has_it), id.empty() ? kMostNamedRows : 2);
 }
@@ -178,7 +172,7 @@ std::string LastLineOfTable(const FailureTable& table) {
     return std::ranges::count(rows, severity, &FailureRow::severity);
   };
   const bool has_none = rows.front().number == 0;
-  if (has_none && rows.front().severity() == Severity::kFinding)
+  if (has_none && rows.front().severity == Severity::kFinding)
     return "the cluster has findings without any failure, so none was tried";
   const std::string failures = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
   std::string line = count(Severity::kFinding) > 0
@@ -187,7 +181,7 @@ std::string LastLineOfTable(const FailureTable& table) {
                                                   : "nothing found in " + failures;
   for (const Severity severity : {Severity::kDown, Severity::kUnstable, Severity::kNotJudged}) {
     if (count(severity) == 0) continue;
-    const auto has_it = [&](const FailureRow& row) { return row.severity() == severity; };
+    const auto has_it = [&](const FailureRow& row) { return row.severity == severity; };
     line += fmt::format("; {}: {} ({})", kVerdictsOfRows.at(static_cast<size_t>(severity)),
                         count(severity), Few(NamesOfRows(rows, has_it), kMostNamedRows));
   }

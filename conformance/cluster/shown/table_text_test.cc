@@ -8,28 +8,24 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-FailureRow Dies(const std::string& node, const std::string& course, const char* verdict = "ok") {
-  return {.failure = node + " dies",
-          .course = course,
-          .outage = "none",
-          .verdict = verdict,
-          .number = 1,
-          .node = node};
+FailureRow Dies(const std::string& node, const std::string& course,
+                Severity severity = Severity::kOk) {
+  return {.kind = "{} dies", .node = node, .course = course, .severity = severity, .number = 1};
 }
 
 TEST(TableText, MergesRowsThatSayTheSame) {
   const std::vector<FailureRow> rows =
       MergedRows({Dies("a", "c fences a; ab"), Dies("b", "c fences b; ab"), Dies("c", "a fences c"),
-                  Dies("d", "c fences d; ab"), Dies("e", "c fences e; ab", "down"),
+                  Dies("d", "c fences d; ab"), Dies("e", "c fences e; ab", Severity::kDown),
                   Dies("f", "quorate: f g"), Dies("g", "quorate: f g")});
   ASSERT_EQ(rows.size(), 4);
-  EXPECT_EQ(rows[0].failure + ": " + rows[0].course, "a, b or d dies: c fences that node; ab");
-  EXPECT_EQ(rows[3].failure + ": " + rows[3].course, "f or g dies: quorate: f g");
+  EXPECT_EQ(rows[0].failure() + ": " + rows[0].course, "a, b or d dies: c fences that node; ab");
+  EXPECT_EQ(rows[3].failure() + ": " + rows[3].course, "f or g dies: quorate: f g");
 }
 
 TEST(TableText, NeverCallsDownNothingFound) {
   ClusterResults results;
-  results.table.rows = {Dies("a", "x"), Dies("b", "x", "down")};
+  results.table.rows = {Dies("a", "x"), Dies("b", "x", Severity::kDown)};
   EXPECT_EQ(results.LastLine(), "no finding in 2 failures; down: 1 (b dies)");
   EXPECT_EQ(RowsOfRemedy(results.table, ""), "b dies");
   EXPECT_EQ(results.status(), 0);

@@ -213,11 +213,8 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
   const ClusterPlan& plan = files.plan;
   const ResourceStates placed(at_rest);
   std::vector<PlannedRow> rows;
-  for (const auto& [name, step] : SingleFailures(plan, rings, placed)) {
-    const bool is_of_node =
-        step.nodes != 0 && step.others == 0 && plan.FindResource(step.part) == nullptr;
-    rows.push_back({name, is_of_node ? std::countr_zero(step.nodes) : kNoNode, {step}});
-  }
+  for (const auto& [kind, step, node] : SingleFailures(plan, rings, placed))
+    rows.push_back({kind, node, {step}});
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});
   for (const int node : TypicalNodes(plan, at_rest))
@@ -225,8 +222,9 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
   subjects.emplace(RowKind::kResources, ResourceSubjects(files, placed));
   for (const RowKind& kind : kRowKinds) {
     for (const Subject& one : subjects[kind.subjects]) {
-      PlannedRow row = {fmt::format(fmt::runtime(kind.name), one.name),
-                        kind.subjects == RowKind::kTypicalNodes ? one.node : kNoNode};
+      PlannedRow row = kind.subjects == RowKind::kTypicalNodes
+                           ? PlannedRow{std::string(kind.name), one.node}
+                           : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
       for (std::string_view rest = kind.allow; !rest.empty();)
         row.allow.emplace_back(TakeTo(rest, " "));
       kind.fill(one, row);

@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 struct PlannedRow {
-  std::string name;
+  std::string kind;    // as in FailureRow
   int node = kNoNode;  // that fails, if it is one
   std::vector<ClusterStep> steps = {};
   std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks

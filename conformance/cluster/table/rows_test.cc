@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "conformance/cluster/table/table_for_test.h"
+#include "conformance/search/findings/failure_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -25,7 +26,9 @@ struct Shop {
 
   // Empty: there is no such row.
   [[nodiscard]] std::string PlanOfRow(const std::string& name) const {
-    const auto row = std::ranges::find(rows, name, &PlannedRow::name);
+    const auto row = std::ranges::find(rows, name, [&](const PlannedRow& one) {
+      return NameOfFailure(one.kind, one.node == kNoNode ? "" : files.plan.NameOf(one.node));
+    });
     if (row == rows.end()) return {};
     const std::string text = FormatClusterPlan(row->PlanOf(files.plan));
     return text.substr(text.find('\n', text.find("cib:")) + 1);
@@ -65,7 +68,7 @@ TEST(TableRows, RepeatAtMostAHundredRunsUnlessAsked) {
   for (int times = 0; times < 4; ++times) {
     const std::vector<int64_t> repeats = RepeatsOfRows(rows, 0);
     EXPECT_EQ(std::accumulate(repeats.begin(), repeats.end(), int64_t{0}), kMostRepeats);
-    EXPECT_GE(repeats[2], 3) << rows[2].name;
+    EXPECT_GE(repeats[2], 3) << rows[2].kind;
     const std::vector<PlannedRow> more = rows;
     rows.insert(rows.end(), more.begin(), more.end());
   }

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "conformance/search/lists.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -16,18 +15,9 @@ std::string Described(const FailureRow* row) {
   return fmt::format("{}; outage: {}; {}", row->CountedVerdict(), row->outage, row->course);
 }
 
-// Its name without its node.
-std::string_view KindOfRow(const FailureRow& row) {
-  const std::string_view name = row.failure;
-  if (name.starts_with(row.node + " ")) return name.substr(row.node.size());
-  return name.ends_with(" " + row.node) ? name.substr(0, name.size() - row.node.size()) : name;
-}
-
 bool HasNewClause(const FailureRow& now, const FailureRow& old) {
-  const auto known = SplitAt(old.verdict, ' ');
-  return now.severity() == Severity::kFinding &&
-         std::ranges::any_of(SplitAt(now.verdict, ' '),
-                             [&](const auto& clause) { return !IsListed(clause, known); });
+  return std::ranges::any_of(now.clauses,
+                             [&](auto& clause) { return !IsListed(clause, old.clauses); });
 }
 
 // Any change of a CIB moves the moments of a run a little.
@@ -41,31 +31,30 @@ bool IsLonger(const FailureRow& one, const FailureRow& other) {
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
   using enum Change::Kind;
   const auto find = [](const RecordedTarget& target, const FailureRow& row) {
-    const auto found = std::ranges::find(target.table.rows, row.failure, &FailureRow::failure);
+    const auto found = std::ranges::find(target.table.rows, row.failure(), &FailureRow::failure);
     return found == target.table.rows.end() ? nullptr : &*found;
   };
   for (const FailureRow& now : after.table.rows) {
     const FailureRow* old = find(before, now);
     // Most rows are for two of the nodes, and a change of the CIB may choose others.
     for (const FailureRow& other : before.table.rows) {
-      if (old == nullptr && KindOfRow(other) == KindOfRow(now) && find(after, other) == nullptr)
-        old = &other;
+      if (old == nullptr && other.kind == now.kind && find(after, other) == nullptr) old = &other;
     }
     // A row that was not judged says nothing.
-    const bool was_judged = old != nullptr && old->severity() != Severity::kNotJudged;
+    const bool was_judged = old != nullptr && old->severity != Severity::kNotJudged;
     // With so many runs, the old table has made one of those that now have the worst verdict.
     const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
     const auto add = [&](Change::Kind kind, const std::string& detail) {
-      out.changes.push_back({kind, after.target.name, now.failure, "", Described(old),
+      out.changes.push_back({kind, after.target.name, now.failure(), "", Described(old),
                              Described(&now), detail, now.path, passed_before});
     };
-    const Severity was = was_judged ? old->severity() : Severity::kOk;
-    if (now.severity() == Severity::kNotJudged) {
+    const Severity was = was_judged ? old->severity : Severity::kOk;
+    if (now.severity == Severity::kNotJudged) {
       add(kNotReached, "");
       out.problem = "the new table has a row that is not judged";
-    } else if (now.severity() > was || (old != nullptr && HasNewClause(now, *old))) {
+    } else if (now.severity > was || (old != nullptr && HasNewClause(now, *old))) {
       add(now.is_allowed ? kOutcomeChanged : kNewlyFailing, "the row became worse");
-    } else if (now.severity() < was) {
+    } else if (now.severity < was) {
       // Fewer runs may only have missed a race.
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
@@ -79,7 +68,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
   }
   std::vector<std::string> gone;
   for (const FailureRow& old : before.table.rows) {
-    if (find(after, old) == nullptr) gone.push_back(old.failure);
+    if (find(after, old) == nullptr) gone.push_back(old.failure());
   }
   if (!gone.empty()) out.notes.push_back("only in the old table: " + Few(gone, 8));
 }

@@ -6,8 +6,13 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-FailureRow RowWith(const char* verdict, int64_t outage_ms = 0) {
-  return {"a dies", "", "", verdict, outage_ms};
+using enum Severity;
+
+FailureRow RowWith(Severity severity, int64_t outage_ms = 0) {
+  return {.kind = "{} dies", .node = "a", .severity = severity, .longest_outage_ms = outage_ms};
+}
+FailureRow RowBreaking(const std::vector<std::string>& clauses) {
+  return {.kind = "{} dies", .node = "a", .severity = kFinding, .clauses = clauses};
 }
 
 // Nothing: it is the same.
@@ -22,20 +27,19 @@ std::optional<Change::Kind> ChangeOfRow(const FailureRow& before, const FailureR
 
 TEST(CompareRows, TellsWhichBecameWorse) {
   using enum Change::Kind;
-  EXPECT_EQ(ChangeOfRow(RowWith("ok"), RowWith("down")), kNewlyFailing);
-  EXPECT_EQ(ChangeOfRow(RowWith("fencing.loop"), RowWith("fencing.loop run.ends")), kNewlyFailing);
-  EXPECT_EQ(ChangeOfRow(RowWith("fencing.loop"), RowWith("down")), kFixed);
-  EXPECT_EQ(ChangeOfRow(RowWith("ok"), RowWith("not judged")), kNotReached);
-  EXPECT_EQ(ChangeOfRow(RowWith("ok", 8000), RowWith("ok", 18'000)), kOutcomeChanged);
-  EXPECT_EQ(ChangeOfRow(RowWith("ok", 8000), RowWith("ok", 8300)), std::nullopt);
-  FailureRow race = RowWith("fencing.all-off");
+  EXPECT_EQ(ChangeOfRow(RowWith(kOk), RowWith(kDown)), kNewlyFailing);
+  EXPECT_EQ(ChangeOfRow(RowBreaking({"fencing.loop"}), RowBreaking({"fencing.loop", "run.ends"})),
+            kNewlyFailing);
+  EXPECT_EQ(ChangeOfRow(RowBreaking({"fencing.loop"}), RowWith(kDown)), kFixed);
+  EXPECT_EQ(ChangeOfRow(RowWith(kOk), RowWith(kNotJudged)), kNotReached);
+  EXPECT_EQ(ChangeOfRow(RowWith(kOk, 8000), RowWith(kOk, 18'000)), kOutcomeChanged);
+  EXPECT_EQ(ChangeOfRow(RowWith(kOk, 8000), RowWith(kOk, 8300)), std::nullopt);
+  FailureRow race = RowBreaking({"fencing.all-off"});
   race.runs = 10;
-  EXPECT_EQ(ChangeOfRow(race, RowWith("ok")), kByChance);
-  FailureRow of_a = RowWith("down");
+  EXPECT_EQ(ChangeOfRow(race, RowWith(kOk)), kByChance);
+  const FailureRow of_a = RowWith(kDown);
   FailureRow of_b = of_a;
-  of_a.node = "a";
   of_b.node = "b";
-  of_b.failure = "b dies";
   EXPECT_EQ(ChangeOfRow(of_a, of_b), std::nullopt);
 }
 

@@ -37,6 +37,17 @@ NamedCounts PartsSeen(const Result& result) {
   return counts;
 }
 
+void ReadWordsOfRow(const std::string& failure, const std::string& verdict, FailureRow& row) {
+  row.kind = failure;
+  if (const size_t at = (" " + failure + " ").find(" " + row.node + " ");
+      !row.node.empty() && at != failure.npos)
+    row.kind.replace(at, row.node.size(), "{}");
+  row.severity =
+      static_cast<Severity>(std::ranges::find(kVerdictsOfRows, verdict) - kVerdictsOfRows.begin());
+  if (row.severity != Severity::kFinding) return;
+  for (const std::string_view clause : SplitAt(verdict, ' ')) row.clauses.emplace_back(clause);
+}
+
 auto CountsOf(const std::vector<Result>& results, Verdict Result::*which) {
   return [&results, which](auto& field) {
     for (const Verdict verdict : kAllVerdicts) {
@@ -180,16 +191,19 @@ void Fields(auto& field, RecordedId& id) {
 }
 
 void Fields(auto& field, FailureRow& row) {
+  std::string failure = row.failure();
+  std::string verdict = row.verdict();
   field("number", row.number);
-  field("failure", row.failure);
+  field("failure", failure);
   field("node", row.node, Key::kIfSet);
   field("happened", row.course);
   field("outage", row.outage);
   field("longest_outage_ms", row.longest_outage_ms, Key::kLater);
   field("outage_lasts", row.outage_lasts, Key::kLater);
-  field("verdict", row.verdict);
-  field("ok", row.severity() == Severity::kOk);
-  field("has_finding", row.severity() == Severity::kFinding);
+  field("verdict", verdict);
+  if constexpr (kReads<decltype(field)>) ReadWordsOfRow(failure, verdict, row);
+  field("ok", row.severity == Severity::kOk);
+  field("has_finding", row.severity == Severity::kFinding);
   field("allowed", row.is_allowed, Key::kIfSet);
   field("runs", row.runs, Key::kLater);
   field("worst_runs", row.worst_runs, Key::kLater);

@@ -1,12 +1,13 @@
 // The results of a cluster's table of failures, as it is printed, recorded and compared.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -16,16 +17,23 @@ enum class Severity : uint8_t { kOk, kUnstable, kDown, kNotJudged, kFinding };
 inline constexpr std::array<std::string_view, 4> kVerdictsOfRows = {"ok", "unstable", "down",
                                                                     "not judged"};
 
+// "alpha dies", from the kind "{} dies". A row that is not about one node has its name as its kind.
+[[nodiscard]] inline std::string NameOfFailure(std::string kind, const std::string& node) {
+  const size_t at = kind.find("{}");
+  return at == kind.npos || node.empty() ? kind : kind.replace(at, 2, node);
+}
+
 struct FailureRow {
-  std::string failure;
-  std::string course;   // what happened
-  std::string outage;   // of all its runs: "none", "0.5 to 9.1 s", "lasts"
-  std::string verdict;  // one of kVerdictsOfRows, or the clauses of its findings
+  std::string kind = {};
+  std::string node = {};    // that fails, if it is one
+  std::string course = {};  // what happened
+  std::string outage = {};  // of all its runs: "none", "0.5 to 9.1 s", "lasts"
+  Severity severity = Severity::kOk;
+  std::vector<std::string> clauses = {};  // of its findings
   int64_t longest_outage_ms = 0;
   bool outage_lasts = false;
   // Only in a table.
-  int64_t number = 0;     // 0: the row without a failure
-  std::string node = {};  // that fails, if it is one
+  int64_t number = 0;  // 0: the row without a failure
   int64_t runs = 1;
   int64_t worst_runs = 1;                  // those with its severity
   bool is_allowed = false;                 // to be down or unstable
@@ -36,17 +44,22 @@ struct FailureRow {
   std::string replay = {};
   std::vector<std::string> trace = {};
 
-  [[nodiscard]] Severity severity() const {
-    return static_cast<Severity>(std::ranges::find(kVerdictsOfRows, verdict) -
-                                 kVerdictsOfRows.begin());
+  [[nodiscard]] std::string failure() const { return NameOfFailure(kind, node); }
+  // One of kVerdictsOfRows, or the clauses of its findings.
+  [[nodiscard]] std::string verdict() const {
+    if (severity != Severity::kFinding)
+      return std::string(kVerdictsOfRows.at(static_cast<size_t>(severity)));
+    std::string words;
+    for (const std::string& clause : clauses) AddListed(words, clause, " ");
+    return words;
   }
   [[nodiscard]] bool fails_if_strict() const {
-    return !is_allowed && (severity() == Severity::kDown || severity() == Severity::kUnstable);
+    return !is_allowed && (severity == Severity::kDown || severity == Severity::kUnstable);
   }
   // "down, 4 of 10"
   [[nodiscard]] std::string CountedVerdict() const {
     const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);
-    return verdict + (runs > 1 ? count : "") + (is_allowed ? ", allowed" : "");
+    return verdict() + (runs > 1 ? count : "") + (is_allowed ? ", allowed" : "");
   }
 };
 

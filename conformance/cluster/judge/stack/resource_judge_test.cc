@@ -137,8 +137,8 @@ TEST(FailureTable, HasTheLongestOutage) {
 TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
   Made alone(2);
   alone.Event(0, "a", ev::Coordinator{true}).Kill(1, "b").Ring(3, "a", false);
-  EXPECT_EQ(RowOfFailure("x", alone.Judged(90), "resource.*").verdict, "ok");
-  EXPECT_EQ(RowOfFailure("x", alone.Vip(4, "a", kStopped).Judged(90), "resource.*").verdict,
+  EXPECT_EQ(RowOfFailure("x", alone.Judged(90), "resource.*").verdict(), "ok");
+  EXPECT_EQ(RowOfFailure("x", alone.Vip(4, "a", kStopped).Judged(90), "resource.*").verdict(),
             "down");
 }
 
@@ -153,8 +153,8 @@ TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
   Made cluster(2);
   cluster.Kill(1, "a").Step(20, "start: a");
   cluster.Vip(30, "a", kStarted);
-  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*").verdict, "ok");
-  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", true).verdict, "down");
+  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*").verdict(), "ok");
+  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", true).verdict(), "down");
 }
 
 TEST(FailureTable, CountsAResourceAgainWhenItsNodeIsUnfenced) {

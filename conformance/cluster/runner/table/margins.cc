@@ -44,7 +44,7 @@ class Bisection {
   ErrorOr<bool> Fences(const Fault& fault, Nanos value) {
     const auto work = [&](int64_t moment) -> std::string {
       const NodeSet node = Only(nodes_[static_cast<size_t>(moment) % nodes_.size()]);
-      ClusterPlan plan = PlannedRow{.name = {}, .steps = fault(node, value)}.PlanOf(files_.plan);
+      ClusterPlan plan = PlannedRow{.kind = {}, .steps = fault(node, value)}.PlanOf(files_.plan);
       plan.boot = kNeverBoots;
       const auto run =
           RunCluster(VariedPlan(plan, files_.timing, moment), builds_, {.start = {&store_, 1}});

@@ -17,10 +17,10 @@ namespace {
 
 // Empty: it costs nothing here.
 std::string CostIn(const FailureRow& now, const FailureRow& before) {
-  if (now.severity() > before.severity()) return before.failure + ": now " + now.verdict;
+  if (now.severity > before.severity) return before.failure() + ": now " + now.verdict();
   const Nanos more = (now.longest_outage_ms - before.longest_outage_ms) * kMillisecond;
   if (now.outage_lasts || before.outage_lasts || more < kSecond) return {};
-  return before.failure + ": " + FormatTenths(more) + " longer";
+  return before.failure() + ": " + FormatTenths(more) + " longer";
 }
 
 }  // namespace
@@ -81,9 +81,9 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
     std::vector<std::string> causes;
     for (const Changes& cause : DiagnoseRun(*files, plan_of(i), *trace, run.must_serve))
       causes.push_back(cause.shown.id);
-    if (IsListed(remedy.id, causes) || (causes.empty() && row.severity() >= Severity::kDown)) {
+    if (IsListed(remedy.id, causes) || (causes.empty() && row.severity >= Severity::kDown)) {
       ++remedy.failing_runs;
-      AddIfNew(row.severity() >= Severity::kDown ? row.verdict : "the same", verdicts);
+      AddIfNew(row.severity >= Severity::kDown ? row.verdict() : "the same", verdicts);
     }
     for (const std::string& id : causes) {
       if (id != remedy.id) AddIfNew(id, others);

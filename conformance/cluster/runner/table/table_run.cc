@@ -29,22 +29,21 @@ inline namespace cluster {
 namespace {
 
 auto RankOf(const FailureRow& row) {
-  return std::tuple(row.severity(), row.outage_lasts, row.longest_outage_ms);
+  return std::tuple(row.severity, row.outage_lasts, row.longest_outage_ms);
 }
 
 struct RowRun {
   int64_t number;  // from 1
   ClusterPlan plan;
   std::string result;  // FormatTraceAndLogs
+  ClusterTrace trace;
   FailureRow row;
-
-  [[nodiscard]] ClusterTrace trace() const {
-    return ParseClusterTrace(TraceIn(result)).value_or(ClusterTrace());
-  }
 };
 
 struct RowRuns {
   PlannedRow planned;
+  std::string node;  // the name of that of `planned`
+  std::string name;
   std::string file;
   std::vector<FailureRow> all = {};
   // The first run, and each that was the worst so far, or had a new finding.
@@ -59,7 +58,7 @@ struct RowRuns {
   [[nodiscard]] FailureRow Summary() const {
     FailureRow row = worst().row;
     row.runs = std::ssize(all);
-    row.worst_runs = std::ranges::count(all, row.severity(), &FailureRow::severity);
+    row.worst_runs = std::ranges::count(all, row.severity, &FailureRow::severity);
     const auto [least, most] = std::ranges::minmax(all, {}, [](const FailureRow& one) {
       return std::pair(one.outage_lasts, one.longest_outage_ms);
     });
@@ -71,9 +70,9 @@ struct RowRuns {
       row.outage = most.outage_lasts ? least.outage + " or lasts"
                                      : from.substr(0, from.find(' ')) + " to " + most.outage;
     }
-    std::vector<std::string_view> clauses;
-    for (const std::string& id : ids) AddIfNew(ClauseOfId(id), clauses);
-    if (!clauses.empty()) row.verdict = fmt::format("{}", fmt::join(clauses, " "));
+    row.clauses.clear();
+    for (const std::string& id : ids) AddIfNew(ClauseOfId(id), row.clauses);
+    if (!ids.empty()) row.severity = Severity::kFinding;
     return row;
   }
 };
@@ -131,7 +130,11 @@ class TableRun {
   };
 
   // All shards give a row the same file.
-  void AddRow(const PlannedRow& row) { rows_.push_back({row, names_.Of(row.name)}); }
+  void AddRow(const PlannedRow& row) {
+    const std::string node = row.node == kNoNode ? "" : files_.plan.NameOf(row.node);
+    const std::string name = NameOfFailure(row.kind, node);
+    rows_.push_back({row, node, name, names_.Of(name)});
+  }
   [[nodiscard]] ClusterPlan PlanOf(const RowRuns& row) const {
     return row.planned.PlanOf(files_.plan);
   }
@@ -146,12 +149,12 @@ class TableRun {
   }
 
   [[nodiscard]] static bool Allows(const ClusterGlob& glob, const RowRuns& row) {
-    return glob.is_of_rows && Glob::Checked(glob.text).Matches(row.planned.name);
+    return glob.is_of_rows && Glob::Checked(glob.text).Matches(row.name);
   }
 
   [[nodiscard]] ErrorOr<void> CheckAllowedRows() const {
     std::vector<std::string_view> names;
-    for (const RowRuns& row : rows_) names.emplace_back(row.planned.name);
+    for (const RowRuns& row : rows_) names.emplace_back(row.name);
     for (const ClusterGlob& glob : files_.plan.allow) {
       if (!glob.is_of_rows || std::ranges::any_of(rows_, std::bind_front(&Allows, glob))) continue;
       return Error(settings_.source.file + ": `allow` names " + Quoted(glob.text) +
@@ -171,8 +174,8 @@ class TableRun {
     const auto take = [&](int64_t i, const std::string& result) {
       if (!Take(row_of(i), PlanOf(row_of(i)), result)) return false;
       const FailureRow& row = row_of(i).all.back();
-      progress_.Say(
-          fmt::format("{}: {}; outage: {}; {}", row.failure, row.course, row.outage, row.verdict));
+      progress_.Say(fmt::format("{}: {}; outage: {}; {}", row.failure(), row.course, row.outage,
+                                row.verdict()));
       return true;
     };
     const auto work = [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); };
@@ -190,7 +193,7 @@ class TableRun {
     for (size_t i = 0; i < most.size(); ++i) {
       RowRuns& row = rows_[i + 1];
       if (row.kept.empty() || most[i] == 0) continue;
-      const ClusterTrace first = row.kept[0].trace();
+      const ClusterTrace& first = row.kept[0].trace;
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({0, &row});
       row.may_race = MayRace(row.planned, first);
@@ -201,9 +204,8 @@ class TableRun {
     std::ranges::stable_sort(repeats, {}, &Repeat::variation);
     const auto plan_of = [&](int64_t i) {
       const auto [variation, row] = repeats[static_cast<size_t>(i)];
-      return variation == 0
-                 ? AfterMonitor(PlanOf(*row), row->kept[0].trace()).value_or(PlanOf(*row))
-                 : Varied(*row, variation);
+      return variation == 0 ? AfterMonitor(PlanOf(*row), row->kept[0].trace).value_or(PlanOf(*row))
+                            : Varied(*row, variation);
     };
     const auto work = [&](int64_t i) { return ResultOf(plan_of(i)); };
     const auto take = [&](int64_t i, const std::string& result) {
@@ -224,15 +226,16 @@ class TableRun {
   bool Take(RowRuns& runs, const ClusterPlan& plan, const std::string& result) {
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
-      Stop(runs.planned.name + ": " + result);
+      Stop(runs.name + ": " + result);
       return false;
     }
-    const FailureRow& row = runs.all.emplace_back(
-        RowOfFailure(runs.planned.name, *trace, settings_.clause, runs.planned.must_serve));
+    FailureRow& row = runs.all.emplace_back(
+        RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.must_serve));
+    row.node = runs.node;
     bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : trace->findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
-    if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, row});
+    if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, *trace, row});
     // The plan of a row can be used while the table goes on. Save writes it again, and says if that
     // fails.
     if (runs.all.size() == 1) static_cast<void>(WritePlan(PathOf(runs), runs.kept[0]));
@@ -247,14 +250,13 @@ class TableRun {
   }
   [[nodiscard]] ErrorOr<void> WritePlan(const std::string& path, const RowRun& run) const {
     const std::string head =
-        run.row.failure + ": " + run.row.course + "\nreplay: " + ReplayOf(path);
+        run.row.failure() + ": " + run.row.course + "\nreplay: " + ReplayOf(path);
     return WriteFindingFile(path + ".yaml", Commented(head) + FormatClusterPlan(run.plan));
   }
 
   void Conclude(const RowRuns& runs) {
     FailureRow row = runs.Summary();
     row.number = &runs - rows_.data();
-    if (runs.planned.node != kNoNode) row.node = files_.plan.NameOf(runs.planned.node);
     row.is_allowed =
         row.fails_if_strict() &&
         std::ranges::any_of(files_.plan.allow, [&](auto& glob) { return Allows(glob, runs); });
@@ -262,7 +264,7 @@ class TableRun {
     Save(runs, runs.worst(), row, told);
     for (const RowRun& run : runs.kept) {
       const auto is_new = [&](const ev::Finding& one) { return !IsListed(one.id, told); };
-      if (std::ranges::any_of(run.trace().findings(settings_.clause), is_new))
+      if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
     }
     results_.table.rows.push_back(std::move(row));
@@ -270,12 +272,12 @@ class TableRun {
 
   void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
             std::vector<std::string>& told) {
-    const ClusterTrace trace = run.trace();
+    const ClusterTrace& trace = run.trace;
     const bool is_worst = &run == &runs.worst();
     const std::string path = PathOf(runs) + (is_worst ? "" : fmt::format("-run-{}", run.number));
     const std::string plan = FormatClusterPlan(run.plan);
     const std::string replay = ReplayOf(path);
-    const auto written = WriteRunFiles(path, run.result, row.failure, replay).and_then([&] {
+    const auto written = WriteRunFiles(path, run.result, row.failure(), replay).and_then([&] {
       return WritePlan(path, run);
     });
     if (!written) Stop(written.error());
@@ -285,14 +287,14 @@ class TableRun {
       for (std::string_view rest = TraceIn(run.result); !rest.empty();)
         row.trace.emplace_back(TakeTo(rest, "\n"));
     }
-    if (row.severity() != Severity::kOk)
-      end_.saved.push_back({row.failure, trace, written ? path : "", replay});
+    if (row.severity != Severity::kOk)
+      end_.saved.push_back({row.failure(), trace, written ? path : "", replay});
     // The first row that shows an id is its example.
     for (ClusterCause& found : CausesOfRun(trace, settings_.clause, plan, replay)) {
       if (!AddIfNew(found.id, told)) continue;
       found.path = path + ".yaml";
       found.example = row.number;
-      found.detail = row.failure + ": " + found.detail;
+      found.detail = row.failure() + ": " + found.detail;
       ClusterCause& cause = causes_.try_emplace(found.id, found).first->second;
       cause.numbers.push_back(row.number);
       cause.runs = std::ssize(cause.numbers);
@@ -328,7 +330,7 @@ class TableRun {
       const std::vector<ClusterStep>& steps = row.planned.steps;
       if (steps.size() == 1 && row.planned.boards.empty() && !row.kept.empty() &&
           (steps[0].verb == Verb::kKill || steps[0].is_partition()) &&
-          row.worst().row.severity() == Severity::kOk)
+          row.worst().row.severity == Severity::kOk)
         controls.push_back(&row);
     }
     std::stable_partition(controls.begin(), controls.end(),
