@@ -137,7 +137,7 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory) {
   AddCheckOptions(check, options->check);
   check.OnlyFor(kCheckLibrary);
   check
-      .AddOption("--update-expectations", "FILE", options->update_expectations,
+      .AddOption("--update-expectations", takes::kFile, options->update_expectations,
                  "Write new expectations to FILE: those that were used, with what this run showed")
       .NotRepeated();
   check

@@ -288,7 +288,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
                     "Service to run against (default: both)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
                     "Transport of libqb (default: both)");
-  command.AddOption("--expectations", "FILE", options.expectations,
+  command.AddOption("--expectations", takes::kFile, options.expectations,
                     "Known departures of the target (default: those of corosync 3.1)");
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,

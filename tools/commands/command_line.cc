@@ -5,6 +5,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <string_view>
 #include <utility>
@@ -133,19 +134,21 @@ CommandLine& CommandLine::AddSubcommand(const std::string& name, const std::stri
   return *subcommands_.back();
 }
 
-CommandOption& CommandLine::Keep(CLI::Option* option,
+CommandOption& CommandLine::Keep(CLI::Option* option, OptionType type,
                                  std::function<std::vector<std::string>()> values) {
   CommandOption& kept = options_.emplace_back(option);
+  option->type_name(type.name);
+  kept.kind_ = type.kind;
   kept.forms_ = adding_;
   kept.defaults_ = values();
   kept.values_ = std::move(values);
   return kept;
 }
 
-CommandOption& CommandLine::AddOption(const std::string& name, const std::string& type_name,
-                                      Variable value, const std::string& help) {
+CommandOption& CommandLine::AddOption(const std::string& name, OptionType type, Variable value,
+                                      const std::string& help) {
   const auto add = [&](auto each) { return app_->add_option(name, each.get(), help); };
-  return Keep(std::visit(add, value)->type_name(type_name), [value] {
+  return Keep(std::visit(add, value), type, [value] {
     return std::visit(
         [](auto each) {
           if constexpr (std::is_same_v<typename decltype(each)::type, std::optional<uint64_t>>) {
@@ -158,15 +161,16 @@ CommandOption& CommandLine::AddOption(const std::string& name, const std::string
   });
 }
 
-void CommandLine::AddRepeatable(const std::string& name, const std::string& type_name,
+void CommandLine::AddRepeatable(const std::string& name, OptionType type,
                                 std::vector<std::string>& values, const std::string& help) {
-  AddOption(name, type_name, values, help).option_->type_size(1)->allow_extra_args(false);
+  AddOption(name, type, values, help).option_->type_size(1)->allow_extra_args(false);
 }
 
 CommandOption& CommandLine::AddChoice(const std::string& name, std::vector<std::string> words,
                                       Variable value, const std::string& help) {
   // The help does not show validators. So the type's name lists the words.
-  CommandOption& option = AddOption(name, fmt::to_string(fmt::join(words, "|")), value, help);
+  CommandOption& option =
+      AddOption(name, fmt::to_string(fmt::join(words, "|")).c_str(), value, help);
   option.option_->check(CLI::Validator(
       [words = std::move(words)](const std::string& text) {
         const std::vector<std::string_view> known(words.begin(), words.end());
@@ -177,7 +181,7 @@ CommandOption& CommandLine::AddChoice(const std::string& name, std::vector<std::
   return option;
 }
 
-CommandOption& CommandLine::AddParsed(const std::string& name, const std::string& type_name,
+CommandOption& CommandLine::AddParsed(const std::string& name, OptionType type,
                                       std::function<ErrorOr<void>(const std::string&)> parse,
                                       const std::function<std::string()>& print,
                                       const std::string& help) {
@@ -186,19 +190,18 @@ CommandOption& CommandLine::AddParsed(const std::string& name, const std::string
       throw CLI::ValidationError(name, parsed.error());
     }
   };
-  return Keep(app_->add_option_function<std::string>(name, take, help)->type_name(type_name),
+  return Keep(app_->add_option_function<std::string>(name, take, help), type,
               [print] { return TextsOf(print()); });
 }
 
 CommandOption& CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
-  return Keep(app_->add_flag(name, value, help),
+  return Keep(app_->add_flag(name, value, help), "",
               [&value] { return std::vector<std::string>(value ? 1 : 0); });
 }
 
-CommandOption& CommandLine::AddFlag(const std::string& name, const std::string& type_name,
-                                    std::string& value, const std::string& alone,
-                                    const std::string& help) {
-  return Keep(app_->add_flag(name + "{" + alone + "}", value, help)->type_name(type_name),
+CommandOption& CommandLine::AddFlag(const std::string& name, OptionType type, std::string& value,
+                                    const std::string& alone, const std::string& help) {
+  return Keep(app_->add_flag(name + "{" + alone + "}", value, help), type,
               [&value] { return TextsOf(value); });
 }
 
@@ -232,9 +235,12 @@ std::vector<GivenOption> CommandLine::Given() const {
     if (!one.values_ || (one.forms_ & form()) == 0 || one.values_() == one.defaults_) continue;
     const CLI::Option& option = *one.option_;
     for (const std::string& value : one.values_()) {
-      given.push_back(
-          {option.get_lnames().empty() ? "" : "--" + option.get_lnames().front(),
-           value.empty() && option.get_expected_max() == 0 ? "" : option.get_type_name(), value});
+      std::error_code error;
+      const bool is_missing =
+          one.kind_ == OptionType::kPath && !std::filesystem::exists(value, error);
+      given.push_back({option.get_lnames().empty() ? "" : "--" + option.get_lnames().front(), value,
+                       value.empty() && option.get_expected_max() == 0,
+                       is_missing ? OptionType::kText : one.kind_});
     }
   }
   std::ranges::stable_sort(given, {}, [](const GivenOption& one) { return one.name.empty(); });

@@ -2,7 +2,7 @@
 //
 //   CommandLine line("what the command does", "cmapsim");
 //   CommandLine& run = line.AddSubcommand("run", "run a program in a world");
-//   run.AddOption("--plan", "FILE", options.plan, "faults and first keys");
+//   run.AddOption("--plan", takes::kFile, options.plan, "faults and first keys");
 //   run.AddOption("program", "PROGRAM ARG...", options.program, "the program").Required();
 //   if (const auto status = line.Parse(argc, argv)) return *status;
 //   if (run.parsed()) ...
@@ -41,11 +41,32 @@ struct CommandForms {
   [[nodiscard]] unsigned all() const { return usual | with_program | with_cluster; }
 };
 
+// What the value of an option is.
+struct OptionType {
+  enum Kind : uint8_t { kText, kPath, kShellCommand };
+
+  // NOLINTNEXTLINE(google-explicit-constructor): most values are only text.
+  constexpr OptionType(const char* word, Kind of = kText) : name(word), kind(of) {}
+
+  const char* name;  // in the help
+  Kind kind;
+};
+namespace takes {
+inline constexpr OptionType kBuild("BUILD", OptionType::kPath);
+inline constexpr OptionType kDirectory("DIR", OptionType::kPath);
+inline constexpr OptionType kFile("FILE", OptionType::kPath);
+inline constexpr OptionType kPath("PATH", OptionType::kPath);
+inline constexpr OptionType kPlan("PLAN", OptionType::kPath);
+inline constexpr OptionType kPlanOrFiles("PLAN|FILE...", OptionType::kPath);
+inline constexpr OptionType kCommand("COMMAND", OptionType::kShellCommand);
+}  // namespace takes
+
 // An option whose variable differs from its default.
 struct GivenOption {
   std::string name;  // empty: a positional argument
-  std::string type;  // the name of its value in the help; empty: a flag
   std::string value;
+  bool is_flag = false;
+  OptionType::Kind kind = OptionType::kText;  // a path that does not exist counts as text
 };
 
 // One option, which the command line owns.
@@ -65,6 +86,7 @@ class CommandOption {
  private:
   friend class CommandLine;
   CLI::Option* option_;
+  OptionType::Kind kind_ = OptionType::kText;
   unsigned forms_ = ~0U;
   std::function<std::vector<std::string>()> values_;  // empty: it is not repeated
   std::vector<std::string> defaults_;
@@ -85,22 +107,21 @@ class CommandLine {
   using Variable = AnyVariable<std::string, std::vector<std::string>, int, int64_t,
                                std::optional<uint64_t>, double>;
   // Parse writes the value. A name without dashes makes a positional argument.
-  // `type_name` is the name of the value in the help.
-  CommandOption& AddOption(const std::string& name, const std::string& type_name, Variable value,
+  CommandOption& AddOption(const std::string& name, OptionType type, Variable value,
                            const std::string& help);
   // Each value needs its own option, as in `--env A=1 --env B=2`.
-  void AddRepeatable(const std::string& name, const std::string& type_name,
-                     std::vector<std::string>& values, const std::string& help);
+  void AddRepeatable(const std::string& name, OptionType type, std::vector<std::string>& values,
+                     const std::string& help);
   // The value is one of `words`, which the help lists.
   CommandOption& AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
                            const std::string& help);
   // The error of `parse` says what is wrong with the text. `print` gives the value's text.
-  CommandOption& AddParsed(const std::string& name, const std::string& type_name,
+  CommandOption& AddParsed(const std::string& name, OptionType type,
                            std::function<ErrorOr<void>(const std::string&)> parse,
                            const std::function<std::string()>& print, const std::string& help);
   CommandOption& AddFlag(const std::string& name, bool& value, const std::string& help);
   // --name gives `value` the text `alone`, and --name=TEXT another one.
-  CommandOption& AddFlag(const std::string& name, const std::string& type_name, std::string& value,
+  CommandOption& AddFlag(const std::string& name, OptionType type, std::string& value,
                          const std::string& alone, const std::string& help);
   // Flags that have no effect, and that older scripts may have. The help does not show them.
   void Ignore(const std::vector<std::string>& names);
@@ -142,7 +163,8 @@ class CommandLine {
   explicit CommandLine(CLI::App* subcommand);
   // Returns how many of the arguments are left for the command itself.
   int SplitProgram(int argc, char** argv);
-  CommandOption& Keep(CLI::Option* option, std::function<std::vector<std::string>()> values);
+  CommandOption& Keep(CLI::Option* option, OptionType type,
+                      std::function<std::vector<std::string>()> values);
   // Gives the option of AllowAlone its value after "=".
   void CompleteAlone(std::vector<std::string>& words) const;
   void HideOtherForms(bool of_clusters);

@@ -203,7 +203,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
                  .of_clusters = "Search for failures that break a cluster"});
   AddSearchOptions(fuzz, options->search);
   fuzz.OnlyFor(kFuzzClusters);
-  fuzz.AddOption("plan", "PLAN|FILE...", options->cluster,
+  fuzz.AddOption("plan", takes::kPlanOrFiles, options->cluster,
                  "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "
                  "(default: clusters are generated, too)");
   fuzz.AddOption("--faults", "GLOB,...", options->faults,
@@ -211,9 +211,9 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
                  "(default: *)");
   AddProgramOptions(fuzz, options->program);
   fuzz.AddOption(
-      "--corpus", "DIR", options->corpus,
+      "--corpus", takes::kDirectory, options->corpus,
       "Directory of cases that showed new behaviour; it is read at the start, and extended");
-  fuzz.AddOption("--expectations", "FILE", options->program.expectations.file,
+  fuzz.AddOption("--expectations", takes::kFile, options->program.expectations.file,
                  "What is expected of every run, and known findings");
   fuzz.SetFooter(
       "The same seed and the same corpus give the same runs.\n\n"

@@ -37,7 +37,7 @@ ErrorOr<std::string> VersionOfInstalled() {
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
-  command.AddOption("plan", "PLAN", options.plan, "File of the plan; - reads standard input")
+  command.AddOption("plan", takes::kPlan, options.plan, "File of the plan; - reads standard input")
       .Required();
   AddTargetOptions(command, options.target);
   command.AllowAlone("--corosync", kMachinesCorosync);

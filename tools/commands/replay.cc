@@ -192,7 +192,7 @@ Command AddReplay(CommandLine& line) {
       "--expect", "ENDING|DIGEST", options->expect,
       "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
       "status is 1 for any other");
-  replay.AddOption("--config", "FILE", options->configuration,
+  replay.AddOption("--config", takes::kFile, options->configuration,
                    "For programs: the configuration of --corosync");
   AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);

@@ -123,9 +123,9 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   report.AddOption("results", "RESULT.json...", options->results, "Files of results").Required();
   report.AddChoice("--format", {"html", "markdown", "perfetto", "json"}, options->format,
                    "Format of the report (default: html)");
-  report.AddOption("--output", "PATH", options->output,
+  report.AddOption("--output", takes::kPath, options->output,
                    "Write the report to PATH (default: standard output)");
-  report.AddOption("--findings", "DIR", options->findings,
+  report.AddOption("--findings", takes::kDirectory, options->findings,
                    "Directory for the plans of merged shards (default: cmapsim-findings)");
   report.AddFlag("--strict", options->strict,
                  "Exit with the status of the whole search, and with 2 if it is not complete");

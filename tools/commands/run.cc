@@ -261,10 +261,10 @@ int Run(const RunOptions& options) {
 Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
   CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
-  run.AddOption("--plan", "FILE", options->plan,
+  run.AddOption("--plan", takes::kFile, options->plan,
                 "Plan with faults, initial keys, and the steps of others; - reads standard input");
   run.AddOption("--seed", "N", options->seed, "Seed, instead of the plan's");
-  run.AddOption("--trace", "PATH", options->trace,
+  run.AddOption("--trace", takes::kPath, options->trace,
                 "Write the trace to PATH, with interposed calls");
   run.AddFlag("--nth", options->list_calls,
               "Number each interposed call in the trace, as `nth` of a fault counts it");
@@ -281,9 +281,9 @@ Command AddRun(CommandLine& line) {
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.Ignore({"--world", "--virtual-host"});
-  run.AddOption("--world-log", "PATH", options->world_log,
+  run.AddOption("--world-log", takes::kPath, options->world_log,
                 "Write each system call of a world to PATH");
-  run.AddOption("--same-as", "FILE", options->same_as,
+  run.AddOption("--same-as", takes::kFile, options->same_as,
                 "Name the first system call that differs from an earlier --world-log");
   AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);

@@ -190,13 +190,13 @@ int Run(const ServeOptions& options) {
 Command AddServe(CommandLine& line) {
   auto options = std::make_shared<ServeOptions>();
   CommandLine& serve = line.AddSubcommand("serve", "Serve CMAP to real clients, as corosync does");
-  serve.AddOption("--plan", "FILE", options->plan,
+  serve.AddOption("--plan", takes::kFile, options->plan,
                   "Plan with initial keys, service faults, and the steps of other clients; - reads "
                   "standard input");
   serve.AddChoice("--transport", {"shm", "socket"}, options->transport,
                   "Transport of libqb (default: the plan's)");
   serve.AddOption("--name", "NAME", options->name, "Name of the service (default: cmap)");
-  serve.AddOption("--control", "PATH", options->control,
+  serve.AddOption("--control", takes::kPath, options->control,
                   "Create a socket at PATH that accepts steps, faults and `dump`, one per line");
   serve.AddOption("--tell", "LINE", options->tell,
                   "Do not serve: send LINE to the control socket and print the answer");

@@ -202,17 +202,17 @@ Command AddShrink(CommandLine& line) {
   AddSearchOptions(shrink, options->of_cluster);
   shrink.OnlyFor(kShrinkPlan);
   AddPlanOptions(shrink, options->run);
-  shrink.AddOption("--expectations", "FILE", options->expectations,
+  shrink.AddOption("--expectations", takes::kFile, options->expectations,
                    "Known departures of the target (default: those of corosync 3.1)");
   shrink.AddOption(
       "--clause", "GLOB", options->clause,
       "Clause that the small plan must still break (default: the most severe finding)");
   shrink.AddOption("--seconds", "N", options->seconds, "Time limit in seconds (default: 60)")
       .InRealRange(0, 86400);
-  shrink.AddOption("--output", "PATH", options->output,
+  shrink.AddOption("--output", takes::kPath, options->output,
                    "Write the plan to PATH (default: standard output)");
   shrink.AddOption(
-      "--c-program", "PATH", options->c_program,
+      "--c-program", takes::kPath, options->c_program,
       "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
   shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
                                   "--clause", "--output"});

@@ -204,9 +204,9 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                   "Inject each failure of a cluster's plan at each phase of each change of "
                   "membership"});
   sweep.OnlyFor(kSweepPlans | kSweepCluster);
-  sweep.AddOption("plan", "PLAN", options->plans, "Files of plans; - reads standard input");
+  sweep.AddOption("plan", takes::kPlan, options->plans, "Files of plans; - reads standard input");
   sweep.OnlyFor(kSweepPlans);
-  sweep.AddOption("--library", "PATH", options->target.library,
+  sweep.AddOption("--library", takes::kPath, options->target.library,
                   "Client library to test (default: the machine's libcmap.so.4)");
   sweep.AddOption("--scenario", "GLOB", options->scenario,
                   "Sweep the conformance scenarios whose name matches");
@@ -222,7 +222,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   sweep.AddFlag("--every-point", options->of_program.every_point,
                 "For programs, and plans with more than 100 steps: include the points that repeat "
                 "others; for daemons: inject all faults, not a sample");
-  sweep.AddOption("--expectations", "FILE", options->of_program.program.expectations.file,
+  sweep.AddOption("--expectations", takes::kFile, options->of_program.program.expectations.file,
                   "Known findings of the target (default: those of corosync 3.1); for programs: "
                   "what is expected of every run, and known findings");
   AddSearchOptions(sweep, options->search);

@@ -9,7 +9,7 @@ inline namespace tools {
 
 inline void AddWritableOption(CommandLine& line) {
   line.AddRepeatable(
-      "--writable", "DIR", WritableDirectories(),
+      "--writable", takes::kDirectory, WritableDirectories(),
       "Let runs write to this real directory, for example for sanitizer logs. Repeatable");
 }
 

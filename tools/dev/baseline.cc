@@ -260,10 +260,11 @@ int Main(int argc, char** argv) {
   CommandLine& check = line.AddSubcommand("check", "note what checks at some seeds give");
   for (CommandLine* writing : {&plans, &check}) {
     AddTargetOptions(*writing, options.target);
-    writing->AddOption("--output", "FILE", options.output, "the file to write").Required();
+    writing->AddOption("--output", takes::kFile, options.output, "the file to write").Required();
   }
   plans.AddOption("plan", "FILE...", options.plans, "plans' files").Required();
-  check.AddOption("--expectations", "FILE", options.expectations, "what is known of the library");
+  check.AddOption("--expectations", takes::kFile, options.expectations,
+                  "what is known of the library");
   check.AddOption("--clause", "GLOB", options.clause, "check only clauses that fit (*)");
   check.AddOption("--seeds", "N", options.seeds, "seeds 1 to this (5)").InRange(1, 1000);
   check.AddOption("--cases", "N", options.cases, "cases for each seed and transport (300)")

@@ -415,7 +415,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   CommandLine& cluster =
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
-      .AddOption("plan", "PLAN|FILE...", options->files,
+      .AddOption("plan", takes::kPlanOrFiles, options->files,
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
                  "optionally sbd's settings, or a backup or a report that has them, to try each "
                  "single failure")
@@ -433,11 +433,12 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       "without fencing");
   AddWritableOption(cluster);
   cluster
-      .AddOption("--trace", "PATH", options->trace,
+      .AddOption("--trace", takes::kPath, options->trace,
                  "Write the events to PATH, for `cmapsim report`")
       .NotRepeated();
   cluster
-      .AddOption("--world-log", "PATH", options->log, "Write each system call of all nodes to PATH")
+      .AddOption("--world-log", takes::kPath, options->log,
+                 "Write each system call of all nodes to PATH")
       .NotRepeated();
   cluster
       .AddFlag("-v", options->verbose, "Also show the daemons' logs, and who is in the CPG group")

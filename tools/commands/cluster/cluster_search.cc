@@ -31,38 +31,46 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// The files that the plan names, and those of its commands.
-std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
-  std::vector<std::pair<std::string, std::string>> named = {{"configuration", plan.configuration},
-                                                            {"cib", plan.cib}};
+// The files in the plan's commands. A node has other files than this machine in /etc, /proc and
+// /run, so only programs and those of the working directory count.
+std::vector<std::string> ProgramsNamedBy(const ClusterPlan& plan) {
   std::vector<std::string> commands;
   for (const PlannedOracle& oracle : plan.oracles) AddIfNew(oracle.command, commands);
   for (const ClusterStep& step : plan.steps) AddIfNew(step.command, commands);
-  for (const PlannedFile& file : plan.files) named.emplace_back("file", file.from);
   for (int i = 0; i < plan.size(); ++i) {
-    for (const PlannedFile& file : plan.nodes[static_cast<size_t>(i)].files)
-      named.emplace_back("file", file.from);
     for (const std::string& command : plan.ProgramsOf(i)) AddIfNew(command, commands);
   }
-  // A node has other files than this machine in /etc, /proc and /run.
   std::error_code error;
   const std::string here = std::filesystem::current_path(error) / "";
+  std::vector<std::string> paths;
   for (const std::string& command : commands) {
     for (const FileIdentity& file : FilesOfCommand(command)) {
       if (file.path.starts_with(here) || access(file.path.c_str(), X_OK) == 0)
-        AddIfNew(std::pair<std::string, std::string>("program", file.path), named);
+        AddIfNew(file.path, paths);
     }
   }
+  return paths;
+}
+
+// The file itself, if the path is that of a report's directory.
+std::string FileIn(const std::string& path, ClusterFileKind kind) {
+  std::error_code error;
+  if (!std::filesystem::is_directory(path, error)) return path;
+  return path + "/" + ReadPacked(path).value_or(ClusterFiles())[kind].member;
+}
+
+std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
   std::vector<FileIdentity> inputs;
-  for (const auto& [role, path] : named) {
-    if ((role == "configuration" || role == "cib") && std::filesystem::is_directory(path, error)) {
-      const auto kind = role == "cib" ? ClusterFileKind::kCib : ClusterFileKind::kConfiguration;
-      inputs.push_back(
-          HashedFile(role, path + "/" + ReadPacked(path).value_or(ClusterFiles())[kind].member));
-      continue;
-    }
+  const auto add = [&](const std::string& role, const std::string& path) {
     if (!path.empty()) inputs.push_back(HashedFile(role, path));
+  };
+  add("configuration", FileIn(plan.configuration, ClusterFileKind::kConfiguration));
+  add("cib", FileIn(plan.cib, ClusterFileKind::kCib));
+  for (const PlannedFile& file : plan.files) add("file", file.from);
+  for (const PlannedNode& node : plan.nodes) {
+    for (const PlannedFile& file : node.files) add("file", file.from);
   }
+  for (const std::string& path : ProgramsNamedBy(plan)) add("program", path);
   return inputs;
 }
 

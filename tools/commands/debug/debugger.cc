@@ -70,7 +70,7 @@ void AddDebugOptions(CommandLine& line, DebugOptions& options) {
       "Open gdb where the run goes wrong, or with --gdb=PLACE at crash, fault, end, a time "
       "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
       "and ,process=NAME to choose");
-  line.AddOption("--core", "PATH", options.core,
+  line.AddOption("--core", takes::kPath, options.core,
                  "Write a core of the process that crashes to PATH");
 }
 

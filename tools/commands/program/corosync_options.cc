@@ -18,9 +18,9 @@ std::string RealCorosyncOptions::Words() const {
 }
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
-  line.AddFlag("--corosync", "BUILD", options.build, kMachinesCorosync,
+  line.AddFlag("--corosync", takes::kBuild, options.build, kMachinesCorosync,
                "The real corosync serves the program: the machine's, or --corosync=BUILD");
-  line.AddOption("--config", "FILE", options.configuration,
+  line.AddOption("--config", takes::kFile, options.configuration,
                  "The configuration of that corosync; each of its nodes is in the world");
 }
 

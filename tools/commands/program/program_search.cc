@@ -79,7 +79,7 @@ std::string FormatText(const ProgramSearch& search, const ProgramFindings& found
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
   line.OnlyFor(kSweepProgram | kFuzzProgram);
-  line.AddOption("--plan", "FILE", options.plan,
+  line.AddOption("--plan", takes::kFile, options.plan,
                  "For programs: initial keys, steps of others, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
                "For programs: also faults that no correct kernel and service show");
@@ -92,7 +92,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   AddWritableOption(line);
   line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable"});
   AddExpectationOptions(line, options.expectations);
-  line.AddOption("--baseline", "DIR", options.known,
+  line.AddOption("--baseline", takes::kDirectory, options.known,
                  "For programs: an earlier directory of findings; only new ones are findings");
   line.AddOption("--snapshot", "PLACE", options.snapshot,
                  "For programs: where runs fork, so that what comes before is done once: main, "

@@ -149,7 +149,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
-  line.AddOption("--again", "DIR", options.again,
+  line.AddOption("--again", takes::kDirectory, options.again,
                  "For programs: inject only the faults of a finding, or of a directory of them, to "
                  "check a fix");
   line.AddOption(

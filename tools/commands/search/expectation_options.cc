@@ -88,7 +88,7 @@ void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
   line.AddRepeatable("--expect-exit", "N", options.exits,
                      "For programs: the expected exit status of every run; repeatable (default: 0 "
                      "without a fault, and any that reports an error with one)");
-  line.AddOption("--check", "COMMAND", options.check,
+  line.AddOption("--check", takes::kCommand, options.check,
                  "For programs: a shell command that checks every run; status 0 is a pass. "
                  "$CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE name its files");
   line.AddRepeatable("--ignore", "RE", options.ignored,

@@ -6,7 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -54,21 +53,21 @@ struct OptionRow {
 constexpr OptionRow kOptionRows[] = {
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--corosync", "BUILD", o.builds.corosync,
+       line.AddOption("--corosync", takes::kBuild, o.builds.corosync,
                       "A build of corosync: a program or a directory (default: the machine's)");
      }},
     {kClusterSearches | kRunCluster | kShrinkCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--other", "BUILD", o.builds.other,
+       line.AddOption("--other", takes::kBuild, o.builds.other,
                       "A second build, for nodes with `build: other`");
-       line.AddOption("--other-library-dir", "DIR", o.builds.other_libraries,
+       line.AddOption("--other-library-dir", takes::kDirectory, o.builds.other_libraries,
                       "Directory with the libraries of those nodes (default: the system's)");
      }},
     // `check` and `shrink` have it for libraries, too.
     {kSweepCluster | kFuzzClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption(
-           "--corosync-library-dir", "DIR", o.builds.libraries,
+           "--corosync-library-dir", takes::kDirectory, o.builds.libraries,
            "Directory with a build of libknet or libqb for the nodes (default: the system's)");
      }},
     {kRunCluster,
@@ -154,26 +153,28 @@ constexpr OptionRow kOptionRows[] = {
        line.AddChoice("--format", {"text", "table", "json", "junit"}, o.format,
                       "Format of the results (default: text; table is the same)")
            .NotRepeated();
-       line.AddOption("--json", "FILE", o.json, "Also write the results there, as JSON")
+       line.AddOption("--json", takes::kFile, o.json, "Also write the results there, as JSON")
            .NotRepeated();
-       line.AddOption("--junit", "FILE", o.junit, "Also write the results there, as JUnit XML")
+       line.AddOption("--junit", takes::kFile, o.junit,
+                      "Also write the results there, as JUnit XML")
            .NotRepeated();
      }},
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--output", "PATH", o.output,
+       line.AddOption("--output", takes::kPath, o.output,
                       "Write the results to PATH (default: standard output)")
            .NotRepeated();
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--findings", "DIR", o.findings,
+       line.AddOption("--findings", takes::kDirectory, o.findings,
                       "Directory for the findings (default: cmapsim-findings)")
            .NotRepeated();
      }},
     {kSweeps | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--output", "DIR", o.findings, "Another name of --findings").NotRepeated();
+       line.AddOption("--output", takes::kDirectory, o.findings, "Another name of --findings")
+           .NotRepeated();
      }},
     {kCheckLibrary | kCheckClusters,
      [](CommandLine& line, SearchOptions& o) {
@@ -213,7 +214,7 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
     return Error("--bisect=" + options.bisect + ": expected --bisect, or --bisect=mended");
   inputs.push_back(options.baseline);
   for (const GivenOption& option : options.line->Given()) {
-    if (IsPath(option)) inputs.push_back(option.value);
+    if (option.kind == OptionType::kPath) inputs.push_back(option.value);
   }
   for (const auto& [option, path] : {std::pair("--output", options.output),
                                      {"--json", options.json},
@@ -229,21 +230,16 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
   return {};
 }
 
-bool IsPath(const GivenOption& option) {
-  constexpr std::string_view kTypes[] = {"BUILD", "DIR", "FILE", "PATH", "PLAN", "PLAN|FILE..."};
-  std::error_code error;
-  return IsListed(option.type, kTypes) && std::filesystem::exists(option.value, error);
-}
-
 std::string CommandAgain(const SearchOptions& options, bool of_all_shards) {
   std::string command = OwnCommand() + " " + options.line->name();
   for (const GivenOption& option : options.line->Given()) {
     if (of_all_shards && option.name == "--shard") continue;
     const std::string value =
-        IsPath(option) ? std::filesystem::absolute(option.value).lexically_normal().string()
-                       : option.value;
+        option.kind == OptionType::kPath
+            ? std::filesystem::absolute(option.value).lexically_normal().string()
+            : option.value;
     command += " " + option.name;
-    if (!option.type.empty()) command += (option.name.empty() ? "" : "=") + ShellWord(value);
+    if (!option.is_flag) command += (option.name.empty() ? "" : "=") + ShellWord(value);
   }
   return command;
 }

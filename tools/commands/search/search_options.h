@@ -68,9 +68,6 @@ void AddSearchOptions(CommandLine& line, SearchOptions& options);
 [[nodiscard]] ErrorOr<void> CheckSearchOptions(const SearchOptions& options,
                                                std::vector<std::string> inputs = {});
 
-// Whether the value names a file or a directory of this machine.
-[[nodiscard]] bool IsPath(const GivenOption& option);
-
 // The command that repeats the search from any directory, without its program.
 [[nodiscard]] std::string CommandAgain(const SearchOptions& options, bool of_all_shards = false);
 

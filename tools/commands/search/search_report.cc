@@ -36,12 +36,12 @@ void NameSearch(const SearchOptions& options, Identity& identity,
     // A shard that was cut short may get more time.
     if (option.name == "--shard" || option.name == "--for") continue;
     if (!option.name.empty()) shard.search += " " + option.name;
-    if (IsPath(option)) {
+    if (option.kind == OptionType::kPath) {
       AddInput(option.name.empty() ? "plan" : option.name, option.value, shard);
-    } else if (!option.type.empty()) {
+    } else if (!option.is_flag) {
       shard.search += (option.name.empty() ? " " : "=") + ShellWord(option.value);
     }
-    if (option.type != "COMMAND") continue;
+    if (option.kind != OptionType::kShellCommand) continue;
     for (const FileIdentity& file : FilesOfCommand(option.value))
       AddInput(option.name, file.path, shard);
   }

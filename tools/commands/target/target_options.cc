@@ -62,17 +62,17 @@ ErrorOr<void> CheckProgram(const std::string& path) {
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options) {
   command.AddOption(
-      "--library", "PATH", options.library,
+      "--library", takes::kPath, options.library,
       "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)");
-  command.AddOption("--driver", "COMMAND", options.driver,
+  command.AddOption("--driver", takes::kCommand, options.driver,
                     "Program to test that calls libcmap by another language's binding, or without "
                     "libcmap (docs/guides/porting.md)");
-  command.AddOption("--corosync", "PATH", options.corosync,
+  command.AddOption("--corosync", takes::kPath, options.corosync,
                     "Daemon to run live, or the tree of a build, whose library is then tested too "
                     "(default: the machine's)");
-  command.AddOption("--corosync-library-dir", "DIR", options.corosync_library_dir,
+  command.AddOption("--corosync-library-dir", takes::kDirectory, options.corosync_library_dir,
                     "Directory with the libraries of that daemon (default: the system's)");
-  command.AddOption("--service-command", "COMMAND", options.service_command,
+  command.AddOption("--service-command", takes::kCommand, options.service_command,
                     "Shell command that starts a service other than corosync, listening as cmap");
   command.AddFlag("--real-time", options.real_time,
                   "Run the service on the real clock, if it cannot run in a world");
