@@ -98,6 +98,7 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
   });
   std::vector<ProgramCause> joined;
   for (ProgramCause& cause : causes) {
+    cause.keys = {cause.key};
     const auto same =
         std::ranges::find_if(joined, [&](const auto& one) { return IsSameDefect(one, cause); });
     if (same == joined.end()) {
@@ -108,8 +109,7 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
     if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
     for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
     same->runs += cause.runs;
-    same->joined.push_back(cause.key);
-    same->joined.insert(same->joined.end(), cause.joined.begin(), cause.joined.end());
+    same->keys.insert(same->keys.end(), cause.keys.begin(), cause.keys.end());
   }
   causes = std::move(joined);
 }
@@ -146,6 +146,7 @@ bool ProgramCause::AddRun(size_t index, const Trial& with) {
 }
 
 void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial with) {
+  kind = FindingKindName(found.kind);
   detail = found.detail;
   finding = std::move(found);
   site = InjectionSite(in);

@@ -19,8 +19,22 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Findings that come from one defect. NameCauses (program_report.h) gives the cause its id.
+// What a result file has in place of a cause's plan and runs.
+struct CauseTexts {
+  std::string sentence = {};
+  std::string plan = {};
+  std::string again = {};   // the command that shows it
+  std::string output = {};  // how it differs from that without a fault
+  std::vector<std::string> trace = {};
+  std::string injected_in = {};  // function, file and line; empty: unknown
+  std::string wrong_in = {};
+  std::string debug = {};  // the command that opens it in gdb
+};
+
+// Findings that come from one defect. NameCauses (program_report.h) gives the cause its id. One that
+// is read from a result file has no trials, plan, runs or places.
 struct ProgramCause : Finding {
+  std::string kind;  // the name of `finding.kind`; a sweep of a library has names of its own
   ProgramFinding finding;
   CallSite site;                          // where the fault was injected
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
@@ -33,12 +47,13 @@ struct ProgramCause : Finding {
   RunStacks places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
   // SortOut decides by these fields which causes are one defect, so it needs no run.
-  std::string key;                  // CauseKey of its runs
-  std::string shrunk_key;           // only for a pair: CauseKey of its smallest trial
-  std::string disturbance_kind;     // "error", "late", "signal", "service" or "peer"
-  bool is_race = false;             // only the moment of a change matters
-  std::vector<std::string> joined;  // the keys of the causes that were joined into this one
-  std::string function_in_id;       // what a crash adds to its id: "-in-print_key"
+  std::string key;                // CauseKey of its runs
+  std::string shrunk_key;         // only for a pair: CauseKey of its smallest trial
+  std::string disturbance_kind;   // "error", "late", "signal", "service" or "peer"
+  bool is_race = false;           // only the moment of a change matters
+  std::vector<std::string> keys;  // after SortOut: its own, and those that were joined into it
+  std::string function_in_id;     // what a crash adds to its id: "-in-print_key"
+  CauseTexts texts;
 
   [[nodiscard]] const std::string& fault_in_id() const {
     return named_after.empty() ? faults.begin()->first : named_after;

@@ -127,13 +127,13 @@ std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
   return all;
 }
 
-std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards) {
+std::vector<FurtherRun> TakeSurplus(std::vector<FurtherRun>& of_all_shards) {
   std::ranges::sort(of_all_shards, {}, &FurtherRun::order);
   std::set<std::string> ways;
   std::vector<FurtherRun> surplus;
-  for (FurtherRun& run : of_all_shards) {
-    if (ways.size() == kTrialsMost || !ways.insert(run.way).second)
-      surplus.push_back(std::move(run));
+  for (FurtherRun& run : std::exchange(of_all_shards, {})) {
+    const bool is_needed = ways.size() < kTrialsMost && ways.insert(run.way).second;
+    (is_needed ? of_all_shards : surplus).push_back(std::move(run));
   }
   return surplus;
 }

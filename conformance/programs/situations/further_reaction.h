@@ -34,8 +34,8 @@ struct FurtherRun {
   std::string cause = {};     // the key of its finding; empty: it has none
 };
 
-// Returns the runs that an unsharded sweep would not make: a shard knows only its own ways.
-[[nodiscard]] std::vector<FurtherRun> SurplusOf(std::vector<FurtherRun> of_all_shards);
+// Takes out the runs that an unsharded sweep would not make: a shard knows only its own ways.
+[[nodiscard]] std::vector<FurtherRun> TakeSurplus(std::vector<FurtherRun>& of_all_shards);
 
 class FurtherTrials {
  public:

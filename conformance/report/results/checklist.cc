@@ -144,10 +144,10 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
     for (const RecordedSearch& search : file.searches) {
       const std::string name = Plain(search.program.front());
       add(name + " (" + Plain(file.path) + ")", search.outcome);
-      for (const RecordedFinding& finding : search.findings) {
+      for (const ProgramCause& finding : search.findings) {
         if (!finding.known.empty()) continue;
-        to_mend.lines.push_back(Box(/*done=*/false) + Plain(finding.cause.kind) + " in " + name +
-                                ": " + Plain(finding.cause.detail) + ".");
+        to_mend.lines.push_back(Box(/*done=*/false) + Plain(finding.kind) + " in " + name + ": " +
+                                Plain(finding.detail) + ".");
       }
     }
   }

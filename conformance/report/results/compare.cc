@@ -11,7 +11,6 @@
 
 #include "conformance/report/results/compare_ids.h"
 #include "conformance/report/results/compare_rows.h"
-#include "conformance/report/results/program_results.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -330,12 +329,10 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
   return text;
 }
 
-bool HaveOneCause(const RecordedCause& one, const RecordedCause& other) {
-  const auto is_in_other = [&](const auto& fault) {
-    return CountIn(other.faults, fault.first) > 0;
-  };
-  return one.kind == other.kind && one.call == other.call && one.from == other.from &&
-         std::ranges::any_of(one.faults, is_in_other);
+bool HaveOneCause(const ProgramCause& one, const ProgramCause& other) {
+  const auto is_in_other = [&](const auto& fault) { return other.faults.contains(fault.first); };
+  return one.kind == other.kind && one.site.function == other.site.function &&
+         one.site.program == other.site.program && std::ranges::any_of(one.faults, is_in_other);
 }
 
 // Only a complete sweep shows that a finding is gone.
@@ -343,27 +340,27 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
                      const RecordedSearch& after, std::vector<Change>& out) {
   // An id names the first of a finding's faults, which an incomplete search may lack.
   const bool by_cause = !after.is_of_library && !(before.problem.empty() && after.problem.empty());
-  const auto is_only_in = [&](const RecordedFinding& one, const RecordedSearch& other) {
+  const auto is_only_in = [&](const ProgramCause& one, const RecordedSearch& other) {
     return one.known.empty() && std::ranges::none_of(other.findings, [&](const auto& its) {
-             return its.id == one.id || (by_cause && HaveOneCause(one.cause, its.cause));
+             return its.id == one.id || (by_cause && HaveOneCause(one, its));
            });
   };
-  for (const RecordedFinding& one : after.findings) {
+  for (const ProgramCause& one : after.findings) {
     if (!is_only_in(one, before)) continue;
     out.push_back({Kind::kNewlyFailing,
                    name,
                    one.id,
                    {},
                    "not found",
-                   "in " + Count(one.cause.runs, "run"),
-                   one.cause.detail,
-                   one.directory});
+                   "in " + Count(one.runs, "run"),
+                   one.detail,
+                   one.path});
   }
   const Kind gone =
       after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByChance;
-  for (const RecordedFinding& one : before.findings) {
+  for (const ProgramCause& one : before.findings) {
     if (is_only_in(one, after))
-      out.push_back({gone, name, one.id, {}, "in " + Count(one.cause.runs, "run"), "not found"});
+      out.push_back({gone, name, one.id, {}, "in " + Count(one.runs, "run"), "not found"});
   }
 }
 

@@ -9,8 +9,8 @@
 //   JsonDescriber::Of(lacking)            // its JSON Schema
 //
 // A value is a text, a number, a truth value, an OrNull, a Word, NamedCounts, a vector, a type with
-// Fields, or a function that lists fields and so makes an object of them. A value that follows from
-// others is given as a temporary: what is read into it is lost.
+// Fields, a ListWith, or a function that lists fields and so makes an object of them. A value that
+// follows from others is given as a temporary: what is read into it is lost.
 #pragma once
 
 #include <cstdint>
@@ -49,6 +49,23 @@ struct Word {
   std::string_view what;  // for messages: "verdict"
 };
 
+// A list of a type that has other keys in other lists. `fields(field, element)` lists them.
+template <typename Element, typename Function>
+struct ListWith {
+  ListWith(std::vector<Element>& all, Function function) : elements(all), fields(function) {}
+  [[nodiscard]] auto ObjectOf(Element& one) const {
+    return [this, &one](auto& field) { fields(field, one); };
+  }
+
+  using value_type = Element;
+  std::vector<Element>& elements;
+  Function fields;
+};
+
+template <typename T>
+concept IsListWith = requires(T list) {
+  list.ObjectOf(list.elements.front());
+};
 template <typename T>
 concept IsWord = requires(T word) {
   word.name(word.value);
@@ -82,6 +99,10 @@ class JsonWriter {
     } else if constexpr (IsVector<T>) {
       Json list = Json::array();
       for (const auto& one : value) list.push_back(Of(one));
+      return list;
+    } else if constexpr (IsListWith<T>) {
+      Json list = Json::array();
+      for (auto& one : value.elements) list.push_back(Of(value.ObjectOf(one)));
       return list;
     } else {
       JsonWriter writer;
@@ -149,6 +170,12 @@ class JsonReader {
       for (size_t i = 0; i < json.size(); ++i) {
         ReadAt(json[i], value.emplace_back(), [i] { return "[" + std::to_string(i) + "]"; });
       }
+    } else if constexpr (IsListWith<T>) {
+      Expect(json.is_array(), "a list");
+      for (size_t i = 0; i < json.size(); ++i) {
+        auto object = value.ObjectOf(value.elements.emplace_back());
+        ReadAt(json[i], object, [i] { return "[" + std::to_string(i) + "]"; });
+      }
     } else {
       Expect(json.is_object(), "an object");
       JsonReader reader(json);
@@ -205,6 +232,9 @@ class JsonDescriber {
       return {{"type", "object"}, {"additionalProperties", Of(0)}};
     } else if constexpr (IsVector<T>) {
       return {{"type", "array"}, {"items", Of(typename T::value_type())}};
+    } else if constexpr (IsListWith<T>) {
+      auto one = typename T::value_type();
+      return {{"type", "array"}, {"items", Of(value.ObjectOf(one))}};
     } else {
       JsonDescriber describer;
       VisitFields(describer, value);

@@ -19,16 +19,6 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-RecordedCause RecordOf(const ProgramCause& cause) {
-  return {.kind = std::string(FindingKindName(cause.finding.kind)),
-          .detail = cause.detail,
-          .call = cause.site.function,
-          .from = cause.site.program,
-          .faults = {cause.faults.begin(), cause.faults.end()},
-          .runs = cause.runs,
-          .repeated = cause.repeated};
-}
-
 // The calls and callbacks around the last fault, or before the end if there was none.
 std::vector<std::string> LinesToShow(std::string_view trace) {
   constexpr size_t kBefore = 40;
@@ -59,14 +49,10 @@ std::string OutputToShow(const ProgramCause& cause) {
          (text.size() > kMost ? " ...\n" : "");
 }
 
-RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& command) {
+CauseTexts TextsOfCause(const ProgramCause& cause, const ProgramCommand& command) {
   const std::string plan =
       cause.path.empty() ? "plan.yaml" : AbsoluteWord(cause.path + "/plan.yaml");
-  return {.id = cause.id,
-          .cause = RecordOf(cause),
-          .known = cause.known,
-          .directory = cause.path,
-          .sentence = std::string(FindingKindSentence(cause.finding.kind)),
+  return {.sentence = std::string(FindingKindSentence(cause.finding.kind)),
           .plan = FormatPlan(cause.plan),
           .again = command.cmapsim + " run --plan=" + plan + BoundOptionsFor(cause) +
                    command.run_words + " -- " + command.TextAnywhere(),
@@ -74,71 +60,56 @@ RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& comman
           .trace = LinesToShow(cause.run.trace),
           .injected_in = TextOfPlace(WhereInjected(cause)),
           .wrong_in = TextOfPlace(WhereWrong(cause)),
-          .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path),
-          .function_in_id = cause.function_in_id};
+          .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path)};
 }
 
-std::string Failure(const RecordedFinding& finding) {
+std::string Failure(const ProgramCause& finding) {
   std::string evidence;
-  for (const auto& [fault, runs] : finding.cause.faults) {
+  for (const auto& [fault, runs] : finding.faults) {
     evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
   }
-  const std::pair<const char*, std::string> facts[] = {{"call", finding.cause.call},
-                                                       {"injected in", finding.injected_in},
-                                                       {"wrong in", finding.wrong_in},
-                                                       {"directory", finding.directory},
-                                                       {"again", finding.again}};
+  const std::pair<const char*, std::string> facts[] = {{"call", finding.site.function},
+                                                       {"injected in", finding.texts.injected_in},
+                                                       {"wrong in", finding.texts.wrong_in},
+                                                       {"directory", finding.path},
+                                                       {"again", finding.texts.again}};
   for (const auto& [label, text] : facts) {
     if (!text.empty()) evidence += fmt::format("{}: {}\n", label, text);
   }
-  return JunitElement("failure", {{"message", finding.cause.detail}, {"type", finding.id}},
-                      evidence);
+  return JunitElement("failure", {{"message", finding.detail}, {"type", finding.id}}, evidence);
 }
 
 }  // namespace
 
 void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
                   RecordedSearch& search) {
-  for (const ProgramCause& cause : sorted.causes) {
-    RecordedFinding& finding = search.findings.emplace_back(RecordOf(cause, command));
-    if (search.identity.shard.count == 1) continue;
-    finding.keys = cause.joined;
-    finding.keys.insert(finding.keys.begin(), cause.key);
+  search.findings = sorted.causes;
+  search.of_libraries = sorted.of_libraries;
+  for (ProgramCause& cause : search.findings) {
+    cause.texts = TextsOfCause(cause, command);
+    if (search.identity.shard.count == 1) cause.keys.clear();
   }
-  for (const ProgramCause& cause : sorted.of_libraries)
-    search.of_libraries.push_back({RecordOf(cause), cause.finding.library});
 }
 
 void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search) {
-  for (const ProgramCause& cause : share.causes) {
-    search.share.parts.push_back({cause.key, static_cast<int64_t>(cause.rank), RecordOf(cause),
-                                  cause.shrunk_key, cause.finding.place, cause.finding.library,
-                                  cause.disturbance_kind, cause.is_race});
-  }
-  search.share.further = share.further;
-  search.share.needs_further = share.needs_further;
+  search.share = {share};
   for (const KnownFinding& entry : known.list)
     search.share.known.push_back({entry.id.text(), entry.reason});
 }
 
 void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search) {
   for (const auto& [id, found] : report.found) {
-    const RecordedCause cause = {.kind = WithoutErrors(found),
-                                 .detail = found.detail,
-                                 .call = {},
-                                 .from = {},
-                                 .faults = {{FaultsText(found.plan.faults), found.runs}},
-                                 .runs = found.runs};
-    RecordedFinding& finding = search.findings.emplace_back();
-    finding.id = id;
-    finding.cause = cause;
-    finding.known = found.known;
-    finding.directory = found.path;
-    finding.plan = FormatPlan(found.plan);
-    finding.again = ReplayCommand(target, found.path.empty() ? "plan.yaml" : found.path);
-    finding.debug = found.debug;
+    ProgramCause& cause = search.findings.emplace_back();
+    static_cast<Finding&>(cause) = found;
+    cause.kind = WithoutErrors(found);
+    cause.faults = {{FaultsText(found.plan.faults), found.runs}};
+    cause.texts = {.plan = FormatPlan(found.plan),
+                   .again = ReplayCommand(target, found.path.empty() ? "plan.yaml" : found.path),
+                   .debug = found.debug};
+    ProgramCause& part = search.share.causes.emplace_back();
+    part.key = id;
     // The shortest plan is the example, and of these the first.
-    search.share.parts.push_back({id, static_cast<int64_t>(found.rank << 32 | found.unit)});
+    part.rank = found.rank << 32 | found.unit;
   }
 }
 
@@ -158,10 +129,10 @@ int64_t CountIn(const NamedCounts& counts, std::string_view name) {
 Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
   size_t fresh = 0;
   std::set<std::string_view> kinds;
-  for (const RecordedFinding& finding : search.findings) {
+  for (const ProgramCause& finding : search.findings) {
     if (!finding.known.empty()) continue;
     ++fresh;
-    kinds.insert(finding.cause.kind);
+    kinds.insert(finding.kind);
   }
   std::string line = fresh == 0 ? "no finding"
                      : search.is_of_library
@@ -192,9 +163,9 @@ std::string FormatJunit(const RecordedSearch& search) {
     cases.clear();
     for (const FindingKind kind : AllFindingKinds()) cases.emplace_back(FindingKindName(kind), "");
   }
-  for (const RecordedFinding& finding : search.findings) {
+  for (const ProgramCause& finding : search.findings) {
     if (finding.known.empty())
-      cases[search.is_of_library ? "findings" : finding.cause.kind] += Failure(finding);
+      cases[search.is_of_library ? "findings" : finding.kind] += Failure(finding);
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
   suite.AddCompleteness(search.problem);

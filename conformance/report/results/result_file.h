@@ -10,11 +10,12 @@
 
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "conformance/programs/situations/further_reaction.h"
+#include "conformance/programs/findings/share.h"
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"
@@ -66,63 +67,16 @@ struct RecordedTarget : TargetReport {
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;
 };
 
-// What goes wrong in a program.
-struct RecordedCause {
-  std::string kind;
-  std::string detail;
-  std::string call;  // the function of libcmap; empty: unknown
-  std::string from;  // the place in the program; empty: unknown
-  NamedCounts faults;
-  int64_t runs = 0;
-  bool repeated = false;
-};
-
-struct RecordedFinding {
-  std::string id;
-  RecordedCause cause;
-  std::string known;  // empty: it is new
-  std::string directory;
-  std::string sentence;
-  std::string plan;
-  std::string again;   // the command that shows it
-  std::string output;  // how it differs from that without a fault
-  std::vector<std::string> trace;
-  std::string injected_in = {};  // function, file and line; empty: unknown
-  std::string wrong_in = {};
-  std::string debug = {};  // the command that opens it in gdb
-  std::string function_in_id = {};
-  std::vector<std::string> keys = {};  // of the RecordedParts that it stands for
-};
-
-// A cause of one shard, before causes are joined (conformance/programs/findings/share.h).
-struct RecordedPart {
-  std::string key;
-  int64_t rank = 0;
-  RecordedCause cause = {};
-  std::string shrunk_key = {};
-  std::string place = {};
-  std::string library = {};
-  std::string disturbance_kind = {};
-  bool is_race = false;
-};
-
 struct RecordedKnown {
   std::string glob;
   std::string reason;
 };
 
-struct RecordedShare {
-  std::vector<RecordedPart> parts = {};
-  std::vector<FurtherRun> further = {};
-  bool needs_further = true;
+struct RecordedShare : ProgramShare {
   std::vector<RecordedKnown> known = {};
   NamedCounts of_whole = {};  // counts that are no sum of those of the shards
-};
-
-// A defect of the client libraries, which does not count.
-struct RecordedDefect {
-  RecordedCause cause;
-  std::string reason;
+  // Only after a merge: for each of `causes`, the finding that stood for it in its own shard.
+  std::vector<std::optional<ProgramCause>> examples = {};
 };
 
 // A sweep or a fuzzing of a program, or a sweep of a library.
@@ -134,8 +88,9 @@ struct RecordedSearch {
   NamedCounts counts;
   std::vector<std::string> notes;
   std::string problem;
-  std::vector<RecordedFinding> findings = {};
-  std::vector<RecordedDefect> of_libraries = {};
+  std::vector<ProgramCause> findings = {};
+  std::vector<ProgramCause> of_libraries =
+      {};  // defects of the client libraries, which do not count
   int64_t search_ms = 0;
   bool is_of_library = false;  // `program` is the library then
   bool lacks_faults = false;   // some could not be injected, or were left out because of hangs

@@ -11,107 +11,83 @@ namespace {
 
 // The runs of all shards with one key.
 struct SummedPart {
-  RecordedPart part;                         // of the run with the lowest rank
-  const RecordedFinding* finding = nullptr;  // that stands for it in the shard of that run
+  ProgramCause cause;                   // of the run with the lowest rank
+  std::optional<ProgramCause> example;  // the finding that stands for it in the shard of that run
 };
-using SummedParts = std::map<std::pair<std::string, bool>, SummedPart>;  // true: of pairs
+using PartKey = std::pair<std::string, bool>;  // true: of pairs
+using SummedParts = std::map<PartKey, SummedPart>;
 
-SummedParts SumOfParts(const std::vector<RecordedSearch>& shards) {
-  SummedParts all;
-  for (const RecordedSearch& shard : shards) {
-    for (RecordedPart part : shard.share.parts) {
-      const auto shown = std::ranges::find_if(shard.findings, [&](const RecordedFinding& one) {
-        return shard.is_of_library ? one.id == part.key : IsListed(part.key, one.keys);
-      });
-      if (shard.is_of_library && shown != shard.findings.end()) part.cause = shown->cause;
-      SummedPart one = {std::move(part), shown == shard.findings.end() ? nullptr : &*shown};
-      const auto [at, is_new] = all.try_emplace({one.part.key, !one.part.shrunk_key.empty()}, one);
-      if (is_new) continue;
-      SummedPart& sum = at->second;
-      if (one.part.rank < sum.part.rank) std::swap(one, sum);
-      sum.part.cause.runs += one.part.cause.runs;
-      AddCounts(one.part.cause.faults, sum.part.cause.faults);
-    }
+PartKey KeyOfPart(const ProgramCause& cause) { return {cause.key, !cause.shrunk_key.empty()}; }
+
+SummedPart PartIn(const RecordedSearch& shard, size_t index) {
+  ProgramCause cause = shard.share.causes[index];
+  if (!shard.share.examples.empty()) return {cause, shard.share.examples[index]};
+  const auto example = std::ranges::find_if(shard.findings, [&](const ProgramCause& one) {
+    return shard.is_of_library ? one.id == cause.key : IsListed(cause.key, one.keys);
+  });
+  if (example == shard.findings.end()) return {cause, {}};
+  if (shard.is_of_library) {
+    cause.runs = example->runs;
+    cause.faults = example->faults;
+  } else if (example->keys.front() == cause.key) {
+    cause.function_in_id = example->function_in_id;
   }
-  return all;
+  return {cause, *example};
 }
 
-// Takes back the further trials that only shards have (further_reaction.h).
-void DropSurplus(const std::vector<RecordedSearch>& shards, SummedParts& parts,
-                 NamedCounts& counts) {
-  std::vector<FurtherRun> further;
-  bool is_needed = true;
-  for (const RecordedSearch& shard : shards) {
-    further.insert(further.end(), shard.share.further.begin(), shard.share.further.end());
-    is_needed = is_needed && shard.share.needs_further;
-  }
+void AddPart(SummedPart more, SummedParts& parts) {
+  const auto [at, is_new] = parts.try_emplace(KeyOfPart(more.cause), more);
+  if (is_new) return;
+  SummedPart& sum = at->second;
+  if (more.cause.rank < sum.cause.rank) std::swap(more, sum);
+  sum.cause.runs += more.cause.runs;
+  for (const auto& [fault, runs] : more.cause.faults) sum.cause.faults[fault] += runs;
+}
+
+// Takes back the further trials that only shards have (further_reaction.h). The points of the whole
+// sweep lack those of the other further trials.
+void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
+  std::vector<FurtherRun>& further = sum.share.further;
   if (further.empty()) return;
-  AddCounts({{"points", std::ranges::count(further, true, &FurtherRun::is_own_point)}}, counts);
-  for (const FurtherRun& run : is_needed ? SurplusOf(further) : further) {
-    AddCounts({{"points", run.is_own_point ? -1 : 0}, {"faults", -1}, {"runs", -1}, {"struck", -1}},
-              counts);
+  const std::vector<FurtherRun> surplus =
+      sum.share.needs_further ? TakeSurplus(further) : std::exchange(further, {});
+  Swept change;
+  change.singles.points = std::ranges::count(further, true, &FurtherRun::is_own_point);
+  change.singles.faults = change.singles.runs = change.singles.taken = -std::ssize(surplus);
+  AddCounts(CountsOfSweep(change, /*not_in_sample=*/0), sum.counts);
+  for (const FurtherRun& run : surplus) {
     const auto at = parts.find({run.cause, false});
     if (at == parts.end()) continue;
-    RecordedCause& cause = at->second.part.cause;
-    AddCounts({{run.fault, -1}}, cause.faults);
-    std::erase_if(cause.faults, [](const auto& fault) { return fault.second <= 0; });
+    ProgramCause& cause = at->second.cause;
+    if (--cause.faults[run.fault] <= 0) cause.faults.erase(run.fault);
     --cause.runs;
   }
 }
 
-ProgramCause CauseOf(const SummedPart& sum) {
-  const RecordedPart& part = sum.part;
-  ProgramCause cause;
-  cause.finding = {FindingKind::kCrash, part.cause.detail, part.place, part.library};
-  for (const FindingKind kind : AllFindingKinds()) {
-    if (FindingKindName(kind) == part.cause.kind) cause.finding.kind = kind;
-  }
-  cause.detail = part.cause.detail;
-  cause.runs = part.cause.runs;
-  cause.rank = static_cast<size_t>(part.rank);
-  cause.site.function = part.cause.call;
-  cause.site.program = part.cause.from;
-  cause.faults.insert(part.cause.faults.begin(), part.cause.faults.end());
-  cause.repeated = part.cause.repeated;
-  cause.key = part.key;
-  cause.shrunk_key = part.shrunk_key;
-  cause.disturbance_kind = part.disturbance_kind;
-  cause.is_race = part.is_race;
-  if (sum.finding != nullptr && sum.finding->keys.front() == part.key)
-    cause.function_in_id = sum.finding->function_in_id;
-  return cause;
+ProgramCause WithRunsOf(const ProgramCause& sum, ProgramCause example) {
+  example.runs = sum.runs;
+  example.faults = sum.faults;
+  example.keys.clear();
+  return example;
 }
 
 // Joins and names the causes as the whole search does. Each keeps the plan of its shard.
-void TellCauses(const SummedParts& parts, const RecordedShare& share, RecordedSearch& sum) {
-  std::vector<ProgramCause> causes;
-  for (const auto& [key, one] : parts) {
-    if (!one.part.cause.faults.empty()) causes.push_back(CauseOf(one));
-  }
+void JoinParts(const SummedParts& parts, RecordedSearch& sum) {
+  std::vector<ProgramCause> causes = sum.share.causes;
+  std::erase_if(causes, [](const ProgramCause& cause) { return cause.faults.empty(); });
   SortedCauses sorted = SortOut(std::move(causes));
   KnownFindings known;
-  for (const RecordedKnown& entry : share.known) {
+  for (const RecordedKnown& entry : sum.share.known) {
     if (auto glob = Glob::Parse(entry.glob)) known.list.push_back({*glob, entry.reason});
   }
   NameCauses(sorted.causes, known);
-  const auto record_of = [&](const ProgramCause& cause, RecordedCause recorded) {
-    recorded.runs = cause.runs;
-    recorded.faults.assign(cause.faults.begin(), cause.faults.end());
-    return recorded;
-  };
   for (const ProgramCause& cause : sorted.causes) {
-    const SummedPart& lead = parts.at({cause.key, !cause.shrunk_key.empty()});
-    RecordedFinding& finding =
-        sum.findings.emplace_back(lead.finding == nullptr ? RecordedFinding() : *lead.finding);
-    finding.cause = record_of(cause, lead.finding == nullptr ? lead.part.cause : finding.cause);
+    ProgramCause& finding = sum.findings.emplace_back(
+        WithRunsOf(cause, parts.at(KeyOfPart(cause)).example.value_or(cause)));
     finding.id = cause.id;
     finding.known = cause.known;
-    finding.keys.clear();
   }
-  for (const ProgramCause& cause : sorted.of_libraries) {
-    const RecordedPart& part = parts.at({cause.key, !cause.shrunk_key.empty()}).part;
-    sum.of_libraries.push_back({record_of(cause, part.cause), part.library});
-  }
+  sum.of_libraries = std::move(sorted.of_libraries);
 }
 
 }  // namespace
@@ -121,23 +97,28 @@ RecordedSearch MergeSearches(const std::vector<RecordedSearch>& shards,
   const RecordedSearch& first = shards.front();
   RecordedSearch sum = {first.identity, {}, first.search, first.program, {}, {}, incomplete};
   sum.is_of_library = first.is_of_library;
+  RecordedShare& share = sum.share = {{}, first.share.known, first.share.of_whole};
+  SummedParts parts;
   for (const RecordedSearch& shard : shards) {
     AddCounts(shard.counts, sum.counts);
     for (const std::string& note : shard.notes) AddIfNew(note, sum.notes);
     sum.search_ms += shard.search_ms;
     sum.lacks_faults = sum.lacks_faults || shard.lacks_faults;
+    for (size_t i = 0; i < shard.share.causes.size(); ++i) AddPart(PartIn(shard, i), parts);
+    share.further.insert(share.further.end(), shard.share.further.begin(),
+                         shard.share.further.end());
+    share.needs_further = share.needs_further && shard.share.needs_further;
   }
-  for (const auto& [name, count] : first.share.of_whole)
+  for (const auto& [name, count] : share.of_whole)
     AddCounts({{name, count - CountIn(sum.counts, name)}}, sum.counts);
-  SummedParts parts = SumOfParts(shards);
-  if (sum.is_of_library) {
-    for (const auto& [key, one] : parts) {
-      if (one.finding != nullptr) sum.findings.emplace_back(*one.finding).cause = one.part.cause;
-    }
-  } else {
-    DropSurplus(shards, parts, sum.counts);
-    TellCauses(parts, first.share, sum);
+  DropSurplus(parts, sum);
+  for (const auto& [key, part] : parts) {
+    share.causes.push_back(part.cause);
+    share.examples.push_back(part.example);
+    if (sum.is_of_library && part.example)
+      sum.findings.push_back(WithRunsOf(part.cause, *part.example));
   }
+  if (!sum.is_of_library) JoinParts(parts, sum);
   sum.outcome = OutcomeOf(sum);
   return sum;
 }

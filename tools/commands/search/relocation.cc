@@ -36,10 +36,10 @@ std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
 
 std::vector<KeptPlan> KeptPlansOf(RecordedSearch& search) {
   std::vector<KeptPlan> plans;
-  for (RecordedFinding& one : search.findings) {
-    plans.push_back({&one.directory,
-                     &one.plan,
-                     {&one.again, &one.debug},
+  for (ProgramCause& one : search.findings) {
+    plans.push_back({&one.path,
+                     &one.texts.plan,
+                     {&one.texts.again, &one.texts.debug},
                      search.is_of_library ? "" : "/plan.yaml"});
   }
   return plans;
