@@ -77,7 +77,7 @@ std::string DescribeCause(const Cause& cause) {
 
 // Returns the clause that failed before this one. Empty: there is none, or this clause is a cause
 // itself.
-std::string CauseOf(const TargetReport& report, const std::string& clause) {
+std::string ClauseFailingBefore(const TargetReport& report, const std::string& clause) {
   std::string found;
   for (const Cause& cause : report.causes) {
     if (cause.clause == clause) return {};
@@ -91,7 +91,7 @@ std::string FailureOf(const TargetReport& report, const Result& result) {
   const std::string type =
       fmt::format("{}: {}", documented ? "documented" : "compatible",
                   VerdictName(documented ? result.verdict : result.compatible));
-  const std::string cause = CauseOf(report, result.clause);
+  const std::string cause = ClauseFailingBefore(report, result.clause);
   const std::string follows = cause.empty() ? "" : "follows from " + cause + ": ";
   std::string evidence;
   if (!result.property.empty()) evidence += "property: " + result.property + "\n";
@@ -158,19 +158,21 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
   return JunitElement("skipped", {{"message", fmt::format("{}", fmt::join(reasons, "; "))}});
 }
 
-std::string SuitesOf(const TargetReport& report, const CheckResults& check) {
+}  // namespace
+
+std::string SuitesOfCheck(const RecordedTarget& report) {
   const TargetInfo& target = report.target;
   JunitSuite suite(target.name, ClassName(target.name));
   suite.AddProperty("library", target.library);
   suite.AddProperty("sha256", target.library_sha256);
   suite.AddProperty("version", target.version.empty() ? "unknown" : target.version);
   suite.AddProperty("service", target.service);
-  suite.AddIdentity(check.identity);
+  suite.AddIdentity(report.identity);
   suite.AddProperty("seed", std::to_string(report.seed));
   suite.AddProperty("cases", std::to_string(report.cases));
   suite.AddProperty("cases_steered", std::to_string(report.cases_steered));
   suite.AddProperty("cases_left_out", std::to_string(report.cases_left_out));
-  suite.AddProperty("outcome", OutcomeOf({&report, 1}, check.asking).line);
+  suite.AddProperty("outcome", report.outcome.line);
   for (const Cause& cause : report.causes) suite.AddProperty("cause", DescribeCause(cause));
   // Tools that show JUnit results hide the output of passing cases. So each known departure is also
   // a skipped case in a separate suite.
@@ -186,18 +188,6 @@ std::string SuitesOf(const TargetReport& report, const CheckResults& check) {
   if (!report.problem.empty()) suite.AddCompleteness(report.problem);
   const std::chrono::duration<double> time = report.search_time + report.shrink_time;
   return suite.Text(time.count()) + departures.Text();
-}
-
-}  // namespace
-
-std::string FormatJunit(const CheckResults& check) {
-  std::string suites;
-  for (const TargetReport& report : check.reports) suites += SuitesOf(report, check);
-  JunitSuite not_done("not done", "cmapsim");
-  for (const std::string& line : check.skipped) {
-    not_done.AddCase(line.substr(0, line.find(':')), JunitElement("skipped", {{"message", line}}));
-  }
-  return JunitDocument(suites + not_done.Text());
 }
 
 std::string XmlText(std::string_view text) {

@@ -1,7 +1,7 @@
 // Formats reports as JUnit XML, for tools that show test results. Each target is a suite, and each
 // clause is a test case in it.
 //
-//   std::string xml = FormatJunit(check);
+//   std::string xml = JunitDocument(SuitesOfCheck(record));
 //
 // A case fails if the target does not keep the clause. It has a failure for each failing property,
 // with the evidence: what was seen, the plan, and how to replay it. If another clause failed first,
@@ -26,12 +26,12 @@
 #include <utility>
 
 #include "conformance/report/identity.h"
-#include "conformance/report/outcome.h"
+#include "conformance/report/results/result_file.h"
 
 namespace cmapsim {
 inline namespace report {
 
-[[nodiscard]] std::string FormatJunit(const CheckResults& check);
+[[nodiscard]] std::string SuitesOfCheck(const RecordedTarget& report);
 
 // The rest is for other results in this format too.
 

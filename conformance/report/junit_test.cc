@@ -6,12 +6,17 @@
 #include <map>
 
 #include "conformance/report/made_up_reports.h"
+#include "conformance/report/results/conclusion.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {
 inline namespace report {
 namespace made_up {
 namespace {
+
+std::string JunitOf(const CheckResults& check) {
+  return FormatJunit({"", RecordsOf(check)}, check.skipped);
+}
 
 // An independent parser: expat, which is installed with git. Its headers are not, so its functions
 // are found by name.
@@ -107,7 +112,7 @@ class JunitTest : public testing::Test {
 };
 
 TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
-  const Parsed xml = Parse(FormatJunit({{SomeReport(), SomeReport()}}));
+  const Parsed xml = Parse(JunitOf({{SomeReport(), SomeReport()}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("testsuite").size(), 4U) << "and one for the known departures of each";
   EXPECT_EQ(xml.Named("testcase").size(), 16U);
@@ -124,7 +129,7 @@ TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
 TEST_F(JunitTest, AFlakyResultIsAnError) {
   const TargetReport report =
       Report({Of("cmap_dispatch.all", "dispatch/all", kFlaky, kFlaky, "blocked")});
-  const std::string xml = FormatJunit({{report}});
+  const std::string xml = JunitOf({{report}});
   EXPECT_NE(xml.find("failures=\"0\" errors=\"1\""), std::string::npos) << xml;
   const Parsed parsed = Parse(xml);
   ASSERT_EQ(parsed.Named("error").size(), 1u) << xml;
@@ -134,7 +139,7 @@ TEST_F(JunitTest, AFlakyResultIsAnError) {
 }
 
 TEST_F(JunitTest, AFailureHasItsEvidence) {
-  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
+  const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
   EXPECT_EQ(failures[0]->attributes.at("message"), "two: expected <this>, got \"that\" & more");
@@ -152,7 +157,7 @@ TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
   report.results = {Of("a.as", "", kFail, kFail, "as a.fails: it fails"),
                     Of("a.known_as", "", kKnown, kPass, "as a.known: so"),
                     Of("a.not_judged", "", kNotReached, kNotReached, "advice")};
-  const Parsed xml = Parse(FormatJunit({{report}}));
+  const Parsed xml = Parse(JunitOf({{report}}));
   ASSERT_EQ(xml.Named("testcase").size(), 4U) << "one again, as a known departure";
   ASSERT_EQ(xml.Named("failure").size(), 1U);
   EXPECT_EQ(xml.Named("failure")[0]->attributes.at("message"), "as a.fails: it fails");
@@ -164,11 +169,11 @@ TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
 TEST_F(JunitTest, CompatibilityThatIsNotClaimedDoesNotFail) {
   TargetReport report = SomeReport();
   report.claims_compatibility = false;
-  EXPECT_EQ(Parse(FormatJunit({{report}})).Named("failure").size(), 1U);
+  EXPECT_EQ(Parse(JunitOf({{report}})).Named("failure").size(), 1U);
 }
 
 TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
-  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
+  const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto skipped = xml.Named("skipped");
   ASSERT_EQ(skipped.size(), 3U) << "a.both passed by one of its properties";
   EXPECT_EQ(skipped[0]->attributes.at("message"),
@@ -177,7 +182,7 @@ TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
 }
 
 TEST_F(JunitTest, AKnownDepartureIsTheOutputOfAPassingCase) {
-  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
+  const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto output = xml.Named("system-out");
   ASSERT_EQ(output.size(), 1U);
   EXPECT_EQ(output[0]->text, "expected fail: one: departs (known: it is so)\n");
@@ -185,7 +190,7 @@ TEST_F(JunitTest, AKnownDepartureIsTheOutputOfAPassingCase) {
 
 // Tools that show results hide the output of passing cases.
 TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
-  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
+  const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const Element& suite = *xml.Named("testsuite").back();
   EXPECT_EQ(suite.attributes.at("name"), "libcmap, simulated, shm: known departures");
   EXPECT_EQ(suite.attributes.at("tests"), "1");
@@ -199,7 +204,7 @@ TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
 TEST_F(JunitTest, AFailureNamesItsCause) {
   TargetReport report = SomeReport();
   report.causes = {{.clause = "a.unlike", .cases = 3, .of = 4, .also = {"a.fails"}}};
-  const Parsed xml = Parse(FormatJunit({{report}}));
+  const Parsed xml = Parse(JunitOf({{report}}));
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
   EXPECT_EQ(failures[0]->attributes.at("message"),
@@ -212,14 +217,14 @@ TEST_F(JunitTest, AFailureNamesItsCause) {
 }
 
 TEST_F(JunitTest, ATargetThatWasNotTestedIsSkipped) {
-  const Parsed xml = Parse(FormatJunit({.skipped = {"live: skipped: no corosync found"}}));
+  const Parsed xml = Parse(JunitOf({.skipped = {"live: skipped: no corosync found"}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("skipped").size(), 1U);
   EXPECT_EQ(xml.Named("testcase")[0]->attributes.at("name"), "live");
   EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "live: skipped: no corosync found");
 }
 
-TEST_F(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(FormatJunit({})).error, ""); }
+TEST_F(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(JunitOf({})).error, ""); }
 
 TargetReport ReportWith(const std::string& bytes) {
   TargetReport report = SomeReport();
@@ -235,10 +240,10 @@ TEST_F(JunitTest, IsWellFormedWhateverBytesItHolds) {
   std::string all;
   for (int byte = 0; byte < 256; ++byte) {
     const std::string one(1, static_cast<char>(byte));
-    EXPECT_EQ(Parse(FormatJunit({{ReportWith(one)}, {one}})).error, "") << byte;
+    EXPECT_EQ(Parse(JunitOf({{ReportWith(one)}, {one}})).error, "") << byte;
     all += one;
   }
-  EXPECT_EQ(Parse(FormatJunit({{ReportWith(all)}, {all}})).error, "");
+  EXPECT_EQ(Parse(JunitOf({{ReportWith(all)}, {all}})).error, "");
   Random random(1);
   for (int i = 0; i < 2000; ++i) {
     // Mostly bytes that begin or continue a sequence of UTF-8, where mistakes are likely.

@@ -59,6 +59,11 @@ struct Outcome {
   std::string line;
 };
 
+// A finding is true even if the search is not complete. Its absence then proves nothing.
+[[nodiscard]] constexpr int ExitStatusOf(bool has_finding, bool is_complete) {
+  return has_finding ? 1 : is_complete ? 0 : 2;
+}
+
 [[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const Asking& asking);
 
 // One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen too

@@ -50,6 +50,11 @@ struct Result {
   std::string note = {};  // on repetitions and expectations; `detail` ends with it
   int64_t unknown =
       0;  // observations that are neither right nor wrong; `cases` does not count them
+
+  // A result file has this as the detail, and no reason.
+  [[nodiscard]] std::string DetailWithReason() const {
+    return reason.empty() ? detail : detail + " (known: " + reason + ")";
+  }
 };
 
 // What all properties saw of one situation of one clause. Situations are the coverage of a check: a

@@ -8,7 +8,6 @@
 
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
@@ -317,7 +316,7 @@ SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& out
   if (!options.wants_records()) return report;
   report.records.targets =
       RecordsOf(outcome, [](const std::string& path) { return ReadFile(path).value_or(""); });
-  report.junit = FormatJunit(outcome);
+  report.skipped = outcome.skipped;
   return report;
 }
 

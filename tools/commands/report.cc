@@ -12,7 +12,6 @@
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/checklist.h"
 #include "conformance/report/results/chrome_trace.h"
-#include "conformance/report/results/compare_ids.h"
 #include "conformance/report/results/report_data.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_page.h"

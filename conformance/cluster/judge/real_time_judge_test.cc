@@ -2,7 +2,6 @@
 #include <signal.h>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
-#include "conformance/cluster/shown/results.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -66,14 +65,6 @@ TEST(RealTimeJudge, BlamesNoCommandForTheReadOnlyFilesOfTheMachine) {
   };
   EXPECT_EQ(failed("touch: a/b: No such file or directory"), "command.expected/step");
   EXPECT_EQ(failed("touch: a/b: Read-only file system"), "");
-}
-
-TEST(RealTimeJudge, MakesASearchIncompleteByOneRunThatIsNotJudged) {
-  ClusterResults results;
-  results.AddRun(WithSpin(Delayed(kNotableDelay)).Judged(9));
-  results.AddRun(Delayed(kNotableDelay).Judged(9));
-  EXPECT_EQ(results.status(), 2);
-  EXPECT_TRUE(results.WhyNotComplete().starts_with("in 1 run, daemon.spin/no-client"));
 }
 
 }  // namespace

@@ -23,25 +23,22 @@ class Searcher {
       : settings_(settings), builds_(builds), search_(search) {}
 
   ClusterSearchEnd Run() {
-    results_.glob = settings_.clause;
-    results_.seed = search_.seed;
     RunAll();
     if (auto done = ShrinkAll(); !done) results_.problem = done.error();
-    for (auto& [id, found] : found_) {
+    for (ClusterFinding& found : findings_) {
       if (auto written = Write(found); !written) {
         results_.problem = written.error();
         found.path.clear();
       }
-      results_.causes.push_back(found);
     }
     if (WasInterrupted()) results_.problem = kInterrupted;
     return {results_, last_ + 1};
   }
 
  private:
-  struct Found : ClusterCause {
-    ClusterPlan smallest;  // of the runs that have shown it
-    std::string result;    // of that plan: FormatTraceAndLogs
+  struct ExampleRun {
+    ClusterPlan plan;    // the smallest of the runs that have shown the finding
+    std::string result;  // FormatTraceAndLogs, in the end of the shrunk plan
   };
 
   static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
@@ -49,8 +46,8 @@ class Searcher {
   // Whether the run may become the example of a finding.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
-      const auto known = found_.find(finding.id);
-      return known == found_.end() || RankOf(plan) < RankOf(known->second.smallest);
+      const auto known = examples_.find(finding.id);
+      return known == examples_.end() || RankOf(plan) < RankOf(known->second.plan);
     };
     return run.problem || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
@@ -98,84 +95,86 @@ class Searcher {
                          " more could not be judged: " + result.substr(0, result.find('\n'));
       // If none of the first runs can be judged, the build or the plan probably never works.
       constexpr int64_t kEnough = 3;
-      return !settings_.stops_at_problem && (results_.runs > 0 || unjudged_ < kEnough);
+      return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);
     }
-    if (number < std::ssize(search_.fixed_plans))
-      results_.fixed_plans.push_back(search_.fixed_plans[static_cast<size_t>(number)]);
-    results_.AddRun(*trace);
-    for (const ev::Finding& finding : trace->findings(settings_.clause)) {
-      Found& found = found_[finding.id];
-      found.numbers.push_back(number);
+    std::vector<std::string> fixed_plan;
+    if (number < std::ssize(search_.fixed_plans)) {
+      fixed_plan = {search_.fixed_plans[static_cast<size_t>(number)]};
+      results_.clusters.fixed_plans.push_back(fixed_plan.front());
+    }
+    AddClusterRun(*trace, results_);
+    for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
-      if (!found.AddRuns(1, RankOf(plan))) continue;
-      found.id = finding.id;
-      if (found.runs == 1) {
-        progress_.SayFinding("found in run " + std::to_string(number + 1) + ": " + finding.id +
-                             (settings_.is_new(found) ? "" : " (known)"));
-      }
-      found.plan = FormatClusterPlan(plan);
-      found.result = result;
-      found.example = number;
-      found.smallest = plan;
+      ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
+      once.plan = FormatClusterPlan(plan);
+      once.example = number + 1;
+      once.numbers = {once.example};
+      once.fixed_plans = fixed_plan;
+      const ClusterFinding& sum = results_.clusters.Add(once);
+      if (sum.example == once.example) examples_[sum.id] = {plan, result};
+      if (sum.runs > 1) continue;
+      progress_.SayFinding("found in run " + std::to_string(sum.example) + ": " + sum.id +
+                           (settings_.is_new(sum) ? "" : " (known)"));
     }
-    return !settings_.stops_at_finding || std::ranges::none_of(found_, [&](auto& one) {
-      return settings_.is_new(one.second) && settings_.is_sure(one.second);
+    return !settings_.stops_at_finding || std::ranges::none_of(findings_, [&](auto& one) {
+      return settings_.is_new(one) && settings_.is_sure(one);
     });
   }
 
   ErrorOr<void> ShrinkAll() {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
-    std::vector<Found*> all;
-    for (auto& [id, found] : found_) all.push_back(&found);
-    std::erase_if(all, [&](const Found* found) { return !settings_.is_new(*found); });
+    std::vector<ClusterFinding*> all;
+    for (ClusterFinding& found : findings_) all.push_back(&found);
+    std::erase_if(all, [&](const ClusterFinding* found) { return !settings_.is_new(*found); });
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
-      const Found& found = *all[static_cast<size_t>(i)];
-      const ClusterPlan plan =
-          ShrinkFor(found.id, found.smallest, builds_, settings_.shrink_runs, search_.given);
+      const ClusterFinding& found = *all[static_cast<size_t>(i)];
+      const ClusterPlan plan = ShrinkFor(found.id, examples_.at(found.id).plan, builds_,
+                                         settings_.shrink_runs, search_.given);
       return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
     };
-    auto done = InProcesses(std::ssize(all), settings_.limits.jobs, shrink,
-                            [&](int64_t i, const std::string& both) {
-                              Found& cause = *all[static_cast<size_t>(i)];
-                              cause.plan = both.substr(0, both.find('\0'));
-                              cause.result = both.substr(cause.plan.size() + 1);
-                              progress_.Update(i + 1, std::ssize(all));
-                              return true;
-                            });
+    auto done = InProcesses(
+        std::ssize(all), settings_.limits.jobs, shrink, [&](int64_t i, const std::string& both) {
+          ClusterFinding& finding = *all[static_cast<size_t>(i)];
+          finding.plan = both.substr(0, both.find('\0'));
+          examples_.at(finding.id).result = both.substr(finding.plan.size() + 1);
+          progress_.Update(i + 1, std::ssize(all));
+          return true;
+        });
     progress_.End();
     return done;
   }
 
-  ErrorOr<void> Write(Found& cause) {
-    const std::string name = settings_.directory + "/" + names_.Of(cause.id);
-    cause.path = name + ".yaml";
-    cause.trace = TraceIn(cause.result);
-    const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
+  ErrorOr<void> Write(ClusterFinding& finding) {
+    const std::string name = settings_.directory + "/" + names_.Of(finding.id);
+    finding.path = name + ".yaml";
+    const ExampleRun& example = examples_.at(finding.id);
+    finding.trace = LinesOfText(TraceIn(example.result));
+    const ClusterTrace trace = ParseClusterTrace(TraceIn(example.result)).value_or(ClusterTrace());
     bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == EventKind::kReport) {
-        if (is_its) cause.report.push_back(event.As<ev::Report>().line);
+        if (is_its) finding.report.push_back(event.As<ev::Report>().line);
         continue;
       }
-      is_its = event.kind == EventKind::kFinding && event.As<ev::Finding>().id == cause.id;
+      is_its = event.kind == EventKind::kFinding && event.As<ev::Finding>().id == finding.id;
       if (!is_its) continue;
-      cause.debug = DebugCommandOf(trace, event, builds_.words, cause.path);
-      cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
-                     event.As<ev::Finding>().text;
+      finding.debug = DebugCommandOf(trace, event, builds_.words, finding.path);
+      finding.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
+                       event.As<ev::Finding>().text;
     }
-    if (cause.detail.empty()) {
-      cause.detail = "it did not show again; do the plan's commands depend on the machine?";
-      results_.problem = cause.id + " is flaky";
+    if (finding.detail.empty()) {
+      finding.detail = "it did not show again; do the plan's commands depend on the machine?";
+      results_.problem = finding.id + " is flaky";
     }
-    cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
-    cause.real_time = RealTimeCommandOf(cause.smallest, builds_, cause.path);
+    finding.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(finding.path);
+    finding.real_time = RealTimeCommandOf(example.plan, builds_, finding.path);
     const std::string head =
-        Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay +
-                  (cause.debug.empty() ? "" : "\ndebug: " + cause.debug));
-    if (auto written = WriteRunFiles(name, cause.result, cause.id, cause.replay); !written)
+        Commented(finding.id + ": " + finding.detail + "\nreplay: " + finding.replay +
+                  (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
+    if (auto written = WriteRunFiles(name, example.result, finding.id, finding.replay); !written)
       return written;
-    return WriteFindingFile(cause.path, head + cause.plan);
+    return WriteFindingFile(finding.path, head + finding.plan);
   }
 
   const ClusterSearchSettings& settings_;
@@ -183,10 +182,11 @@ class Searcher {
   const ClusterSearch& search_;
   FileNames names_;
   Progress progress_{stderr};
-  std::map<std::string, Found> found_;
+  std::map<std::string, ExampleRun> examples_;  // by id
   int64_t unjudged_ = 0;
   int64_t last_ = 0;  // the number of the last run among those of all shards
-  ClusterResults results_;
+  RecordedTarget results_ = NewClusterRecord(search_.seed, settings_.clause);
+  std::vector<ClusterFinding>& findings_ = results_.clusters.findings;
 };
 
 }  // namespace

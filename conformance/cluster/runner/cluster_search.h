@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/cluster/shown/results.h"
 #include "conformance/report/progress.h"
+#include "conformance/report/results/cluster_results.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {
@@ -37,13 +37,13 @@ struct ClusterSearchSettings {
   int shrink_runs = 0;
   std::string directory = {};  // for the findings
   // Only such a finding is shrunk, and stops a search.
-  std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
+  std::function<bool(const ClusterFinding&)> is_new = [](const ClusterFinding&) { return true; };
   // And it stops it only if this holds, too.
-  std::function<bool(const ClusterCause&)> is_sure = is_new;
+  std::function<bool(const ClusterFinding&)> is_sure = is_new;
 };
 
 struct ClusterSearchEnd {
-  ClusterResults results;  // its counts, causes and a problem
+  RecordedTarget results;  // its counts, findings and a problem
   int64_t begun = 0;       // a search of so many runs has all of these
 };
 

@@ -5,7 +5,6 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
-#include "conformance/report/results/compare_ids.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -19,30 +18,22 @@ bool IsEvidence(const std::string& fixed_plan) {
 
 }  // namespace
 
-void ExpectedDefects::Mark(ClusterCause& cause) const {
-  cause.fixed_plans.clear();
-  for (const int64_t number : cause.numbers) {
-    if (number >= std::ssize(search_.fixed_plans)) continue;
-    cause.fixed_plans.push_back(search_.fixed_plans[static_cast<size_t>(number)]);
-  }
-  const KnownDefect* const defect = FindKnownDefect(CorosyncDefects(), cause.id, version_);
+void ExpectedDefects::Mark(ClusterFinding& finding) const {
+  const KnownDefect* const defect = FindKnownDefect(CorosyncDefects(), finding.id, version_);
   // The other fixed plans meet no known defect, so what they show only looks like one.
-  if (defect == nullptr || !std::ranges::all_of(cause.fixed_plans, &IsEvidence)) return;
-  cause.known = defect->reason;
-  cause.is_expected = search_.expects_known && cause.id != sought_;
+  if (defect == nullptr || !std::ranges::all_of(finding.fixed_plans, &IsEvidence)) return;
+  finding.known = defect->reason;
+  finding.is_expected = search_.expects_known && finding.id != sought_;
 }
 
-bool ExpectedDefects::IsSure(const ClusterCause& cause) const {
+bool ExpectedDefects::IsSure(const ClusterFinding& finding) const {
   constexpr std::string_view kGrave[] = {"daemon.crash", "daemon.sanitizer", "quorum.split"};
-  const auto is_fixed = [&](int64_t number) { return number < std::ssize(search_.fixed_plans); };
-  return !search_.expects_known || cause.id == sought_ || cause.runs >= kCommonRuns ||
-         std::ranges::any_of(cause.numbers, is_fixed) ||
-         std::ranges::count(kGrave, ClauseOfId(cause.id)) != 0;
+  return !search_.expects_known || finding.id == sought_ || !finding.is_rare() ||
+         std::ranges::count(kGrave, ClauseOfId(finding.id)) != 0;
 }
 
-void ExpectedDefects::MarkChance(ClusterCause& cause) const {
-  cause.is_by_chance =
-      !cause.is_expected && !IsSure(cause) && cause.repeats.runs > 0 && cause.repeats.showing == 0;
+void ExpectedDefects::MarkChance(ClusterFinding& finding) const {
+  finding.is_by_chance = !finding.is_expected && !IsSure(finding) && finding.repeats.are_clean();
 }
 
 }  // namespace cluster

@@ -1,7 +1,7 @@
 // Which findings of a search are known defects of corosync, and which of those do not count.
 //
 //   const ExpectedDefects expected(search, "3.1.7");
-//   expected.Mark(cause);     // sets `known`, `is_expected` and `fixed_plans`
+//   expected.Mark(finding);     // sets `known` and `is_expected`
 #pragma once
 
 #include <string>
@@ -18,16 +18,16 @@ class ExpectedDefects {
       : search_(search), version_(std::move(version)), sought_(std::move(sought)) {}
 
   [[nodiscard]] const std::string& version() const { return version_; }
-  void Mark(ClusterCause& cause) const;
-  [[nodiscard]] bool Counts(ClusterCause cause) const {
-    Mark(cause);
-    return !cause.is_expected;
+  void Mark(ClusterFinding& finding) const;
+  [[nodiscard]] bool Counts(ClusterFinding finding) const {
+    Mark(finding);
+    return !finding.is_expected;
   }
   // Whether a finding counts without coming again. Otherwise the timing of this build may have met
   // a rare defect that every build has.
-  [[nodiscard]] bool IsSure(const ClusterCause& cause) const;
+  [[nodiscard]] bool IsSure(const ClusterFinding& finding) const;
   // After RepeatFindings: sets `is_by_chance`.
-  void MarkChance(ClusterCause& cause) const;
+  void MarkChance(ClusterFinding& finding) const;
 
  private:
   const ClusterSearch& search_;

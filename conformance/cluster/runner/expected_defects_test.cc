@@ -13,13 +13,13 @@ TEST(ExpectedDefects, ExcuseOnlyARareFindingThatDoesNotComeAgain) {
                          RepeatedRuns repeats, bool is_check = true) {
     const ClusterSearch search = {
         .plan_of = {}, .fixed_plans = {"a.yaml"}, .expects_known = is_check};
-    ClusterCause cause;
-    cause.id = id;
-    cause.runs = std::ssize(numbers);
-    cause.numbers = numbers;
-    cause.repeats = repeats;
-    ExpectedDefects(search, "3.1.7").MarkChance(cause);
-    return cause.counts();
+    ClusterFinding finding;
+    finding.id = id;
+    finding.runs = std::ssize(numbers);
+    if (numbers.front() == 0) finding.fixed_plans = search.fixed_plans;
+    finding.repeats = repeats;
+    ExpectedDefects(search, "3.1.7").MarkChance(finding);
+    return finding.counts();
   };
   EXPECT_FALSE(counts("group.order", {7, 9}, {8, 0}));
   EXPECT_TRUE(counts("group.order", {7}, {8, 1}));

@@ -74,15 +74,15 @@ class Repeater {
 
 // Nothing: the daemon or a library of its own is gone, or has been built again. Such a program is
 // never started.
-std::optional<Builds> BuildsOf(const RecordedTarget& baseline) {
+std::optional<Builds> BuildsOf(const RecordedTarget& old) {
   const auto is_intact = [](const std::string& path, const std::string& sha256) {
     const auto bytes = ReadFile(path);
     return bytes && Sha256Hex(*bytes) == sha256;
   };
-  if (!is_intact(baseline.target.library, baseline.target.library_sha256)) return std::nullopt;
-  BuildOptions options = {baseline.target.library};
+  if (!is_intact(old.target.library, old.target.library_sha256)) return std::nullopt;
+  BuildOptions options = {old.target.library};
   for (const std::string_view role : {"libknet", "libqb"}) {
-    const FileIdentity* const file = baseline.identity.Find(role);
+    const FileIdentity* const file = old.identity.Find(role);
     if (file == nullptr || file->path.starts_with("/lib") || file->path.starts_with("/usr/lib"))
       continue;
     if (!is_intact(file->path, file->sha256)) return std::nullopt;
@@ -94,29 +94,28 @@ std::optional<Builds> BuildsOf(const RecordedTarget& baseline) {
 
 }  // namespace
 
-ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
-                             const RecordedTarget* baseline, int jobs) {
+ErrorOr<void> RepeatFindings(RecordedTarget& results, const Builds& builds,
+                             const RecordedTarget* old, int jobs) {
   Repeater repeater(jobs);
-  const std::optional<Builds> old_builds = baseline ? BuildsOf(*baseline) : std::nullopt;
-  for (ClusterCause& cause : results.causes) {
-    if (baseline != nullptr && FindCauseOfId(*baseline, cause.id) != nullptr) continue;
-    const bool is_fixed = !cause.fixed_plans.empty();
+  const std::optional<Builds> old_builds = old ? BuildsOf(*old) : std::nullopt;
+  for (ClusterFinding& finding : results.clusters.findings) {
+    if (old != nullptr && FindingWithId(*old, finding.id) != nullptr) continue;
+    const bool is_fixed = !finding.fixed_plans.empty();
     // Only a fixed plan can show that a known defect is back.
-    if (cause.is_expected && !(is_fixed && old_builds)) continue;
-    if (cause.is_expected || (!is_fixed && cause.runs < kCommonRuns)) {
-      cause.repeats = repeater.Repeat(cause.id, cause.plan, builds, /*seeks=*/false);
+    if (finding.is_expected && !(is_fixed && old_builds)) continue;
+    if (finding.is_expected || finding.is_rare()) {
+      finding.repeats = repeater.Repeat(finding.id, finding.plan, builds, /*seeks=*/false);
     }
     if (!old_builds) continue;
-    cause.on_baseline = repeater.Repeat(cause.id, cause.plan, *old_builds, /*seeks=*/true);
-    results.baseline_sha256 = old_builds->sha256;
+    finding.on_old_build = repeater.Repeat(finding.id, finding.plan, *old_builds, /*seeks=*/true);
+    results.clusters.old_build_sha256 = old_builds->sha256;
   }
-  if (baseline == nullptr) return repeater.done();
-  for (const ShownPlan& plan : baseline->plans) {
-    for (const std::string& id : plan.clauses) {
-      const bool is_judged = results.clauses.contains(ClauseOfId(id));
-      if (!is_judged || std::ranges::count(results.causes, id, &ClusterCause::id) != 0) continue;
-      results.absent[id] = repeater.Repeat(id, plan.text, builds, /*seeks=*/true);
-    }
+  if (old == nullptr) return repeater.done();
+  ClusterTally& tally = results.clusters;
+  for (const ClusterFinding& earlier : old->clusters.findings) {
+    const bool is_judged = tally.clauses.contains(std::string(ClauseOfId(earlier.id)));
+    if (!is_judged || std::ranges::count(tally.findings, earlier.id, &Finding::id) != 0) continue;
+    tally.absent[earlier.id] = repeater.Repeat(earlier.id, earlier.plan, builds, /*seeks=*/true);
   }
   return repeater.done();
 }

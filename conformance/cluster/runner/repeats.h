@@ -1,20 +1,19 @@
 // Runs the plans of findings again with other delays, so that a comparison can tell a change of
 // corosync from a change of its timing (conformance/report/results/compare_ids.h).
 //
-//   RepeatFindings(results, builds, &baseline, /*jobs=*/2);     // fills in `repeats`
+//   RepeatFindings(results, builds, &old, /*jobs=*/2);     // fills in `repeats`
 #pragma once
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/cluster/shown/results.h"
 #include "conformance/report/results/result_file.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-// A rare finding runs on this build. With a baseline, a new one also runs on the baseline's daemon,
-// if that is still in its place, and each one that only the baseline has runs on this build.
-[[nodiscard]] ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
-                                           const RecordedTarget* baseline, int jobs);
+// A rare finding runs on this build. With old results, a new one also runs on their daemon,
+// if that is still in its place, and each one that only they have runs on this build.
+[[nodiscard]] ErrorOr<void> RepeatFindings(RecordedTarget& results, const Builds& builds,
+                                           const RecordedTarget* old, int jobs);
 
 }  // namespace cluster
 }  // namespace cmapsim

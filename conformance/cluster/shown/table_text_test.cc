@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "conformance/cluster/shown/results.h"
-
 namespace cmapsim {
 inline namespace cluster {
 namespace {
@@ -24,15 +22,9 @@ TEST(TableText, MergesRowsThatSayTheSame) {
 }
 
 TEST(TableText, NeverCallsDownNothingFound) {
-  ClusterResults results;
-  results.table.rows = {Dies("a", "x"), Dies("b", "x", Severity::kDown)};
-  EXPECT_EQ(results.LastLine(), "no finding in 2 failures; down: 1 (b dies)");
-  EXPECT_EQ(RowsOfRemedy(results.table, ""), "b dies");
-  EXPECT_EQ(results.status(), 0);
-  results.table.is_strict = true;
-  EXPECT_EQ(results.status(), 1);
-  results.table.rows[1].is_allowed = true;
-  EXPECT_EQ(results.status(), 0);
+  const FailureTable table = {{Dies("a", "x"), Dies("b", "x", Severity::kDown)}};
+  EXPECT_EQ(LastLineOfTable(table), "no finding in 2 failures; down: 1 (b dies)");
+  EXPECT_EQ(RowsOfRemedy(table, ""), "b dies");
 }
 
 }  // namespace

@@ -105,7 +105,7 @@ class Pair {
     Change change = {kind,      after_.target.name, clause,
                      situation, std::move(before),  std::move(after)};
     if (const Result* now = kind == Kind::kNewlyFailing ? Find(clauses_, clause) : nullptr) {
-      change.detail = now->detail;
+      change.detail = now->DetailWithReason();
       change.plan = now->plan;
     }
     out_.changes.push_back(std::move(change));
@@ -249,7 +249,7 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
     differ = true;
     note(file.role + ": " + Named(*old) + ", now " + Named(file));
   }
-  const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
+  const std::string tested = IsOfClusters(after) ? "corosync: " : "libcmap: ";
   if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
@@ -395,7 +395,7 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     if (std::exchange(is_first, false)) comparison.problem.clear();
     if (!target.problem.empty()) comparison.problem = "the new check is not complete";
     NoteDifferences(*old, target, comparison);
-    if (!old->table.rows.empty() && !target.table.rows.empty()) {
+    if (!old->clusters.table.rows.empty() && !target.clusters.table.rows.empty()) {
       CompareRows(*old, target, comparison);
     } else if (IsOfClusters(target)) {
       std::ranges::move(CompareIds(*old, target), std::back_inserter(comparison.changes));

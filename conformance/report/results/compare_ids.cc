@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -29,79 +30,73 @@ bool IsFarMoreOften(int64_t now, int64_t now_of, int64_t before, int64_t before_
   return chance < 1e-6;
 }
 
-// Files of earlier versions have none.
-RecordedId RecordOf(const RecordedTarget& report, const std::string& id) {
-  const auto found = std::ranges::find(report.ids, id, &RecordedId::id);
-  return found == report.ids.end() ? RecordedId() : *found;
+std::vector<std::string> FixedPlansShowing(const RecordedTarget& report, const std::string& id) {
+  const std::vector<ClusterFinding>& all = report.clusters.findings;
+  const auto found = std::ranges::find(all, id, &Finding::id);
+  return found == all.end() ? std::vector<std::string>() : found->fixed_plans;
 }
 
 // One of the fixed plans that showed an id, which the other search has run without it.
-bool IsCleanIn(const RecordedTarget& other, const RecordedId& record) {
-  const std::vector<std::string> theirs = RecordOf(other, record.id).fixed_plans;
-  return std::ranges::any_of(record.fixed_plans, [&](const std::string& plan) {
-    return IsListed(plan, other.fixed_plans) && !IsListed(plan, theirs);
+bool IsCleanIn(const RecordedTarget& other, const ClusterFinding& finding) {
+  const std::vector<std::string> theirs = FixedPlansShowing(other, finding.id);
+  return std::ranges::any_of(finding.fixed_plans, [&](const std::string& plan) {
+    return IsListed(plan, other.clusters.fixed_plans) && !IsListed(plan, theirs);
   });
 }
 
 std::string ShareOf(const RecordedTarget& report, const std::string& id, const RepeatedRuns& more) {
-  const Cause* const cause = FindCauseOfId(report, id);
+  const ClusterFinding* const finding = FindingWithId(report, id);
   std::string text =
-      fmt::format("in {} of {}", cause ? cause->cases : 0, Count(report.cases, "run"));
-  for (const std::string& plan : RecordOf(report, id).fixed_plans) text += ", in " + plan;
+      fmt::format("in {} of {}", finding ? finding->runs : 0, Count(report.cases, "run"));
+  for (const std::string& plan : FixedPlansShowing(report, id)) text += ", in " + plan;
   if (more.runs == 0) return text;
   return text +
          fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
 }
 
-Change::Kind KindOfNew(const RecordedId& record, const RepeatedRuns& on_old, int64_t runs,
-                       bool was_clean) {
+Change::Kind KindOfNew(const ClusterFinding& finding, const RepeatedRuns& on_old, bool was_clean) {
   using enum Change::Kind;
-  if (was_clean && !record.is_expected) return kNewlyFailing;
+  if (was_clean && !finding.is_expected) return kNewlyFailing;
   if (on_old.showing > 0) return kByChance;
-  const RepeatedRuns& repeats = record.repeats;
-  if (record.is_expected) {
+  const RepeatedRuns& repeats = finding.repeats;
+  if (finding.is_expected) {
     const bool is_steady = repeats.runs > 0 && repeats.showing == repeats.runs;
     return on_old.runs > 0 && is_steady ? kNewlyFailing : was_clean ? kNewDeparture : kByChance;
   }
-  const bool is_rare = record.fixed_plans.empty() && runs < kCommonRuns;
-  const bool has_vanished = repeats.runs > 0 && repeats.showing == 0;
-  return is_rare && has_vanished && on_old.runs == 0 ? kByChance : kNewlyFailing;
+  return finding.is_rare() && repeats.are_clean() && on_old.runs == 0 ? kByChance : kNewlyFailing;
 }
 
-void ComparePresent(const RecordedTarget& before, const RecordedTarget& after, const Cause& cause,
-                    std::vector<Change>& changes) {
-  const std::string& id = cause.situation;
-  const RecordedId record = RecordOf(after, id);
-  const RepeatedRuns on_old =
-      after.baseline_sha256 == before.target.library_sha256 ? record.on_baseline : RepeatedRuns();
-  const Cause* const old = FindCauseOfId(before, id);
-  const bool was_clean = IsCleanIn(before, record);
+void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
+                    const ClusterFinding& finding, std::vector<Change>& changes) {
+  const std::string& id = finding.id;
+  const bool has_old_build = after.clusters.old_build_sha256 == before.target.library_sha256;
+  const RepeatedRuns on_old = has_old_build ? finding.on_old_build : RepeatedRuns();
+  const ClusterFinding* const old = FindingWithId(before, id);
+  const bool was_clean = IsCleanIn(before, finding);
   Change change = {
-      Change::Kind::kNewlyFailing,       after.target.name, id, {}, ShareOf(before, id, on_old),
-      ShareOf(after, id, record.repeats)};
+      Change::Kind::kNewlyFailing,        after.target.name, id, {}, ShareOf(before, id, on_old),
+      ShareOf(after, id, finding.repeats)};
   const bool has_risen =
-      IsFarMoreOften(cause.cases, after.cases, old ? old->cases : 0, before.cases);
+      IsFarMoreOften(finding.runs, after.cases, old ? old->runs : 0, before.cases);
   change.passed_before = has_risen || was_clean || on_old.runs > 0;
   if (!has_risen) {
-    if (old != nullptr && (record.is_expected || !was_clean)) return;
-    if (old == nullptr) change.kind = KindOfNew(record, on_old, cause.cases, was_clean);
+    if (old != nullptr && (finding.is_expected || !was_clean)) return;
+    if (old == nullptr) change.kind = KindOfNew(finding, on_old, was_clean);
   }
   if (change.kind == Change::Kind::kNewlyFailing) {
-    change.detail = cause.detail;
-    for (const ShownPlan& plan : after.plans) {
-      if (std::ranges::count(plan.clauses, id) != 0) change.plan = plan.plan;
-    }
+    change.detail = finding.detail;
+    change.plan = finding.path;
   }
   changes.push_back(std::move(change));
 }
 
-void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after, const Cause& cause,
-                   std::vector<Change>& changes) {
-  const std::string& id = cause.situation;
-  if (std::ranges::count(after.results, cause.clause, &Result::clause) == 0) return;
-  const RepeatedRuns repeats = RecordOf(after, id).repeats;
-  const bool is_gone =
-      repeats.runs > 0 ? repeats.showing == 0 : IsCleanIn(after, RecordOf(before, id));
+void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
+                   const ClusterFinding& old, std::vector<Change>& changes) {
+  const std::string& id = old.id;
+  if (std::ranges::count(after.results, ClauseOfId(id), &Result::clause) == 0) return;
+  const auto& absent = after.clusters.absent;
+  const RepeatedRuns repeats = absent.contains(id) ? absent.at(id) : RepeatedRuns();
+  const bool is_gone = repeats.runs > 0 ? repeats.showing == 0 : IsCleanIn(after, old);
   changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
                      after.target.name,
                      id,
@@ -112,27 +107,27 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after, co
 
 }  // namespace
 
-const Cause* FindCauseOfId(const RecordedTarget& report, const std::string& id) {
+const ClusterFinding* FindingWithId(const RecordedTarget& report, const std::string& id) {
   // Only a build with symbols has the function of a crash, after a second slash.
   const auto has_function = [](const std::string& whole, const std::string& plain) {
     return plain.find('/') != plain.npos && whole.starts_with(plain + "/");
   };
-  auto found = std::ranges::find(report.causes, id, &Cause::situation);
-  if (found == report.causes.end()) {
-    found = std::ranges::find_if(report.causes, [&](const Cause& cause) {
-      return has_function(id, cause.situation) || has_function(cause.situation, id);
+  const std::vector<ClusterFinding>& all = report.clusters.findings;
+  auto found = std::ranges::find(all, id, &Finding::id);
+  if (found == all.end()) {
+    found = std::ranges::find_if(all, [&](const Finding& one) {
+      return has_function(id, one.id) || has_function(one.id, id);
     });
   }
-  return found == report.causes.end() ? nullptr : &*found;
+  return found == all.end() ? nullptr : &*found;
 }
 
 std::vector<Change> CompareIds(const RecordedTarget& before, const RecordedTarget& after) {
   std::vector<Change> changes;
-  for (const Cause& cause : after.causes) ComparePresent(before, after, cause, changes);
-  for (const Cause& cause : before.causes) {
-    if (FindCauseOfId(after, cause.situation) == nullptr) {
-      CompareAbsent(before, after, cause, changes);
-    }
+  for (const ClusterFinding& now : after.clusters.findings)
+    ComparePresent(before, after, now, changes);
+  for (const ClusterFinding& old : before.clusters.findings) {
+    if (FindingWithId(after, old.id) == nullptr) CompareAbsent(before, after, old, changes);
   }
   return changes;
 }

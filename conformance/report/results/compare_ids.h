@@ -18,14 +18,9 @@
 namespace cmapsim {
 inline namespace report {
 
-// An id that so many runs show is not rare.
-inline constexpr int64_t kCommonRuns = 3;
-
-[[nodiscard]] inline bool IsOfClusters(const RecordedTarget& report) {
-  return report.target.service == "cluster";
-}
 // Null: no run has shown the id.
-[[nodiscard]] const Cause* FindCauseOfId(const RecordedTarget& report, const std::string& id);
+[[nodiscard]] const ClusterFinding* FindingWithId(const RecordedTarget& report,
+                                                  const std::string& id);
 
 [[nodiscard]] std::vector<Change> CompareIds(const RecordedTarget& before,
                                              const RecordedTarget& after);

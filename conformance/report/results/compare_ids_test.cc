@@ -4,6 +4,9 @@
 
 #include <optional>
 
+#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/results/conclusion.h"
+
 namespace cmapsim {
 inline namespace report {
 namespace {
@@ -12,23 +15,27 @@ using enum Change::Kind;
 
 // A search of 500 runs, of which so many have shown the id. All of them show another id of its
 // clause, which must hide nothing.
-RecordedTarget Search(int64_t runs, RecordedId record = {}) {
-  RecordedTarget search;
-  search.target.name = search.target.service = "cluster";
-  search.target.library_sha256 = search.baseline_sha256 = "1";
+RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
+  RecordedTarget search = NewClusterRecord(1, "*");
+  search.target.library_sha256 = search.clusters.old_build_sha256 = "1";
   search.cases = 500;
-  search.fixed_plans = {"a.yaml"};
-  search.results.emplace_back().clause = "group.gap";
-  search.causes = {{"group.gap", "group.gap/other", 500, 500}};
-  if (runs > 0) search.causes.push_back({"group.gap", "group.gap/x", runs, 500});
-  record.id = "group.gap/x";
-  search.ids = {record};
-  return search;
+  search.clusters.fixed_plans = {"a.yaml"};
+  search.clusters.Add({{.id = "group.gap/other", .runs = 500}});
+  finding.id = "group.gap/x";
+  finding.runs = runs;
+  if (runs > 0) search.clusters.Add(finding);
+  if (runs == 0) search.clusters.absent[finding.id] = finding.repeats;
+  return ReadResults(FormatJson({Concluded(search)}), "a.json").value().at(0);
 }
 
-RecordedId With(RepeatedRuns repeats, RepeatedRuns on_baseline = {}, bool is_fixed = false,
-                bool is_expected = false) {
-  return {"", "", is_expected, std::vector<std::string>(is_fixed, "a.yaml"), repeats, on_baseline};
+ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_fixed = false,
+                    bool is_expected = false) {
+  ClusterFinding finding;
+  finding.repeats = repeats;
+  finding.on_old_build = on_old_build;
+  finding.fixed_plans.resize(is_fixed ? 1 : 0, "a.yaml");
+  finding.is_expected = is_expected;
+  return finding;
 }
 
 std::optional<Change::Kind> KindOf(const RecordedTarget& before, const RecordedTarget& after) {
@@ -50,7 +57,7 @@ TEST(CompareIds, AsksTheOldBuild) {
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {8, 0}))), kNewlyFailing);
   RecordedTarget after = Search(3, With({}, {2, 1}));
   EXPECT_EQ(KindOf(Search(0), after), kByChance);
-  after.baseline_sha256 = "of another baseline";
+  after.clusters.old_build_sha256 = "of another build";
   EXPECT_EQ(KindOf(Search(0), after), kNewlyFailing);
 }
 

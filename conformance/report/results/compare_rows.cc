@@ -31,13 +31,14 @@ bool IsLonger(const FailureRow& one, const FailureRow& other) {
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
   using enum Change::Kind;
   const auto find = [](const RecordedTarget& target, const FailureRow& row) {
-    const auto found = std::ranges::find(target.table.rows, row.failure(), &FailureRow::failure);
-    return found == target.table.rows.end() ? nullptr : &*found;
+    const auto found =
+        std::ranges::find(target.clusters.table.rows, row.failure(), &FailureRow::failure);
+    return found == target.clusters.table.rows.end() ? nullptr : &*found;
   };
-  for (const FailureRow& now : after.table.rows) {
+  for (const FailureRow& now : after.clusters.table.rows) {
     const FailureRow* old = find(before, now);
     // Most rows are for two of the nodes, and a change of the CIB may choose others.
-    for (const FailureRow& other : before.table.rows) {
+    for (const FailureRow& other : before.clusters.table.rows) {
       if (old == nullptr && other.kind == now.kind && find(after, other) == nullptr) old = &other;
     }
     // A row that was not judged says nothing.
@@ -67,7 +68,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     }
   }
   std::vector<std::string> gone;
-  for (const FailureRow& old : before.table.rows) {
+  for (const FailureRow& old : before.clusters.table.rows) {
     if (find(after, old) == nullptr) gone.push_back(old.failure());
   }
   if (!gone.empty()) out.notes.push_back("only in the old table: " + Few(gone, 8));

@@ -19,8 +19,8 @@ FailureRow RowBreaking(const std::vector<std::string>& clauses) {
 std::optional<Change::Kind> ChangeOfRow(const FailureRow& before, const FailureRow& after) {
   RecordedTarget old;
   RecordedTarget now;
-  old.table.rows = {before};
-  now.table.rows = {after};
+  old.clusters.table.rows = {before};
+  now.clusters.table.rows = {after};
   const Comparison comparison = Compare({old}, {now});
   return comparison.changes.empty() ? std::nullopt : std::optional(comparison.changes[0].kind);
 }

@@ -144,14 +144,16 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
                         faults + others);
   }
   if (!search.problem.empty()) {
-    return {search.is_of_library && fresh > 0 ? 1 : 2,
-            line + "; not complete" + (with_problem ? ": " + search.problem : "")};
+    line += "; not complete" + (with_problem ? ": " + search.problem : "");
+  } else if (fresh == 0 && search.lacks_faults) {
+    line += "; not complete: some faults were not injected";
   }
-  if (fresh > 0 || !search.lacks_faults) return {fresh > 0 ? 1 : 0, line};
-  return {2, line + "; not complete: some faults were not injected"};
+  // The released status of a program's search that has ended early is 2, even with findings.
+  const bool counts = fresh > 0 && (search.is_of_library || search.problem.empty());
+  return {ExitStatusOf(counts, search.problem.empty() && !search.lacks_faults), line};
 }
 
-std::string FormatJunit(const RecordedSearch& search) {
+std::string SuiteOfSearch(const RecordedSearch& search) {
   const std::string& path = search.program.front();
   const std::string name = path.substr(path.rfind('/') + 1) + "." + search.search;
   JunitSuite suite(name, name);
@@ -169,7 +171,7 @@ std::string FormatJunit(const RecordedSearch& search) {
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
   suite.AddCompleteness(search.problem);
-  return JunitDocument(suite.Text(static_cast<double>(search.search_ms) / 1000));
+  return suite.Text(static_cast<double>(search.search_ms) / 1000);
 }
 
 }  // namespace report

@@ -3,7 +3,7 @@
 //
 //   RecordedSearch record = {.search = "sweep", .program = {"corosync-cmapctl"}, ...};
 //   RecordCauses(sorted, command, record);
-//   record.outcome = OutcomeOf(record);
+//   Concluded(record).outcome
 //
 // The XML has one suite with a test case for each kind of finding, so that the names stay the same
 // from run to run. The case "complete" is an error if a part of the search is missing.
@@ -33,7 +33,7 @@ void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSea
 
 // `with_problem`: the line also says why the search is not complete.
 [[nodiscard]] Outcome OutcomeOf(const RecordedSearch& search, bool with_problem = true);
-[[nodiscard]] std::string FormatJunit(const RecordedSearch& search);
+[[nodiscard]] std::string SuiteOfSearch(const RecordedSearch& search);
 
 }  // namespace report
 }  // namespace cmapsim

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "conformance/judge/parts.h"
+#include "conformance/report/results/cluster_layout.h"
+#include "conformance/report/results/conclusion.h"
 #include "conformance/report/results/fields.h"
 #include "conformance/report/words.h"
 #include "sim/core/text.h"
@@ -95,7 +97,8 @@ void Fields(auto& field, Result& result) {
   field("cases", result.cases);
   field("unknown", result.unknown, Key::kIfSet);
   field("situation", result.situation, Key::kSpare);
-  field("detail", result.detail);
+  std::string detail = result.DetailWithReason();
+  field("detail", kReads<decltype(field)> ? result.detail : detail);
   field("plan", OrNull{result.plan});
   field("outcome", result.outcome, Key::kIfSet);
   if constexpr (kReads<decltype(field)>) {
@@ -177,17 +180,18 @@ void Fields(auto& field, RepeatedRuns& runs) {
   field("showing", runs.showing);
 }
 
-void Fields(auto& field, RecordedId& id) {
-  field("id", id.id);
-  field("known", OrNull{id.known});
-  field("expected", id.is_expected);
-  field("fixed_plans", id.fixed_plans);
-  field("repeats", id.repeats);
-  field("on_baseline", id.on_baseline);
-  field("by_chance", id.is_by_chance, Key::kLater);
-  field("runs", id.runs, Key::kLater);
-  field("example", id.example, Key::kLater);
-  field("rank", id.rank, Key::kLater);
+// An element of "ids". "causes" and "plans" have the rest.
+void Fields(auto& field, ClusterFinding& finding) {
+  field("id", finding.id);
+  field("known", OrNull{finding.known});
+  field("expected", finding.is_expected);
+  field("fixed_plans", finding.fixed_plans);
+  field("repeats", finding.repeats);
+  field("on_baseline", finding.on_old_build);
+  field("by_chance", finding.is_by_chance, Key::kLater);
+  field("runs", finding.numbers, Key::kLater);
+  field("example", finding.example, Key::kLater);
+  field("rank", finding.rank, Key::kLater);
 }
 
 void Fields(auto& field, FailureRow& row) {
@@ -287,18 +291,21 @@ void Fields(auto& field, RecordedTarget& report) {
       },
       Key::kLater);
   field("unprepared", report.unprepared, Key::kIfSet);
-  const Key of_clusters = report.target.service == "cluster" ? Key::kLater : Key::kIfSet;
-  field("ids", report.ids, of_clusters);
-  field("fixed_plans", report.fixed_plans, of_clusters);
-  field("baseline_sha256", report.baseline_sha256, Key::kIfSet);
-  field("cases_partial", report.partial, Key::kIfSet);
-  field("cases_skipped", report.skipped, Key::kIfSet);
-  field("omitted", report.omitted, Key::kIfSet);
-  field("rows", report.table.rows, Key::kIfSet);
-  field("remedies", report.table.remedies, Key::kIfSet);
-  field("margins", report.table.margins, Key::kIfSet);
-  field("notes", report.table.notes, Key::kIfSet);
-  field("strict", report.table.is_strict, Key::kIfSet);
+  const Key of_clusters = IsOfClusters(report) ? Key::kLater : Key::kIfSet;
+  ClusterTally& clusters = report.clusters;
+  std::vector<ClusterFinding> ids = ListOfIds(clusters);
+  field("ids", ids, of_clusters);
+  if (kReads<decltype(field)> && IsOfClusters(report)) ReadClusterLayout(ids, report);
+  field("fixed_plans", clusters.fixed_plans, of_clusters);
+  field("baseline_sha256", clusters.old_build_sha256, Key::kIfSet);
+  field("cases_partial", clusters.partial, Key::kIfSet);
+  field("cases_skipped", clusters.skipped, Key::kIfSet);
+  field("omitted", clusters.omitted, Key::kIfSet);
+  field("rows", clusters.table.rows, Key::kIfSet);
+  field("remedies", clusters.table.remedies, Key::kIfSet);
+  field("margins", clusters.table.margins, Key::kIfSet);
+  field("notes", clusters.table.notes, Key::kIfSet);
+  field("strict", clusters.table.is_strict, Key::kIfSet);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
   field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);
   field("wall",
@@ -489,17 +496,11 @@ const std::vector<std::string>* RecordedTarget::TraceOf(const ShownPlan& plan) c
 std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextFn& read) {
   std::vector<RecordedTarget> targets;
   for (const TargetReport& report : check.reports) {
-    RecordedTarget& target = targets.emplace_back(RecordedTarget{report});
+    RecordedTarget target = {report};
     target.identity = check.identity;
-    target.identity.shard.unfinished =
-        report.problem.empty() ? check.asking.undone : report.problem;
     target.asking = check.asking;
-    target.outcome = OutcomeOf({&report, 1}, check.asking);
     target.plans = ShownPlans(report, read);
-    for (Result& result : target.results) {
-      if (result.reason.empty()) continue;
-      result.detail += " (known: " + std::exchange(result.reason, {}) + ")";
-    }
+    targets.push_back(Concluded(std::move(target)));
   }
   return targets;
 }

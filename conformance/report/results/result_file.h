@@ -19,8 +19,7 @@
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/results/shown_plans.h"
-#include "conformance/search/findings/failure_rows.h"
-#include "conformance/search/findings/finding.h"
+#include "conformance/search/findings/cluster_tally.h"
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
@@ -31,21 +30,7 @@ inline namespace report {
 // change it.
 inline constexpr int64_t kResultFormat = 1;
 
-// What a search of clusters knows of an id, beside its cause. It has none if no run showed it.
-struct RecordedId {
-  std::string id;
-  std::string known;  // the reason of a known defect
-  bool is_expected = false;
-  std::vector<std::string> fixed_plans;  // that showed it
-  RepeatedRuns repeats;
-  RepeatedRuns on_baseline;
-  bool is_by_chance = false;
-  std::vector<int64_t> runs = {};  // the numbers of the first that showed it, from 1
-  int64_t example = 0;             // the number of the run that its plan comes from
-  int64_t rank = 0;                // of that run
-};
-
-// A target's report, with what its file adds. The detail of a result ends with its reason here.
+// A check of one target, or a search of clusters, whose cases are runs.
 struct RecordedTarget : TargetReport {
   // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
   int64_t format = kResultFormat;
@@ -54,18 +39,16 @@ struct RecordedTarget : TargetReport {
   Outcome outcome = {};
   std::vector<ShownPlan> plans = {};
   Asking asking = {};
-  // Of clusters.
-  std::vector<RecordedId> ids = {};
-  std::vector<std::string> fixed_plans = {};  // that have run
-  std::string baseline_sha256 = {};           // of the daemon of `on_baseline`
-  int64_t partial = 0;                        // runs whose end was not judged
-  int64_t skipped = 0;                        // runs that left out what was asked for
-  std::string omitted = {};                   // by the last run
-  FailureTable table = {};
+  // For clusters, the results, situations, causes and plans follow from this (cluster_layout.h).
+  ClusterTally clusters = {};
 
   // Null: the file has no trace of the plan.
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;
 };
+
+[[nodiscard]] inline bool IsOfClusters(const RecordedTarget& record) {
+  return record.target.service == "cluster";
+}
 
 struct RecordedKnown {
   std::string glob;

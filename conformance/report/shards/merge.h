@@ -1,22 +1,37 @@
-// Adds up the shards of one check or one search of a program (shard_sets.h). Those of clusters:
-// conformance/cluster/runner/records.h.
+// Adds up the shards of one search (shard_sets.h), of any kind.
 //
-// `incomplete` becomes the problem of the result. Its identity is still that of the first shard.
+//   Merge(std::vector{shard_2, shard_1}, /*incomplete=*/"").outcome.line   // "1 finding in 48 runs"
+//
+// The order of the shards does not matter, and a merge of neighbours can stand for them.
 #pragma once
 
+#include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/results/conclusion.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace report {
 
-[[nodiscard]] RecordedTarget MergeChecks(std::vector<RecordedTarget> shards,
-                                         const std::string& incomplete);
-[[nodiscard]] RecordedSearch MergeSearches(const std::vector<RecordedSearch>& shards,
-                                           const std::string& incomplete);
+// The sum of the counts and findings, for each kind. Of equal examples, the earlier shard's stays.
+[[nodiscard]] RecordedTarget SumOfChecks(std::vector<RecordedTarget> shards);
+[[nodiscard]] RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards);
+[[nodiscard]] RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards);
+[[nodiscard]] inline RecordedTarget SumOfShards(std::vector<RecordedTarget> shards) {
+  return IsOfClusters(shards.front()) ? SumOfClusters(shards) : SumOfChecks(std::move(shards));
+}
+
+// `incomplete` becomes the problem of the result. Its identity is still that of the first shard.
+template <typename Record>
+[[nodiscard]] Record Merge(std::vector<Record> shards, const std::string& incomplete) {
+  std::ranges::sort(shards, {}, [](const Record& one) { return one.identity.shard.index; });
+  Record sum = SumOfShards(std::move(shards));
+  sum.problem = incomplete;
+  return Concluded(std::move(sum));
+}
 
 inline void AddCounts(const NamedCounts& more, NamedCounts& sum) {
   InOrder<std::string, int64_t> all(sum.begin(), sum.end());

@@ -103,14 +103,12 @@ void DropWhatOthersSaw(RecordedTarget& sum) {
 
 }  // namespace
 
-RecordedTarget MergeChecks(std::vector<RecordedTarget> shards, const std::string& incomplete) {
+RecordedTarget SumOfChecks(std::vector<RecordedTarget> shards) {
   std::vector<ShownPlan> plans = PlansOf(shards);
   RecordedTarget sum = std::move(shards.front());
   for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
   sum.plans = std::move(plans);
   DropWhatOthersSaw(sum);
-  sum.problem = incomplete;
-  sum.outcome = OutcomeOf({static_cast<const TargetReport*>(&sum), 1}, sum.asking);
   return sum;
 }
 

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "conformance/report/results/program_results.h"
@@ -92,10 +93,9 @@ void JoinParts(const SummedParts& parts, RecordedSearch& sum) {
 
 }  // namespace
 
-RecordedSearch MergeSearches(const std::vector<RecordedSearch>& shards,
-                             const std::string& incomplete) {
+RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
   const RecordedSearch& first = shards.front();
-  RecordedSearch sum = {first.identity, {}, first.search, first.program, {}, {}, incomplete};
+  RecordedSearch sum = {first.identity, {}, first.search, first.program, {}, {}, {}};
   sum.is_of_library = first.is_of_library;
   RecordedShare& share = sum.share = {{}, first.share.known, first.share.of_whole};
   SummedParts parts;
@@ -119,7 +119,6 @@ RecordedSearch MergeSearches(const std::vector<RecordedSearch>& shards,
       sum.findings.push_back(WithRunsOf(part.cause, *part.example));
   }
   if (!sum.is_of_library) JoinParts(parts, sum);
-  sum.outcome = OutcomeOf(sum);
   return sum;
 }
 

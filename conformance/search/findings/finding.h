@@ -34,12 +34,6 @@ struct Finding {
   bool AddRuns(int64_t more, size_t their_rank);
 };
 
-// Further runs of a finding's plan, with other delays.
-struct RepeatedRuns {
-  int64_t runs = 0;
-  int64_t showing = 0;
-};
-
 struct KnownFinding {
   Glob id;
   std::string reason;

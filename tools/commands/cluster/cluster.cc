@@ -103,19 +103,20 @@ void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const C
 }
 
 // For JSON and JUnit.
-ClusterResults ResultsOfRun(const ClusterOptions& options, const ClusterPlan& plan,
-                            const ClusterRun& run, const Replay& replay) {
-  ClusterResults results = {.seed = plan.seed, .glob = options.search.clause};
-  results.AddRun(run.trace);
+RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& plan,
+                            const ClusterRun& run, const Builds& builds, const Replay& replay) {
+  RecordedTarget results = NewClusterRecord(plan.seed, options.search.clause);
+  results.identity = IdentityOfClusters(options.search, builds, plan);
+  AddClusterRun(run.trace, results);
   if (run.problem) results.problem = run.problem->line;
-  results.causes =
-      CausesOfRun(run.trace, results.glob, FormatClusterPlan(plan),
-                  OwnCommand() + " cluster" + replay.words + " " + ShellWord(replay.plan));
+  results.clusters.findings =
+      FindingsOfRun(run.trace, results.asking.clause_glob, FormatClusterPlan(plan),
+                    OwnCommand() + " cluster" + replay.words + " " + ShellWord(replay.plan));
   const std::string story = ClusterStory(/*verbose=*/false, &Fitted).Finish(run.trace);
-  for (ClusterCause& cause : results.causes) {
-    cause.path = replay.plan;
-    for (std::string_view rest = story; !rest.empty();)
-      cause.report.emplace_back(TakeTo(rest, "\n"));
+  for (ClusterFinding& finding : results.clusters.findings) {
+    finding.path = replay.plan;
+    finding.example = 1;
+    finding.report = LinesOfText(story);
   }
   return results;
 }
@@ -262,10 +263,10 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   const Replay replay = {
       builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
       options.files[0]};
-  const auto told = search.wants_records()
-                        ? TellClusters(search, ResultsOfRun(options, file.plan, *run, replay),
-                                       IdentityOfClusters(search, builds, file.plan), "")
-                        : kConforms;
+  const auto told =
+      search.wants_records()
+          ? TellClusters(search, ResultsOfRun(options, file.plan, *run, builds, replay), "")
+          : kConforms;
   const auto status = Conclude(options, file.plan, *run, builds, replay);
   return told ? status : told;
 }
@@ -294,18 +295,17 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
 }
 
 // In real time each run differs by itself, and none can be repeated. So all are made, and counted.
-ErrorOr<int> CountRealRuns(const SearchOptions& search, const ClusterPlanFile& file,
-                           const Builds& builds, const ClusterSearchEnd& end) {
-  ClusterResults results = end.results;
+ErrorOr<int> CountRealRuns(const SearchOptions& search, const Builds& builds,
+                           RecordedTarget results) {
   const std::string version = VersionOf(builds);
-  for (ClusterCause& cause : results.causes) {
-    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), cause.id, version))
-      cause.known = known->reason;
+  for (ClusterFinding& finding : results.clusters.findings) {
+    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
+      finding.known = known->reason;
   }
   std::string text = fmt::format("corosync {}: {}\n{}\n", version, builds.first.daemon,
-                                 FormatClusterCauses(results));
+                                 FormatClusterFindings(results));
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
-  return TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), text);
+  return TellClusters(search, results, text);
 }
 
 // A simulation stops at the first run with a finding or a problem, and shows only that one.
@@ -333,14 +333,15 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                                            .is_open_ended = true,
                                            .source = file.source,
                                            .plan_of = plan_of});
-  ClusterResults& results = end.results;
+  RecordedTarget& results = end.results;
   if (search.wants_records()) {
     if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
       results.problem = kept.error();
   }
-  if (builds.real_time) return CountRealRuns(search, file, builds, end);
-  auto status = TellClusters(search, results, IdentityOfClusters(search, builds, file.plan), "");
-  const bool is_found = !results.causes.empty();
+  results.identity = IdentityOfClusters(search, builds, file.plan);
+  if (builds.real_time) return CountRealRuns(search, builds, results);
+  auto status = TellClusters(search, results, "");
+  const bool is_found = !results.clusters.findings.empty();
   const bool has_stopped = !Interrupted() && (is_found || !results.problem.empty());
   if (end.begun > 0 && (has_stopped || !options.log.empty())) {
     // Once more, for what only one run tells: the logs of its daemons and its system calls.
@@ -355,9 +356,9 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
   }
   for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
-  if (!results.omitted.empty() && results.WhyNotComplete().empty())
-    Inform("cmapsim: in the last run, " + results.omitted);
-  Inform("cmapsim: " + results.LastLine());
+  if (!results.clusters.omitted.empty() && WhyNotComplete(results).empty())
+    Inform("cmapsim: in the last run, " + results.clusters.omitted);
+  Inform("cmapsim: " + OutcomeOfClusters(results).line);
   return status;
 }
 

@@ -12,11 +12,11 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/expected_defects.h"
-#include "conformance/cluster/runner/records.h"
 #include "conformance/cluster/runner/repeats.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/report/results/compare_ids.h"
+#include "conformance/report/results/conclusion.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
@@ -118,17 +118,16 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   return identity;
 }
 
-ErrorOr<int> TellClusters(const SearchOptions& options, const ClusterResults& results,
-                          const Identity& identity, const std::string& text) {
-  const int status = Interrupted() ? kInterruptedStatus : results.status();
-  SearchReport report = {text.empty() ? "" : text + results.LastLine() + "\n",
-                         text.empty() ? "" : results.LastLine()};
-  if (options.wants_records()) {
-    report.records.targets.emplace_back(RecordOfClusters(results, identity)).outcome.status =
-        status;
-    report.junit = JunitOfClusters(results, identity);
+ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& results,
+                          const std::string& text) {
+  RecordedTarget record = Concluded(results);
+  if (Interrupted()) record.outcome.status = kInterruptedStatus;
+  SearchReport report = {.records = {"", {record}}};
+  if (!text.empty()) {
+    report.last_line = record.outcome.line;
+    report.text = text + report.last_line + "\n";
   }
-  return Tell(options, report).map([status] { return status; });
+  return Tell(options, report).map([&] { return record.outcome.status; });
 }
 
 ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const ClusterPlan& plan,
@@ -151,21 +150,22 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     settings.limits.duration = 60 * kSecond;
   const ExpectedDefects expected(search, VersionOf(builds),
                                  settings.stops_at_finding ? options.clause : "");
-  settings.is_new = [&](const ClusterCause& cause) {
-    return expected.Counts(cause) && (old == nullptr || FindCauseOfId(*old, cause.id) == nullptr);
+  settings.is_new = [&](const ClusterFinding& finding) {
+    return expected.Counts(finding) &&
+           (old == nullptr || FindingWithId(*old, finding.id) == nullptr);
   };
-  settings.is_sure = [&](const ClusterCause& cause) { return expected.IsSure(cause); };
+  settings.is_sure = [&](const ClusterFinding& finding) { return expected.IsSure(finding); };
   TakeInterrupt();
   ClusterSearchEnd end = RunClusterSearch(settings, builds, search);
-  ClusterResults& results = end.results;
-  for (ClusterCause& cause : results.causes) expected.Mark(cause);
+  RecordedTarget& results = end.results;
+  for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);
   if (search.expects_known && !Interrupted()) {
     if (auto done = RepeatFindings(results, builds, old, options.limits.jobs); !done)
       results.problem = done.error();
-    for (ClusterCause& cause : results.causes) expected.MarkChance(cause);
+    for (ClusterFinding& finding : results.clusters.findings) expected.MarkChance(finding);
     if (Interrupted()) results.problem = kInterrupted;
   }
-  Identity identity = IdentityOfClusters(options, builds, plan);
+  results.identity = IdentityOfClusters(options, builds, plan);
   // The printed command must repeat the same runs, so it gets their number and no duration.
   const Shard& shard = options.limits.shard;
   const bool has_runs_left = shard.From(end.begun) < search.runs;
@@ -173,17 +173,17 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     options.runs = std::min(std::max(end.begun, shard.block * shard.total), search.runs);
     options.limits.duration = 0;
   }
-  identity.command = CommandAgain(options);
+  results.identity.command = CommandAgain(options);
   std::string text = fmt::format("corosync {}: {}\n{}{}\nagain: {}\n", expected.version(),
                                  builds.first.daemon, LibrariesInUse(options.builds, builds),
-                                 FormatClusterCauses(results), identity.command);
+                                 FormatClusterFindings(results), results.identity.command);
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
-  auto status = TellClusters(options, results, identity, text);
+  auto status = TellClusters(options, results, text);
   if (status && !options.baseline.empty() && !Interrupted())
-    status = CompareWith(*baseline, RecordOfClusters(results, identity));
+    status = CompareWith(*baseline, Concluded(results));
   // The finding at which the search has stopped does not count, and the rest has not run.
   const bool has_stopped = settings.stops_at_finding && has_runs_left &&
-                           std::ranges::any_of(results.causes, settings.is_new);
+                           std::ranges::any_of(results.clusters.findings, settings.is_new);
   return has_stopped && status == kConforms ? kProblem : status;
 }
 

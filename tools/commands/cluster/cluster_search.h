@@ -21,8 +21,8 @@ inline namespace tools {
 
 // `text` lacks the last line, and is empty if the command has printed its own. Returns the exit
 // status.
-[[nodiscard]] ErrorOr<int> TellClusters(const SearchOptions& options, const ClusterResults& results,
-                                        const Identity& identity, const std::string& text);
+[[nodiscard]] ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& results,
+                                        const std::string& text);
 
 // Runs the search, tells its results, and returns the exit status.
 [[nodiscard]] ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds,

@@ -10,9 +10,9 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
-#include "conformance/cluster/runner/records.h"
 #include "conformance/cluster/runner/table/table_run.h"
 #include "conformance/cluster/shown/table_text.h"
+#include "conformance/report/results/conclusion.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
@@ -92,8 +92,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                        table_options.margins, directory, file.source},
                       plan, builds);
   if (!end) return Error(end.error());
-  ClusterResults& results = end->results;
-  FailureTable& table = results.table;
+  RecordedTarget& results = end->results;
+  FailureTable& table = results.clusters.table;
   const auto print = [&](const std::string& text) {
     const auto written = options.prints_text() ? WriteOutput({}, text) : ErrorOr<void>();
     if (!written) results.problem = written.error();
@@ -115,8 +115,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
   recorded.json = directory + "/table" + options.ShardSuffix() + ".json";
-  const Identity identity = IdentityOfTable(recorded, builds, file);
-  if (WriteFindingFile(recorded.json, FormatJson({RecordOfClusters(results, identity)}))) {
+  results.identity = IdentityOfTable(recorded, builds, file);
+  if (WriteFindingFile(recorded.json, FormatJson({Concluded(results)}))) {
     Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
     Inform("cmapsim: for a page: " + OwnCommand() + " report --output=table.html " +
            AbsoluteWord(recorded.json));
@@ -124,9 +124,9 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   // What to do, and the verdict, come last, so that they stay on the screen.
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));
   print(RemediesOf(table));
-  auto status = TellClusters(options, results, identity, "");
+  auto status = TellClusters(options, results, "");
   for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
-  Inform("cmapsim: " + results.LastLine());
+  Inform("cmapsim: " + OutcomeOfClusters(results).line);
   return status;
 }
 

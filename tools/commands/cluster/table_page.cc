@@ -141,7 +141,7 @@ std::string Timeline(const FailureRow& row) {
 }  // namespace
 
 std::string FormatTablePage(const RecordedTarget& results) {
-  const FailureTable& table = results.table;
+  const FailureTable& table = results.clusters.table;
   const bool is_good =
       results.outcome.status == 0 && std::ranges::none_of(table.rows, &FailureRow::fails_if_strict);
   std::string page = PageHead("cmapsim: failover test") + std::string(kStyle) +

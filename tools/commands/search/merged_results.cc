@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/cluster/runner/records.h"
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/results/compare_ids.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/shards/merge.h"
 #include "conformance/report/shards/shard_sets.h"
@@ -20,14 +18,6 @@ GivenResult AsGiven(const std::string& path, const RecordedTarget& target) {
 GivenResult AsGiven(const std::string& path, const RecordedSearch& search) {
   return {path, search.search, &search.identity, CountIn(search.counts, "runs"),
           search.outcome.status};
-}
-
-RecordedTarget Merge(const std::vector<RecordedTarget>& shards, const std::string& incomplete) {
-  return IsOfClusters(shards.front()) ? MergeClusters(shards, incomplete)
-                                      : MergeChecks(shards, incomplete);
-}
-RecordedSearch Merge(const std::vector<RecordedSearch>& shards, const std::string& incomplete) {
-  return MergeSearches(shards, incomplete);
 }
 
 template <typename Record>
@@ -52,7 +42,7 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
       shards.push_back(*records[member].second);
       if (relocation != nullptr) relocation->Move(given[member].path, shards.back());
     }
-    Record& sum = (merged[file].*kind).emplace_back(Merge(shards, set.incomplete));
+    Record& sum = (merged[file].*kind).emplace_back(Merge(std::move(shards), set.incomplete));
     if (!set.repeated.empty()) sum.outcome.line += "; " + set.repeated;
     ShardIdentity& shard = sum.identity.shard;
     sum.identity.command = shard.command;

@@ -29,8 +29,13 @@ struct KeptPlan {
 
 std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
   std::vector<KeptPlan> plans;
-  for (ShownPlan& plan : target.plans) plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
-  for (FailureRow& row : target.table.rows) plans.push_back({&row.path, &row.plan, {&row.replay}});
+  if (!IsOfClusters(target)) {
+    for (ShownPlan& plan : target.plans) plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
+  }
+  for (ClusterFinding& one : target.clusters.findings)
+    plans.push_back({&one.path, &one.plan, {&one.replay}});
+  for (FailureRow& row : target.clusters.table.rows)
+    plans.push_back({&row.path, &row.plan, {&row.replay}});
   return plans;
 }
 

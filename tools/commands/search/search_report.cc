@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/report/junit.h"
+#include "conformance/report/results/conclusion.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
@@ -71,16 +72,18 @@ ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
   const bool has_json = options.format == "json" || !options.json.empty();
   const std::string json =
       has_json ? FormatJson(report.records.targets, report.records.searches) : "";
+  const bool has_junit = options.format == "junit" || !options.junit.empty();
+  const std::string junit = has_junit ? FormatJunit(report.records, report.skipped) : "";
   const std::string& chosen = options.prints_text()      ? report.text
                               : options.format == "json" ? json
-                                                         : report.junit;
+                                                         : junit;
   const auto print = [&] {
     return options.prints_text() ? WriteText(chosen) : WriteOutput({}, chosen);
   };
   ErrorOr<void> all = options.output.empty() ? print() : WriteOutput(options.output, chosen);
   if (!all && !options.output.empty()) static_cast<void>(print());
   for (const auto& [path, text] :
-       {std::pair(&options.json, &json), std::pair(&options.junit, &report.junit)}) {
+       {std::pair(&options.json, &json), std::pair(&options.junit, &junit)}) {
     const auto written = path->empty() ? ErrorOr<void>() : WriteOutput(*path, *text);
     if (all) all = written;
   }
@@ -91,15 +94,11 @@ ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
 
 int TellSearch(const SearchOptions& options, RecordedSearch record, const std::string& text) {
   if (Interrupted() && record.problem.empty()) record.problem = kInterrupted;
-  record.identity.shard.unfinished = record.problem;
-  record.outcome = OutcomeOf(record);
+  record = Concluded(std::move(record));
   if (Interrupted()) record.outcome.status = kInterruptedStatus;
   const std::string line = OutcomeOf(record, /*with_problem=*/false).line;
   SearchReport report = {text + line + "\n", line};
-  if (options.wants_records()) {
-    report.junit = FormatJunit(record);
-    report.records.searches = {record};
-  }
+  if (options.wants_records()) report.records.searches = {record};
   const auto told = Tell(options, report);
   if (!record.problem.empty()) {
     const std::string name = record.search == "sweep" ? "sweep" : "search";

@@ -1,7 +1,7 @@
 // How every search ends: it tells its report, and returns its exit status.
 //
 //   NameSearch(options, identity);
-//   const auto told = Tell(options, {.text = text, .records = {"", {record}}, .junit = xml});
+//   const auto told = Tell(options, {.text = text, .records = {"", {record}}});
 //   return StatusOfSearch(options, told.map([&] { return record.outcome.status; }));
 #pragma once
 
@@ -21,11 +21,10 @@ void NameSearch(const SearchOptions& options, Identity& identity,
                 const std::vector<std::string>& program = {});
 
 struct SearchReport {
-  std::string text;       // for people
-  std::string last_line;  // for standard error, if the text does not go to standard output
-  // Only if the options want records.
-  ResultFile records = {};
-  std::string junit = {};
+  std::string text = {};       // for people
+  std::string last_line = {};  // for standard error, if the text does not go to standard output
+  ResultFile records = {};     // concluded; they may be missing unless the options want them
+  std::vector<std::string> skipped = {};  // as in CheckResults
 };
 
 // Writes all that can be written. What a file cannot take goes to standard output.

@@ -18,7 +18,7 @@ constexpr int64_t kLargestMs = 180'000;
 // A value is safe only if it is so at each of these moments. Their checkpoints all fit the store.
 constexpr int64_t kMoments = 4;
 
-using Fault = std::function<std::vector<ClusterStep>(NodeSet node, Nanos value)>;
+using StepsOfFault = std::function<std::vector<ClusterStep>(NodeSet node, Nanos value)>;
 
 class Bisection {
  public:
@@ -27,7 +27,7 @@ class Bisection {
       : files_(files), nodes_(nodes), builds_(builds), limits_(limits) {}
 
   // Bisects to within 5 %. The middle is geometric, since margins range from a second to minutes.
-  ErrorOr<Margin> Find(const std::string& what, const Fault& fault) {
+  ErrorOr<Margin> Find(const std::string& what, const StepsOfFault& fault) {
     Margin margin = {what};
     for (int64_t value = kLargestMs; value > margin.safe_ms && value != margin.fenced_ms;) {
       const auto fences = Fences(fault, value * kMillisecond);
@@ -41,7 +41,7 @@ class Bisection {
   }
 
  private:
-  ErrorOr<bool> Fences(const Fault& fault, Nanos value) {
+  ErrorOr<bool> Fences(const StepsOfFault& fault, Nanos value) {
     const auto work = [&](int64_t moment) -> std::string {
       const NodeSet node = Only(nodes_[static_cast<size_t>(moment) % nodes_.size()]);
       ClusterPlan plan = PlannedRow{.kind = {}, .steps = fault(node, value)}.PlanOf(files_.plan);
@@ -83,13 +83,13 @@ ErrorOr<std::vector<Margin>> FindMargins(const UserFiles& files, const std::vect
                                          const Builds& builds, const SearchLimits& limits) {
   using Steps = std::vector<ClusterStep>;
   const ClusterPlan& plan = files.plan;
-  const Fault pause = [](NodeSet node, Nanos value) -> Steps {
+  const StepsOfFault pause = [](NodeSet node, Nanos value) -> Steps {
     return {{.verb = Verb::kFreeze, .nodes = node, .duration = value}};
   };
-  const Fault cut = [](NodeSet node, Nanos value) -> Steps {
+  const StepsOfFault cut = [](NodeSet node, Nanos value) -> Steps {
     return {{.verb = Verb::kCut, .nodes = node}, {.verb = Verb::kHeal, .wait = value}};
   };
-  const Fault slow = [&](NodeSet, Nanos value) {
+  const StepsOfFault slow = [&](NodeSet, Nanos value) {
     Steps steps;
     for (const std::string& disk : plan.disks)
       steps.push_back({.verb = Verb::kSlow, .duration = value, .part = disk});
@@ -97,7 +97,7 @@ ErrorOr<std::vector<Margin>> FindMargins(const UserFiles& files, const std::vect
     steps.push_back({.verb = Verb::kHeal, .wait = 3 * value});
     return steps;
   };
-  std::vector<std::pair<std::string, const Fault*>> wanted = {
+  std::vector<std::pair<std::string, const StepsOfFault*>> wanted = {
       {"the longest pause of a node without fencing", &pause}};
   if (plan.size() > 1) wanted.emplace_back("the longest cut without fencing", &cut);
   if (!plan.OfSbd("SBD_DEVICE").empty())

@@ -21,7 +21,6 @@
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/match/glob.h"
-#include "sim/core/text.h"
 #include "sim/core/words.h"
 
 namespace cmapsim {
@@ -83,8 +82,6 @@ class TableRun {
       : settings_(settings), files_(files), builds_(builds) {}
 
   ErrorOr<TableEnd> Run() {
-    results_.glob = settings_.clause;
-    results_.seed = files_.plan.seed;
     AddRow({"none"});
     const ClusterPlan plain = PlanOf(rows_[0]);
     const auto first =
@@ -94,7 +91,8 @@ class TableRun {
     if (first->problem && is_sound) {
       end_.problem = first->problem;
       for (const Changes& changes : Diagnose(files_, plain, first->trace))
-        results_.table.remedies.push_back(TryRemedy(changes, {{plain}}, builds_, settings_.limits));
+        results_.clusters.table.remedies.push_back(
+            TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
     }
     // Each shard needs the run without a failure, but only the first reports it if it is sound.
@@ -110,14 +108,13 @@ class TableRun {
     for (const RowRuns& row : rows_) {
       if (!row.kept.empty()) Conclude(row);
     }
-    for (auto& [id, cause] : causes_) results_.causes.push_back(std::move(cause));
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
     if (is_sound && is_first_shard && settings_.finds_margins && results_.problem.empty()) {
       progress_.Say("margins ...");
       auto margins =
           FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
       if (!margins) Stop(margins.error());
-      if (margins) results_.table.margins = std::move(*margins);
+      if (margins) results_.clusters.table.margins = std::move(*margins);
     }
     if (WasInterrupted()) results_.problem = kInterrupted;
     return end_;
@@ -267,7 +264,7 @@ class TableRun {
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
     }
-    results_.table.rows.push_back(std::move(row));
+    results_.clusters.table.rows.push_back(std::move(row));
   }
 
   void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
@@ -282,22 +279,20 @@ class TableRun {
     });
     if (!written) Stop(written.error());
     if (is_worst) {
-      results_.AddRun(trace);
+      AddClusterRun(trace, results_);
       std::tie(row.path, row.plan, row.replay) = std::tuple(path + ".yaml", plan, replay);
-      for (std::string_view rest = TraceIn(run.result); !rest.empty();)
-        row.trace.emplace_back(TakeTo(rest, "\n"));
+      row.trace = LinesOfText(TraceIn(run.result));
     }
     if (row.severity != Severity::kOk)
       end_.saved.push_back({row.failure(), trace, written ? path : "", replay});
     // The first row that shows an id is its example.
-    for (ClusterCause& found : CausesOfRun(trace, settings_.clause, plan, replay)) {
+    for (ClusterFinding& found : FindingsOfRun(trace, settings_.clause, plan, replay)) {
       if (!AddIfNew(found.id, told)) continue;
       found.path = path + ".yaml";
-      found.example = row.number;
+      found.example = row.number + 1;
+      found.numbers = {found.example};
       found.detail = row.failure() + ": " + found.detail;
-      ClusterCause& cause = causes_.try_emplace(found.id, found).first->second;
-      cause.numbers.push_back(row.number);
-      cause.runs = std::ssize(cause.numbers);
+      results_.clusters.Add(found);
     }
     if (row.is_allowed) return;
     for (Changes& changes : DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve)) {
@@ -339,7 +334,8 @@ class TableRun {
     for (const RowRuns* const row : controls)
       trial.push_back({PlanOf(*row), false, row->all.data()});
     progress_.Say(found.changes.shown.id + " ...");
-    results_.table.remedies.push_back(TryRemedy(found.changes, trial, builds_, settings_.limits));
+    results_.clusters.table.remedies.push_back(
+        TryRemedy(found.changes, trial, builds_, settings_.limits));
   }
 
   const TableSettings& settings_;
@@ -349,10 +345,9 @@ class TableRun {
   FileNames names_;
   Progress progress_{stderr};
   std::vector<RowRuns> rows_;  // by number; those of other shards have no runs
-  std::map<std::string, ClusterCause> causes_;
   InOrder<std::string, Diagnosed> diagnosed_;
-  TableEnd end_;
-  ClusterResults& results_ = end_.results;
+  TableEnd end_ = {NewClusterRecord(files_.plan.seed, settings_.clause)};
+  RecordedTarget& results_ = end_.results;
 };
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/cluster/shown/results.h"
+#include "conformance/report/results/cluster_results.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {
@@ -31,7 +31,7 @@ struct SavedRun {
 };
 
 struct TableEnd {
-  ClusterResults results;
+  RecordedTarget results;
   std::vector<SavedRun> saved = {};
   // Why the cluster is not judged even without a failure. The table then has no rows.
   std::optional<ClusterProblem> problem = {};
