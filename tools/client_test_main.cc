@@ -100,8 +100,7 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
 // Makes a page of the results, if the search came so far that it wrote them.
 void WritePage(const std::string& directory) {
   if (directory.empty()) return;
-  const auto file =
-      ReadAnyResults(ReadFile(directory + "/result.json").value_or(""), "result.json");
+  const auto file = ReadResults(ReadFile(directory + "/result.json").value_or(""), "result.json");
   if (!file) return;
   const auto written = WriteOutput(directory + "/report.html", FormatPage(ReportData({*file})));
   if (!written) static_cast<void>(FailWith(written.error()));

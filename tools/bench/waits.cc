@@ -21,7 +21,7 @@ namespace {
 
 // Sums up the cases of the targets and the runs of the searches.
 ErrorOr<double> CountInResults(std::string_view json) {
-  const auto results = ReadAnyResults(json, "its results");
+  const auto results = ReadResults(json, "its results");
   if (!results) return Error(results.error());
   int64_t sum = 0;
   for (const RecordedTarget& target : results->targets) sum += target.cases;

@@ -39,14 +39,13 @@ std::string ResultLine(const CheckOutcome& outcome) {
   return OutcomeOf(outcome.reports, outcome.asking).line;
 }
 
-// Prints what changed since the baseline, and returns the exit status.
-ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const CheckOutcome& outcome,
-                         bool to_results) {
-  const Comparison comparison = Compare(baseline, RecordsOf(outcome));
+// Prints what changed since the old results, and returns the exit status.
+ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
+                         const CheckOutcome& outcome, bool to_results) {
+  const Comparison comparison = Compare(old_results, RecordsOf(outcome));
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
   // The last line is the reason for the exit status.
-  const bool newly = comparison.Count(Change::Kind::kNewlyFailing) > 0;
-  if (!newly && comparison.problem.empty() && outcome.status() == kProblem) {
+  if (comparison.status() == kConforms && outcome.status() == kProblem) {
     if (!outcome.reports.empty()) text += ResultLine(outcome) + "\n";
   }
   if (!to_results) {
@@ -54,9 +53,8 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
   } else if (auto written = WriteText(text); !written) {
     return Error(written.error());
   }
-  if (newly) return kFinding;
-  if (!comparison.problem.empty()) return kProblem;
-  // Failures that the baseline has too do not count. A problem still counts.
+  if (comparison.status() != kConforms) return comparison.status();
+  // Failures that the old results have too do not count. A problem still counts.
   if (!outcome.asking.undone.empty()) return kProblem;
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
@@ -89,12 +87,12 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
 ErrorOr<int> Run(CheckCommandOptions& options) {
   const SearchOptions& search = options.check.search;
   if (auto ready = CheckOutput("--update-expectations", options.update_expectations,
-                               {options.check.expectations, search.output, search.baseline});
+                               {options.check.expectations, search.output, search.old_results});
       !ready) {
     return Error(ready.error());
   }
-  const auto baseline = ReadBaseline(search.baseline, search.limits.shard);
-  if (!baseline) return Error(baseline.error());
+  const auto old_results = ReadOldResults(search.old_results, search.limits.shard);
+  if (!old_results) return Error(old_results.error());
   options.check.is_brief =
       Glob::Parse(search.clause) && HasSummary(search.clause) && !options.verbose;
   TakeInterrupt();
@@ -111,17 +109,17 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
                                                 .verbose = options.verbose}));
   if (!told) {
     const int status = FailWith(told.error());
-    return search.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
+    return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;
   }
   if (!outcome->problem.empty()) {
     static_cast<void>(FailWith("the check is not complete: " + outcome->problem));
-    if (search.baseline.empty() || outcome->status() != kFinding) return outcome->status();
+    if (search.old_results.empty() || outcome->status() != kFinding) return outcome->status();
   } else if (!options.update_expectations.empty()) {
     if (auto written = WriteExpectations(options, *outcome); !written)
       return Error(written.error());
   }
-  if (search.baseline.empty()) return outcome->status();
-  return CompareWith(*baseline, *outcome, is_on_screen);
+  if (search.old_results.empty()) return outcome->status();
+  return CompareWith(*old_results, *outcome, is_on_screen);
 }
 
 }  // namespace

@@ -27,10 +27,9 @@ using Files = std::vector<const ResultFile*>;
 // Null: it has none, or several different ones.
 const Identity* OnlyShardIn(const ResultFile& file) {
   const std::vector<const Identity*> all = IdentitiesIn(file);
-  const auto is_same = [&](const Identity* one) {
-    return one->shard.count > 1 && one->shard.index == all.front()->shard.index;
-  };
-  return !all.empty() && std::ranges::all_of(all, is_same) ? all.front() : nullptr;
+  if (all.empty()) return nullptr;
+  const ShardIdentity& shard = all.front()->shard;
+  return shard.count > 1 && IsOfShard(file, shard.index, shard.count) ? all.front() : nullptr;
 }
 
 bool IsOfOneSearch(const ResultFile& file, const ResultFile& other) {
@@ -92,6 +91,34 @@ ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
   return sides;
 }
 
+// Null unless they are two files with the same shard of two builds.
+const ShardIdentity* CommonShardOf(const Side& files) {
+  const Identity* const old = OnlyShardIn(files.front());
+  const Identity* const now = OnlyShardIn(files.back());
+  const bool is_same = files.size() == 2 && old != nullptr && now != nullptr &&
+                       old->shard.search == now->shard.search &&
+                       IsOfShard(files.front(), now->shard.index, now->shard.count);
+  return is_same ? &now->shard : nullptr;
+}
+
+Comparison CompareMerged(const Side& before, const Side& after, const std::string& findings) {
+  Relocation relocation(findings);
+  Comparison comparison =
+      CompareFiles(Joined(MergeShards(before)), Joined(MergeShards(after, &relocation)));
+  if (std::ranges::any_of(comparison.changes, [](const Change& one) { return !one.plan.empty(); }))
+    relocation.WritePlans();
+  for (const Side* const side : {&before, &after}) {
+    std::vector<GivenResult> given;
+    for (const ResultFile& file : *side) {
+      if (const Identity* shard = OnlyShardIn(file)) given.push_back({file.path, "", shard});
+    }
+    for (const ShardSet& set : SetsOf(given)) {
+      if (!set.repeated.empty()) comparison.notes.push_back(set.repeated);
+    }
+  }
+  return comparison;
+}
+
 ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findings) {
   Side files;
   for (const std::string& path : paths) {
@@ -101,42 +128,18 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
   }
   const auto sides = SidesOf(files);
   if (!sides) return Error(sides.error());
-  const Identity* const old_shard = OnlyShardIn(files.front());
-  const Identity* const new_shard = OnlyShardIn(files.back());
-  // The same shard of two builds has the same runs.
-  const bool is_of_one_shard = paths.size() == 2 && old_shard != nullptr && new_shard != nullptr &&
-                               old_shard->shard.search == new_shard->shard.search &&
-                               old_shard->shard.index == new_shard->shard.index &&
-                               old_shard->shard.count == new_shard->shard.count;
-  const auto whole = [&](const Side& side) {
-    return Joined(is_of_one_shard ? side : MergeShards(side));
-  };
-  const ResultFile before = whole(sides->at(0));
-  const ResultFile after = whole(sides->at(1));
-  Comparison comparison = CompareFiles(before, after);
-  // New findings name their plans.
-  if (!is_of_one_shard && comparison.Count(Change::Kind::kNewlyFailing) > 0) {
-    Relocation relocation(findings);
-    comparison = CompareFiles(before, Joined(MergeShards(sides->at(1), &relocation)));
-  }
-  if (is_of_one_shard) {
-    comparison.notes.push_back("only shard " + std::to_string(old_shard->shard.index) +
+  const auto& [before, after] = *sides;
+  Comparison comparison;
+  if (const ShardIdentity* const shard = CommonShardOf(files)) {
+    comparison = CompareFiles(Joined(before), Joined(after));
+    comparison.notes.push_back("only shard " + std::to_string(shard->index) +
                                " is compared; the others are missing");
   } else {
-    for (const Side& side : *sides) {
-      std::vector<GivenResult> given;
-      for (const ResultFile& file : side) {
-        if (const Identity* shard = OnlyShardIn(file)) given.push_back({file.path, "", shard});
-      }
-      for (const ShardSet& set : SetsOf(given)) {
-        if (!set.repeated.empty()) comparison.notes.push_back(set.repeated);
-      }
-    }
+    comparison = CompareMerged(before, after, findings);
   }
   if (auto written = WriteText(FormatComparison(comparison)); !written)
     return Error(written.error());
-  if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
-  return comparison.problem.empty() ? kConforms : kProblem;
+  return comparison.status();
 }
 
 }  // namespace

@@ -93,12 +93,13 @@ ErrorOr<int> Run(const ReportOptions& options) {
       return Error(
           path + ": is not about clusters, or is damaged; expected what `cluster --trace` writes");
     }
-    auto file = ReadAnyResults(*text, path);
+    auto file = ReadResults(*text, path);
     if (!file) return Error(file.error());
     given.push_back(std::move(*file));
   }
   Relocation relocation(options.findings);
   const std::vector<ResultFile> files = MergeShards(given, &relocation);
+  relocation.WritePlans();
   const ResultFile all = Joined(files);
   const auto written = Format(files, all, traces, options.format).and_then([&](const auto& text) {
     return WriteOutput(options.output, text);

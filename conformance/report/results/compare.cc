@@ -220,13 +220,6 @@ class Pair {
   Index new_;
 };
 
-const RecordedTarget* FindTarget(const std::vector<RecordedTarget>& targets,
-                                 const std::string& name) {
-  const auto at = std::ranges::find_if(
-      targets, [&name](const RecordedTarget& one) { return one.target.name == name; });
-  return at == targets.end() ? nullptr : &*at;
-}
-
 std::string Named(const FileIdentity& file) {
   return fmt::format("{}{} (sha256 {})", file.path,
                      file.version.empty() ? "" : ", version " + file.version,
@@ -375,6 +368,53 @@ void DoubtNewFailures(const std::string& name, const Identity& before, Compariso
   }
 }
 
+void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Comparison& out) {
+  if (!now.problem.empty()) out.problem = "the new check is not complete";
+  NoteDifferences(old, now, out);
+  if (!old.clusters.table.rows.empty() && !now.clusters.table.rows.empty()) {
+    CompareRows(old, now, out);
+  } else if (IsOfClusters(now)) {
+    std::ranges::move(CompareIds(old, now), std::back_inserter(out.changes));
+  } else {
+    Pair(old, now, out).Run();
+  }
+  CompareTraces(old, now, out.traces);
+}
+
+void ComparePair(const RecordedSearch& old, const RecordedSearch& now, Comparison& out) {
+  const std::string name = ComparedName(now);
+  if (!now.problem.empty()) out.problem = "the new search is not complete";
+  for (const auto& [which, one] : {std::pair("old", &old), std::pair("new", &now)}) {
+    if (one->problem.empty()) continue;
+    out.notes.push_back(
+        fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
+  }
+  CompareFindings(name, old, now, out.changes);
+}
+
+// Pairs the records by their names. Returns the number of pairs.
+template <typename Record>
+int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& after,
+                 Comparison& out) {
+  const auto name_of = [](const Record& one) { return ComparedName(one); };
+  int pairs = 0;
+  for (const Record& now : after) {
+    const auto old = std::ranges::find(before, name_of(now), name_of);
+    if (old == before.end()) {
+      out.notes.push_back(name_of(now) + ": only in the new file; not compared");
+      continue;
+    }
+    ++pairs;
+    ComparePair(*old, now, out);
+    DoubtNewFailures(name_of(now), old->identity, out);
+  }
+  for (const Record& old : before) {
+    if (std::ranges::count(after, name_of(old), name_of) == 0)
+      out.notes.push_back(name_of(old) + ": only in the old file; not compared");
+  }
+  return pairs;
+}
+
 }  // namespace
 
 int64_t Comparison::Count(Kind kind) const {
@@ -383,34 +423,7 @@ int64_t Comparison::Count(Kind kind) const {
 
 Comparison Compare(const std::vector<RecordedTarget>& before,
                    const std::vector<RecordedTarget>& after) {
-  Comparison comparison;
-  comparison.problem = "no target is in both files: nothing was compared";
-  bool is_first = true;
-  for (const RecordedTarget& target : after) {
-    const RecordedTarget* old = FindTarget(before, target.target.name);
-    if (old == nullptr) {
-      comparison.notes.push_back(target.target.name + ": only in the new file; not compared");
-      continue;
-    }
-    if (std::exchange(is_first, false)) comparison.problem.clear();
-    if (!target.problem.empty()) comparison.problem = "the new check is not complete";
-    NoteDifferences(*old, target, comparison);
-    if (!old->clusters.table.rows.empty() && !target.clusters.table.rows.empty()) {
-      CompareRows(*old, target, comparison);
-    } else if (IsOfClusters(target)) {
-      std::ranges::move(CompareIds(*old, target), std::back_inserter(comparison.changes));
-    } else {
-      Pair(*old, target, comparison).Run();
-    }
-    DoubtNewFailures(target.target.name, old->identity, comparison);
-    CompareTraces(*old, target, comparison.traces);
-  }
-  for (const RecordedTarget& target : before) {
-    if (FindTarget(after, target.target.name) == nullptr) {
-      comparison.notes.push_back(target.target.name + ": only in the old file; not compared");
-    }
-  }
-  return comparison;
+  return CompareFiles({"", before}, {"", after});
 }
 
 std::string ComparedName(const RecordedSearch& search) {
@@ -418,32 +431,11 @@ std::string ComparedName(const RecordedSearch& search) {
 }
 
 Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
-  Comparison comparison = Compare(before.targets, after.targets);
-  const auto name_of = [](const RecordedSearch& one) { return ComparedName(one); };
-  bool is_first = std::ranges::none_of(after.targets, [&](const RecordedTarget& one) {
-    return FindTarget(before.targets, one.target.name) != nullptr;
-  });
-  for (const RecordedSearch& now : after.searches) {
-    const std::string name = name_of(now);
-    const auto old = std::ranges::find(before.searches, name, name_of);
-    if (old == before.searches.end()) {
-      comparison.notes.push_back(name + ": only in the new file; not compared");
-      continue;
-    }
-    if (std::exchange(is_first, false)) comparison.problem.clear();
-    if (!now.problem.empty()) comparison.problem = "the new search is not complete";
-    for (const auto& [which, one] : {std::pair("old", &*old), std::pair("new", &now)}) {
-      if (one->problem.empty()) continue;
-      comparison.notes.push_back(
-          fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
-    }
-    CompareFindings(name, *old, now, comparison.changes);
-    DoubtNewFailures(name, old->identity, comparison);
-  }
-  for (const RecordedSearch& old : before.searches) {
-    if (std::ranges::count(after.searches, name_of(old), name_of) == 0)
-      comparison.notes.push_back(name_of(old) + ": only in the old file; not compared");
-  }
+  Comparison comparison;
+  const int targets = ComparePairs(before.targets, after.targets, comparison);
+  const int searches = ComparePairs(before.searches, after.searches, comparison);
+  if (targets + searches == 0)
+    comparison.problem = "no target is in both files: nothing was compared";
   return comparison;
 }
 

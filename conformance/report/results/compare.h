@@ -2,8 +2,7 @@
 //
 //   const Comparison comparison = Compare(old_targets, new_targets);
 //   std::cout << FormatComparison(comparison);
-//   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return 1;
-//   return comparison.problem.empty() ? 0 : 2;
+//   return comparison.status();
 //
 // Targets are matched by name, their results by clause and situation. If one of the two has no
 // situations, because an earlier version wrote it, they are matched by clause alone, and a note
@@ -67,6 +66,9 @@ struct Comparison {
   std::string problem = {};
 
   [[nodiscard]] int64_t Count(Change::Kind kind) const;
+  [[nodiscard]] int status() const {
+    return ExitStatusOf(Count(Change::Kind::kNewlyFailing) > 0, problem.empty());
+  }
 };
 
 [[nodiscard]] Comparison Compare(const std::vector<RecordedTarget>& before,

@@ -25,7 +25,7 @@ RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
   finding.runs = runs;
   if (runs > 0) search.clusters.Add(finding);
   if (runs == 0) search.clusters.absent[finding.id] = finding.repeats;
-  return ReadResults(FormatJson({Concluded(search)}), "a.json").value().at(0);
+  return ReadResults(FormatJson({Concluded(search)}), "a.json").value().targets.at(0);
 }
 
 ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_fixed = false,

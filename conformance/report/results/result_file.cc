@@ -455,8 +455,9 @@ std::string WhyNoJson(std::string_view text, size_t stop) {
   return Quoted(TakeTo(line, "\r\n")) + " cannot stand there";
 }
 
-ErrorOr<ResultFile> ParseResults(std::string_view text, const std::string& path,
-                                 bool programs_too) {
+}  // namespace
+
+ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path, ResultKinds kinds) {
   ResultFile file = {path};
   const auto refused = [&file](const std::string& why) {
     const char* const writer = file.searches.empty() ? "check --format=json --output=PATH"
@@ -467,7 +468,7 @@ ErrorOr<ResultFile> ParseResults(std::string_view text, const std::string& path,
     const nlohmann::json json = nlohmann::json::parse(text);
     if (!json.is_array()) return refused(": it is no list of targets");
     for (size_t i = 0; i < json.size(); ++i) {
-      if (!programs_too || !json[i].contains("search")) {
+      if (kinds == ResultKinds::kOnlyTargets || !json[i].contains("search")) {
         ReadTarget(json[i], "target " + std::to_string(i + 1), file.targets.emplace_back());
       } else {
         ReadSearch(json[i], "search " + std::to_string(i + 1), file.searches.emplace_back());
@@ -484,8 +485,6 @@ ErrorOr<ResultFile> ParseResults(std::string_view text, const std::string& path,
   }
   return file;
 }
-
-}  // namespace
 
 const std::vector<std::string>* RecordedTarget::TraceOf(const ShownPlan& plan) const {
   if (!plan.trace.empty()) return &plan.trace;
@@ -513,16 +512,6 @@ std::string FormatJson(const std::vector<RecordedTarget>& targets,
 }
 
 nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search) { return JsonWriter::Of(search); }
-
-ErrorOr<ResultFile> ReadAnyResults(std::string_view text, const std::string& path) {
-  return ParseResults(text, path, /*programs_too=*/true);
-}
-
-ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text, const std::string& path) {
-  auto file = ParseResults(text, path, /*programs_too=*/false);
-  if (!file) return Error(file.error());
-  return std::move(file->targets);
-}
 
 nlohmann::ordered_json SchemaOfTarget() {
   auto schema = JsonDescriber::Of(RecordedTarget());

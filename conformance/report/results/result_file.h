@@ -1,7 +1,7 @@
 // Result files: what each search writes as JSON.
 //
 //   std::string text = FormatJson(RecordsOf(check, read));
-//   auto targets = ReadResults(text, "OLD.json");     // the error names the place
+//   auto file = ReadResults(text, "OLD.json");        // the error names the place
 //
 // result_file.cc has one list of keys for each type, which serves the writer, the reader and the
 // schemas of docs/schemas. A file is a list, so that users can join several. Two files of one seed
@@ -94,12 +94,12 @@ struct ResultFile {
                                      const std::vector<RecordedSearch>& searches = {});
 [[nodiscard]] nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search);
 
+// Which results a reader accepts. Sweeps and fuzzing of programs are no targets.
+enum class ResultKinds : uint8_t { kAll, kOnlyTargets };
 // The error names the file. It also names the line that is not valid JSON, or the field that is
 // missing or has the wrong type.
-[[nodiscard]] ErrorOr<ResultFile> ReadAnyResults(std::string_view text, const std::string& path);
-// Likewise, but it refuses the results of programs.
-[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text,
-                                                               const std::string& path);
+[[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path,
+                                              ResultKinds kinds = ResultKinds::kAll);
 
 // The schemas of the elements of files.
 [[nodiscard]] nlohmann::ordered_json SchemaOfTarget();

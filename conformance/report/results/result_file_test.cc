@@ -11,6 +11,12 @@ inline namespace report {
 namespace made_up {
 namespace {
 
+auto ReadTargets(std::string_view text, const std::string& path) {
+  return ReadResults(text, path, ResultKinds::kOnlyTargets).map([](const ResultFile& file) {
+    return file.targets;
+  });
+}
+
 TargetReport SavedReport() {
   TargetReport report = Report({});
   report.target.version = "3.1.7";
@@ -98,7 +104,7 @@ TEST(ReadResults, ReadsWhatWasWritten) {
   report.lacking = {{"c", 1, {"part"}}};
   report.traces = {{"a.yaml", "12", {"0 = finished"}}};
   const std::string text = FormatJson(RecordsOf({{report}}));
-  const auto targets = ReadResults(text, "new.json");
+  const auto targets = ReadTargets(text, "new.json");
   ASSERT_TRUE(targets) << targets.error();
   EXPECT_EQ(FormatJson(*targets), text);
 }
@@ -115,7 +121,7 @@ constexpr std::string_view kFile = R"([{
 }])";
 
 TEST(ReadResults, AddsUpTheResultsOfAClause) {
-  const auto targets = ReadResults(kFile, "old.json");
+  const auto targets = ReadTargets(kFile, "old.json");
   ASSERT_TRUE(targets) << targets.error();
   ASSERT_EQ(targets->size(), 1u);
   const RecordedTarget& target = targets->front();
@@ -130,7 +136,7 @@ TEST(ReadResults, AddsUpTheResultsOfAClause) {
 }
 
 std::string ErrorOf(const std::string& text) {
-  const auto targets = ReadResults(text, "old.json");
+  const auto targets = ReadTargets(text, "old.json");
   return targets ? "none" : targets.error();
 }
 

@@ -88,12 +88,12 @@ std::string LibrariesInUse(const BuildOptions& options, const Builds& builds) {
   return text;
 }
 
-ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const RecordedTarget& now) {
-  const Comparison comparison = Compare(baseline, {now});
+ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
+                         const RecordedTarget& now) {
+  const Comparison comparison = Compare(old_results, {now});
   std::fputs(Fitted("\ncompared with the baseline\n" + FormatComparison(comparison)).c_str(),
              stderr);
-  if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
-  return comparison.problem.empty() ? kConforms : kProblem;
+  return comparison.status();
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ ErrorOr<void> CheckClusterOptions(const SearchOptions& options) {
 
 Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
                             const ClusterPlan& plan) {
-  if (!options.wants_records() && options.baseline.empty()) return {};
+  if (!options.wants_records() && options.old_results.empty()) return {};
   Identity identity = IdentityWithoutFiles();
   AddDaemon("corosync", builds.first.daemon, builds.first.libraries, identity);
   identity.files.front().version = VersionOf(builds);
@@ -132,10 +132,10 @@ ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& re
 
 ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const ClusterPlan& plan,
                             const ClusterSearch& search) {
-  const auto baseline = ReadBaseline(options.baseline, options.limits.shard);
-  if (!baseline) return Error(baseline.error());
-  const auto of_clusters = std::ranges::find_if(*baseline, &IsOfClusters);
-  const RecordedTarget* const old = of_clusters == baseline->end() ? nullptr : &*of_clusters;
+  const auto old_results = ReadOldResults(options.old_results, options.limits.shard);
+  if (!old_results) return Error(old_results.error());
+  const auto of_clusters = std::ranges::find_if(*old_results, &IsOfClusters);
+  const RecordedTarget* const old = of_clusters == old_results->end() ? nullptr : &*of_clusters;
   ClusterSearchSettings settings = {
       .clause = options.clause,
       .stops_at_finding = !options.bisect.empty(),
@@ -179,8 +179,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
                                  FormatClusterFindings(results), results.identity.command);
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
   auto status = TellClusters(options, results, text);
-  if (status && !options.baseline.empty() && !Interrupted())
-    status = CompareWith(*baseline, Concluded(results));
+  if (status && !options.old_results.empty() && !Interrupted())
+    status = CompareWith(*old_results, Concluded(results));
   // The finding at which the search has stopped does not count, and the rest has not run.
   const bool has_stopped = settings.stops_at_finding && has_runs_left &&
                            std::ranges::any_of(results.clusters.findings, settings.is_new);

@@ -47,7 +47,7 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
     ShardIdentity& shard = sum.identity.shard;
     sum.identity.command = shard.command;
     shard = {.search = shard.search, .inputs = shard.inputs, .unfinished = set.incomplete};
-    if (relocation != nullptr) relocation->WritePlans(sum);
+    if (relocation != nullptr) relocation->KeepPlans(sum);
     if (set.members.size() > 1 && merged[file].path == files[file].path)
       merged[file].path += " and " + Count(set.members.size() - 1, "more shard");
   }
@@ -55,23 +55,18 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
 
 }  // namespace
 
-ErrorOr<ResultFile> ReadResultFile(const std::string& path) {
+ErrorOr<ResultFile> ReadResultFile(const std::string& path, ResultKinds kinds) {
   const auto text = ReadFile(path);
   if (!text) return Error("results " + path + ": " + text.error());
-  return ReadAnyResults(*text, path);
+  return ReadResults(*text, path, kinds);
 }
 
-ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path, const Shard& shard) {
+ErrorOr<std::vector<RecordedTarget>> ReadOldResults(const std::string& path, const Shard& shard) {
   if (path.empty()) return std::vector<RecordedTarget>();
-  const auto text = ReadFile(path);
-  if (!text) return Error("--baseline: results " + path + ": " + text.error());
-  const auto targets = ReadResults(*text, path);
-  if (!targets) return Error("--baseline: " + targets.error());
-  const auto is_same = [&](const RecordedTarget& one) {
-    return one.identity.shard.index == shard.index + 1 && one.identity.shard.count == shard.total;
-  };
-  if (std::ranges::all_of(*targets, is_same)) return *targets;
-  return Joined(MergeShards({{path, *targets}})).targets;
+  const auto file = ReadResultFile(path, ResultKinds::kOnlyTargets);
+  if (!file) return Error("--baseline: " + file.error());
+  return IsOfShard(*file, shard.index + 1, shard.total) ? file->targets
+                                                        : Joined(MergeShards({*file})).targets;
 }
 
 std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Relocation* relocation) {
@@ -99,11 +94,14 @@ std::vector<const Identity*> IdentitiesIn(const ResultFile& file) {
   return all;
 }
 
-bool HasShards(const std::vector<ResultFile>& files) {
-  return std::ranges::any_of(files, [](const ResultFile& file) {
-    return std::ranges::any_of(IdentitiesIn(file),
-                               [](const Identity* one) { return one->shard.count > 1; });
+bool IsOfShard(const ResultFile& file, int64_t index, int64_t count) {
+  return std::ranges::all_of(IdentitiesIn(file), [&](const Identity* one) {
+    return one->shard.index == index && one->shard.count == count;
   });
+}
+
+bool HasShards(const std::vector<ResultFile>& files) {
+  return !std::ranges::all_of(files, [](const ResultFile& file) { return IsOfShard(file, 1, 1); });
 }
 
 ResultFile Joined(const std::vector<ResultFile>& files) {

@@ -15,10 +15,11 @@ namespace cmapsim {
 inline namespace tools {
 
 // The error names the file.
-[[nodiscard]] ErrorOr<ResultFile> ReadResultFile(const std::string& path);
+[[nodiscard]] ErrorOr<ResultFile> ReadResultFile(const std::string& path,
+                                                 ResultKinds kinds = ResultKinds::kAll);
 // The targets of --baseline, merged unless they are of this very shard. None for an empty path.
-[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadBaseline(const std::string& path,
-                                                                const Shard& shard);
+[[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadOldResults(const std::string& path,
+                                                                  const Shard& shard);
 
 // A merged search stands in the place of its first shard. Its problem names each shard that is
 // missing, unfinished or foreign, and its last line also those that are repeated.
@@ -27,6 +28,9 @@ inline namespace tools {
 
 // Those of all results in the file.
 [[nodiscard]] std::vector<const Identity*> IdentitiesIn(const ResultFile& file);
+// Whether all of them are of this shard, from 1. Such a file is compared as it is, because the
+// same shard of two builds has the same runs.
+[[nodiscard]] bool IsOfShard(const ResultFile& file, int64_t index, int64_t count);
 [[nodiscard]] bool HasShards(const std::vector<ResultFile>& files);
 
 // All results, as if they were of one file.

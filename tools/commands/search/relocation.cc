@@ -9,6 +9,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
 #include "tools/commands/target/library.h"
@@ -68,10 +69,6 @@ void ReplacePaths(const Moves& moves, std::string (*quote)(std::string_view), st
 }
 
 }  // namespace
-
-void Relocation::Note(const std::string& text) {
-  if (said_.insert(text).second) Inform("cmapsim: note: " + text);
-}
 
 std::string Relocation::Find(const FileIdentity& file, const std::string& directory,
                              const std::string& result_path) {
@@ -143,24 +140,33 @@ void Relocation::Move(const std::string& result_path, Record& shard) {
     for (std::string* const command : plan.commands) move_command(paths, *command);
     for (const std::string& path : lost) {
       if ((*plan.text + *plan.commands.front()).find(path) != std::string::npos)
-        Note("a plan or its command names " + path + ", which is not here or has another content");
+        AddIfNew(path, missing_);
     }
   }
 }
 
 template <typename Record>
-void Relocation::WritePlans(Record& merged) {
+void Relocation::KeepPlans(Record& merged) {
   for (const KeptPlan& plan : KeptPlansOf(merged)) {
-    if (!moved_.contains(*plan.path)) continue;
-    if (auto written = WriteFindingFile(*plan.path + plan.file_in_path, *plan.text); !written)
-      return Note("the plans are only in the report: " + written.error());
+    if (moved_.contains(*plan.path)) kept_[*plan.path + plan.file_in_path] = *plan.text;
+  }
+}
+
+void Relocation::WritePlans() const {
+  for (const std::string& path : missing_) {
+    Inform("cmapsim: note: a plan or its command names " + path +
+           ", which is not here or has another content");
+  }
+  for (const auto& [path, text] : kept_) {
+    if (auto written = WriteFindingFile(path, text); !written)
+      return Inform("cmapsim: note: the plans are only in the report: " + written.error());
   }
 }
 
 template void Relocation::Move(const std::string&, RecordedTarget&);
 template void Relocation::Move(const std::string&, RecordedSearch&);
-template void Relocation::WritePlans(RecordedTarget&);
-template void Relocation::WritePlans(RecordedSearch&);
+template void Relocation::KeepPlans(RecordedTarget&);
+template void Relocation::KeepPlans(RecordedSearch&);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -2,7 +2,8 @@
 //
 //   Relocation relocation("cmapsim-findings");
 //   relocation.Move("results/2.json", shard);     // each shard, before they are merged
-//   relocation.WritePlans(merged);
+//   relocation.KeepPlans(merged);
+//   relocation.WritePlans();                      // if the output names them
 //
 // A file is known by its hash. It is looked for where it was relative to the worker's directory,
 // from the working directory and from that of the result file.
@@ -12,6 +13,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "conformance/report/results/result_file.h"
 
@@ -26,18 +28,20 @@ class Relocation {
   template <typename Record>
   void Move(const std::string& result_path, Record& shard);
   template <typename Record>
-  void WritePlans(Record& merged);
+  void KeepPlans(Record& merged);
+  // Also names the files that were not found. Before this call, nothing is written or said.
+  void WritePlans() const;
 
  private:
   // Empty: it is not on this machine.
   std::string Find(const FileIdentity& file, const std::string& directory,
                    const std::string& result_path);
-  void Note(const std::string& text);
 
   const std::string findings_;
   std::map<std::string, std::string> hashes_;  // by path
   std::set<std::string> moved_;                // the new paths of plans
-  std::set<std::string> said_;
+  std::map<std::string, std::string> kept_;    // the texts of the merged plans, by path
+  std::vector<std::string> missing_;           // files that plans or commands name
 };
 
 }  // namespace tools

@@ -178,7 +178,7 @@ constexpr OptionRow kOptionRows[] = {
      }},
     {kCheckLibrary | kCheckClusters,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--baseline", "OLD.json", o.baseline,
+       line.AddOption("--baseline", "OLD.json", o.old_results,
                       "Report what changed since these results (--format=json); only new failures "
                       "then give status 1")
            .NotRepeated();
@@ -212,7 +212,7 @@ void AddSearchOptions(CommandLine& line, SearchOptions& options) {
 ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::string> inputs) {
   if (!options.bisect.empty() && options.bisect != "broken" && options.bisect != "mended")
     return Error("--bisect=" + options.bisect + ": expected --bisect, or --bisect=mended");
-  inputs.push_back(options.baseline);
+  inputs.push_back(options.old_results);
   for (const GivenOption& option : options.line->Given()) {
     if (option.kind == OptionType::kPath) inputs.push_back(option.value);
   }

@@ -41,8 +41,8 @@ struct SearchOptions {
   std::optional<uint64_t> seed = {};
   int64_t runs = 0;  // 0: not given
   std::string clause = "*";
-  std::string bisect = {};    // empty, "broken" or "mended"
-  std::string baseline = {};  // earlier results
+  std::string bisect = {};       // empty, "broken" or "mended"
+  std::string old_results = {};  // the file of --baseline
   BuildOptions builds = {};
   int shrink_runs = 40;
 
