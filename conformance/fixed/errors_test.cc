@@ -121,7 +121,7 @@ steps:
   - {op: set, key: test.a, value: uint8:1}
 )";
 
-FixedCase Shown(const std::string& trace) {
+FixedCase CaseOfTrace(const std::string& trace) {
   static const auto* const pair =
       new ErrorPair{.clause = ClauseRegister::Get().Find("cmap_set.errors.CS_ERR_INTERRUPT"),
                     .function = "cmap_set",
@@ -139,11 +139,11 @@ const std::string kInSet =
 const std::string kInjected = kInSet + "0 * 0 host.send.errno nth=2\n";
 
 FixedCase Returned(const std::string& result) {
-  return Shown(kInjected + "0 < 1 " + result + "\n0 = finished\n");
+  return CaseOfTrace(kInjected + "0 < 1 " + result + "\n0 = finished\n");
 }
 
 TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
-  const FixedCase shown = Shown(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
+  const FixedCase shown = CaseOfTrace(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->conformity, Conformity::kConforms);
   EXPECT_EQ(shown.detail, "A signal.");
@@ -168,16 +168,16 @@ TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
 }
 
 TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
-  const FixedCase shown = Shown(kInjected + "0 = crash SIGSEGV\n");
+  const FixedCase shown = CaseOfTrace(kInjected + "0 = crash SIGSEGV\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->outcome, "crash SIGSEGV");
   EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
-  EXPECT_EQ(Shown(kInSet + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n").detail,
+  EXPECT_EQ(CaseOfTrace(kInSet + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n").detail,
             "the fault matched no call in cmap_set");
-  const FixedCase early = Shown(
+  const FixedCase early = CaseOfTrace(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
       "0 > 1 set connection=0\n0 < 1 CS_ERR_BAD_HANDLE\n0 = finished\n");
   EXPECT_EQ(early.detail, "the fault was injected before the call that it was meant for");
@@ -185,13 +185,13 @@ TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheLibraryLacksTheFunction) {
-  const FixedCase lacking = Shown(kInSet + "0 < 1 NOT_OFFERED\n0 = finished\n");
+  const FixedCase lacking = CaseOfTrace(kInSet + "0 < 1 NOT_OFFERED\n0 = finished\n");
   EXPECT_FALSE(lacking.seen.has_value());
   EXPECT_EQ(lacking.detail, "not offered: cmap_set");
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheCallWasNotMade) {
-  EXPECT_EQ(Shown("0 > 0 initialize connection=0\n0 = deadlock\n").detail,
+  EXPECT_EQ(CaseOfTrace("0 > 0 initialize connection=0\n0 = deadlock\n").detail,
             "the run ended before cmap_set was called");
 }
 

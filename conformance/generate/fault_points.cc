@@ -59,7 +59,8 @@ class Chooser {
     return s_.options().service_faults && Happens({.kind = of_service});
   }
 
-  [[nodiscard]] std::vector<C> Made(std::initializer_list<std::span<const C>> groups) const {
+  [[nodiscard]] std::vector<C> CallsMadeAmong(
+      std::initializer_list<std::span<const C>> groups) const {
     std::vector<C> made;
     for (const std::span<const C> calls : groups) {
       std::ranges::copy_if(calls, std::back_inserter(made), [this](C call) {
@@ -90,12 +91,12 @@ class Chooser {
     }
     if (fault.kind == FaultKind::kHostErrno && fault.call == C::kCount) {
       // A wait is repeated after EINTR, so only a receive shows that errno.
-      std::vector<C> calls =
-          fault.number == EINTR ? Made({kReceives, kWaits}) : Made({kWaits, kReceives});
+      std::vector<C> calls = fault.number == EINTR ? CallsMadeAmong({kReceives, kWaits})
+                                                   : CallsMadeAmong({kWaits, kReceives});
       if (calls.empty()) return;
       fault.call = aim_.at_first ? calls.front() : s_.Pick(calls);
     } else if (Allocates(fault.call)) {
-      const std::vector<C> calls = Made({kAllocations});
+      const std::vector<C> calls = CallsMadeAmong({kAllocations});
       if (calls.empty()) return;
       fault.call = s_.Pick(calls);
     }
@@ -116,7 +117,8 @@ class Chooser {
       struck_.signal_after_ns = 5 * kMillisecond;
       return;
     }
-    std::vector<C> calls = Made({kWaits, kSemaphores, kReceives, kSends, kSleeps, kOpenings});
+    std::vector<C> calls =
+        CallsMadeAmong({kWaits, kSemaphores, kReceives, kSends, kSleeps, kOpenings});
     if (calls.empty()) return;
     const C call = s_.OneIn(2) ? s_.Pick(calls) : calls.front();
     Add({.kind = FaultKind::kHostSignal, .call = call, .number = kEmptySignal});
@@ -140,7 +142,7 @@ class Chooser {
       if (MayAdd(kind) && (kind != FaultKind::kServiceProcessPause || !HasOutage()))
         faults.push_back({.kind = kind});
     }
-    if (const std::vector<C> calls = Made({kWaits, kReceives, kSends}); !calls.empty()) {
+    if (const std::vector<C> calls = CallsMadeAmong({kWaits, kReceives, kSends}); !calls.empty()) {
       faults.push_back({.kind = FaultKind::kHostDelay, .call = s_.Pick(calls)});
     }
     if (faults.empty()) return;
@@ -188,7 +190,7 @@ class Chooser {
       faults.push_back({.kind = FaultKind::kServiceAcceptRefuse,
                         .number = s_.Pick({EACCES, EAGAIN, ENOMEM, EMFILE})});
     }
-    if (const std::vector<C> calls = Made({kAllocations}); !calls.empty()) {
+    if (const std::vector<C> calls = CallsMadeAmong({kAllocations}); !calls.empty()) {
       faults.push_back({.kind = FaultKind::kHostErrno, .call = s_.Pick(calls), .number = ENOMEM});
     }
     if (const auto any = AnyErrno()) faults.push_back(*any);
@@ -196,8 +198,8 @@ class Chooser {
   }
 
   std::optional<Fault> AnyErrno() {
-    const std::vector<C> calls = Made({kWaits, kReceives, kSends, kSemaphores, kOpenings,
-                                       s_.live() ? std::span<const C>() : kOthers});
+    const std::vector<C> calls = CallsMadeAmong({kWaits, kReceives, kSends, kSemaphores, kOpenings,
+                                                 s_.live() ? std::span<const C>() : kOthers});
     if (calls.empty() || step_.op == Op::kFinalize) return std::nullopt;
     const C call = s_.Pick(calls);
     return Fault{.kind = FaultKind::kHostErrno, .call = call, .number = ErrnoOf(call)};

@@ -12,8 +12,8 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-std::vector<std::string> Shown(std::string_view clause, const Step* step, std::string outcome,
-                               std::string part = {}) {
+std::vector<std::string> PartsShownBy(std::string_view clause, const Step* step,
+                                      std::string outcome, std::string part = {}) {
   Observation seen;
   seen.clause = clause;
   seen.outcome = std::move(outcome);
@@ -51,7 +51,7 @@ TEST(Parts, BelongToClausesOfTheRegister) {
 TEST(Parts, NameARefusedCharacterAndItsPlace) {
   const auto shown = [](std::string name) {
     const Step step = Name(std::move(name));
-    return Shown("cmap_set.key_characters", &step, "an error");
+    return PartsShownBy("cmap_set.key_characters", &step, "an error");
   };
   EXPECT_EQ(shown("#est.a"), Names{"first: other mark"});
   EXPECT_EQ(shown("te st.a"), Names{"middle: space"});
@@ -63,26 +63,28 @@ TEST(Parts, NameARefusedCharacterAndItsPlace) {
 TEST(Parts, NameEachAcceptedCharacter) {
   const Step step = Name("A./9");
   const Names expected = {"first: upper-case letter", "middle: .", "middle: /", "last: digit"};
-  EXPECT_EQ(Shown("cmap_set.returns", &step, "CS_OK"), expected);
-  EXPECT_EQ(Shown("cmap_set.returns", &step, "an error"), Names{});
+  EXPECT_EQ(PartsShownBy("cmap_set.returns", &step, "CS_OK"), expected);
+  EXPECT_EQ(PartsShownBy("cmap_set.returns", &step, "an error"), Names{});
 }
 
 TEST(Parts, NameLengthsAtTheLimits) {
   for (const size_t length : {3U, 255U}) {
     const Step step = suite::Delete(std::string(length, 'n'));
-    EXPECT_EQ(Shown("cmap_delete.returns", &step, "CS_OK"),
+    EXPECT_EQ(PartsShownBy("cmap_delete.returns", &step, "CS_OK"),
               Names{std::to_string(length) + " characters"});
-    EXPECT_EQ(Shown("cmap_delete.returns", &step, "CS_ERR_TRY_AGAIN"), Names{});
+    EXPECT_EQ(PartsShownBy("cmap_delete.returns", &step, "CS_ERR_TRY_AGAIN"), Names{});
   }
   const Step step = suite::Delete("four");
-  EXPECT_EQ(Shown("cmap_delete.returns", &step, "CS_OK"), Names{});
+  EXPECT_EQ(PartsShownBy("cmap_delete.returns", &step, "CS_OK"), Names{});
   const Step empty = Name("");
-  EXPECT_EQ(Shown("cmap_set.key_length", &empty, "CS_ERR_NAME_TOO_LONG"), Names{"0 characters"});
+  EXPECT_EQ(PartsShownBy("cmap_set.key_length", &empty, "CS_ERR_NAME_TOO_LONG"),
+            Names{"0 characters"});
 }
 
 TEST(Parts, CanComeFromTheJudge) {
-  EXPECT_EQ(Shown("cmap_get.value", nullptr, "as stored", "int8 least"), Names{"int8 least"});
-  EXPECT_EQ(Shown("cmap_get.value", nullptr, "as stored", "no such part"), Names{});
+  EXPECT_EQ(PartsShownBy("cmap_get.value", nullptr, "as stored", "int8 least"),
+            Names{"int8 least"});
+  EXPECT_EQ(PartsShownBy("cmap_get.value", nullptr, "as stored", "no such part"), Names{});
   EXPECT_EQ(ValuePart(ValueType::kInt8, "\x80"), "int8 least");
   EXPECT_EQ(ValuePart(ValueType::kInt16, "\xff\x7f"), "int16 most");
   EXPECT_EQ(ValuePart(ValueType::kInt16, "\xff\xff"), "");
@@ -97,7 +99,7 @@ TEST(Parts, CanComeFromTheJudge) {
 TEST(Parts, NeedAKnownStep) {
   for (const char* clause : {"cmap_set.returns", "cmap_set.key_characters", "cmap_set.key_length",
                              "cmap_dispatch.dispatches", "cmap_track_add.returns"}) {
-    EXPECT_EQ(Shown(clause, nullptr, "CS_OK"), Names{}) << clause;
+    EXPECT_EQ(PartsShownBy(clause, nullptr, "CS_OK"), Names{}) << clause;
   }
 }
 

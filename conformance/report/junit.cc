@@ -65,7 +65,7 @@ std::string ClassName(std::string_view target) {
 }
 
 // "cmap_dispatch.all: first to go wrong in 34 of 40 cases; 2 clauses follow from it: ..."
-std::string DescribeCause(const Cause& cause) {
+std::string DescribeCause(const CheckCause& cause) {
   std::string text = cause.clause;
   if (cause.of > 0) {
     text += fmt::format(": first to go wrong in {} of {} cases", cause.cases, cause.of);
@@ -79,7 +79,7 @@ std::string DescribeCause(const Cause& cause) {
 // itself.
 std::string ClauseFailingBefore(const TargetReport& report, const std::string& clause) {
   std::string found;
-  for (const Cause& cause : report.causes) {
+  for (const CheckCause& cause : report.causes) {
     if (cause.clause == clause) return {};
     if (found.empty() && IsListed(clause, cause.also)) found = cause.clause;
   }
@@ -173,7 +173,7 @@ std::string SuitesOfCheck(const RecordedTarget& report) {
   suite.AddProperty("cases_steered", std::to_string(report.cases_steered));
   suite.AddProperty("cases_left_out", std::to_string(report.cases_left_out));
   suite.AddProperty("outcome", report.outcome.line);
-  for (const Cause& cause : report.causes) suite.AddProperty("cause", DescribeCause(cause));
+  for (const CheckCause& cause : report.causes) suite.AddProperty("cause", DescribeCause(cause));
   // Tools that show JUnit results hide the output of passing cases. So each known departure is also
   // a skipped case in a separate suite.
   JunitSuite departures(target.name + ": known departures",

@@ -25,7 +25,7 @@ constexpr size_t kClausesNamed = 3;
 std::vector<std::string> FailingClauses(Reports reports) {
   std::vector<std::string> clauses;
   for (const TargetReport& report : reports) {
-    for (const Cause& cause : report.causes) AddIfNew(cause.clause, clauses);
+    for (const CheckCause& cause : report.causes) AddIfNew(cause.clause, clauses);
   }
   for (const TargetReport& report : reports) {
     for (const Result& result : report.results) {

@@ -187,13 +187,13 @@ class Summary {
   // Writes each cause once, even if several targets show it.
   void WriteCauses() {
     struct Told {
-      const Cause* cause = nullptr;
+      const CheckCause* cause = nullptr;
       std::string targets;
       std::string debug;
     };
     InOrder<std::string, Told> told;  // by clause
     for (const TargetReport& report : reports_) {
-      for (const Cause& cause : report.causes) {
+      for (const CheckCause& cause : report.causes) {
         Told& one = told[cause.clause];
         if (one.cause == nullptr && !cause.plan.empty())
           one.debug = DebugCommand(report.target, cause.plan, "clause=" + cause.clause);

@@ -83,7 +83,7 @@ struct SituationMet {
 };
 
 // Failures that probably have one defect behind them (tally/causes.h).
-struct Cause {
+struct CheckCause {
   std::string clause;  // the clause that failed first
   std::string situation = kUsualSituation;
   int64_t cases = 0;  // cases in which it failed first
@@ -145,7 +145,7 @@ struct TargetReport {
   int64_t longest_reply_ms = 0;
   std::vector<Result> results;           // by clause in the register's order, then by property
   std::vector<SituationMet> situations;  // those that were met, by clause
-  std::vector<Cause> causes;             // of the failures; the likeliest first
+  std::vector<CheckCause> causes;        // of the failures; the likeliest first
   std::vector<Lacking> lacking;          // clauses that need more evidence; only in the first shard
   bool evidence_owed = true;             // false: fewer cases were asked for than are usual
   std::vector<std::string> tables;       // of fixed cases, for people

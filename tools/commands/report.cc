@@ -33,7 +33,7 @@ struct ReportOptions {
 };
 
 ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFile& all,
-                            const std::vector<ShownRun>& traces, const std::string& format) {
+                            const std::vector<RunOnPage>& traces, const std::string& format) {
   const bool is_of_clusters =
       all.searches.empty() && std::ranges::all_of(all.targets, IsOfClusters);
   if (!traces.empty() && (!is_of_clusters || format != "html")) {
@@ -55,7 +55,7 @@ ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFi
 }
 
 // That of the searches as a whole, but 2 if one of them is not complete.
-int StrictStatus(const ResultFile& all, const std::vector<ShownRun>& traces) {
+int StrictStatus(const ResultFile& all, const std::vector<RunOnPage>& traces) {
   bool is_complete = true;
   std::set<int> statuses;
   const auto add = [&](const auto& result) {
@@ -64,7 +64,7 @@ int StrictStatus(const ResultFile& all, const std::vector<ShownRun>& traces) {
   };
   std::ranges::for_each(all.targets, add);
   std::ranges::for_each(all.searches, add);
-  for (const ShownRun& run : traces) {
+  for (const RunOnPage& run : traces) {
     const Verdict verdict = VerdictOfRun(ResultsOfClauses(run.trace, "*"));
     if (verdict != Verdict::kPass) statuses.insert(verdict == Verdict::kFail ? kFinding : kProblem);
   }
@@ -81,7 +81,7 @@ ErrorOr<int> Run(const ReportOptions& options) {
     return Error("the page is for a browser: write it to a file, with --output=report.html");
   }
   std::vector<ResultFile> given;
-  std::vector<ShownRun> traces;
+  std::vector<RunOnPage> traces;
   for (const std::string& path : options.results) {
     const auto text = ReadFile(path);
     if (!text) return Error("results " + path + ": " + text.error());

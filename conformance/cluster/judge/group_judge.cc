@@ -46,7 +46,7 @@ struct Receipt {
 };
 
 // One process of the group, from its start to its end.
-struct Hearer {
+struct GroupMember {
   Process self = 0;
   std::set<Process> view = {};
   std::set<Process> arriving = {};      // processes that join in the callback that is being read
@@ -58,7 +58,7 @@ struct Hearer {
   std::map<Process, int64_t> highest = {};
   std::vector<Receipt> got = {};
   std::vector<Stretch> stretches = {};
-  NodeSet members = 0;    // the membership of its node when the cluster had recovered
+  NodeSet nodes = 0;      // the membership of its node when the cluster had recovered
   int64_t last_said = 0;  // its last message at the last look; 0: it could send none
   // libcpg gave up its long message after that look, and the message has not come since.
   bool is_stuck_in_parts = false;
@@ -87,14 +87,14 @@ class GroupJudge {
   }
 
   void Run() {
-    for (const ClusterEvent& event : trace_.events) Hear(event);
+    for (const ClusterEvent& event : trace_.events) Take(event);
     if (verdicts_.HasClause("group.gap"))
       verdicts_.Suspend(0, "group.same", "a gap makes the messages differ, too");
-    for (size_t i = 0; i < hearers_.size(); ++i) {
-      const Positions places = PositionsAt(hearers_[i]);
-      for (size_t j = i + 1; j < hearers_.size(); ++j) {
-        CompareOrders(hearers_[i], places, hearers_[j]);
-        if (!verdicts_.IsSuspended("group.same")) CompareStretches(hearers_[i], hearers_[j]);
+    for (size_t i = 0; i < members_.size(); ++i) {
+      const Positions places = PositionsAt(members_[i]);
+      for (size_t j = i + 1; j < members_.size(); ++j) {
+        CompareOrders(members_[i], places, members_[j]);
+        if (!verdicts_.IsSuspended("group.same")) CompareStretches(members_[i], members_[j]);
       }
     }
   }
@@ -111,47 +111,47 @@ class GroupJudge {
     verdicts_.Find(at, id, text, Only(NodeOfProcess(other)));
   }
 
-  void Hear(const ClusterEvent& event) {
+  void Take(const ClusterEvent& event) {
     cluster_.Take(event);
     if (event.kind == EventKind::kWatch) {
-      living_[event.node] = &hearers_.emplace_back(Hearer{event.As<ev::Watch>().process});
-      hearers_.back().synchronised_at = event.at;
+      living_[event.node] = &members_.emplace_back(GroupMember{event.As<ev::Watch>().process});
+      members_.back().synchronised_at = event.at;
     }
     if (event.kind == EventKind::kBlind) living_.erase(event.node);
     if (event.kind == EventKind::kCalm) JudgeEnd(event);
     if (event.kind == EventKind::kLook) {
-      for (const auto& [node, hearer] : living_) {
-        hearer->last_said = 0;
-        hearer->is_stuck_in_parts = false;
-        hearer->listened = hearer->view.contains(hearer->self);
+      for (const auto& [node, member] : living_) {
+        member->last_said = 0;
+        member->is_stuck_in_parts = false;
+        member->listened = member->view.contains(member->self);
       }
     }
     const auto found = living_.find(event.node);
     if (found == living_.end()) return;
-    Hearer& hearer = *found->second;
+    GroupMember& member = *found->second;
     switch (event.kind) {
       case EventKind::kLast:
-        hearer.last_said = event.As<ev::Last>().message;
+        member.last_said = event.As<ev::Last>().message;
         return;
       case EventKind::kUnsent:
-        hearer.is_stuck_in_parts = true;
+        member.is_stuck_in_parts = true;
         return;
       case EventKind::kRing:
-        return OnRing(hearer, event);
+        return OnRing(member, event);
       case EventKind::kJoins:
-        return OnJoin(hearer, event);
+        return OnJoin(member, event);
       case EventKind::kMeets:
-        hearer.arriving.insert(event.As<ev::Meets>().process);
+        member.arriving.insert(event.As<ev::Meets>().process);
         return;
       case EventKind::kView:
-        return OnView(hearer, event);
+        return OnView(member, event);
       case EventKind::kLeft:
-        return OnLeave(hearer, event);
+        return OnLeave(member, event);
       case EventKind::kGot:
-        return OnMessage(hearer, event);
+        return OnMessage(member, event);
       case EventKind::kBroken: {
         const Process sender = event.As<ev::Broken>().sender;
-        hearer.last.erase(sender);
+        member.last.erase(sender);
         return Find(event, "group.whole", "gets a damaged message of " + NameOf(sender), sender);
       }
       default:
@@ -159,46 +159,46 @@ class GroupJudge {
     }
   }
 
-  static void OnJoin(Hearer& hearer, const ClusterEvent& event) {
+  static void OnJoin(GroupMember& member, const ClusterEvent& event) {
     const Process process = event.As<ev::Joins>().process;
-    hearer.last[process] = {0, event.at};
-    hearer.arriving.insert(process);
-    if (process == hearer.self) hearer.stretches.push_back({std::nullopt, &event});
-    if (hearer.stretches.empty()) return;
-    hearer.stretches.back().joins[process] = hearer.stretches.back().got.size();
+    member.last[process] = {0, event.at};
+    member.arriving.insert(process);
+    if (process == member.self) member.stretches.push_back({std::nullopt, &event});
+    if (member.stretches.empty()) return;
+    member.stretches.back().joins[process] = member.stretches.back().got.size();
   }
 
-  void OnView(Hearer& hearer, const ClusterEvent& event) {
-    std::set<Process> told = std::exchange(hearer.arriving, {});
-    told.insert(hearer.view.begin(), hearer.view.end());
-    const bool is_first = hearer.added.empty();
+  void OnView(GroupMember& member, const ClusterEvent& event) {
+    std::set<Process> told = std::exchange(member.arriving, {});
+    told.insert(member.view.begin(), member.view.end());
+    const bool is_first = member.added.empty();
     const std::vector<Process>& view = event.As<ev::View>().processes;
     for (const Process process : view) {
-      if (!hearer.view.contains(process)) hearer.added[process] = event.at;
+      if (!member.view.contains(process)) member.added[process] = event.at;
     }
-    hearer.view = {view.begin(), view.end()};
+    member.view = {view.begin(), view.end()};
     std::vector<Process> odd;
-    std::ranges::set_symmetric_difference(told, hearer.view, std::back_inserter(odd));
+    std::ranges::set_symmetric_difference(told, member.view, std::back_inserter(odd));
     if (is_first || odd.empty()) return;
     Find(event, "group.change",
          fmt::format(
              "a change of the CPG group {} a process of {}, contrary to its joined and left lists",
-             hearer.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
+             member.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
          odd.front());
   }
 
-  void OnRing(Hearer& hearer, const ClusterEvent& event) {
-    hearer.synchronised_at = event.at;
+  void OnRing(GroupMember& member, const ClusterEvent& event) {
+    member.synchronised_at = event.at;
     // A process hears of rings before it has joined.
-    if (!hearer.view.contains(hearer.self)) return;
+    if (!member.view.contains(member.self)) return;
     const auto& ring = event.As<ev::Ring>();
-    hearer.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
-    LookForGhosts(event, hearer, ring.members);
+    member.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
+    LookForGhosts(event, member, ring.members);
   }
 
-  void LookForGhosts(TimeAndNode at, const Hearer& hearer, NodeSet members) {
+  void LookForGhosts(TimeAndNode at, const GroupMember& member, NodeSet members) {
     const Ring ring =
-        hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring.value_or(Ring());
+        member.stretches.empty() ? Ring() : member.stretches.back().ring.value_or(Ring());
     // Two known defects leave the process of a departed node in the group, both after an
     // interrupted synchronisation. "of-no-member" needs the interruption to be in cpg's part.
     const bool aborted =
@@ -206,7 +206,7 @@ class GroupJudge {
     const std::string how = aborted                 ? "of-no-member"
                             : WasInterrupted(at.at) ? "late-list"
                                                     : "node-left";
-    for (const Process process : hearer.view) {
+    for (const Process process : member.view) {
       if (Has(members, NodeOfProcess(process))) continue;
       Find(at, "group.ghost/" + how,
            "has a process of " + NameOf(process) +
@@ -215,13 +215,13 @@ class GroupJudge {
     }
   }
 
-  void OnLeave(Hearer& hearer, const ClusterEvent& event) {
+  void OnLeave(GroupMember& member, const ClusterEvent& event) {
     const Process gone = event.As<ev::Left>().process;
-    hearer.last.erase(gone);
-    if (!hearer.stretches.empty()) hearer.stretches.back().left.insert(gone);
-    if (hearer.view.erase(gone) != 0) return;
+    member.last.erase(gone);
+    if (!member.stretches.empty()) member.stretches.back().left.insert(gone);
+    if (member.view.erase(gone) != 0) return;
     const bool synchronises = std::ranges::any_of(rings_[event.node], [&](const auto& ring) {
-      return ring.second >= hearer.synchronised_at && ring.second <= event.at + kLogDelay;
+      return ring.second >= member.synchronised_at && ring.second <= event.at + kLogDelay;
     });
     const bool is_settled = !synchronises && cluster_[event.node].synchronised == Phase::kReady;
     Find(event, is_settled ? "group.leave/settled" : "group.leave",
@@ -289,10 +289,10 @@ class GroupJudge {
     return is_unheard ? "nobody-got-it" : "together";
   }
 
-  void OnMessage(Hearer& hearer, const ClusterEvent& event) {
+  void OnMessage(GroupMember& member, const ClusterEvent& event) {
     const auto [sender, number, size] = event.As<ev::Got>();
-    if (sender == hearer.self && size != 0) hearer.is_stuck_in_parts = false;
-    int64_t& highest = hearer.highest[sender];
+    if (sender == member.self && size != 0) member.is_stuck_in_parts = false;
+    int64_t& highest = member.highest[sender];
     if (number <= highest) {
       return Find(
           event, "group.once",
@@ -301,11 +301,11 @@ class GroupJudge {
     }
     highest = number;
     const Delivered& delivered = delivered_.at({sender, number});
-    hearer.got.push_back({&event, delivered.index});
-    if (!hearer.stretches.empty()) hearer.stretches.back().got.emplace_back(sender, number);
-    if (!hearer.view.contains(sender)) return;
-    const auto last = hearer.last.find(sender);
-    if (last != hearer.last.end() && number != last->second.first + 1) {
+    member.got.push_back({&event, delivered.index});
+    if (!member.stretches.empty()) member.stretches.back().got.emplace_back(sender, number);
+    if (!member.view.contains(sender)) return;
+    const auto last = member.last.find(sender);
+    if (last != member.last.end() && number != last->second.first + 1) {
       const int64_t missing = last->second.first + 1;
       // A process can get the last message of a ring after the daemon has logged the next ring.
       const Nanos from = last->second.second - kLogDelay;
@@ -319,16 +319,16 @@ class GroupJudge {
                       NameOf(sender)),
           sender);
     }
-    hearer.last[sender] = {number, delivered.at};
+    member.last[sender] = {number, delivered.at};
   }
 
-  [[nodiscard]] Positions PositionsAt(const Hearer& hearer) const {
+  [[nodiscard]] Positions PositionsAt(const GroupMember& member) const {
     Positions places(delivered_.size());
-    for (size_t i = 0; i < hearer.got.size(); ++i) places[hearer.got[i].message] = i + 1;
+    for (size_t i = 0; i < member.got.size(); ++i) places[member.got[i].message] = i + 1;
     return places;
   }
 
-  void CompareOrders(const Hearer& one, const Positions& places, const Hearer& other) {
+  void CompareOrders(const GroupMember& one, const Positions& places, const GroupMember& other) {
     size_t reached = 0;
     for (const auto& [event, message] : other.got) {
       const size_t place = places[message];
@@ -356,22 +356,23 @@ class GroupJudge {
 
   // The event with which two stretches end in the same way: the same next ring, or the end of the
   // run. Null: they do not.
-  static const ClusterEvent* CommonEnd(const Hearer& one, size_t i, const Hearer& other, size_t j) {
+  static const ClusterEvent* CommonEnd(const GroupMember& one, size_t i, const GroupMember& other,
+                                       size_t j) {
     const bool is_last = i + 1 == one.stretches.size();
     if (is_last != (j + 1 == other.stretches.size())) return nullptr;
-    if (is_last) return one.members == other.members && other.calm != nullptr ? one.calm : nullptr;
+    if (is_last) return one.nodes == other.nodes && other.calm != nullptr ? one.calm : nullptr;
     const Stretch& next = one.stretches[i + 1];
     return next.ring && next.ring == other.stretches[j + 1].ring ? next.begin : nullptr;
   }
 
-  // Whether the process certainly came into the hearer's group after its end, which is a known
+  // Whether the process certainly came into the member's group after its end, which is a known
   // defect. The opposite is not certain if the end is unknown, or came at the same instant.
-  [[nodiscard]] bool HasAddedEnded(const Hearer& hearer, Process process) const {
-    return ended_.contains(process) && hearer.added.contains(process) &&
-           hearer.added.at(process) > ended_.at(process);
+  [[nodiscard]] bool HasAddedEnded(const GroupMember& member, Process process) const {
+    return ended_.contains(process) && member.added.contains(process) &&
+           member.added.at(process) > ended_.at(process);
   }
 
-  void CompareStretches(const Hearer& one, const Hearer& other) {
+  void CompareStretches(const GroupMember& one, const GroupMember& other) {
     for (size_t i = 0; i < one.stretches.size(); ++i) {
       for (size_t j = 0; j < other.stretches.size(); ++j) {
         const Stretch& mine = one.stretches[i];
@@ -390,8 +391,8 @@ class GroupJudge {
         std::vector<Message> odd;
         std::ranges::set_symmetric_difference(my_messages, their_messages, std::back_inserter(odd));
         for (const Message& message : odd) {
-          const Hearer& with = my_messages.contains(message) ? one : other;
-          const Hearer& without = my_messages.contains(message) ? other : one;
+          const GroupMember& with = my_messages.contains(message) ? one : other;
+          const GroupMember& without = my_messages.contains(message) ? other : one;
           // The newest messages of a sender may be under way at the end. group.flow judges those.
           const auto newest = without.highest.find(message.first);
           const bool overtaken = newest != without.highest.end() && newest->second > message.second;
@@ -419,36 +420,36 @@ class GroupJudge {
   }
 
   void JudgeEnd(const ClusterEvent& calm) {
-    for (const auto& [node, hearer] : living_) {
+    for (const auto& [node, member] : living_) {
       const TimeAndNode at = {calm.at, node};
-      hearer->calm = &calm;
-      hearer->members = cluster_[node].quorum().members;
-      LookForGhosts(at, *hearer, hearer->members);
-      for (const Process process : hearer->view) {
+      member->calm = &calm;
+      member->nodes = cluster_[node].quorum().members;
+      LookForGhosts(at, *member, member->nodes);
+      for (const Process process : member->view) {
         const int home = NodeOfProcess(process);
-        if (Has(hearer->members, home) &&
+        if (Has(member->nodes, home) &&
             (!living_.contains(home) || living_[home]->self != process)) {
           // The known defect adds a process after its end. One added before is a new defect.
-          const bool stayed = ended_.contains(process) && hearer->added[process] < ended_[process];
+          const bool stayed = ended_.contains(process) && member->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
                "has a process of " + NameOf(process) + " in the CPG group that has ended", process);
         }
       }
       for (const auto& [home, other] : living_) {
-        if (Has(hearer->members, home)) JudgeMember(at, *hearer, *other);
+        if (Has(member->nodes, home)) JudgeMember(at, *member, *other);
       }
     }
   }
 
-  void JudgeMember(TimeAndNode at, Hearer& hearer, const Hearer& other) {
+  void JudgeMember(TimeAndNode at, GroupMember& member, const GroupMember& other) {
     const std::string name = NameOf(other.self);
-    if (!hearer.view.contains(other.self)) {
+    if (!member.view.contains(other.self)) {
       Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",
            other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
       Find(at, other.is_stuck_in_parts ? "group.flow/in-parts" : "group.flow/refused",
            "the daemon of " + name + " takes no more messages", other.self);
-    } else if (hearer.listened && hearer.highest[other.self] < other.last_said) {
+    } else if (member.listened && member.highest[other.self] < other.last_said) {
       Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
     }
   }
@@ -460,8 +461,8 @@ class GroupJudge {
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // when each daemon has logged each ring
   std::map<Process, Nanos> ended_;
-  std::deque<Hearer> hearers_;
-  std::map<int, Hearer*> living_;
+  std::deque<GroupMember> members_;
+  std::map<int, GroupMember*> living_;
 };
 
 }  // namespace

@@ -93,7 +93,7 @@ std::set<std::string> SchedulerAnswer::NodesOf(const std::string& id, bool promo
 
 bool SchedulerAnswer::IsEnabled(const std::string& id) const {
   Path path;
-  return FindPrimitive(configuration_, id, path) && CauseInAttributes(path, false).first.empty();
+  return FindPrimitive(configuration_, id, path) && ReasonInAttributes(path, false).first.empty();
 }
 
 std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id,
@@ -113,8 +113,8 @@ std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id,
 bool SchedulerAnswer::Excludes(const std::string& id, const std::string& node) const {
   Path path;
   if (!FindPrimitive(configuration_, id, path)) return !configuration_.children.empty();
-  return !CauseInAttributes(path, false).first.empty() ||
-         (online_.contains(node) && !CauseInSettings(path, node, false).first.empty());
+  return !ReasonInAttributes(path, false).first.empty() ||
+         (online_.contains(node) && !ReasonInSettings(path, node, false).first.empty());
 }
 
 // Empty: the property has another value.
@@ -149,7 +149,8 @@ SchedulerAnswer::Path SchedulerAnswer::MetaAttributesOf(Path path) const {
   return pairs;
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(const Path& path, bool promoted) const {
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonInAttributes(const Path& path,
+                                                                bool promoted) const {
   for (const XmlElement* const pair : MetaAttributesOf(path)) {
     if (PreventsStart(*pair, promoted))
       return {"it has " + pair->Get("name") + "=" + pair->Get("value"), pair->Get("id")};
@@ -157,8 +158,9 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(const Path& path, bool
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool promoted) const {
-  if (Cause cause = CauseInAttributes(path, promoted); !cause.first.empty()) return cause;
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonEverywhere(const Path& path,
+                                                              bool promoted) const {
+  if (StopReason reason = ReasonInAttributes(path, promoted); !reason.first.empty()) return reason;
   for (const std::string response : {"stop", "block", "ignore"}) {
     for (const XmlElement* const operation : path[0]->All("op", "on-fail", response)) {
       if (HasFailed(path[0]->Get("id"), operation->Get("name")).value_or(false))
@@ -177,8 +179,9 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool p
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseInSettings(const Path& path, const std::string& node,
-                                                        bool promoted) const {
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonInSettings(const Path& path,
+                                                              const std::string& node,
+                                                              bool promoted) const {
   if (online_.at(node).Get("standby_onfail") == "true") {
     const Path operations = configuration_.All("op", "on-fail", "standby");
     return {"a failure has set standby",
@@ -202,9 +205,10 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseInSettings(const Path& path, const 
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std::string& node,
-                                                    bool promoted) const {
-  if (Cause cause = CauseInSettings(path, node, promoted); !cause.first.empty()) return cause;
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonOnNode(const Path& path, const std::string& node,
+                                                          bool promoted) const {
+  if (StopReason reason = ReasonInSettings(path, node, promoted); !reason.first.empty())
+    return reason;
   for (const XmlElement* const history : status_.All("node", "name", node)) {
     for (const XmlElement* const own : history->All("resource_history", "id", path[0]->Get("id"))) {
       const int failures = ScoreIn(own->Get("fail-count"));
@@ -218,11 +222,12 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std:
       return {"it has failed", setting};
     }
   }
-  return CauseInOthers(path, node, promoted);
+  return ReasonInOthers(path, node, promoted);
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseInOthers(const Path& path, const std::string& node,
-                                                      bool promoted) const {
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
+                                                            const std::string& node,
+                                                            bool promoted) const {
   for (const XmlElement* const member : path.back()->All("primitive")) {
     if (member == path[0]) break;
     if (!NodesOf(member->Get("id")).contains(node))
@@ -264,14 +269,14 @@ std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) co
   Path path;
   if (!FindPrimitive(configuration_, id, path))
     return configuration_.children.empty() ? "the cause is unknown" : "it was deleted from the CIB";
-  if (const auto [sentence, of] = CauseEverywhere(path, promoted); !sentence.empty())
+  if (const auto [sentence, of] = ReasonEverywhere(path, promoted); !sentence.empty())
     return WithId(sentence, of);
-  InOrder<Cause, std::string> nodes;
+  InOrder<StopReason, std::string> nodes;
   for (const auto& [node, state] : online_)
-    AddListed(nodes[CauseOnNode(path, node, promoted)], node, " ");
+    AddListed(nodes[ReasonOnNode(path, node, promoted)], node, " ");
   std::string text;
-  for (const auto& [cause, names] : nodes)
-    AddListed(text, WithId(cause.first + " on " + names, cause.second));
+  for (const auto& [reason, names] : nodes)
+    AddListed(text, WithId(reason.first + " on " + names, reason.second));
   for (const XmlElement* const node : status_.All("node", "unclean", "true"))
     AddListed(text, node->Get("name") + " is not fenced");
   return text;

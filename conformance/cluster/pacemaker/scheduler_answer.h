@@ -56,17 +56,19 @@ class SchedulerAnswer {
 
  private:
   using Path = std::vector<const XmlElement*>;  // from a primitive to its outermost clone or group
-  using Cause = std::pair<std::string, std::string>;  // a sentence, and the id behind it
+  using StopReason = std::pair<std::string, std::string>;  // a sentence, and the id behind it
 
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
-  [[nodiscard]] Cause CauseInAttributes(const Path& path, bool promoted) const;
-  [[nodiscard]] Cause CauseEverywhere(const Path& path, bool promoted) const;
-  [[nodiscard]] Cause CauseInSettings(const Path& path, const std::string& node,
-                                      bool promoted) const;
-  [[nodiscard]] Cause CauseOnNode(const Path& path, const std::string& node, bool promoted) const;
-  [[nodiscard]] Cause CauseInOthers(const Path& path, const std::string& node, bool promoted) const;
+  [[nodiscard]] StopReason ReasonInAttributes(const Path& path, bool promoted) const;
+  [[nodiscard]] StopReason ReasonEverywhere(const Path& path, bool promoted) const;
+  [[nodiscard]] StopReason ReasonInSettings(const Path& path, const std::string& node,
+                                            bool promoted) const;
+  [[nodiscard]] StopReason ReasonOnNode(const Path& path, const std::string& node,
+                                        bool promoted) const;
+  [[nodiscard]] StopReason ReasonInOthers(const Path& path, const std::string& node,
+                                          bool promoted) const;
 
   XmlElement status_;
   XmlElement configuration_;

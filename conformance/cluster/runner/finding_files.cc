@@ -8,8 +8,8 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
+#include "conformance/cluster/output/picture.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
-#include "conformance/cluster/shown/picture.h"
 #include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
@@ -79,7 +79,7 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
     for (const char* const ending : {".log", ".html"}) std::remove((path + ending).c_str());
     return {};
   }
-  const ShownRun run = {title, replay, ParseClusterTrace(text).value_or(ClusterTrace())};
+  const RunOnPage run = {title, replay, ParseClusterTrace(text).value_or(ClusterTrace())};
   return WriteFindingFile(path + ".log", both.substr(text.size() + 1)).and_then([&] {
     return WriteFindingFile(path + ".html", FormatClusterPage({}, {run}));
   });

@@ -42,26 +42,26 @@ void Changes::SetParameters(const FenceDevice& device, const Parameters& paramet
     ChangePrimitive(cib, device.id(), [&](XmlElement& primitive) {
       SetPair(primitive, "instance_attributes", pair.first, pair.second);
     });
-    shown.crm.push_back("crm resource param " + ShellWord(device.id()) +
-                        (pair.second.empty()
-                             ? " delete " + pair.first
-                             : " set " + pair.first + " " + ShellWord(pair.second)));
+    remedy.crm.push_back("crm resource param " + ShellWord(device.id()) +
+                         (pair.second.empty()
+                              ? " delete " + pair.first
+                              : " set " + pair.first + " " + ShellWord(pair.second)));
   }
   if (!changed.empty())
-    shown.pcs.push_back("pcs stonith update " + ShellWord(device.id()) + WordsOf(changed));
+    remedy.pcs.push_back("pcs stonith update " + ShellWord(device.id()) + WordsOf(changed));
 }
 
 void Changes::SetProperty(const std::string& name, const std::string& value) {
   SetPair(SectionOf(cib, "crm_config"), "cluster_property_set", name, value);
-  shown.pcs.push_back("pcs property set" + WordsOf({{name, value}}));
-  shown.crm.push_back("crm configure property" + WordsOf({{name, value}}));
+  remedy.pcs.push_back("pcs property set" + WordsOf({{name, value}}));
+  remedy.crm.push_back("crm configure property" + WordsOf({{name, value}}));
 }
 
 void Changes::RemoveConstraint(const std::string& id) {
   std::erase_if(SectionOf(cib, "constraints").children,
                 [&](const XmlElement& constraint) { return constraint.Get("id") == id; });
-  shown.pcs.push_back("pcs constraint delete " + ShellWord(id));
-  shown.crm.push_back("crm configure delete " + ShellWord(id));
+  remedy.pcs.push_back("pcs constraint delete " + ShellWord(id));
+  remedy.crm.push_back("crm configure delete " + ShellWord(id));
 }
 
 void Changes::AddMonitor(const std::string& resource, const std::string& role, int seconds) {
@@ -75,11 +75,11 @@ void Changes::AddMonitor(const std::string& resource, const std::string& role, i
   ChangePrimitive(cib, resource, [&](XmlElement& primitive) {
     primitive.NeededChild("operations").children.push_back(operation);
   });
-  shown.pcs.push_back(fmt::format("pcs resource op add {} monitor interval={}{}",
-                                  ShellWord(resource), interval,
-                                  role.empty() ? "" : " role=" + role));
-  shown.crm.push_back(fmt::format("crm configure monitor {}{} {}", ShellWord(resource),
-                                  role.empty() ? "" : ":" + role, interval));
+  remedy.pcs.push_back(fmt::format("pcs resource op add {} monitor interval={}{}",
+                                   ShellWord(resource), interval,
+                                   role.empty() ? "" : " role=" + role));
+  remedy.crm.push_back(fmt::format("crm configure monitor {}{} {}", ShellWord(resource),
+                                   role.empty() ? "" : ":" + role, interval));
 }
 
 void Changes::AddDevice(const std::string& id, const std::string& agent,
@@ -88,9 +88,9 @@ void Changes::AddDevice(const std::string& id, const std::string& agent,
   for (const auto& [name, value] : parameters)
     SetPair(primitive, "instance_attributes", name, value);
   SectionOf(cib, "resources").children.push_back(std::move(primitive));
-  shown.pcs.push_back(fmt::format("pcs stonith create {} {}{}", id, agent, WordsOf(parameters)));
-  shown.crm.push_back(fmt::format("crm configure primitive {} stonith:{} params{}", id, agent,
-                                  WordsOf(parameters)));
+  remedy.pcs.push_back(fmt::format("pcs stonith create {} {}{}", id, agent, WordsOf(parameters)));
+  remedy.crm.push_back(fmt::format("crm configure primitive {} stonith:{} params{}", id, agent,
+                                   WordsOf(parameters)));
 }
 
 void Changes::AddLevels(
@@ -106,22 +106,22 @@ void Changes::AddLevels(
             {"target", node},
             {"index", std::to_string(i + 1)},
             {"devices", devices[i]}}});
-      shown.pcs.push_back(fmt::format("pcs stonith level add {} {} {}", i + 1, ShellWord(node),
-                                      ShellWord(devices[i])));
+      remedy.pcs.push_back(fmt::format("pcs stonith level add {} {} {}", i + 1, ShellWord(node),
+                                       ShellWord(devices[i])));
       crm += " " + ShellWord(devices[i]);
     }
   }
-  shown.crm.push_back(crm);
+  remedy.crm.push_back(crm);
 }
 
 void Changes::SetQuorum(const std::string& name, const std::string& value) {
   sections += fmt::format("quorum {{\n  {}: {}\n}}\n", name, value);
-  shown.lines.push_back(fmt::format("in quorum {{ }} of each corosync.conf: {}: {}", name, value));
+  remedy.lines.push_back(fmt::format("in quorum {{ }} of each corosync.conf: {}: {}", name, value));
 }
 
 void Changes::SetSbd(const std::string& key, const std::string& value, const std::string& line) {
   sbd.push_back({key, value});
-  if (!line.empty()) shown.lines.push_back(line);
+  if (!line.empty()) remedy.lines.push_back(line);
 }
 
 ClusterPlan Changes::AppliedTo(ClusterPlan plan, const std::string& cib_path) const {

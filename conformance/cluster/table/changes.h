@@ -3,7 +3,7 @@
 //
 //   Changes changes = {files.cib};
 //   changes.SetProperty("stonith-enabled", "true");
-//   changes.shown.pcs == {"pcs property set stonith-enabled=true"}
+//   changes.remedy.pcs == {"pcs property set stonith-enabled=true"}
 #pragma once
 
 #include <optional>
@@ -21,11 +21,11 @@ using Parameters = std::vector<std::pair<std::string, std::string>>;
 
 struct Changes {
   XmlElement cib;
-  Remedy shown = {};
+  Remedy remedy = {};
   std::string sections = {};  // for corosync.conf
   std::vector<PlannedKey> sbd = {};
   std::optional<Nanos> boot = {};
-  bool is_setting = true;  // false: only `shown` has it, so it cannot be tried
+  bool is_setting = true;  // false: only `remedy` has it, so it cannot be tried
 
   // An empty value removes the parameter. One that has its value already is left out.
   void SetParameters(const FenceDevice& device, const Parameters& parameters);

@@ -9,8 +9,8 @@
 #include <set>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
-#include "conformance/cluster/shown/failure_table.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
@@ -93,7 +93,7 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
     changes.SetParameters(
         device, {{"pcmk_delay_base", is_its ? delay : ""}, {"pcmk_delay_max", ""}, {"delay", ""}});
   }
-  if (changes.shown.pcs.empty()) return {};
+  if (changes.remedy.pcs.empty()) return {};
   return place +
          "the delays of the fence devices let the nodes fence each other at once; a fixed " +
          "delay for fencing " + name + " lets that node win";
@@ -116,8 +116,8 @@ std::string FenceLoop(const RunEvidence& run, Changes& changes) {
            ": without wait_for_all, a node that boots alone is quorate, and fences the others";
   }
   changes.boot = kNeverBoots;
-  changes.shown.pcs = {"pcs cluster disable --all"};
-  changes.shown.crm = {"crm cluster disable --all"};
+  changes.remedy.pcs = {"pcs cluster disable --all"};
+  changes.remedy.crm = {"crm cluster disable --all"};
   return "the cluster starts at boot, and a node that boots fences the one that it cannot reach";
 }
 
@@ -137,8 +137,8 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
                                       : "");
   }
   changes.is_setting = false;
-  changes.shown.pcs = {"pcs quorum device add model net host=HOST algorithm=ffsplit"};
-  changes.shown.crm = {"crm cluster init qdevice --qnetd-hostname=HOST"};
+  changes.remedy.pcs = {"pcs quorum device add model net host=HOST algorithm=ffsplit"};
+  changes.remedy.crm = {"crm cluster init qdevice --qnetd-hostname=HOST"};
   if (has_tie_breaker) {
     return run.configuration() + ": with auto_tie_breaker, only one of the two nodes can go on " +
            "alone; replace it with a quorum device on a third machine";
@@ -264,7 +264,7 @@ std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
     changes.AddLevels(levels);
   } else {
     changes.is_setting = false;
-    changes.shown.lines = {"add " + added + " as the last fencing level of each node"};
+    changes.remedy.lines = {"add " + added + " as the last fencing level of each node"};
   }
   return place + "a node that loses its power cannot be fenced through its own board; add a " +
          "second device, such as a power switch or sbd";
@@ -315,7 +315,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
   const int64_t delay = SecondsAbove(fencing + spare);
   if (run.plan.sbd.empty()) {
     changes.boot = std::max<Nanos>(run.plan.boot, 0) + delay * kSecond;
-    changes.shown.lines = {
+    changes.remedy.lines = {
         fmt::format("in [Service] of /etc/systemd/system/corosync.service.d/delay.conf: "
                     "ExecStartPre=/bin/sleep {} and TimeoutStartSec={}",
                     delay, delay + kUsualUnitTimeout / kSecond)};
@@ -478,8 +478,8 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
   std::vector<Changes> found;
   for (const RemedyRow& row : kRemedyRows) {
     Changes changes = {files.cib, {std::string(row.id)}};
-    changes.shown.cause = row.diagnose(run, changes);
-    if (!changes.shown.cause.empty()) found.push_back(std::move(changes));
+    changes.remedy.cause = row.diagnose(run, changes);
+    if (!changes.remedy.cause.empty()) found.push_back(std::move(changes));
   }
   return found;
 }

@@ -1,6 +1,6 @@
 // The causes in the user's files that cmapsim recognises in a run, and the change for each.
 //
-//   for (const Changes& changes : Diagnose(files, plan, trace)) Print(changes.shown);
+//   for (const Changes& changes : Diagnose(files, plan, trace)) Print(changes.remedy);
 #pragma once
 
 #include <span>

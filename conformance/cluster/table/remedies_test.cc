@@ -22,8 +22,8 @@ std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& even
   const ClusterTrace trace = TraceOf(files, before, events);
   std::string text;
   for (const Changes& changes : Diagnose(files, files.plan, trace)) {
-    AddListed(text, changes.shown.id, "\n");
-    for (const auto* const lines : {&changes.shown.pcs, &changes.shown.lines}) {
+    AddListed(text, changes.remedy.id, "\n");
+    for (const auto* const lines : {&changes.remedy.pcs, &changes.remedy.lines}) {
       for (const std::string& line : *lines) text += "\n" + line;
     }
   }

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view kCalled = "called";
 
-std::string Shown(const Callback& cb) {
+std::string TextOfCallback(const Callback& cb) {
   return fmt::format("{} {} new={} old={}", cb.event, cb.key, cb.new_text, cb.old_text);
 }
 
@@ -78,7 +78,7 @@ void JudgeEventArgument(const Call& call, const Callback& cb, const MapChange& c
   const bool named = cb.event == "ADD" || cb.event == "MODIFY" || cb.event == "DELETE";
   call.Departs("cmap_track_add.callback.event",
                fmt::format("{} for {}", named ? cb.event : "no event", expected),
-               fmt::format("expected event {} for {}", expected, Shown(cb)));
+               fmt::format("expected event {} for {}", expected, TextOfCallback(cb)));
 }
 
 // Judges an argument that must equal the expected one.
@@ -214,12 +214,13 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
 // Judges a callback in a call that must not run callbacks. Returns false if the call may run them.
 bool JudgedOutside(RunState& state, const Call& call, const Callback& cb) {
   if (call.finalized || call.handle_of_finalized) {
-    call.DepartsWith("cmap_finalize.no_more_callbacks", "callback after cmap_finalize", Shown(cb));
+    call.DepartsWith("cmap_finalize.no_more_callbacks", "callback after cmap_finalize",
+                     TextOfCallback(cb));
     return true;
   }
   if (call.connection != nullptr) return false;
   if (!call.handle_unknown) {
-    call.DepartsWith(FunctionClauses(Op::kDispatch).returns, "a callback", Shown(cb),
+    call.DepartsWith(FunctionClauses(Op::kDispatch).returns, "a callback", TextOfCallback(cb),
                      InvalidHandleSituation(call));
   }
   state.derailed = true;
@@ -236,14 +237,15 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Callback cb = ReadCallback(state, event);
   if (call.step->op != Op::kDispatch) {
     call.DepartsWith("cmap_dispatch.dispatches", "callback outside of cmap_dispatch",
-                     fmt::format("during {}: {}", OpName(call.step->op), Shown(cb)));
+                     fmt::format("during {}: {}", OpName(call.step->op), TextOfCallback(cb)));
     state.derailed = true;
     return;
   }
   if (call.connection != nullptr && RepeatsLast(state, *call.connection, cb)) {
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number
     // of its callbacks.
-    return call.DepartsWith("cmap_track_add.notify_fn", "called twice for one change", Shown(cb));
+    return call.DepartsWith("cmap_track_add.notify_fn", "called twice for one change",
+                            TextOfCallback(cb));
   }
   call.callbacks += 1;
   if (JudgedOutside(state, call, cb)) return;
@@ -258,7 +260,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;
   const Unfounded wrong = WhatIsWrong(state, match);
-  call.DepartsWith(wrong.clause, wrong.outcome, Shown(cb));
+  call.DepartsWith(wrong.clause, wrong.outcome, TextOfCallback(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {
     state.delivery.DropGhostsBefore(c, match.change.Next());
   }

@@ -100,7 +100,7 @@ bool IsPadded(std::string_view line, std::string_view right, std::string_view ta
 
 MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
                         const ProgramOutcome& run) {
-  const LineCounts output = baseline.Shown(run);
+  const LineCounts output = baseline.OutputLines(run);
   const std::string when =
       moment.calls == BetweenCalls::kLength   ? " between cmap_get for its length and for its value"
       : moment.calls == BetweenCalls::kListed ? " after cmap_iter_next has named it"
@@ -167,8 +167,8 @@ bool ConnectedAfter(Nanos at_ns, const ProgramOutcome& run) {
 // Finds a program that tracks the whole name of a key as a prefix, and takes a longer name for it.
 MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
                             const ProgramOutcome& run) {
-  const LineCounts quiet = baseline.Shown(baseline.run);
-  const LineCounts output = baseline.Shown(run);
+  const LineCounts quiet = baseline.OutputLines(baseline.run);
+  const LineCounts output = baseline.OutputLines(run);
   const std::vector<std::string> added = Lacking(output, quiet);
   std::string value = FormatValue(*moment.change().value);
   value.erase(0, value.find(':') + 1);
@@ -295,7 +295,8 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   // A program that ends by itself may wait for less time, unless it watches a key.
   const bool watches = std::ranges::any_of(
       baseline.between, [](const Between& one) { return one.calls == BetweenCalls::kWaits; });
-  if (baseline.signal_ns < 0 && !watches && Lacking(baseline.lines, baseline.Shown(run)).empty()) {
+  if (baseline.signal_ns < 0 && !watches &&
+      Lacking(baseline.lines, baseline.OutputLines(run)).empty()) {
     return {};
   }
   const std::string signal = SignalName(fault.number);

@@ -32,7 +32,7 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
   // The C library may have had no memory to print.
   const CallSite site = InjectionSite(run);
   if (site.in_library || site.calls_system) return {};
-  const LineCounts output = baseline.Shown(run);
+  const LineCounts output = baseline.OutputLines(run);
   LineCounts owed = baseline.lines;
   for (auto& [line, count] : owed) count = std::min(count, kOften);
   const std::vector<std::string> lacking = Lacking(owed, output);

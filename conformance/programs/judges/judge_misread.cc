@@ -151,8 +151,8 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
 MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (!trial.faults.empty() || trial.steps.size() != 1 || !trial.steps.front().key) return {};
   const Step& surprise = trial.steps.front();
-  const LineCounts output = baseline.Shown(run);
-  const std::vector<std::string> added = Lacking(output, baseline.Shown(baseline.run));
+  const LineCounts output = baseline.OutputLines(run);
+  const std::vector<std::string> added = Lacking(output, baseline.OutputLines(baseline.run));
   if (surprise.op == Op::kDelete) {
     const Value* const before = ValueBefore(baseline, surprise);
     const std::string text = before == nullptr ? std::string() : TextOf(*before);

@@ -47,7 +47,7 @@ class Judge {
         trial_(trial),
         run_(run),
         meaning_(MeaningOf(trial)),
-        output_(baseline.Shown(run)),
+        output_(baseline.OutputLines(run)),
         errors_(CountLines(SaidBy(run), baseline.ignored)) {}
 
   MaybeFinding Find() {
@@ -246,8 +246,8 @@ class Judge {
   // Tells whether the program printed anything about an error.
   bool Told() {
     if (!Lacking(errors_, baseline_.errors).empty()) return true;
-    if (ShownBy(run_) == ShownBy(baseline_.run)) return false;
-    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
+    if (OutputAndFilesOf(run_) == OutputAndFilesOf(baseline_.run)) return false;
+    const auto added = Lacking(output_, baseline_.OutputLines(baseline_.run));
     // A new line that differs from a usual one only in its numbers is no error message, such as
     // "token timeout: 1000 ms".
     std::set<std::string> usual;
@@ -260,7 +260,7 @@ class Judge {
   // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
   [[nodiscard]] bool ReportsFailure() const {
     if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only thread switches
-    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
+    const auto added = Lacking(output_, baseline_.OutputLines(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
              (!baseline_.statements.IsOfMap(line) ||
@@ -271,7 +271,7 @@ class Judge {
   // Tells whether the line has 0 in place of the usual 1, and other lines about the map vanish.
   [[nodiscard]] bool TurnsOff(const std::string& line) const {
     const LineShape shape = ShapeOf(line);
-    const LineCounts usual = baseline_.Shown(baseline_.run);
+    const LineCounts usual = baseline_.OutputLines(baseline_.run);
     const auto was_on = [&](std::string_view number) {
       const auto at = static_cast<size_t>(number.data() - line.data());
       return number.starts_with('0') && usual.contains(std::string(line).replace(at, 1, "1"));

@@ -322,7 +322,7 @@ std::shared_ptr<const Baseline> RunJudge::TwinOf(const Plan& order, ProgramRunne
     twin = std::make_shared<Baseline>(baseline_);
     twin->plan = order;
     twin->run = std::move(*run);
-    twin->lines = twin->Shown(twin->run);
+    twin->lines = twin->OutputLines(twin->run);
     twin->errors = CountLines(twin->run.errors, twin->ignored);
     twin->steady_keys = LikeThese(twin->run.keys, baseline_.steady_keys);
     twin->responses.clear();

@@ -41,7 +41,7 @@ bool ChangesMap(const ProgramOutcome& run) {
 // Says what the program should have done. Empty: nothing is missing. `hears`: the disturbance does
 // not keep changes from it.
 std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, bool hears) {
-  const LineCounts shown = baseline.Shown(run);
+  const LineCounts shown = baseline.OutputLines(run);
   std::vector<std::string> lacking;
   for (const auto& [line, count] : baseline.lines) {
     const std::string masked = baseline.ignored_in_responses.counters.Masked(line);
@@ -74,7 +74,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   if (rounds > 2 && !gives_up) return {};
 
   // Any other new line is an answer that tells of the disturbance, such as "corosync_up 0".
-  const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
+  const auto added = Lacking(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   const auto is_message = [&](const std::string& line) { return IsMessage(baseline.words, line); };
   if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, is_message))) return {};
   const bool hears = gives_up || (!meaning.service_goes && !meaning.takes_time);
@@ -89,7 +89,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
 MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
                         const std::string& missing) {
   auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
-  const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
+  const auto added = Lacking(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   said.insert(said.end(), added.begin(), added.end());
   // The user may expect this message in place of the answer.
   const auto is_expected = [&baseline](const std::string& line) {

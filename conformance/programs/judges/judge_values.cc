@@ -109,8 +109,8 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
       meaning.signals || meaning.takes_time || (meaning.loses_state && !meaning.service_gone)) {
     return {};
   }
-  const LineCounts shown = baseline.Shown(run);
-  const LineCounts usual = baseline.Shown(baseline.run);
+  const LineCounts shown = baseline.OutputLines(run);
+  const LineCounts usual = baseline.OutputLines(baseline.run);
   const std::vector<std::string> added = Lacking(shown, usual);
   const std::vector<Call>& calls = run.history().calls;
   const auto failed = std::ranges::find_if(calls, &Call::Failed);
@@ -137,16 +137,17 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   const ProgramOutcome* const unchanged = twins(still);
   if (without == nullptr || unchanged == nullptr) return {};
   for (const std::string& line : added) {
-    if (usual.contains(line) || baseline.Shown(*unchanged).contains(line)) continue;
+    if (usual.contains(line) || baseline.OutputLines(*unchanged).contains(line)) continue;
     if (StatesValue(baseline.words, line, usual) && !baseline.SaysMore(*without) &&
-        baseline.Shown(*without).contains(line)) {
+        baseline.OutputLines(*without).contains(line)) {
       return found(line, ", as if there were no key");
     }
     if (InventsValue(line, baseline, run)) return found(line, ", a value that no key has");
   }
   if (meaning.service_gone || calls.empty() || !KeepsRhythm(baseline.run, run)) return {};
   for (const std::string& line : added) {
-    if (usual.contains(line) && of_map(line) && CountOf(baseline.Shown(*unchanged), line) > 1) {
+    if (usual.contains(line) && of_map(line) &&
+        CountOf(baseline.OutputLines(*unchanged), line) > 1) {
       return found(line, " again, which is out of date");
     }
   }

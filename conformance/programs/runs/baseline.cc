@@ -130,7 +130,8 @@ std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
                     const IgnoredLines& ignored) {
   if (one.ending != other.ending)
     return "it ended once as " + one.ending.text + ", once as " + other.ending.text;
-  const std::string output = FirstDifference(ShownBy(one), ShownBy(other), ignored);
+  const std::string output =
+      FirstDifference(OutputAndFilesOf(one), OutputAndFilesOf(other), ignored);
   if (!output.empty()) return "it printed once " + output + " the other time";
   const std::string errors = FirstDifference(one.errors, other.errors, ignored);
   if (!errors.empty()) return "on standard error it printed once " + errors + " the other time";
@@ -346,7 +347,8 @@ class Maker {
     if (moved && !MakeStill(baseline)) return false;
     const VaryingNumbers* const values = moved ? &still_->values : nullptr;
     VaryingNumbers& numbers = baseline.ignored.numbers;
-    std::vector<std::string> learned = numbers.Learn(ShownBy(baseline.run), ShownBy(run), values);
+    std::vector<std::string> learned =
+        numbers.Learn(OutputAndFilesOf(baseline.run), OutputAndFilesOf(run), values);
     const std::vector<std::string> more = numbers.Learn(baseline.run.errors, run.errors, values);
     learned.insert(learned.end(), more.begin(), more.end());
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
@@ -361,10 +363,10 @@ class Maker {
 
   // Does not compare lines that a harmless change of the plan changes.
   void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) const {
-    auto lines = Lacking(baseline.lines, baseline.Shown(run));
+    auto lines = Lacking(baseline.lines, baseline.OutputLines(run));
     if (still_ && SeesOtherValues(baseline, run)) {
-      const LineCounts usual = baseline.Shown(still_->usual);
-      const LineCounts late = baseline.Shown(still_->late);
+      const LineCounts usual = baseline.OutputLines(still_->usual);
+      const LineCounts late = baseline.OutputLines(still_->late);
       // Keep a line that is missing only because the late program has read another value.
       std::erase_if(lines, [&](const std::string& line) {
         return still_->values.Masked(line) != line && CountOf(usual, line) <= CountOf(late, line);
@@ -384,7 +386,7 @@ class Maker {
     }
     if (!Learn(baseline, run)) return false;
     const auto count = [&](const std::string& text) { return CountLines(text, baseline.ignored); };
-    baseline.lines = count(ShownBy(baseline.run));
+    baseline.lines = count(OutputAndFilesOf(baseline.run));
     baseline.errors = count(baseline.run.errors);
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
     if (run.ending != baseline.run.ending) {
@@ -399,11 +401,11 @@ class Maker {
   }
 
   bool FindStatements(Baseline& baseline) {
-    baseline.statements = Statements(baseline.Shown(baseline.run));
+    baseline.statements = Statements(baseline.OutputLines(baseline.run));
     for (const Plan& plan : OtherMaps(baseline.plan, baseline.run)) {
       ProgramOutcome run;
       if (!Run(plan, run)) return false;
-      baseline.statements.Compare(baseline.Shown(run));
+      baseline.statements.Compare(baseline.OutputLines(run));
     }
     baseline.ignored_in_responses = baseline.ignored;
     baseline.ignored_in_responses.counters = baseline.statements.Counters();

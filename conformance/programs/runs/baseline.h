@@ -64,8 +64,8 @@ struct Baseline {
   std::vector<std::string> told;                 // notes for the user
 
   // Returns the lines of a run's standard output and files, without what is ignored.
-  [[nodiscard]] LineCounts Shown(const ProgramOutcome& one) const {
-    return CountLines(ShownBy(one), ignored);
+  [[nodiscard]] LineCounts OutputLines(const ProgramOutcome& one) const {
+    return CountLines(OutputAndFilesOf(one), ignored);
   }
   // Tells whether a run has said more on standard error than the baseline run.
   [[nodiscard]] bool SaysMore(const ProgramOutcome& one) const {

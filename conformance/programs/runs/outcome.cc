@@ -59,14 +59,16 @@ std::string LinesOfFile(const std::string& name, std::string_view content) {
   return lines;
 }
 
-std::string ShownBy(const ProgramOutcome& run) {
+std::string OutputAndFilesOf(const ProgramOutcome& run) {
   const std::string more = run.files + run.removed + run.log;
   if (more.empty()) return run.output;
   const bool open = !run.output.empty() && !run.output.ends_with('\n');
   return run.output + (open ? "\n" : "") + more;
 }
 
-std::string AllTextOf(const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; }
+std::string AllTextOf(const ProgramOutcome& run) {
+  return OutputAndFilesOf(run) + "\n" + run.errors;
+}
 
 std::string SaidBy(const ProgramOutcome& run) {
   std::string said;

@@ -82,7 +82,7 @@ struct ProgramOutcome {
 };
 
 // Returns the program's standard output, followed by the content of its files and by its log.
-[[nodiscard]] std::string ShownBy(const ProgramOutcome& run);
+[[nodiscard]] std::string OutputAndFilesOf(const ProgramOutcome& run);
 // Returns the same, followed by its standard error.
 [[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
 

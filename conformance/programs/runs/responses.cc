@@ -120,7 +120,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
   LineCounts done_late;
   IgnoredLines exact = ignored;
   exact.counters = {};
-  const LineCounts shown = CountLines(ShownBy(run), exact);
+  const LineCounts shown = CountLines(OutputAndFilesOf(run), exact);
   if (late) {
     const auto late_run = runner.Run(*late);
     if (!late_run) return Error(late_run.error());
@@ -130,7 +130,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
     const auto quiet = runner.Run(Without(plan, response));
     if (!quiet) return Error(quiet.error());
     response.lines = Without(done, DoneIn(*quiet, ignored));
-    response.instead = Without(CountLines(ShownBy(*quiet), exact), shown);
+    response.instead = Without(CountLines(OutputAndFilesOf(*quiet), exact), shown);
     response.heard = run.history().Heard(response.key, response.at_ns, response.until_ns);
     if (auto alone = FindAlone(plan, response, runner, ignored); !alone) {
       return Error(alone.error());
@@ -145,7 +145,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
 }
 
 LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored) {
-  LineCounts done = CountLines(ShownBy(run), ignored);
+  LineCounts done = CountLines(OutputAndFilesOf(run), ignored);
   for (const auto& [line, count] : CountLines(run.errors, ignored)) done[line] += count;
   for (const Call& call : run.history().calls) {
     if (!call.Changes() || !call.IsOk()) continue;

@@ -119,7 +119,7 @@ class GoneJudge {
 
   [[nodiscard]] bool IsSilent() const {
     return run_.ending == quiet_.ending && !baseline_.SaysMore(run_) &&
-           NewLines(ShownBy(run_), ShownBy(quiet_)).empty();
+           NewLines(OutputAndFilesOf(run_), OutputAndFilesOf(quiet_)).empty();
   }
 
   [[nodiscard]] LineCounts DoneWith(const Plan& plan) const {
@@ -254,11 +254,11 @@ class GoneJudge {
   // Tells whether the program announces it when a rival takes the key, but has only messages about
   // errors when corosync has gone.
   [[nodiscard]] bool OmitsResignation(const std::string& key) const {
-    const auto shown = NewLines(ShownBy(run_), ShownBy(quiet_));
+    const auto shown = NewLines(OutputAndFilesOf(run_), OutputAndFilesOf(quiet_));
     auto said = NewLines(run_.errors, quiet_.errors);
     said.insert(said.end(), shown.begin(), shown.end());
     // A change of the role is announced once, and a failed call each time.
-    const LineCounts counts = CountLines(ShownBy(run_), baseline_.ignored);
+    const LineCounts counts = CountLines(OutputAndFilesOf(run_), baseline_.ignored);
     const auto may_resign = [&](const auto& line) {
       return CountOfShape(counts, line) == 1 && !baseline_.words.Says(Topic::kError, line);
     };

@@ -361,7 +361,7 @@ ErrorOr<std::vector<Between>> FindBetween(const ProgramOutcome& run, const Other
     NumberSteps(changed);
     const auto other = runner.Run(changed);
     if (!other) return Error(other.error());
-    one.from_start = CountLines(ShownBy(*other), ignored);
+    one.from_start = CountLines(OutputAndFilesOf(*other), ignored);
   }
   return found;
 }

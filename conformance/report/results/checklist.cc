@@ -68,7 +68,7 @@ std::vector<std::string> ToMend(const std::vector<ResultFile>& files) {
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
-      for (const Cause& cause : target.causes) {
+      for (const CheckCause& cause : target.causes) {
         lines[Promise(cause.clause)].push_back(Name(file, target) + ": " + Plain(cause.detail));
       }
     }

@@ -115,7 +115,7 @@ class Process {
 };
 
 // Tells whether the plan shows a clause that is no pass.
-bool IsOfInterest(const std::vector<ClauseResults>& clauses, const ShownPlan& plan) {
+bool IsOfInterest(const std::vector<ClauseResults>& clauses, const ExamplePlan& plan) {
   return std::ranges::any_of(clauses, [&plan](const ClauseResults& clause) {
     return !Passes(clause.sum) && IsListed(clause.sum.clause, plan.clauses);
   });
@@ -129,7 +129,7 @@ std::string FormatChromeTrace(const std::vector<ResultFile>& files) {
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
       const std::vector<ClauseResults> clauses = ClausesOf(target);
-      for (const ShownPlan& plan : target.plans) {
+      for (const ExamplePlan& plan : target.plans) {
         const std::vector<std::string>* const trace = target.TraceOf(plan);
         if (trace == nullptr || !IsOfInterest(clauses, plan)) continue;
         const std::string name =

@@ -67,7 +67,7 @@ void ReadClusterLayout(const std::vector<ClusterFinding>& ids, RecordedTarget& r
     if (runs.failing == 0 && runs.judged < record.cases) runs.why = result.detail;
   }
   for (const ClusterFinding& one : ids) tally.absent[one.id] = one.repeats;
-  for (const Cause& cause : record.causes) {
+  for (const CheckCause& cause : record.causes) {
     const std::string& id = cause.situation;
     tally.absent.erase(id);
     const auto listed = std::ranges::find(ids, id, &Finding::id);
@@ -75,7 +75,7 @@ void ReadClusterLayout(const std::vector<ClusterFinding>& ids, RecordedTarget& r
         tally.findings.emplace_back(listed == ids.end() ? ClusterFinding{{id}} : *listed);
     finding.runs = cause.cases;
     finding.detail = cause.detail;
-    for (const ShownPlan& plan : record.plans) {
+    for (const ExamplePlan& plan : record.plans) {
       if (!IsListed(id, plan.clauses)) continue;
       finding.path = plan.plan;
       finding.plan = plan.text;

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "conformance/cluster/clauses.h"
-#include "conformance/cluster/shown/table_text.h"
+#include "conformance/cluster/output/table_text.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"

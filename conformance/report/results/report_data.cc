@@ -121,7 +121,7 @@ class Data {
                        {"sha256", file.sha256}});
     }
     Json causes = Json::array();
-    for (const Cause& cause : report.causes) {
+    for (const CheckCause& cause : report.causes) {
       causes.push_back({{"clause", cause.clause},
                         {"situation", cause.situation},
                         {"cases", cause.cases},
@@ -224,12 +224,12 @@ class Data {
 
   void EnterPlans(Need need) {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      std::map<std::string, const ShownPlan*> plans;
-      for (const ShownPlan& plan : columns_[i].report->plans) {
+      std::map<std::string, const ExamplePlan*> plans;
+      for (const ExamplePlan& plan : columns_[i].report->plans) {
         for (const std::string& clause : plan.clauses) plans[clause] = &plan;
       }
       for (const auto& [sum, all] : columns_[i].clauses) {
-        const ShownPlan* const plan = plans[sum.clause];
+        const ExamplePlan* const plan = plans[sum.clause];
         if (plan == nullptr || NeedOf(*columns_[i].report, sum) != need) continue;
         Json& cell = ClauseOf(sum.clause)["cells"][i];
         EnterPlan(*plan, need, i, cell);
@@ -241,7 +241,7 @@ class Data {
     }
   }
 
-  void EnterPlan(const ShownPlan& plan, Need need, size_t column, Json& cell) {
+  void EnterPlan(const ExamplePlan& plan, Need need, size_t column, Json& cell) {
     cell["plan"] = plan.plan;
     cell["replay"] = plan.replay;
     cell["text"] = texts_.Add(plan.text);

@@ -125,7 +125,7 @@ void Fields(auto& field, SituationMet& met) {
   field("mended", met.mended, Key::kIfSet);
 }
 
-void Fields(auto& field, Cause& cause) {
+void Fields(auto& field, CheckCause& cause) {
   field("clause", cause.clause);
   field("situation", cause.situation);
   field("cases", cause.cases);
@@ -166,7 +166,7 @@ void Fields(auto& field, PlanTrace& trace) {
   field("trace", trace.lines);
 }
 
-void Fields(auto& field, ShownPlan& plan) {
+void Fields(auto& field, ExamplePlan& plan) {
   field("plan", plan.plan);
   field("clauses", plan.clauses);
   field("text", plan.text);
@@ -486,7 +486,7 @@ ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path, 
   return file;
 }
 
-const std::vector<std::string>* RecordedTarget::TraceOf(const ShownPlan& plan) const {
+const std::vector<std::string>* RecordedTarget::TraceOf(const ExamplePlan& plan) const {
   if (!plan.trace.empty()) return &plan.trace;
   const auto at = std::ranges::find(traces, plan.plan, &PlanTrace::plan);
   return at == traces.end() ? nullptr : &at->lines;
@@ -498,7 +498,7 @@ std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextF
     RecordedTarget target = {report};
     target.identity = check.identity;
     target.asking = check.asking;
-    target.plans = ShownPlans(report, read);
+    target.plans = ExamplePlans(report, read);
     targets.push_back(Concluded(std::move(target)));
   }
   return targets;

@@ -18,7 +18,7 @@
 #include "conformance/programs/findings/share.h"
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
-#include "conformance/report/results/shown_plans.h"
+#include "conformance/report/results/example_plans.h"
 #include "conformance/search/findings/cluster_tally.h"
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
@@ -37,13 +37,13 @@ struct RecordedTarget : TargetReport {
   bool has_situations = true;  // files of still earlier versions have none
   Identity identity = {};
   Outcome outcome = {};
-  std::vector<ShownPlan> plans = {};
+  std::vector<ExamplePlan> plans = {};
   Asking asking = {};
   // For clusters, the results, situations, causes and plans follow from this (cluster_layout.h).
   ClusterTally clusters = {};
 
   // Null: the file has no trace of the plan.
-  [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;
+  [[nodiscard]] const std::vector<std::string>* TraceOf(const ExamplePlan& plan) const;
 };
 
 [[nodiscard]] inline bool IsOfClusters(const RecordedTarget& record) {

@@ -21,7 +21,7 @@ constexpr std::string_view kList = "expectations:";
 constexpr std::string_view kLacks = "lacks:";
 
 // The outcomes of all targets for one situation of one clause.
-struct Shown {
+struct SeenOutcomes {
   std::vector<std::string> outcomes;  // all that were seen
   std::vector<std::string> failures;  // those that break the clause, or are unlike corosync
   std::vector<std::string> passes;    // those that keep it, against an expectation
@@ -31,9 +31,9 @@ struct Shown {
 };
 
 using ClauseInSituation = std::pair<std::string, std::string>;  // a clause and a situation
-using ByClauseInSituation = std::map<ClauseInSituation, Shown>;
+using ByClauseInSituation = std::map<ClauseInSituation, SeenOutcomes>;
 
-void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
+void Enter(const TargetReport& report, const SituationMet& met, SeenOutcomes& shown) {
   const bool finding = IsBad(report, met);
   shown.mended = shown.mended || met.mended;
   for (const auto& [outcome, cases] : met.outcomes) {
@@ -87,8 +87,8 @@ std::string PlaceWords(const ClauseInSituation& place) {
 }
 
 // It names no `versions`, which would require the departure of each case.
-std::string EntryOf(const std::string& indent, const ClauseInSituation& place, const Shown& shown,
-                    const std::string& command) {
+std::string EntryOf(const std::string& indent, const ClauseInSituation& place,
+                    const SeenOutcomes& shown, const std::string& command) {
   const auto& [clause, situation] = place;
   const std::string field = indent + "  ";
   std::string entry = indent + "- clause: " + clause + "\n";
@@ -190,7 +190,7 @@ class Updating {
       update_.changes.push_back("dropped: " + place + ListOf(e.accept) + " no longer shows");
       return true;
     }
-    const Shown shown = std::move(at->second);
+    const SeenOutcomes shown = std::move(at->second);
     shown_.erase(at);
     std::vector<std::string> more = shown.passes;
     for (const std::string& outcome : shown.failures) {

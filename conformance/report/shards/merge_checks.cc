@@ -54,8 +54,8 @@ void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
     if (auto* const same = FindOrInsert(met, &SituationMet::situation, sum.situations))
       AddSituation(met, *same);
   }
-  for (const Cause& cause : shard.causes) {
-    Cause* const same = FindOrInsert(cause, &Cause::clause, sum.causes);
+  for (const CheckCause& cause : shard.causes) {
+    CheckCause* const same = FindOrInsert(cause, &CheckCause::clause, sum.causes);
     if (same == nullptr) continue;
     same->cases += cause.cases;
     same->of += cause.of;
@@ -66,7 +66,7 @@ void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
 }
 
 // Each clause keeps the plan of the first shard in which it has its gravest verdict.
-std::vector<ShownPlan> PlansOf(const std::vector<RecordedTarget>& shards) {
+std::vector<ExamplePlan> PlansOf(const std::vector<RecordedTarget>& shards) {
   std::map<std::string, std::pair<Verdict, const RecordedTarget*>> gravest;
   for (const RecordedTarget& shard : shards) {
     for (const auto& [sum, all] : ClausesOf(shard)) {
@@ -74,9 +74,9 @@ std::vector<ShownPlan> PlansOf(const std::vector<RecordedTarget>& shards) {
       if (IsGraver(WorstOf(sum), at->second.first)) at->second = {WorstOf(sum), &shard};
     }
   }
-  std::vector<ShownPlan> plans;
+  std::vector<ExamplePlan> plans;
   for (const RecordedTarget& shard : shards) {
-    for (ShownPlan plan : shard.plans) {
+    for (ExamplePlan plan : shard.plans) {
       std::erase_if(plan.clauses, [&](auto& clause) { return gravest[clause].second != &shard; });
       if (!plan.clauses.empty()) plans.push_back(std::move(plan));
     }
@@ -104,7 +104,7 @@ void DropWhatOthersSaw(RecordedTarget& sum) {
 }  // namespace
 
 RecordedTarget SumOfChecks(std::vector<RecordedTarget> shards) {
-  std::vector<ShownPlan> plans = PlansOf(shards);
+  std::vector<ExamplePlan> plans = PlansOf(shards);
   RecordedTarget sum = std::move(shards.front());
   for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
   sum.plans = std::move(plans);

@@ -23,19 +23,19 @@ constexpr double kNearlyAlways = 0.95;
 // A clause fails clearly less often than another from this ratio on.
 constexpr double kClearlyLess = 0.8;
 
-bool IsPromised(const Cause& cause) {
+bool IsPromised(const CheckCause& cause) {
   const Clause* clause = ClauseRegister::Get().Find(cause.clause);
   return clause == nullptr || clause->level != ClauseLevel::kUndocumented;
 }
 
-double WeightOf(const Cause& cause) {
+double WeightOf(const CheckCause& cause) {
   if (cause.of == 0) return 0;
   const auto cases = static_cast<double>(cause.cases);
   const double weight = cases * cases / static_cast<double>(cause.of);
   return cause.clause.starts_with(kStatistics) ? weight * kOfStatistics : weight;
 }
 
-bool IsLikelier(const Cause& a, const Cause& b) {
+bool IsLikelier(const CheckCause& a, const CheckCause& b) {
   if (IsPromised(a) != IsPromised(b)) return IsPromised(a);
   return WeightOf(a) > WeightOf(b);
 }
@@ -121,7 +121,7 @@ std::string_view NameOf(const CauseTally& tally, const std::set<std::string_view
 
 // The example is the way in which the clause fails most often. Of such results it takes one in the
 // cause's own situation, with the shortest plan.
-void ChooseExample(const std::vector<const Result*>& failing, const Met& met, Cause& cause) {
+void ChooseExample(const std::vector<const Result*>& failing, const Met& met, CheckCause& cause) {
   const auto rank = [&](const Result& result) {
     return std::tuple(met.CasesLike(result), result.situation == cause.situation, result.steps > 0,
                       -static_cast<int64_t>(result.steps));
@@ -140,11 +140,11 @@ void ChooseExample(const std::vector<const Result*>& failing, const Met& met, Ca
 
 // One defect may show first in several situations of a clause. This merges them into one group,
 // described by the likeliest.
-std::vector<Cause> OneOfEachClause(std::vector<Cause> causes) {
+std::vector<CheckCause> OneOfEachClause(std::vector<CheckCause> causes) {
   std::stable_sort(causes.begin(), causes.end(), IsLikelier);
-  std::vector<Cause> merged;
-  for (Cause& cause : causes) {
-    const auto same = std::ranges::find(merged, cause.clause, &Cause::clause);
+  std::vector<CheckCause> merged;
+  for (CheckCause& cause : causes) {
+    const auto same = std::ranges::find(merged, cause.clause, &CheckCause::clause);
     if (same == merged.end()) {
       merged.push_back(std::move(cause));
       continue;
@@ -157,20 +157,21 @@ std::vector<Cause> OneOfEachClause(std::vector<Cause> causes) {
 }
 
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
-void PutItsFunctionFirst(const Met& met, std::vector<Cause>& causes) {
+void PutItsFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
   if (causes.empty()) return;
   const std::string function = met.OnlyFunction(causes.front().clause);
   if (function.empty()) return;
-  const auto its = std::ranges::find_if(
-      causes, [&function](const Cause& cause) { return cause.clause.starts_with(function + "."); });
+  const auto its = std::ranges::find_if(causes, [&function](const CheckCause& cause) {
+    return cause.clause.starts_with(function + ".");
+  });
   if (its != causes.end()) std::rotate(causes.begin(), its, its + 1);
 }
 
 }  // namespace
 
-std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
-                            const std::vector<const Result*>& failing,
-                            const std::vector<SituationMet>& situations) {
+std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
+                                 const std::vector<const Result*>& failing,
+                                 const std::vector<SituationMet>& situations) {
   const Met met(situations);
   std::vector<CauseTally> tallies;
   for (const SearchJob& job : jobs) {
@@ -178,12 +179,12 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
   }
   std::set<std::string_view> asked;
   for (const Result* result : failing) asked.insert(result->clause);
-  std::vector<Cause> causes;
+  std::vector<CheckCause> causes;
   std::set<std::string_view> told;
   for (const CauseTally& tally : tallies) {
     if (!asked.contains(tally.clause)) continue;
     const std::string_view name = NameOf(tally, asked, met);
-    Cause cause = {std::string(name), tally.situation.Id(), tally.cases};
+    CheckCause cause = {std::string(name), tally.situation.Id(), tally.cases};
     cause.of = std::max(met.CasesOf(name, tally.situation), cause.cases);
     for (const auto& [clause, cases] : tally.clauses) {
       if (!asked.contains(clause)) continue;
@@ -192,8 +193,8 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
     }
     causes.push_back(std::move(cause));
   }
-  std::vector<Cause> merged = OneOfEachClause(std::move(causes));
-  for (Cause& cause : merged) ChooseExample(failing, met, cause);
+  std::vector<CheckCause> merged = OneOfEachClause(std::move(causes));
+  for (CheckCause& cause : merged) ChooseExample(failing, met, cause);
   for (const Result* result : failing) {
     if (!told.insert(result->clause).second) continue;
     if (asked.contains(result->judged_as)) continue;

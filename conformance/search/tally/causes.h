@@ -1,6 +1,6 @@
 // Groups a target's failures by cause, for reports.
 //
-//   for (const Cause& cause : CausesOf(jobs, failing, situations)) ...  // the likeliest first
+//   for (const CheckCause& cause : CausesOf(jobs, failing, situations)) ...  // the likeliest first
 //
 // A cause is likelier if its clause fails in more cases, and in a larger share of the cases that
 // judge it. A clause that the defect breaks fails nearly always; one that it only disturbs fails
@@ -17,9 +17,9 @@ inline namespace search {
 
 // `failing` and `situations` are those of the report. A failing result without a case, which is
 // derived or comes from a fixed case, joins the cause of its clause or gets one of its own.
-[[nodiscard]] std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
-                                          const std::vector<const Result*>& failing,
-                                          const std::vector<SituationMet>& situations);
+[[nodiscard]] std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
+                                               const std::vector<const Result*>& failing,
+                                               const std::vector<SituationMet>& situations);
 
 }  // namespace search
 }  // namespace cmapsim

@@ -33,8 +33,8 @@ class Causes : public testing::Test {
     ++next_;
   }
 
-  std::vector<Cause> Of(const std::vector<Result>& failing,
-                        const std::vector<SituationMet>& met = {}) {
+  std::vector<CheckCause> Of(const std::vector<Result>& failing,
+                             const std::vector<SituationMet>& met = {}) {
     std::vector<const Result*> results;
     results.reserve(failing.size());
     for (const Result& result : failing) results.push_back(&result);

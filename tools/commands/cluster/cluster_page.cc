@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace tools {
 
 ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
-                                    std::vector<ShownRun> traces) {
+                                    std::vector<RunOnPage> traces) {
   std::vector<std::string> remarks;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& report : file.targets) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/shown/picture.h"
+#include "conformance/cluster/output/picture.h"
 #include "conformance/report/results/result_file.h"
 #include "sim/core/error_or.h"
 
@@ -13,7 +13,7 @@ inline namespace tools {
 
 // The page for the results of searches of clusters, and for traces.
 [[nodiscard]] ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
-                                                  std::vector<ShownRun> traces);
+                                                  std::vector<RunOnPage> traces);
 
 }  // namespace tools
 }  // namespace cmapsim

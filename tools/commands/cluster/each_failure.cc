@@ -8,10 +8,10 @@
 
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/table_run.h"
-#include "conformance/cluster/shown/table_text.h"
 #include "conformance/report/results/conclusion.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"

@@ -6,8 +6,8 @@
 #include <array>
 #include <vector>
 
-#include "conformance/cluster/shown/picture.h"
-#include "conformance/cluster/shown/table_text.h"
+#include "conformance/cluster/output/picture.h"
+#include "conformance/cluster/output/table_text.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {

@@ -38,7 +38,7 @@ constexpr std::array kNeeds = {
     Need{RLIMIT_NPROC, "processes", "processes", 128, 1, "-u"},
 };
 
-std::string Shown(rlim_t value, const Need& need) {
+std::string TextOfLimit(rlim_t value, const Need& need) {
   return std::to_string(value / need.in_unit) + " " + need.unit;
 }
 
@@ -54,9 +54,10 @@ ErrorOr<void> CheckLimits() {
     now.rlim_cur = need.least;
     const bool may = !need.at_start && now.rlim_max >= need.least;
     if (may && setrlimit(need.resource, &now) == 0) continue;
-    return Error("the limit on " + std::string(need.what) + " is " + Shown(was, need) +
-                 "; expected at least " + Shown(need.least, need) + ": raise it with ulimit " +
-                 need.option + " " + std::to_string(need.least / need.in_unit));
+    return Error("the limit on " + std::string(need.what) + " is " + TextOfLimit(was, need) +
+                 "; expected at least " + TextOfLimit(need.least, need) +
+                 ": raise it with ulimit " + need.option + " " +
+                 std::to_string(need.least / need.in_unit));
   }
   return {};
 }

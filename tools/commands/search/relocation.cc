@@ -31,7 +31,8 @@ struct KeptPlan {
 std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
   std::vector<KeptPlan> plans;
   if (!IsOfClusters(target)) {
-    for (ShownPlan& plan : target.plans) plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
+    for (ExamplePlan& plan : target.plans)
+      plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
   }
   for (ClusterFinding& one : target.clusters.findings)
     plans.push_back({&one.path, &one.plan, {&one.replay}});
@@ -134,7 +135,7 @@ void Relocation::Move(const std::string& result_path, Record& shard) {
     }
     if constexpr (requires { shard.results; }) {
       for (Result& one : shard.results) one.plan = one.plan == old_path ? *plan.path : one.plan;
-      for (Cause& one : shard.causes) one.plan = one.plan == old_path ? *plan.path : one.plan;
+      for (CheckCause& one : shard.causes) one.plan = one.plan == old_path ? *plan.path : one.plan;
     }
     ReplacePaths(moves, &FormatScalar, *plan.text);
     for (std::string* const command : plan.commands) move_command(paths, *command);

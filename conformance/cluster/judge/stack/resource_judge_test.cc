@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
-#include "conformance/cluster/shown/failure_table.h"
 #include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
@@ -13,19 +13,19 @@ namespace {
 using enum ResourceChange;
 
 // vip runs on a. db may run on each node, and be promoted once.
-class Made : public MadeUpCluster {
+class ClusterWithVip : public MadeUpCluster {
  public:
-  explicit Made(int nodes, const std::string& of_vip = "")
+  explicit ClusterWithVip(int nodes, const std::string& of_vip = "")
       : MadeUpCluster(nodes, "",
                       "cib: " + FileWith("judged.xml", CibWith(Primitive("vip"))) +
                           "\nresources: {vip: {" + of_vip + "}}") {
     Vip(0, "a", kStarted);
   }
-  Made& Vip(double at, const char* node, ResourceChange change) {
+  ClusterWithVip& Vip(double at, const char* node, ResourceChange change) {
     Event(at, node, ev::Resource{change, 0, 1, 0, "vip"});
     return *this;
   }
-  Made& Db(double at, const char* nodes, ResourceChange change) {
+  ClusterWithVip& Db(double at, const char* nodes, ResourceChange change) {
     Event(at, nodes, ev::Resource{change, 0, 3, 1, "db"});
     return *this;
   }
@@ -45,15 +45,16 @@ class Made : public MadeUpCluster {
 const std::string kMoves = "<rsc_action action='move' resource='vip'/>";
 
 TEST(ResourceJudge, CountsAnInstanceUntilItsStopHasEnded) {
-  EXPECT_EQ(Made(2).Vip(5, "a", kStopping).Vip(6, "b", kStarted).AtRest(), "resource.once/running");
-  EXPECT_EQ(Made(2).Vip(5, "a", kStopped).Vip(6, "b", kStarted).AtRest(), "");
-  EXPECT_EQ(Made(3).Db(1, "abc", kStarted).Db(2, "a", kPromoted).AtRest(), "");
-  EXPECT_EQ(Made(3).Db(1, "abc", kStarted).Db(2, "ab", kPromoted).AtRest(),
+  EXPECT_EQ(ClusterWithVip(2).Vip(5, "a", kStopping).Vip(6, "b", kStarted).AtRest(),
+            "resource.once/running");
+  EXPECT_EQ(ClusterWithVip(2).Vip(5, "a", kStopped).Vip(6, "b", kStarted).AtRest(), "");
+  EXPECT_EQ(ClusterWithVip(3).Db(1, "abc", kStarted).Db(2, "a", kPromoted).AtRest(), "");
+  EXPECT_EQ(ClusterWithVip(3).Db(1, "abc", kStarted).Db(2, "ab", kPromoted).AtRest(),
             "resource.once/promoted");
 }
 
 TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
-  Made frozen(2);
+  ClusterWithVip frozen(2);
   frozen.Event(1, "a", ev::Held{50 * kSecond, true});
   frozen.Vip(9, "b", kStarted);
   EXPECT_EQ(FormatTimesAway(frozen.Judged(40)), "downtime: vip 8.0 s");
@@ -63,7 +64,7 @@ TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
 
 TEST(ResourceJudge, TellsWhyAResourceRunsNowhere) {
   const auto without_a = [](int nodes, const char* left, bool quorate) {
-    Made cluster(nodes);
+    ClusterWithVip cluster(nodes);
     cluster.Kill(1, "a").Ring(5, left, quorate);
     if (nodes == 3 && !quorate) cluster.Kill(6, "c");
     return cluster;
@@ -73,47 +74,50 @@ TEST(ResourceJudge, TellsWhyAResourceRunsNowhere) {
   EXPECT_EQ(
       without_a(3, "bc", true).AtRest("<rsc_action action='start' resource='vip' blocked='true'/>"),
       "");
-  Made unfenced = without_a(3, "bc", true);
+  ClusterWithVip unfenced = without_a(3, "bc", true);
   unfenced.Event(9, "b", ev::FenceResult{0, false, "error"});
   EXPECT_EQ(unfenced.AtRest(kMoves + "<node_action task='Fence (reboot)' node='a'/>"),
             "resource.nowhere/fencing");
   EXPECT_EQ(unfenced.Ids("fencing."), "fencing.fails");
-  EXPECT_EQ(Made(2).Vip(5, "a", kCrashed).AtRest(), "resource.nowhere/unnoticed");
+  EXPECT_EQ(ClusterWithVip(2).Vip(5, "a", kCrashed).AtRest(), "resource.nowhere/unnoticed");
 }
 
 TEST(ResourceJudge, BlamesAFailedStartOnlyIfItWouldWorkNow) {
-  Made failing(2);
+  ClusterWithVip failing(2);
   failing.Step(1, "fail: vip, operation: start");
   failing.Vip(2, "a", kStopped).Event(3, "ab", ev::OperationFails{"start", "vip", "error"});
-  EXPECT_EQ(Made(failing).AtRest(), "");
+  EXPECT_EQ(ClusterWithVip(failing).AtRest(), "");
   failing.Step(9, "repair: vip");
   EXPECT_EQ(failing.AtRest(), "resource.nowhere/failed-start");
 }
 
 TEST(ResourceJudge, BlamesNoQuorumThatPacemakerIgnores) {
-  Made alone(2);
+  ClusterWithVip alone(2);
   alone.Kill(1, "a").Ring(5, "b", false).Event(6, "b", ev::OperationFails{"start", "vip", "error"});
-  EXPECT_EQ(Made(alone).AtRest(), "");
+  EXPECT_EQ(ClusterWithVip(alone).AtRest(), "");
   EXPECT_EQ(alone.AtRest("", Rest::kAtRest, "<cluster_options no-quorum-policy='ignore'/>"),
             "resource.nowhere/failed-start");
 }
 
 TEST(ResourceJudge, HoldsAResourceToWhatThePlanSays) {
   const auto moved = [](const std::string& fields) {
-    return Made(2, fields).Vip(5, "a", kStopping).Vip(6, "a", kStopped).Vip(15, "b", kStarted);
+    return ClusterWithVip(2, fields)
+        .Vip(5, "a", kStopping)
+        .Vip(6, "a", kStopped)
+        .Vip(15, "b", kStarted);
   };
   EXPECT_EQ(moved("runs_on: [a, b], longest_outage: 10s").AtRest(), "");
   EXPECT_EQ(moved("runs_on: a").AtRest(), "resource.place/vip");
   EXPECT_EQ(moved("runs_on: []").AtRest(), "resource.place/vip");
   EXPECT_EQ(moved("longest_outage: 9s").AtRest(), "resource.outage/vip");
-  Made busy = moved("runs_on: a");
+  ClusterWithVip busy = moved("runs_on: a");
   EXPECT_EQ(busy.AtRest("", Rest::kBusy), "");
   EXPECT_EQ(busy.ResultOf("resource.place"),
             "not judged from 90.0 s on: the cluster does not settle");
 }
 
 TEST(ResourceJudge, SaysWhatAFenceLoopLeavesUnjudged) {
-  Made loop(2);
+  ClusterWithVip loop(2);
   loop.AtRest("", Rest::kResetLoop);
   EXPECT_EQ(loop.ResultOf("resource.nowhere"),
             "not judged from 90.0 s on: a node is reset again and again");
@@ -124,18 +128,18 @@ FailureRow RowOf(const MadeUpCluster& cluster) {
 }
 
 TEST(FailureTable, HasTheLongestOutage) {
-  EXPECT_EQ(RowOf(Made(2)
+  EXPECT_EQ(RowOf(ClusterWithVip(2)
                       .Vip(1, "a", kStopped)
                       .Vip(4, "a", kStarted)
                       .Vip(9, "a", kStopped)
                       .Vip(11, "a", kStarted))
                 .outage,
             "3.0 s");
-  EXPECT_EQ(RowOf(Made(2)).course, "nothing");
+  EXPECT_EQ(RowOf(ClusterWithVip(2)).course, "nothing");
 }
 
 TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
-  Made alone(2);
+  ClusterWithVip alone(2);
   alone.Event(0, "a", ev::Coordinator{true}).Kill(1, "b").Ring(3, "a", false);
   EXPECT_EQ(RowOfFailure("x", alone.Judged(90), "resource.*").verdict(), "ok");
   EXPECT_EQ(RowOfFailure("x", alone.Vip(4, "a", kStopped).Judged(90), "resource.*").verdict(),
@@ -143,14 +147,14 @@ TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
 }
 
 TEST(FailureTable, CountsAResourceAsDownWhileItsClientsAreCutOff) {
-  Made cluster(2, "reached_from: b, longest_outage: 5s");
+  ClusterWithVip cluster(2, "reached_from: b, longest_outage: 5s");
   cluster.Reach(1, "a").Reach(1, "b").Reach(8, "ab");
   EXPECT_EQ(RowOf(cluster).outage, "7.0 s");
   EXPECT_EQ(cluster.AtRest(), "resource.outage/vip");
 }
 
 TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
-  Made cluster(2);
+  ClusterWithVip cluster(2);
   cluster.Kill(1, "a").Step(20, "start: a");
   cluster.Vip(30, "a", kStarted);
   EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*").verdict(), "ok");
@@ -158,30 +162,30 @@ TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
 }
 
 TEST(FailureTable, CountsAResourceAgainWhenItsNodeIsUnfenced) {
-  Made cluster(2);
+  ClusterWithVip cluster(2);
   cluster.Event(1, "b", ev::Fence{0, FenceEffect::kStorageOff});
-  Made replaced = cluster;
+  ClusterWithVip replaced = cluster;
   EXPECT_EQ(RowOf(cluster.Event(3, "a", ev::Fence{0, FenceEffect::kStorageOn})).outage, "2.0 s");
   replaced.Vip(2, "b", kStarted).Event(3, "a", ev::Fence{0, FenceEffect::kStorageOn});
   EXPECT_EQ(RowOf(replaced).course, "b fences a; vip moves to b");
 }
 
 TEST(FailureTable, TellsOneFencingOnce) {
-  Made cluster(2);
+  ClusterWithVip cluster(2);
   cluster.Event(5, "a", ev::Fence{1, FenceEffect::kOff, false, "left"})
       .Event(6, "a", ev::Fence{1, FenceEffect::kOff, false, "right"})
       .Event(7, "a", ev::FenceResult{1, true});
   EXPECT_EQ(RowOf(cluster).course, "a fences b");
   EXPECT_EQ(RowOf(cluster.Event(9, "a", ev::Fence{1, FenceEffect::kOff})).course,
             "a fences b 2 times");
-  Made three(3);
+  ClusterWithVip three(3);
   three.Event(5, "a", ev::Fence{2, FenceEffect::kOff})
       .Event(6, "b", ev::Fence{2, FenceEffect::kOff});
   EXPECT_EQ(RowOf(three).course, "a fences c");
 }
 
 TEST(FailureTable, TellsWhatFollowsAWishToFence) {
-  MadeUpCluster wants = Made(2).Event(5, "a", ev::FenceWanted{1});
+  MadeUpCluster wants = ClusterWithVip(2).Event(5, "a", ev::FenceWanted{1});
   EXPECT_EQ(RowOf(MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so");
   MadeUpCluster twice = MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"});
@@ -195,13 +199,13 @@ TEST(FailureTable, TellsWhatFollowsAWishToFence) {
 }
 
 TEST(FailureTable, CallsASecondInstanceNoMove) {
-  Made cluster(2);
+  ClusterWithVip cluster(2);
   cluster.Vip(0, "a", kStarted).Vip(5, "b", kStarted);
   EXPECT_EQ(RowOf(cluster).course, "vip also starts on b");
 }
 
 TEST(FailureTable, NamesAnInstanceThatStopsOrRestarts) {
-  Made cluster(2);
+  ClusterWithVip cluster(2);
   cluster.Db(0, "ab", kStarted).Db(0, "a", kPromoted).Db(5, "b", kStopped);
   EXPECT_EQ(RowOf(cluster).course, "db is stopped on b");
   EXPECT_EQ(RowOf(cluster.Db(6, "b", kStarted)).course, "db stops on b; db starts on b");

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/in_processes.h"
-#include "conformance/cluster/shown/failure_table.h"
 #include "conformance/search/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/files/writable.h"
@@ -39,9 +39,9 @@ std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan
 
 Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, const Builds& builds,
                  SearchLimits limits) {
-  Remedy remedy = changes.shown;
+  Remedy remedy = changes.remedy;
   const auto untried = [&](const std::string& why) {
-    Remedy plain = changes.shown;
+    Remedy plain = changes.remedy;
     plain.outcome = why;
     return plain;
   };
@@ -80,7 +80,7 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
     ++remedy.runs;
     std::vector<std::string> causes;
     for (const Changes& cause : DiagnoseRun(*files, plan_of(i), *trace, run.must_serve))
-      causes.push_back(cause.shown.id);
+      causes.push_back(cause.remedy.id);
     if (IsListed(remedy.id, causes) || (causes.empty() && row.severity >= Severity::kDown)) {
       ++remedy.failing_runs;
       AddIfNew(row.severity >= Severity::kDown ? row.verdict() : "the same", verdicts);

@@ -10,12 +10,12 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/cluster_search.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/margins.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
-#include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
@@ -296,8 +296,8 @@ class TableRun {
     }
     if (row.is_allowed) return;
     for (Changes& changes : DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve)) {
-      if (!AddIfNew(changes.shown.id, row.remedies)) continue;
-      Diagnosed& found = diagnosed_[changes.shown.id];
+      if (!AddIfNew(changes.remedy.id, row.remedies)) continue;
+      Diagnosed& found = diagnosed_[changes.remedy.id];
       if (found.runs.empty()) found.changes = std::move(changes);
       found.runs.emplace_back(&runs, &run);
     }
@@ -333,7 +333,7 @@ class TableRun {
     controls.resize(std::min(controls.size(), kMostControls));
     for (const RowRuns* const row : controls)
       trial.push_back({PlanOf(*row), false, row->all.data()});
-    progress_.Say(found.changes.shown.id + " ...");
+    progress_.Say(found.changes.remedy.id + " ...");
     results_.clusters.table.remedies.push_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
   }

@@ -1,7 +1,7 @@
 // Chooses the plans for a result file: the shortest one for each clause that has plans. Each comes
 // with its text, its trace and the command that runs it again.
 //
-//   for (const ShownPlan& plan : ShownPlans(report, read)) ...
+//   for (const ExamplePlan& plan : ExamplePlans(report, read)) ...
 //
 // `read` reads the plans of findings from files. The project's own plans are compiled in.
 #pragma once
@@ -18,7 +18,7 @@ inline namespace report {
 // Returns the text of a file. Empty: there is none.
 using ReadTextFn = std::function<std::string(const std::string& path)>;
 
-struct ShownPlan {
+struct ExamplePlan {
   std::string plan;                  // its path
   std::vector<std::string> clauses;  // clauses that the plan shows, in the report's order
   std::string text;
@@ -29,9 +29,10 @@ struct ShownPlan {
 };
 
 // The maximum size of a text or a trace. Longer texts are left out, and longer traces are cut.
-inline constexpr size_t kMostShownBytes = size_t{32} << 10;
+inline constexpr size_t kMostExampleBytes = size_t{32} << 10;
 
-[[nodiscard]] std::vector<ShownPlan> ShownPlans(const TargetReport& report, const ReadTextFn& read);
+[[nodiscard]] std::vector<ExamplePlan> ExamplePlans(const TargetReport& report,
+                                                    const ReadTextFn& read);
 
 }  // namespace report
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/report/results/shown_plans.h"
+#include "conformance/report/results/example_plans.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -21,14 +21,14 @@ class Shower {
  public:
   Shower(const TargetReport& report, const ReadTextFn& read) : report_(report), read_(read) {}
 
-  std::vector<ShownPlan> Run() {
-    std::vector<ShownPlan> shown;
+  std::vector<ExamplePlan> Run() {
+    std::vector<ExamplePlan> shown;
     for (const ClauseResults& clause : ClausesOf(report_)) {
-      const auto cause = std::ranges::find(report_.causes, clause.sum.clause, &Cause::clause);
+      const auto cause = std::ranges::find(report_.causes, clause.sum.clause, &CheckCause::clause);
       const bool has_example = cause != report_.causes.end() && !cause->plan.empty();
       const std::string plan = has_example ? cause->plan : Shortest(clause);
       if (plan.empty()) continue;
-      auto at = std::ranges::find(shown, plan, &ShownPlan::plan);
+      auto at = std::ranges::find(shown, plan, &ExamplePlan::plan);
       if (at == shown.end()) at = shown.insert(at, Show(plan));
       at->clauses.push_back(clause.sum.clause);
     }
@@ -73,20 +73,20 @@ class Shower {
     return shortest;
   }
 
-  ShownPlan Show(const std::string& path) {
-    ShownPlan plan;
+  ExamplePlan Show(const std::string& path) {
+    ExamplePlan plan;
     plan.plan = path;
     const bool of_project = FindProjectPlan(path) != nullptr;
     // The paths of the project's plans are relative to the root of its sources.
     plan.replay = of_project ? OwnCommand() + " replay " + OptionOf(report_.target) + " " + path
                              : ReplayCommand(report_.target, path);
     const std::string& text = TextOf(path);
-    if (text.empty() || text.size() > kMostShownBytes) return plan;
+    if (text.empty() || text.size() > kMostExampleBytes) return plan;
     plan.text = text;
     if (!of_project) plan.trace = TraceBeside(path);
     if (const auto parsed = ParsePlan(text, path)) {
       const auto program = FormatCProgram(*parsed, path);
-      if (program && program->size() <= kMostShownBytes) plan.c_program = *program;
+      if (program && program->size() <= kMostExampleBytes) plan.c_program = *program;
     }
     return plan;
   }
@@ -100,7 +100,7 @@ class Shower {
       const TraceLine line = TakeLine(rest);
       if (line.mark == 0 || line.mark == '|') continue;
       bytes += line.text.size();
-      if (bytes > kMostShownBytes) break;
+      if (bytes > kMostExampleBytes) break;
       lines.emplace_back(line.text);
     }
     return lines;
@@ -113,7 +113,7 @@ class Shower {
 
 }  // namespace
 
-std::vector<ShownPlan> ShownPlans(const TargetReport& report, const ReadTextFn& read) {
+std::vector<ExamplePlan> ExamplePlans(const TargetReport& report, const ReadTextFn& read) {
   return Shower(report, read).Run();
 }
 

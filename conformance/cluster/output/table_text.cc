@@ -1,4 +1,4 @@
-#include "conformance/cluster/shown/table_text.h"
+#include "conformance/cluster/output/table_text.h"
 
 #include <fmt/format.h>
 

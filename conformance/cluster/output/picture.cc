@@ -1,4 +1,4 @@
-#include "conformance/cluster/shown/picture.h"
+#include "conformance/cluster/output/picture.h"
 
 #include <fmt/format.h>
 
@@ -448,12 +448,12 @@ std::string FormatRemarks(const ClusterTrace& trace) {
 }
 
 std::string FormatClusterPage(const std::vector<std::string>& remarks,
-                              const std::vector<ShownRun>& runs) {
+                              const std::vector<RunOnPage>& runs) {
   const bool has_real = std::ranges::any_of(runs, [](auto& run) { return run.trace.is_real(); });
   std::string page = PageHead("cmapsim: clusters") + "<h1>Clusters over " +
                      (has_real ? "" : "virtual ") + "time</h1>\n" + std::string(kKey);
   for (const std::string& remark : remarks) page += "<p>" + Html(remark) + "</p>\n";
-  for (const ShownRun& run : runs) {
+  for (const RunOnPage& run : runs) {
     page += "<h2>" + Html(run.title) + "</h2>\n";
     if (run.trace.is_real()) page += "<p>This run was in real time, without the simulator.</p>\n";
     page += FormatRemarks(run.trace);

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-struct ShownRun {
+struct RunOnPage {
   std::string title;
   std::string replay;  // a command; may be empty
   ClusterTrace trace;
@@ -39,7 +39,7 @@ struct RenderedPicture {
 
 // `remarks` stand above the runs.
 [[nodiscard]] std::string FormatClusterPage(const std::vector<std::string>& remarks,
-                                            const std::vector<ShownRun>& runs);
+                                            const std::vector<RunOnPage>& runs);
 
 }  // namespace cluster
 }  // namespace cmapsim
