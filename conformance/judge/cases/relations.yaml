@@ -27,6 +27,25 @@ cases:
       @ 4 service CS_OK
       = deadlock poll
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [concurrent.tasks] blocked
+  - name: a dispatch beside another one misses a closed connection as it misses a death
+    plan: |
+      faults: [{fault: service.connection.close, nth: 1}]
+      tasks: [{task: 1, steps: [{op: dispatch, mode: BLOCKING}]}]
+    steps: |
+      {op: initialize}
+      {op: start, task: 1}
+      {op: dispatch, mode: ONE_NONBLOCKING}
+      {op: delete, key: test.a}
+    trace: |
+      BEGUN
+      > 4 dispatch task=1
+      > 2 dispatch
+      < 2 CS_ERR_TRY_AGAIN
+      > 3 delete
+      * 0 service.connection.close nth=1
+      < 3 CS_ERR_LIBRARY
+      = deadlock poll
+    departs: cmap_dispatch.errors.CS_ERR_LIBRARY [concurrent.tasks] blocked
   - name: a death does not break a later connection
     plan: TASK_1
     steps: STEPS

@@ -467,8 +467,12 @@ class HistoryJudge {
     }
     if (KilledBefore(history_, dispatch, line_)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
+      // Beside another dispatch it does not matter whether a step or a fault has ended the service.
+      const bool has_rival = !dispatch.MayBeConfused() &&
+                             OtherDispatches(history_, dispatch, dispatch.called, line_) > 0;
       return Departs(FunctionClauses(Op::kDispatch).dead, "blocked", dispatch,
-                     "the service is gone and the call never returns");
+                     "the service is gone and the call never returns",
+                     has_rival ? SituationId::kSeveralTasks : SituationId::kUsual);
     }
     if (!IsDispatchType(dispatch.step->mode)) return;
     const std::string_view id = ClauseOf(*dispatch.step);
