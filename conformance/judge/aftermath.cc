@@ -140,10 +140,10 @@ class Aftermath {
     return call == failed.in ? std::string(call->result) : "wrong result";
   }
 
-  // libqb accepts an unchecked handle for the connection that has its index.
-  [[nodiscard]] bool MayShareConnection(const Operation& one, const Operation& other) const {
-    return IsUnchecked(one.step->raw_handle) || IsUnchecked(other.step->raw_handle) ||
-           connections_[one.index.number()] == connections_[other.index.number()];
+  // libqb takes an unchecked handle for a real connection, and a trace does not say for which.
+  [[nodiscard]] bool MayShareConnection(const Operation& call, const Operation& with) const {
+    return IsUnchecked(call.step->raw_handle) ||
+           connections_[call.index.number()] == connections_[with.index.number()];
   }
 
   const History& history_;

@@ -354,6 +354,20 @@ cases:
       > 3 get
       = crash SIGSEGV
     departs: cmap_inc.returns [errno.in_request(send.ENOMEM)] crash
+  - name: the known harm of an errno does not reach a call with another invalid handle
+    plan: SEND_FAILS
+    steps: |
+      {op: initialize}
+      {op: set, key: test.a, value: uint8:1}
+      {op: inc, key: test.a}
+      {op: get, connection: 1, handle: 0x100000000, key: test.b}
+    trace: |
+      INC_BEGINS
+      * 0 host.send.errno nth=3
+      < 2 CS_ERR_NO_MEMORY
+      > 3 get
+      = crash SIGSEGV
+    departs: cmap_get.returns [] crash SIGSEGV
   - name: the known harm of an errno does not cover cmap_finalize
     plan: SEND_FAILS
     steps: |

@@ -46,6 +46,25 @@ cases:
       < 3 CS_ERR_LIBRARY
       = deadlock poll
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [concurrent.tasks] blocked
+  - name: an earlier dispatch does not explain that a closed connection is missed
+    plan: |
+      faults: [{fault: service.connection.close, nth: 1}]
+      tasks: [{task: 1, steps: [{op: dispatch, mode: BLOCKING}]}]
+    steps: |
+      {op: initialize}
+      {op: start, task: 1}
+      {op: dispatch, mode: ONE_NONBLOCKING}
+      {op: delete, key: test.a}
+    trace: |
+      BEGUN
+      > 2 dispatch
+      < 2 CS_ERR_TRY_AGAIN
+      > 4 dispatch task=1
+      > 3 delete
+      * 0 service.connection.close nth=1
+      < 3 CS_ERR_LIBRARY
+      = deadlock poll
+    departs: cmap_dispatch.errors.CS_ERR_LIBRARY [fault.before] blocked
   - name: a death does not break a later connection
     plan: TASK_1
     steps: STEPS

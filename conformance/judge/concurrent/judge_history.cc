@@ -467,9 +467,13 @@ class HistoryJudge {
     }
     if (KilledBefore(history_, dispatch, line_)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
-      // Beside another dispatch it does not matter whether a step or a fault has ended the service.
-      const bool has_rival = !dispatch.MayBeConfused() &&
-                             OtherDispatches(history_, dispatch, dispatch.called, line_) > 0;
+      // Beside another task's dispatch it does not matter whether a step or a fault was the cause.
+      const bool has_rival =
+          !dispatch.MayBeConfused() &&
+          std::ranges::any_of(history_.operations, [&](const Operation& other) {
+            return other.step->op == Op::kDispatch && other.task != dispatch.task &&
+                   other.connection == dispatch.connection && other.returned > dispatch.called;
+          });
       return Departs(FunctionClauses(Op::kDispatch).dead, "blocked", dispatch,
                      "the service is gone and the call never returns",
                      has_rival ? SituationId::kSeveralTasks : SituationId::kUsual);
