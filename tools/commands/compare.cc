@@ -105,8 +105,11 @@ Comparison CompareMerged(const Side& before, const Side& after, const std::strin
   Relocation relocation(findings);
   Comparison comparison =
       CompareFiles(Joined(MergeShards(before)), Joined(MergeShards(after, &relocation)));
-  if (std::ranges::any_of(comparison.changes, [](const Change& one) { return !one.plan.empty(); }))
+  if (comparison.status() == kFinding) {
     relocation.WritePlans();
+  } else {
+    for (Change& change : comparison.changes) change.plan = relocation.PathOnWorker(change.plan);
+  }
   for (const Side* const side : {&before, &after}) {
     std::vector<GivenResult> given;
     for (const ResultFile& file : *side) {

@@ -128,7 +128,7 @@ void Relocation::Move(const std::string& result_path, Record& shard) {
     // cmapsim's own plans are on each machine.
     if (!old_path.empty() && !plan.text->empty() && !old_path.starts_with("fixtures/")) {
       *plan.path = directory + names.Of(Path(old_path).filename());
-      moved_.insert(*plan.path);
+      moved_.emplace(*plan.path, old_path);
       const Path there = Path(own.directory) / (old_path + plan.file_in_path);
       paths[there] = paths[there.lexically_normal()] =
           std::filesystem::absolute(*plan.path + plan.file_in_path).lexically_normal();

@@ -10,7 +10,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,6 +30,10 @@ class Relocation {
   void KeepPlans(Record& merged);
   // Also names the files that were not found. Before this call, nothing is written or said.
   void WritePlans() const;
+  // The path that a plan has on its worker, for an output that does without WritePlans.
+  [[nodiscard]] std::string PathOnWorker(const std::string& path) const {
+    return moved_.contains(path) ? moved_.at(path) : path;
+  }
 
  private:
   // Empty: it is not on this machine.
@@ -39,9 +42,10 @@ class Relocation {
 
   const std::string findings_;
   std::map<std::string, std::string> hashes_;  // by path
-  std::set<std::string> moved_;                // the new paths of plans
-  std::map<std::string, std::string> kept_;    // the texts of the merged plans, by path
-  std::vector<std::string> missing_;           // files that plans or commands name
+  std::map<std::string, std::string>
+      moved_;                                // the paths of plans on their workers, by the new ones
+  std::map<std::string, std::string> kept_;  // the texts of the merged plans, by path
+  std::vector<std::string> missing_;         // files that plans or commands name
 };
 
 }  // namespace tools

@@ -41,6 +41,11 @@ printf '%s\n' 'cmapsim: 1' 'configuration: corosync.conf' 'talk: none' \
 
 adds_up 0 "$of_clusters" cluster given/corosync.conf
 replays 0 '.[0].rows[-1].replay'
+rm -r cmapsim-findings
+jq '.[0].rows[0].verdict = "down"' whole.json >worse.json
+call 0 compare worse.json 1.json 2.json 3.json
+prints '0 newly failing, 1 fixed'
+ends 1 test -e cmapsim-findings
 
 fuzz=(fuzz --cluster --clause='command.*' --runs=3 --shrink-runs=0)
 adds_up 1 "$of_clusters" "${fuzz[@]}" given/wrong.yaml
