@@ -177,6 +177,8 @@ ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
 }
 
 ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind) {
+  // Such a plan has all its settings in `corosync`.
+  if (kind == ClusterFileKind::kConfiguration && path == "/dev/null") return std::string();
   if (!IsPacked(path)) return ReadSettingsFile(path);
   auto files = ReadPacked(path);
   if (!files) return Error(files.error());

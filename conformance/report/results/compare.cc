@@ -242,7 +242,7 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
     differ = true;
     note(file.role + ": " + Named(*old) + ", now " + Named(file));
   }
-  const std::string tested = IsOfClusters(after) ? "corosync: " : "libcmap: ";
+  const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
   if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {

@@ -293,7 +293,8 @@ void Fields(auto& field, RecordedTarget& report) {
   field("unprepared", report.unprepared, Key::kIfSet);
   const Key of_clusters = IsOfClusters(report) ? Key::kLater : Key::kIfSet;
   ClusterTally& clusters = report.clusters;
-  std::vector<ClusterFinding> ids = ListOfIds(clusters);
+  std::vector<ClusterFinding> ids;
+  if (report.has_ids) ids = ListOfIds(clusters);
   field("ids", ids, of_clusters);
   if (kReads<decltype(field)> && IsOfClusters(report)) ReadClusterLayout(ids, report);
   field("fixed_plans", clusters.fixed_plans, of_clusters);
@@ -432,6 +433,7 @@ void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTa
         "these are results of a program, which only `cmapsim report` and `compare` read");
   }
   target.format = 0;
+  target.has_ids = json.contains("ids");
   target.has_situations = json.contains("situations");
   JsonReader::ReadAt(json, target, [&place] { return place; });
   CheckShard(target.identity.shard, place);

@@ -35,6 +35,7 @@ struct RecordedTarget : TargetReport {
   // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
   int64_t format = kResultFormat;
   bool has_situations = true;  // files of still earlier versions have none
+  bool has_ids = true;         // nor have the first ones of clusters
   Identity identity = {};
   Outcome outcome = {};
   std::vector<ExamplePlan> plans = {};

@@ -30,6 +30,7 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
           remarks.push_back(fmt::format("{}: in {} of {} runs, first in run {}", finding.id,
                                         finding.runs, report.cases, finding.numbers.front()));
         }
+        if (finding.plan.empty() && finding.trace.empty()) continue;
         auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(finding.trace, "\n")));
         if (!trace) {
           return Error(file.path +

@@ -55,6 +55,8 @@ for line in 'beta | beta is up' 'app.size (u32) = 7' 'gamma not quorate: gamma' 
 done
 call 0 report "$cluster/run.trace"
 for line in arbiter 'cut: gamma' 'stop: gamma' 'class="quorate"' 'class="alone"'; do prints "$line"; done
+call 0 report --format=json "$cluster/result.json"
+prints '"ids": [],'
 call 0 report "$cluster/result.json"
 for line in 'group.leave, corosync 3.1.7' 'which is not in the group' '<svg'; do prints "$line"; done
 opens 0 '0 newly failing, *' compare "$cluster/result.json" "$cluster/result.json"
