@@ -126,9 +126,8 @@ class Summary {
     std::set<std::string> functions;
     std::set<std::string> of_service;
     for (const TargetReport& report : reports_) {
-      for (const std::string& name : report.target.not_offered()) {
-        (name.starts_with("cmap_") ? functions : of_service).insert(name);
-      }
+      for (const std::string& name : report.target.lacking_functions) functions.insert(name);
+      for (const std::string& name : report.target.lacking_features) of_service.insert(name);
     }
     if (!functions.empty()) {
       out_ += fmt::format("not reached: all clauses of functions that are not offered: {}\n",

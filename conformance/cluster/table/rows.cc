@@ -6,6 +6,7 @@
 #include <bit>
 #include <map>
 
+#include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
@@ -261,14 +262,15 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
   // A node that goes on so soon after may be quicker than its fencing at another moment.
   constexpr Nanos kSoon = 30 * kSecond;
-  std::map<int, Nanos> acts_from;
+  ObservedCluster cluster;
   for (const ClusterEvent& event : first.events) {
-    if (event.kind == EventKind::kKill) acts_from[event.node] = INT64_MAX;
-    if (event.kind == EventKind::kStart) acts_from[event.node] = 0;
-    if (const auto* const held = event.If<ev::Held>()) acts_from[event.node] = held->until;
+    cluster.Take(event);
     const auto* const fence = event.If<ev::Fence>();
     const bool is_fenced = fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
-    if (is_fenced && acts_from[fence ? fence->target : event.node] < event.at + kSoon) return true;
+    if (!is_fenced) continue;
+    const ObservedNode& node = cluster[fence ? fence->target : event.node];
+    const bool is_dead = node.has_lost_power && !node.has_power;
+    if (!is_dead && node.held_until < event.at + kSoon) return true;
   }
   return row.cuts_links();
 }
