@@ -8,7 +8,6 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/corosync/configuration.h"
-#include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/operations.h"
 #include "sim/server/server_faults.h"
 

@@ -4,7 +4,6 @@
 #include <bit>
 #include <optional>
 #include <tuple>
-#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/verdicts.h"

@@ -1,5 +1,6 @@
-// The state of a cluster after the events so far. All judges of a run share one, and whoever shows
-// a trace makes another. No other code turns events of quorum, reach or power into state.
+// The state of a cluster after the events so far. The judges share one while the run goes on, and
+// whoever goes through a trace has another.
+// No other code turns events of quorum, reach or power into state.
 //
 //   ObservedCluster cluster(plan, files);
 //   cluster.Take(event);                   // each one

@@ -135,7 +135,8 @@ Nanos LongestWithoutQuorum(const ClusterTrace& trace) {
 // Whether none of the nodes has a working membership.
 bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
   for (; nodes != 0; nodes &= nodes - 1) {
-    if (cluster[std::countr_zero(nodes)].phase >= Phase::kReady) return false;
+    const Phase phase = cluster[std::countr_zero(nodes)].phase;
+    if (phase == Phase::kReady || phase == Phase::kNone) return false;
   }
   return true;
 }

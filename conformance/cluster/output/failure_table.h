@@ -11,8 +11,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// `failure`: the kind of the row; empty if the run is not of a table. `glob`: of the ids that count. `must_serve`:
-// the row is also down if it is so just before its last step.
+// `failure`: the kind of the row; empty if the run is not of a table. `glob`: of the ids that
+// count. `must_serve`: the row is also down if it is so just before its last step.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                                       const std::string& glob, bool must_serve = false);
 // "none", "3.2 s" or "lasts"

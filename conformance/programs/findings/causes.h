@@ -31,8 +31,8 @@ struct CauseTexts {
   std::string debug = {};  // the command that opens it in gdb
 };
 
-// Findings that come from one defect. NameCauses (program_report.h) gives the cause its id. One that
-// is read from a result file has no trials, plan, runs or places.
+// Findings that come from one defect. NameCauses (program_report.h) gives the cause its id.
+// One that is read from a result file has no trials, plan, runs or places.
 struct ProgramCause : Finding {
   std::string kind;  // the name of `finding.kind`; a sweep of a library has names of its own
   ProgramFinding finding;

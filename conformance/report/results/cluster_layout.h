@@ -1,6 +1,6 @@
 // The released format gives a search of clusters the layout of a check: it spreads the runs of a
 // clause over "results" and "situations", and a finding over "causes", "plans" and "ids". Only this
-// file knows that. Searches, merges and comparisons use RecordedTarget::clusters.
+// file knows that. Searches, merges and comparisons have whole findings in `clusters`.
 #pragma once
 
 #include <vector>

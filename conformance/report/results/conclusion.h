@@ -1,5 +1,5 @@
-// The end of each search and of each merge: a record gets its outcome, and the reports are made from
-// the concluded records.
+// The end of each search and of each merge: a record gets its outcome, and the reports are made
+// from the concluded records.
 //
 //   const ResultFile records = {.path = {}, .targets = {Concluded(results)}};
 //   FormatJunit(records);

@@ -17,9 +17,10 @@ namespace {
 
 constexpr size_t kMostLines = 200;
 
-class Shower {
+class ExampleChooser {
  public:
-  Shower(const TargetReport& report, const ReadTextFn& read) : report_(report), read_(read) {}
+  ExampleChooser(const TargetReport& report, const ReadTextFn& read)
+      : report_(report), read_(read) {}
 
   std::vector<ExamplePlan> Run() {
     std::vector<ExamplePlan> shown;
@@ -29,7 +30,7 @@ class Shower {
       const std::string plan = has_example ? cause->plan : Shortest(clause);
       if (plan.empty()) continue;
       auto at = std::ranges::find(shown, plan, &ExamplePlan::plan);
-      if (at == shown.end()) at = shown.insert(at, Show(plan));
+      if (at == shown.end()) at = shown.insert(at, ReadExample(plan));
       at->clauses.push_back(clause.sum.clause);
     }
     return shown;
@@ -73,7 +74,7 @@ class Shower {
     return shortest;
   }
 
-  ExamplePlan Show(const std::string& path) {
+  ExamplePlan ReadExample(const std::string& path) {
     ExamplePlan plan;
     plan.plan = path;
     const bool of_project = FindProjectPlan(path) != nullptr;
@@ -114,7 +115,7 @@ class Shower {
 }  // namespace
 
 std::vector<ExamplePlan> ExamplePlans(const TargetReport& report, const ReadTextFn& read) {
-  return Shower(report, read).Run();
+  return ExampleChooser(report, read).Run();
 }
 
 }  // namespace report

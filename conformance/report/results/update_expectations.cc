@@ -52,7 +52,7 @@ void Enter(const TargetReport& report, const SituationMet& met, SeenOutcomes& sh
   }
 }
 
-ByClauseInSituation WhatWasShown(const std::vector<TargetReport>& reports) {
+ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
   ByClauseInSituation all;
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
@@ -293,7 +293,7 @@ ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
                                                const std::string& command) {
   const auto old = LoadExpectations(text, "expectations");
   if (!old) return Error(old.error());
-  return Updating(text, *old, WhatWasShown(reports)).Run(command, LacksIn(reports));
+  return Updating(text, *old, SeenInReports(reports)).Run(command, LacksIn(reports));
 }
 
 }  // namespace report

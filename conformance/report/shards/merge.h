@@ -1,6 +1,6 @@
 // Adds up the shards of one search (shard_sets.h), of any kind.
 //
-//   Merge(std::vector{shard_2, shard_1}, /*incomplete=*/"").outcome.line   // "1 finding in 48 runs"
+//   Merge(std::vector{second, first}, /*incomplete=*/"").outcome.line   // "1 finding in 48 runs"
 //
 // The order of the shards does not matter, and a merge of neighbours can stand for them.
 #pragma once

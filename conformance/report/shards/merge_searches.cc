@@ -45,8 +45,8 @@ void AddPart(SummedPart more, SummedParts& parts) {
   for (const auto& [fault, runs] : more.cause.faults) sum.cause.faults[fault] += runs;
 }
 
-// Takes back the further trials that only shards have (further_reaction.h). The points of the whole
-// sweep lack those of the other further trials.
+// Takes back the further trials that only shards have (further_reaction.h). Adds the points of
+// those that stay, because `of_whole` counts no further trial.
 void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
   std::vector<FurtherRun>& further = sum.share.further;
   if (further.empty()) return;

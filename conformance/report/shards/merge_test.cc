@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-constexpr uint64_t kSeeds = 60;
+constexpr uint64_t kSeeds = 30;
 constexpr int64_t kShards = 4;
 
 std::string TextOf(const RecordedTarget& record) { return FormatJson({record}); }

@@ -1,5 +1,5 @@
-// What the runs of a search of clusters amount to, as it is counted, recorded and compared. A search
-// adds its runs by the same functions by which a merge adds shards.
+// What the runs of a search of clusters amount to, as it is counted, recorded and compared.
+// A search adds its runs by the same functions by which a merge adds shards.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +21,9 @@ struct RepeatedRuns {
   [[nodiscard]] bool are_clean() const { return runs > 0 && showing == 0; }
 };
 
+// An id that so many runs show is not rare.
+inline constexpr int64_t kCommonRuns = 3;
+
 // All runs with one id. The texts are those of its example.
 struct ClusterFinding : Finding {
   std::string plan = {};
@@ -38,7 +41,7 @@ struct ClusterFinding : Finding {
   bool is_by_chance = false;  // it is rare and has not come again, so it does not count
 
   // Only such a finding can be a matter of chance.
-  [[nodiscard]] bool is_rare() const { return runs < 3 && fixed_plans.empty(); }
+  [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && fixed_plans.empty(); }
   [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
 };
 

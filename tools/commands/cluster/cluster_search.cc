@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
-#include <utility>
 #include <vector>
 
 #include "conformance/cluster/clauses.h"

@@ -8,7 +8,6 @@
 
 #include <bit>
 #include <optional>
-#include <string>
 #include <string_view>
 
 #include "conformance/cluster/judge/observed_cluster.h"

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <map>
 #include <tuple>
 #include <utility>
 
@@ -41,7 +40,7 @@ struct RowRun {
 
 struct RowRuns {
   PlannedRow planned;
-  std::string node;  // the name of that of `planned`
+  std::string node;  // the name of the node that fails, if it is one
   std::string name;
   std::string file;
   std::vector<FailureRow> all = {};
