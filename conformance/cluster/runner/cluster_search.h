@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/cluster_results.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/results/conclusion.h"
 
 namespace cmapsim {

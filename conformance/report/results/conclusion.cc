@@ -1,8 +1,8 @@
 #include "conformance/report/results/conclusion.h"
 
+#include "conformance/report/clusters/cluster_layout.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/junit.h"
-#include "conformance/report/results/cluster_layout.h"
-#include "conformance/report/results/cluster_results.h"
 #include "conformance/report/results/program_results.h"
 
 namespace cmapsim {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "conformance/judge/parts.h"
-#include "conformance/report/results/cluster_layout.h"
+#include "conformance/report/clusters/cluster_layout.h"
 #include "conformance/report/results/conclusion.h"
 #include "conformance/report/results/fields.h"
 #include "conformance/report/words.h"

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
-#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/shards/merge.h"
 
 namespace cmapsim {

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/made_up_reports.h"
-#include "conformance/report/results/cluster_results.h"
 #include "conformance/report/results/program_results.h"
 #include "sim/core/random.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {

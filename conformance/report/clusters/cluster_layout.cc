@@ -1,10 +1,10 @@
-#include "conformance/report/results/cluster_layout.h"
+#include "conformance/report/clusters/cluster_layout.h"
 
 #include <algorithm>
 #include <string>
 
 #include "conformance/cluster/clauses.h"
-#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {

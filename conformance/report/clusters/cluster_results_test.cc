@@ -1,4 +1,4 @@
-#include "conformance/report/results/cluster_results.h"
+#include "conformance/report/clusters/cluster_results.h"
 
 #include <gtest/gtest.h>
 
