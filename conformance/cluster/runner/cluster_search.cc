@@ -106,12 +106,14 @@ class Searcher {
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
-      once.plan = FormatClusterPlan(plan);
       once.example = number + 1;
       once.numbers = {once.example};
       once.fixed_plans = fixed_plan;
-      const ClusterFinding& sum = results_.clusters.Add(once);
-      if (sum.example == once.example) examples_[sum.id] = {plan, result};
+      ClusterFinding& sum = results_.clusters.Add(once);
+      if (sum.example == once.example) {
+        sum.plan = FormatClusterPlan(plan);
+        examples_[sum.id] = {plan, result};
+      }
       if (sum.runs > 1) continue;
       progress_.SayFinding("found in run " + std::to_string(sum.example) + ": " + sum.id +
                            (settings_.is_new(sum) ? "" : " (known)"));
