@@ -9,6 +9,7 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -151,7 +152,7 @@ class Searcher {
     const std::string name = settings_.directory + "/" + names_.Of(finding.id);
     finding.path = name + ".yaml";
     const ExampleRun& example = examples_.at(finding.id);
-    finding.trace = LinesOfText(TraceIn(example.result));
+    finding.trace = SplitLines(TraceIn(example.result));
     const ClusterTrace trace = ParseClusterTrace(TraceIn(example.result)).value_or(ClusterTrace());
     bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {

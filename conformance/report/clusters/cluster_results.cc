@@ -7,6 +7,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/table_text.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
@@ -71,16 +72,10 @@ std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace, const std::
     finding.detail = event.text;
     finding.runs = 1;
     finding.plan = plan;
-    finding.trace = LinesOfText(FormatClusterTrace(trace));
+    finding.trace = SplitLines(FormatClusterTrace(trace));
     finding.replay = replay;
   }
   return findings;
-}
-
-std::vector<std::string> LinesOfText(std::string_view text) {
-  std::vector<std::string> lines;
-  while (!text.empty()) lines.emplace_back(TakeTo(text, "\n"));
-  return lines;
 }
 
 ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause) {

@@ -27,7 +27,6 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
                                                         const std::string& glob,
                                                         const std::string& plan,
                                                         const std::string& replay);
-[[nodiscard]] std::vector<std::string> LinesOfText(std::string_view text);
 
 [[nodiscard]] ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause);
 // The problem, or what the runs have left out. Empty: the search is complete.

@@ -23,6 +23,7 @@
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
@@ -116,7 +117,7 @@ RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& pl
   for (ClusterFinding& finding : results.clusters.findings) {
     finding.path = replay.plan;
     finding.example = 1;
-    finding.report = LinesOfText(story);
+    finding.report = SplitLines(story);
   }
   return results;
 }

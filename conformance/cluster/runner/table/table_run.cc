@@ -17,6 +17,7 @@
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/programs/runs/lines.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/match/glob.h"
@@ -280,7 +281,7 @@ class TableRun {
     if (is_worst) {
       AddClusterRun(trace, results_);
       std::tie(row.path, row.plan, row.replay) = std::tuple(path + ".yaml", plan, replay);
-      row.trace = LinesOfText(TraceIn(run.result));
+      row.trace = SplitLines(TraceIn(run.result));
     }
     if (row.severity != Severity::kOk)
       end_.saved.push_back({row.failure(), trace, written ? path : "", replay});
