@@ -26,7 +26,7 @@ inline namespace kernel {
 namespace {
 
 // Makes kOwnCall from outside the kernel, so that it is caught.
-void (*call_kernel)(uint64_t request) = nullptr;
+void (*call_kernel)(uint64_t argument, int number) = nullptr;
 
 bool IsRealTime(int clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
@@ -86,7 +86,7 @@ void Send(const Timer& timer) {
 
 // The following functions replace those of the vDSO. They run on the program's stack.
 timespec ReadInProgram(int clock) {
-  if (const uint64_t request = CountReading()) call_kernel(request);
+  if (const uint64_t request = CountReading()) call_kernel(request, kOwnCall);
   return ReadClock(clock);
 }
 
@@ -269,6 +269,10 @@ uint64_t RandomNumber() {
   return NextRandom(Me().of_init ? TheScheduler().random_of_init : TheScheduler().random);
 }
 
+void YieldAsProgram() {
+  if (call_kernel != nullptr) call_kernel(0, SYS_sched_yield);
+}
+
 uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   if (vdso == nullptr) return 0;
   const auto* const header = reinterpret_cast<const Elf64_Ehdr*>(vdso);
@@ -279,8 +283,8 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
     if (segments[i].p_type == PT_LOAD) size = segments[i].p_vaddr + segments[i].p_memsz;
     if (segments[i].p_type == PT_DYNAMIC) dynamic = segments[i].p_vaddr;
   }
-  // mov $kOwnCall, %eax; syscall; ret
-  constexpr std::array<unsigned char, 8> kAsk = {0xb8, kOwnCall, 0, 0, 0, 0x0f, 0x05, 0xc3};
+  // mov %esi, %eax; syscall; ret
+  constexpr std::array<unsigned char, 5> kAsk = {0x89, 0xf0, 0x0f, 0x05, 0xc3};
   Syscall(SYS_mmap, copy, size + kAsk.size(), PROT_READ | PROT_WRITE | PROT_EXEC,
           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
   std::memcpy(reinterpret_cast<void*>(copy), vdso, size);
@@ -288,7 +292,7 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   auto& copied = *reinterpret_cast<Elf64_Ehdr*>(copy);
   copied.e_shoff = copied.e_shnum = copied.e_shstrndx = 0;
   std::memcpy(reinterpret_cast<void*>(copy + size), kAsk.data(), kAsk.size());
-  call_kernel = reinterpret_cast<void (*)(uint64_t)>(copy + size);
+  call_kernel = reinterpret_cast<decltype(call_kernel)>(copy + size);
   char* names = nullptr;
   Elf64_Sym* symbol = nullptr;
   for (const auto* entry = reinterpret_cast<const Elf64_Dyn*>(copy + dynamic); entry->d_tag != 0;

@@ -72,6 +72,8 @@ void AddOverruns(siginfo_t& information);
 // The vDSO reads the real clocks without a system call. This puts a copy of it at `copy` whose
 // functions jump to ours, and returns its address, or 0 if there is no vDSO.
 [[nodiscard]] uint64_t CopyVdso(const char* vdso, uint64_t copy);
+// For a function of the kernel that the program has called directly: sched_yield(2) from that copy.
+void YieldAsProgram();
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -13,9 +13,9 @@
 #include <cstring>
 #include <string_view>
 
+#include "sim/kernel/calls/imports.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/calls/processes.h"
-#include "sim/kernel/calls/zeros.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"

@@ -8,7 +8,7 @@
 #include <cstring>
 
 #include "sim/kernel/calls/calls.h"
-#include "sim/kernel/calls/zeros.h"
+#include "sim/kernel/calls/imports.h"
 #include "sim/kernel/checkpoint/borrowed.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
@@ -76,7 +76,7 @@ long Map(Call& call) {
 }
 
 long Protect(Call& call) {
-  if (call.Int(2) == PROT_READ) BindLazyZeros(call.arguments[0]);
+  if (call.Int(2) == PROT_READ) ReplaceImports(call.arguments[0]);
   return call.Pass();
 }
 

@@ -1,16 +1,11 @@
 #include "sim/kernel/calls/zeros.h"
 
-#include <elf.h>
 #include <sys/mman.h>
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstring>
-#include <span>
 #include <string_view>
 #include <type_traits>
-#include <utility>
 
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/checkpoint/borrowed.h"
@@ -24,17 +19,7 @@ namespace {
 // Below this size, writing the zeros is faster than a system call.
 constexpr size_t kLeastGivenBack = 3 * kPage;
 
-struct LoadedObject {
-  uint64_t begin;
-  uint64_t end;
-
-  [[nodiscard]] bool Has(uint64_t address) const { return begin <= address && address < end; }
-};
-// The loaded objects that BindObject has not patched yet. A free entry is all zeros.
-std::array<LoadedObject, 128> unbound_objects;
-
 struct {
-  LoadedObject object;
   void* (*memset)(void*, int, size_t);
   void* (*calloc)(size_t, size_t);
   void* (*malloc)(size_t);
@@ -101,68 +86,19 @@ void* LazyCalloc(size_t count, size_t each) {
   return bytes == nullptr ? nullptr : ClearLazily(bytes, size);
 }
 
-using DynamicValues = std::array<uint64_t, DT_NUM>;
-
-// The object's dynamic section, indexed by tag. glibc has turned its offsets into addresses.
-DynamicValues DynamicValuesOf(uint64_t base) {
-  DynamicValues values = {};
-  const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(base);
-  if (std::memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 || header.e_type != ET_DYN) return values;
-  const std::span segments(reinterpret_cast<const Elf64_Phdr*>(base + header.e_phoff),
-                           header.e_phnum);
-  const auto dynamic = std::ranges::find(segments, Elf64_Word{PT_DYNAMIC}, &Elf64_Phdr::p_type);
-  if (dynamic == segments.end()) return values;
-  for (const auto* entry = reinterpret_cast<const Elf64_Dyn*>(base + dynamic->p_vaddr);
-       entry->d_tag != DT_NULL; ++entry) {
-    if (entry->d_tag < DT_NUM) values[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_val;
-  }
-  return values;
-}
-
-// If a GOT slot points into the C library: saves it in `original`, and puts in `lazy` unless null.
+// Saves the slot's function in `original`, and puts in `lazy` unless that is null.
 template <typename Function>
 void ReplaceSlot(uint64_t& slot, Function*& original, std::type_identity_t<Function*> lazy) {
-  if (!c_library.object.Has(slot)) return;
   original = reinterpret_cast<Function*>(slot);
   if (lazy != nullptr) slot = reinterpret_cast<uint64_t>(lazy);
 }
 
-void BindObject(const LoadedObject& object) {
-  const DynamicValues values = DynamicValuesOf(object.begin);
-  if (!object.Has(values[DT_STRTAB])) return;
-  const auto* const names = reinterpret_cast<const char*>(values[DT_STRTAB]);
-  // The C library is relocated before its users, so ReplaceSlot knows its range in time.
-  if (std::string_view(names + values[DT_SONAME]) == "libc.so.6") {
-    c_library.object = object;
-    return;
-  }
-  if ((values[DT_FLAGS] & DF_BIND_NOW) == 0 || !object.Has(values[DT_JMPREL])) return;
-  const auto* const symbols = reinterpret_cast<const Elf64_Sym*>(values[DT_SYMTAB]);
-  for (const Elf64_Rela& call : std::span(reinterpret_cast<const Elf64_Rela*>(values[DT_JMPREL]),
-                                          values[DT_PLTRELSZ] / sizeof(Elf64_Rela))) {
-    const char* const name = names + symbols[ELF64_R_SYM(call.r_info)].st_name;
-    if (*name != 'm' && *name != 'c') continue;
-    const std::string_view function = name;
-    auto& slot = *reinterpret_cast<uint64_t*>(object.begin + call.r_offset);
-    if (function == "memset") ReplaceSlot(slot, c_library.memset, &LazyMemset);
-    if (function == "calloc") ReplaceSlot(slot, c_library.calloc, &LazyCalloc);
-    if (function == "malloc") ReplaceSlot(slot, c_library.malloc, nullptr);
-  }
-}
-
 }  // namespace
 
-void NoteLoadedObject(uint64_t begin, uint64_t size) {
-  if (!TheConfig().lazy_zeros) return;
-  auto* const free = std::ranges::find(unbound_objects, uint64_t{0}, &LoadedObject::end);
-  if (free != unbound_objects.end()) *free = {begin, begin + size};
-}
-
-void BindLazyZeros(uint64_t address) {
-  if (!TheConfig().lazy_zeros) return;
-  auto* const object = std::ranges::find_if(
-      unbound_objects, [&](const LoadedObject& one) { return one.Has(address); });
-  if (object != unbound_objects.end()) BindObject(std::exchange(*object, {}));
+void BindLazyZeros(std::string_view function, uint64_t& slot) {
+  if (function == "memset") ReplaceSlot(slot, c_library.memset, &LazyMemset);
+  if (function == "calloc") ReplaceSlot(slot, c_library.calloc, &LazyCalloc);
+  if (function == "malloc") ReplaceSlot(slot, c_library.malloc, nullptr);
 }
 
 }  // namespace kernel

@@ -3,21 +3,17 @@
 // libqb clears 3 MiB for each connection, and knet 2 MiB for each other node. Both use a few pages
 // of it. So without this the memory of a world grows as the square of its nodes.
 //
-// The kernel puts its own functions in the table of each library, when the dynamic linker has
-// filled that and is about to protect it. A preloaded library would cost the program calls, and so
-// virtual time. Libraries that are bound lazily keep their functions, and so do those that have a
-// sanitizer's. All this needs WorldConfig::lazy_zeros.
+// Libraries that are bound lazily keep their functions, and so do those that have a sanitizer's.
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace kernel {
 
-// A program or a library was mapped here, beginning with its header.
-void NoteLoadedObject(uint64_t begin, uint64_t size);
-// Before mprotect makes this address read-only: patches the library that it belongs to, if any.
-void BindLazyZeros(uint64_t address);
+// `slot`: a library's entry for this function of the C library (imports.h).
+void BindLazyZeros(std::string_view function, uint64_t& slot);
 
 }  // namespace kernel
 }  // namespace cmapsim

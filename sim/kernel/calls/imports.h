@@ -1,0 +1,19 @@
+// Replaces functions that libraries import: memset and calloc (zeros.h), and libqb's spin lock.
+//
+// The kernel puts its own functions in the table of each library, when the dynamic linker has
+// filled that and is about to protect it. A preloaded library would cost the program calls, and so
+// virtual time. All this needs WorldConfig::lazy_zeros.
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+// A program or a library was mapped here, beginning with its header.
+void NoteLoadedObject(uint64_t begin, uint64_t size);
+// Before mprotect makes this address read-only: patches the library that it belongs to, if any.
+void ReplaceImports(uint64_t address);
+
+}  // namespace kernel
+}  // namespace cmapsim
