@@ -18,11 +18,9 @@ inline namespace kernel {
 namespace {
 
 constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
-constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 
 // Mappings and the heap lie where sanitizers allow program memory, below what Linux hands out.
 uint64_t next_mapping = kFirstMapping;
-constexpr uint64_t kHeap = 0x555700000000;
 uint64_t heap = kHeap;  // the program break; 0: Linux manages the heap
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }

@@ -7,6 +7,8 @@ namespace cmapsim {
 inline namespace kernel {
 
 inline constexpr uint64_t kFirstMapping = 0x7e9000000000;
+inline constexpr uint64_t kHeap = 0x555700000000;
+inline constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 inline constexpr uint64_t kLargePage = uint64_t{2} << 20;
 // With WorldConfig::large_pages, the service's mappings of at least this size get large pages.
 inline constexpr uint64_t kLeastInLargePages = 8 * kLargePage;

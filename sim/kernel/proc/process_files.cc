@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
+#include <utility>
 
 #include "sim/core/fnv.h"
 #include "sim/core/text.h"
+#include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/machine_files.h"
 #include "sim/kernel/proc/proc_names.h"
@@ -33,7 +35,70 @@ std::string_view ShownState(int tid, std::string_view real) {
   return waits ? "S (sleeping)" : "R (running)";
 }
 
-// Rewrites "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). Counters of work and memory become 0.
+// Gives `take` the file's lines, a few at a time. Returns 0, or the error of open(2).
+long ReadLines(const Path& path, const auto& take) {
+  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return fd;
+  Contents lines;
+  constexpr size_t kPart = 4096;
+  for (long size = 1; size > 0;) {
+    const size_t before = lines.size();
+    size = Syscall(SYS_read, fd, lines.data() + before, kPart);
+    lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
+    const std::string_view left = lines.view().substr(lines.view().rfind('\n') + 1);
+    take(lines.view().substr(0, lines.size() - left.size()));
+    std::memmove(lines.data(), left.data(), left.size());
+    lines.Cut(left.size());
+  }
+  Syscall(SYS_close, fd);
+  return 0;
+}
+
+// `line` is of /proc/PID/maps. The world's memory lies from kKernelAddress to kFirstMapping.
+bool IsMappingOfWorld(std::string_view line) { return line.starts_with("7e8"); }
+
+// In pages. Which pages are really resident depends on the machine's load, so all accessible ones
+// count, as after mlockall(2).
+struct MappedSizes {
+  uint64_t all = 0;
+  uint64_t resident = 0;
+  uint64_t shared = 0;
+  uint64_t code = 0;
+  uint64_t data = 0;
+
+  void Add(std::string_view line) {
+    // Linux chooses the sizes of [stack] and [vvar].
+    if (IsMappingOfWorld(line) || line.ends_with(']')) return;
+    const uint64_t begin = TakeNumber(line, 16);
+    const uint64_t pages = (TakeNumber(line, 16) - begin) / kPage;
+    all += pages;
+    if (line.starts_with("---")) return;
+    resident += pages;
+    if (line[3] == 's') shared += pages;
+    if (line[2] == 'x') code += pages;
+    if (line[1] == 'w' && line[3] == 'p') data += pages;
+  }
+};
+
+// cmapsim's own processes have none, because theirs depend on the rest of the plan.
+MappedSizes SizesOfMappings(int pid) {
+  MappedSizes sizes;
+  const Thread* const thread = LivingThread(pid);
+  if (thread == nullptr || thread->runs_init) return sizes;
+  ReadLines(Path("/proc/") << static_cast<uint64_t>(pid) << "/maps", [&](std::string_view lines) {
+    while (!lines.empty()) sizes.Add(TakeTo(lines, "\n"));
+  });
+  return sizes;
+}
+
+long OpenSizes(int pid) {
+  const auto [all, resident, shared, code, data] = SizesOfMappings(pid);
+  Text<128> text;
+  text << all << " " << resident << " " << shared << " " << code << " 0 " << data << " 0\n";
+  return FileOf(text.view());
+}
+
+// Rewrites "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). Counters of work become 0.
 long OpenStat(int pid, std::string_view text) {
   enum Field : uint8_t {
     kState = 3,
@@ -44,11 +109,14 @@ long OpenStat(int pid, std::string_view text) {
     kPriority = 18,
     kThreads = 20,
     kStart = 22,
+    kMappedBytes,
+    kResidentPages,
     kCodeBegin = 26,  // without code, pidof takes a process for a part of Linux
     kCodeEnd,
   };
   const size_t name_end = text.rfind(')') + 1;
   const ProcessName* const name = IsProcessOne(pid) ? nullptr : NameOfPid(pid);
+  const MappedSizes sizes = SizesOfMappings(pid);
   Contents changed;
   changed << ShownNumber(pid);
   changed << (IsProcessOne(pid) ? " (init)" : text.substr(0, name_end).substr(text.find(' ')));
@@ -64,6 +132,8 @@ long OpenStat(int pid, std::string_view text) {
       changed << static_cast<uint64_t>(IsProcessOne(pid) ? 1 : NumberOf(NumberIn(word)));
     } else if (field == kStart) {
       changed << static_cast<uint64_t>(name == nullptr ? 0 : name->uptime / kClockTick);
+    } else if (field == kMappedBytes || field == kResidentPages) {
+      changed << (field == kMappedBytes ? sizes.all * kPage : sizes.resident);
     } else if (field == kCodeBegin || field == kCodeEnd) {
       changed << "1";  // as Linux shows to a reader without ptrace rights
     } else {
@@ -79,6 +149,12 @@ long OpenStat(int pid, std::string_view text) {
 
 long OpenStatus(int pid, std::string_view text) {
   const Thread* const simulated = TheConfig().simulates_users ? LivingThread(pid) : nullptr;
+  const MappedSizes sizes = SizesOfMappings(pid);
+  using Size = std::pair<std::string_view, uint64_t>;
+  const Size pages[] = {{"VmSize:", sizes.all},
+                        {"VmRSS:", sizes.resident},
+                        {"RssShmem:", sizes.shared},
+                        {"VmData:", sizes.data}};
   Contents changed;
   while (!text.empty()) {
     std::string_view value = TakeTo(text, "\n");
@@ -89,6 +165,9 @@ long OpenStatus(int pid, std::string_view text) {
       changed << ShownNumber(NumberIn(value));
     } else if (name == "PPid:") {
       changed << static_cast<uint64_t>(ParentOf(pid, NumberIn(value)));
+    } else if (const Size* size = std::ranges::find(pages, name, &Size::first);
+               size != std::end(pages)) {
+      changed << size->second * (kPage / 1024) << " kB";
     } else if (name == "State:") {
       changed << ShownState(pid, value);
     } else if (name == "Name:" && IsProcessOne(pid)) {
@@ -129,15 +208,16 @@ long OpenChildren(std::string_view text) {
 }
 
 // "7f00-7f01 rw-s 00000000 00:18 1234    /dev/shm/x": without the world's own memory, and without
-// the inodes of files that are in memory.
+// the inodes of files that are in memory. The heap gets its name, which Linux does not know.
 void CopyMapping(std::string_view line, Contents& to) {
-  if (line.starts_with("7e8")) return;  // from kKernelAddress to kFirstMapping
+  if (IsMappingOfWorld(line)) return;
   constexpr int kInode = 4;
   size_t at = 0;
   for (int i = 0; i < kInode; ++i) at = std::min(line.find(' ', at), line.size() - 1) + 1;
   const std::string_view begin = line.substr(0, at);
   const bool in_memory = begin.find(" 00:") != begin.npos && !begin.ends_with(" 00:00 ");
-  to << (in_memory ? begin : line) << (in_memory ? "0\n" : "\n");
+  to << (in_memory ? begin : line) << (in_memory ? "0" : "");
+  to << (TakeNumber(line, 16) - kHeap < kMostHeap ? " [heap]\n" : "\n");
 }
 
 // "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts:
@@ -157,25 +237,17 @@ void CopyMount(std::string_view line, Contents& to) {
 
 // A file with what `copy` makes of each line of another one.
 long OpenLines(std::string_view name, void (*copy)(std::string_view, Contents&)) {
-  const Path path(name);
-  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return fd;
   const long file = FileOf({});
-  Contents lines;
   Contents changed;
-  constexpr size_t kPart = 4096;
-  for (long size = 1; size > 0;) {
-    const size_t before = lines.size();
-    size = Syscall(SYS_read, fd, lines.data() + before, kPart);
-    lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
-    std::string_view left = lines.view();
+  const long error = ReadLines(Path(name), [&](std::string_view lines) {
     changed.Cut(0);
-    while (left.find('\n') != left.npos) copy(TakeTo(left, "\n"), changed);
+    while (!lines.empty()) copy(TakeTo(lines, "\n"), changed);
     Syscall(SYS_write, file, changed.c_str(), changed.size());
-    std::memmove(lines.data(), left.data(), left.size());
-    lines.Cut(left.size());
+  });
+  if (error < 0) {
+    Syscall(SYS_close, file);
+    return error;
   }
-  Syscall(SYS_close, fd);
   Syscall(SYS_lseek, file, 0, SEEK_SET);
   return file;
 }
@@ -188,7 +260,7 @@ long OpenProcFile(std::string_view name) {
   if (pid == 0) return OpenMachineFile(name);
   if (file == "maps") return OpenLines(name, CopyMapping);
   if (file == "mounts" || file == "mountinfo") return OpenLines(name, CopyMount);
-  if (file == "statm") return FileOf("0 0 0 0 0 0 0\n");
+  if (file == "statm") return OpenSizes(pid);
   if (file == "cgroup") return FileOf("0::/\n");
   if (file == "comm" && IsProcessOne(pid)) return FileOf("init\n");
   if (file == "cmdline" && IsProcessOne(pid)) {

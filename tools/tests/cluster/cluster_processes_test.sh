@@ -50,4 +50,23 @@ pair 0 'hosts: [c]
 steps: [{kill: c}, {wait: 1s, start: c}, {wait: 10s, run: cat /proc/uptime, on: c}]'
 prints 'c | 70.0'
 
+# The sizes of a process follow its mappings, agree in all three files, and repeat.
+cat >"$work/sizes.py" <<'END'
+import mmap
+
+def sizes():
+    status = dict(line.split(':') for line in open('/proc/self/status'))
+    return [int(status['VmSize'].split()[0]), int(status['VmRSS'].split()[0]),
+            4 * int(open('/proc/self/statm').read().split()[0]),
+            int(open('/proc/self/stat').read().split()[22]) // 1024]
+
+before = sizes()
+memory = mmap.mmap(-1, 64 << 20)
+print(before, 'grows by', *{round((now - old) / 1024) for old, now in zip(before, sizes())}, 'MiB')
+END
+pair 0 "steps: [{run: /usr/bin/python3 $work/sizes.py, prints: grows by 64 MiB}]"
+once=$out
+call 0 cluster "$work/plan.yaml"
+[[ $out == "$once" ]] || fail "$last" 'expected the same sizes again' "$once" "$out"
+
 finish
