@@ -128,6 +128,23 @@ sh_test(
     ],
 )
 
+# Each setting of corosync's manual pages has a row in reference/settings.md.
+sh_test(
+    name = "settings_test",
+    size = "small",
+    srcs = ["settings_test.sh"],
+    args = ["$(rootpaths //fixtures/clusters:checked)"],
+    data = [
+        "reference/cluster-plans.md",
+        "reference/settings.md",
+        "settings_test.py",
+        "//fixtures/clusters:checked",
+        "@system//:cmap_man_pages",
+        "@system//:corosync_conf_man_page",
+        "@system//:votequorum_man_page",
+    ],
+)
+
 # The man page: `bazel build //docs:cmapsim.1`, then `man bazel-bin/docs/cmapsim.1`. It is made from
 # the help texts, and not committed. The command is a source here: Bazel would build a tool twice.
 genrule(

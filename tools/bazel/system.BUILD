@@ -171,6 +171,14 @@ filegroup(
 )
 
 filegroup(
+    name = "corosync_conf_man_page",
+    srcs = glob(
+        ["share/man/man5/corosync.conf.5*"],
+        allow_empty = True,
+    ),
+)
+
+filegroup(
     name = "votequorum_man_page",
     srcs = glob(
         ["share/man/man5/votequorum.5*"],
