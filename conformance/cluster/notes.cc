@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "conformance/cluster/known_settings.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -93,6 +94,16 @@ std::vector<std::string> NotesOnSettings(
     }
   }
   return notes;
+}
+
+std::vector<std::string> NotesOnOverridden(std::string_view given, std::string_view read) {
+  auto in_force = ConfigurationFile(read).Keys();
+  std::string list;
+  for (const auto& [key, value] : ConfigurationFile(given).Keys()) {
+    if (in_force[key] != value) AddListed(list, key + " to " + in_force[key]);
+  }
+  if (list.empty()) return {};
+  return {"some settings are not in force: cmapsim sets " + list};
 }
 
 std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source, int rings) {

@@ -17,6 +17,9 @@ inline namespace cluster {
 // `build_knows`: whether the daemon reads a key, which may be newer than cmapsim.
 [[nodiscard]] std::vector<std::string> NotesOnSettings(
     const PlanSource& source, const std::function<bool(const std::string&)>& build_knows);
+// On the settings of `given` that have another value in the file that the daemons read.
+[[nodiscard]] std::vector<std::string> NotesOnOverridden(std::string_view given,
+                                                         std::string_view read);
 // `rings`: how many the nodes have.
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
                                                    const PlanSource& source, int rings);

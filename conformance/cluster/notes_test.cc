@@ -43,6 +43,13 @@ TEST(ClusterNotes, NameStepsThatMistakeTheNodelist) {
             "p:5: b is not in the nodelist, so it does not start; expected `add`\n");
 }
 
+TEST(ClusterNotes, NameSettingsThatAreOverridden) {
+  const std::string given = "logging {\nto_syslog: yes\nto_stderr: yes\n}\n";
+  EXPECT_EQ(NotesOnOverridden(given, given + "logging {\nto_stderr: yes\n}\n"), Lines());
+  EXPECT_EQ(NotesOnOverridden(given, given + ContainmentSections("/a")),
+            Lines{"some settings are not in force: cmapsim sets logging.to_syslog to no"});
+}
+
 TEST(ClusterNotes, NameAReloadThatReplacesANode) {
   const auto reload = [](const std::string& node) {
     return NotesOn("steps:\n- reload: {nodelist: {node: {" + node + "}}}");

@@ -15,10 +15,10 @@
 
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/runner/coverage.h"
+#include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_reader.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
-#include "conformance/cluster/text/corosync_2.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
@@ -29,7 +29,6 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
-#include "sim/corosync/configuration.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/environment.h"
@@ -41,16 +40,6 @@ inline namespace cluster {
 namespace {
 
 constexpr std::string_view kCoverageLibrary = "sim/init/coverage/libcmapsim_coverage.so";
-
-// The first process follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
-constexpr std::string_view kLogging =
-    "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
-    "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
-    "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
-
-// Root of a user namespace may have neither a real-time priority nor knet's large buffers.
-constexpr std::string_view kWithoutPrivileges =
-    "system {\n  sched_rr: no\n  allow_knet_handle_fallback: yes\n}\n";
 
 std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
   std::vector<std::string> variables = ProgramEnvironment({});
@@ -79,26 +68,6 @@ RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   if (plan.size() > 24) bounds.real_limit_ns = kHour;
   if (builds.real_time) bounds.real_limit_ns = 0;
   return bounds;
-}
-
-ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
-                                const std::string& configuration) {
-  auto setup = SetUpCorosync(builds.first, std::string(configuration)
-                                               .append(kLogging)
-                                               .append(builds.real_time ? kWithoutPrivileges : ""));
-  if (!setup) return setup;
-  // A later nodelist changes the nodes of the first.
-  const auto members =
-      static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
-  setup->nodes.resize(members);
-  for (size_t i = 0; i < plan.nodes.size(); ++i) {
-    const PlannedNode& node = plan.nodes[i];
-    if (!node.member) setup->AddHost(node.name, node.address);
-    if (!plan.cib.empty()) setup->nodes[i].name = node.name;  // the nodelist may have none
-  }
-  setup->own.clear();
-  for (const PlannedNode& node : plan.nodes) setup->own.push_back(node.corosync);
-  return setup;
 }
 
 // Gives the files their content. None may be one that the machine would get.
@@ -225,20 +194,6 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   return CheckWritable().map([&] { return builds; });
 }
 
-ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
-  std::vector<std::string> names;
-  for (const PlannedNode& node : plan.nodes) {
-    if (node.member) names.push_back(node.name);
-  }
-  if (!plan.configuration.empty()) {
-    const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
-    if (!text) return Error(text.error());
-    return AsCorosync3(*text, names).value_or(*text) + "\n" + plan.corosync;
-  }
-  const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
-  return ClusterConfigurationOf(names, plan.rings, strictest.encryption) + plan.corosync;
-}
-
 ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                const ClusterRunOptions& options) {
   const auto configuration = ConfigurationFor(plan, builds);
@@ -301,6 +256,10 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   std::ranges::copy(stack->variables, std::back_inserter(spec.variables));
   std::ranges::copy(stack->shared, std::back_inserter(spec.files.shared));
   scenario.plan.files.insert(scenario.plan.files.begin(), stack->files.begin(), stack->files.end());
+  for (const PlannedFile& log : LogFilesOf(*configuration)) {
+    if (!IsMachinesToChange(spec, log.path))
+      scenario.plan.files.insert(scenario.plan.files.begin(), log);
+  }
   std::optional<CoverageOfRun> coverage;
   if (builds.has_coverage) {
     const auto library = FindPreload(kCoverageLibrary);

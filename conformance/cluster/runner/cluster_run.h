@@ -42,9 +42,6 @@ struct Builds {
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 
-// The corosync.conf with which all nodes begin.
-[[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
-
 struct ClusterRunOptions {
   PlanSource source = {};
   bool logs = false;       // each system call

@@ -19,6 +19,7 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
+#include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/story.h"

@@ -13,6 +13,7 @@
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
@@ -194,9 +195,12 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
             .settings();
   say(NotesOnSettings(own, build_knows));
   say(NotesOnSettings(file.source, build_knows));
+  const std::string configuration = ConfigurationFor(plan, builds).value_or("");
+  if (const auto setup = SetupFor(plan, builds, configuration))
+    say(NotesOnOverridden(configuration, setup->configuration));
   say(file.notes);
   say(NotesOnCuts(plan, file.source, file.rings));
-  say(NotesOnNodelist(plan, file.source, ConfigurationFor(plan, builds).value_or("")));
+  say(NotesOnNodelist(plan, file.source, configuration));
   if (NeedsOtherBuild(plan) && !builds.has_other) {
     say({"without --other=BUILD, the other build is the first one"});
   }

@@ -7,6 +7,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/glob.h"

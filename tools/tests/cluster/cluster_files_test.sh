@@ -77,4 +77,17 @@ is_not_on_machine file
 call 0 cluster ../shares.yaml
 [[ $(cat file) == 'of a' ]] || fail "$last" 'has not written the file'
 
+# The log file gets its directory, and a note names the setting that is not in force.
+cluster 0 'nodes: 2
+corosync: {totem.transport: udpu, logging.to_logfile: true, logging.to_syslog: true,
+           logging.logfile: /var/log/of-this-test/corosync.log}
+steps: [{wait: 1s, run: test -s /var/log/of-this-test/corosync.log, on: all, status: 0}]'
+says 'not in force: cmapsim sets logging.to_syslog to no'
+[[ ! -e /var/log/of-this-test ]] || fail "$last" "it has changed the machine's files"
+
+# libqb's log thread loses its turn while it holds its spin lock.
+pair 0 'turns: 30%
+steps: [{reload: {logging.to_logfile: true, logging.logfile: /var/log/corosync/log}},
+        {wait: 1s, cut: b}]'
+
 finish

@@ -7,6 +7,7 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/in_processes.h"
+#include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/search/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/files/writable.h"

@@ -1,0 +1,99 @@
+#include "conformance/cluster/runner/node_configuration.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/text/corosync_2.h"
+#include "sim/corosync/configuration.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// The first process follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
+constexpr std::string_view kLogging =
+    "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
+    "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
+    "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
+
+// Root of a user namespace may have neither a real-time priority nor knet's large buffers.
+constexpr std::string_view kWithoutPrivileges =
+    "system {\n  sched_rr: no\n  allow_knet_handle_fallback: yes\n}\n";
+
+// cmapsim turns these off only for speed, so the user's value comes once more, at the end.
+std::string UsersLogging(const std::string& configuration) {
+  const auto given = ConfigurationFile(configuration).Keys();
+  ConfigurationFile again("");
+  for (const char* const key : {"logging.to_logfile", "logging.blackbox"}) {
+    if (given.contains(key)) again.Set(key, given.at(key));
+  }
+  return again.Text();
+}
+
+bool NamesSecauth(const ClusterPlan& plan) {
+  const auto names_it = [](const std::string& sections) {
+    return ConfigurationFile(sections).Keys().contains("totem.secauth");
+  };
+  return names_it(plan.corosync) ||
+         std::ranges::any_of(plan.nodes, names_it, &PlannedNode::corosync) ||
+         std::ranges::any_of(plan.steps, names_it, &ClusterStep::sections);
+}
+
+}  // namespace
+
+ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
+  std::vector<std::string> names;
+  for (const PlannedNode& node : plan.nodes) {
+    if (node.member) names.push_back(node.name);
+  }
+  if (!plan.configuration.empty()) {
+    const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
+    if (!text) return Error(text.error());
+    return AsCorosync3(*text, names).value_or(*text) + "\n" + plan.corosync;
+  }
+  const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
+  ConfigurationFile file(ClusterConfigurationOf(names, plan.rings, strictest.encryption));
+  // A cipher and a hash would override secauth. The judges take a file without all three for
+  // unencrypted.
+  if (NamesSecauth(plan)) {
+    file.Delete("totem.crypto_cipher");
+    file.Delete("totem.crypto_hash");
+    if (!strictest.encryption.empty()) file.Set("totem.secauth", "on");
+  }
+  return file.Text() + plan.corosync;
+}
+
+ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
+                                const std::string& configuration) {
+  auto setup = SetUpCorosync(builds.first, std::string(configuration)
+                                               .append(kLogging)
+                                               .append(builds.real_time ? kWithoutPrivileges : ""));
+  if (!setup) return setup;
+  setup->configuration += UsersLogging(configuration);
+  // A later nodelist changes the nodes of the first.
+  const auto members =
+      static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
+  setup->nodes.resize(members);
+  for (size_t i = 0; i < plan.nodes.size(); ++i) {
+    const PlannedNode& node = plan.nodes[i];
+    if (!node.member) setup->AddHost(node.name, node.address);
+    if (!plan.cib.empty()) setup->nodes[i].name = node.name;  // the nodelist may have none
+  }
+  setup->own.clear();
+  for (const PlannedNode& node : plan.nodes) setup->own.push_back(node.corosync);
+  return setup;
+}
+
+std::vector<PlannedFile> LogFilesOf(const std::string& configuration) {
+  std::vector<PlannedFile> files;
+  for (const auto& [key, path] : ConfigurationFile(configuration).Keys()) {
+    const bool is_special = path.starts_with("/dev/") || path.starts_with("/proc/");
+    if (NameOfSetting(key) == "logfile" && path.starts_with('/') && !is_special)
+      files.push_back({path});
+  }
+  return files;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

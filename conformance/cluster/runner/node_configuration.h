@@ -1,0 +1,24 @@
+// The corosync.conf of a cluster's nodes: what the user gives, and what cmapsim must add.
+//
+//   const auto given = ConfigurationFor(plan, builds);
+//   SetupFor(plan, builds, *given)->FileOf(node);
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/runner/cluster_run.h"
+#include "sim/corosync/setup.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// What all nodes begin with, without cmapsim's additions.
+[[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
+[[nodiscard]] ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
+                                              const std::string& configuration);
+// An empty file for each `logfile`. A real node has their directories, and this machine need not.
+[[nodiscard]] std::vector<PlannedFile> LogFilesOf(const std::string& configuration);
+
+}  // namespace cluster
+}  // namespace cmapsim
