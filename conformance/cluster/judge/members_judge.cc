@@ -30,9 +30,8 @@ struct MemberNotes {
 class MembersJudge : public EventJudge {
  public:
   explicit MembersJudge(Judging& all) : EventJudge(all) {
-    const std::string why = "a quorum device or the plan's votes decide";
-    if (!rules_.one_verdict) verdicts_.Suspend(0, "quorum.agreed", why);
-    if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", why);
+    if (!rules_.one_verdict) verdicts_.Suspend(0, "quorum.agreed", kOtherVotes);
+    if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", kOtherVotes);
   }
 
   void Before(const ClusterEvent& event) override { LookForSplit(event.at); }
@@ -92,7 +91,23 @@ class MembersJudge : public EventJudge {
     }
   }
 
+  void OnEffect(Nanos now, const ev::Effect& done) {
+    if (!AffectsVotes(done)) return;
+    rules_.may_split = SentenceOfEffect(done);
+    rules_.by_majority = false;
+    votes_changed_at_ = votes_changed_at_.value_or(now);
+    if (!EditsQuorumOption(done)) return LeaveFinalQuorum();
+    if (done.key == "quorum.expected_votes") verdicts_.Suspend(now, "quorum.majority", kOtherVotes);
+  }
+
+  void LeaveFinalQuorum() {
+    verdicts_.Suspend(votes_changed_at_.value_or(0), "quorum.agreed,quorum.majority",
+                      rules_.may_split, "a part of the final quorum");
+  }
+
   void OfCluster(const ClusterEvent& event) {
+    // An edited option is harmless only while the model of votes can follow it.
+    if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveFinalQuorum();
     switch (event.kind) {
       case EventKind::kUnformed:
         return TellUnformed();
@@ -164,11 +179,7 @@ class MembersJudge : public EventJudge {
         return verdicts_.Suspend(0, "quorum.*,members.answers",
                                  "corosync.conf has no `quorum.provider`", "quorum");
       case EventKind::kEffect:
-        if (!AffectsVotes(event.As<ev::Effect>())) return;
-        rules_.may_split = SentenceOfEffect(event.As<ev::Effect>());
-        rules_.by_majority = false;
-        return verdicts_.Suspend(event.at, "quorum.agreed,quorum.majority", rules_.may_split,
-                                 "a part of the final quorum");
+        return OnEffect(event.at, event.As<ev::Effect>());
       case EventKind::kSays:
         if (event.As<ev::Says>().meaning == LogMeaning::kReloads) node.has_old_nodelist = false;
         if (event.As<ev::Says>().meaning == LogMeaning::kChecksInterface)
@@ -348,7 +359,10 @@ class MembersJudge : public EventJudge {
     }
   }
 
+  static constexpr char kOtherVotes[] = "a quorum device or the plan's votes decide";
+
   ClusterRules rules_ = case_.rules;
+  std::optional<Nanos> votes_changed_at_;  // by a command, for the first time
   std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
   std::optional<Nanos> ended_at_;  // when a daemon last ended
 };

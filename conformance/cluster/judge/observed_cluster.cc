@@ -134,6 +134,8 @@ void ObservedCluster::ReadFile(const ClusterEvent& event, Configuration& configu
     is_being_killed = false;
     file = WithSections(file, std::exchange(next_sections, {}));
     in_force = ConfigurationFile(file).Keys();
+  } else if (const auto* const option = event.If<ev::QuorumOption>()) {
+    file = WithSections(file, "quorum {\n" + option->name + ": " + option->value + "\n}\n");
   } else if (says != nullptr && says->meaning == LogMeaning::kReloads) {
     Settings before = std::exchange(in_force, ConfigurationFile(file).Keys());
     in_force.erase(kTransportKey);

@@ -74,7 +74,8 @@ class ObservedCluster {
   // When the probes were last asked what they see.
   [[nodiscard]] Nanos looked_at() const { return looked_at_; }
 
-  // The node's corosync.conf, as the steps have changed it. What commands do to it is not known.
+  // The node's corosync.conf, as the steps have changed it. Of what commands do to it, only the
+  // options of `quorum` are known, from when the daemon reads them.
   [[nodiscard]] const std::string& FileOf(int node) const {
     return configurations_.at(static_cast<size_t>(node)).file;
   }

@@ -80,6 +80,10 @@ bool AffectsVotes(const ev::Effect& done) {
          name == "ring0_addr";
 }
 
+bool EditsQuorumOption(const ev::Effect& done) {
+  return done.effect == CommandEffect::kEditsSetting && SectionOfSetting(done.key) == "quorum";
+}
+
 bool AsksDaemonToEnd(const ev::Effect& done) {
   return done.effect == CommandEffect::kEndsDaemon || done.signal == SIGTERM ||
          done.signal == SIGINT || done.signal == SIGQUIT || done.signal == SIGKILL;

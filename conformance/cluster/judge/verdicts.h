@@ -187,6 +187,8 @@ void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdic
 
 // Whether the effect can change which partitions are quorate.
 [[nodiscard]] bool AffectsVotes(const ev::Effect& done);
+// Whether it is an edit whose value an ev::QuorumOption has told.
+[[nodiscard]] bool EditsQuorumOption(const ev::Effect& done);
 // Whether it can keep lines from the log that the judges read.
 [[nodiscard]] bool AffectsLog(const ev::Effect& done);
 [[nodiscard]] bool AsksDaemonToEnd(const ev::Effect& done);

@@ -158,7 +158,7 @@ void NodeSteps::Call(const ClusterStep& step, int number) {
 }
 
 void NodeSteps::Configure(const std::string& sections) {
-  NoteEdits();
+  NoteEdits(sections);
   // `sections` refers to nodes by their position in the full nodelist, so restore that first.
   const std::string text =
       WithUnlisted(WithSections(WithUnlisted(node_.Configuration(), 0), sections), unlisted_);
@@ -166,13 +166,20 @@ void NodeSteps::Configure(const std::string& sections) {
   if (settings_) settings_ = ConfigurationFile(text).Keys();
 }
 
-void NodeSteps::NoteEdits() {
+void NodeSteps::NoteEdits(const std::string& sections) {
   if (!settings_) return;
-  const auto before = *std::exchange(settings_, ConfigurationFile(node_.Configuration()).Keys());
+  const std::string file = node_.Configuration();
+  const auto before = *std::exchange(settings_, ConfigurationFile(file).Keys());
   std::map<std::string, std::string> edited;
   std::ranges::set_symmetric_difference(before, *settings_, std::inserter(edited, edited.end()));
-  for (const auto& [key, value] : edited)
+  for (const auto& [key, value] : edited) {
+    if (SectionOfSetting(key) == "quorum") {
+      const auto next = ConfigurationFile(WithSections(file, sections)).Keys();
+      Note(index_, ev::QuorumOption{std::string(NameOfSetting(key)),
+                                    next.contains(key) ? next.at(key) : kRemovedValue});
+    }
     Note(index_, ev::Effect{CommandEffect::kEditsSetting, 0, key});
+  }
 }
 
 void NodeSteps::Unlist(NodeSet nodes) {

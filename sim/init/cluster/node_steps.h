@@ -103,8 +103,9 @@ class NodeSteps {
   void Kill(bool loses_unsynced);
   // Writes corosync.conf again, with the present nodelist and these sections at its end.
   void Configure(const std::string& sections);
-  // Records the settings that commands have changed in corosync.conf.
-  void NoteEdits();
+  // Records the settings that commands have changed in corosync.conf, to which a step is about to
+  // add `sections`.
+  void NoteEdits(const std::string& sections = {});
   void TakeLine(const ev::Says& says);
 
   const ClusterScenario& scenario_;

@@ -89,6 +89,8 @@ EVENT(Crash, "crash", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))
 EVENT(Signal, "signal", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))  // from another command
 EVENT(Refused, "refused", OF_COMMAND NAME(error, ""))  // a reload or an initial key
 EVENT(Effect, "effect", NUMBER(CommandEffect, effect) EXTRA(int, signal) TEXT(key, ""))
+// A command has given an option of `quorum` this value in corosync.conf, or kRemovedValue.
+EVENT(QuorumOption, "quorum-option", NAME(name, " ") TEXT(value, ""))
 #undef OF_COMMAND
 
 // Of power, fencing and resources. `is_asked`: a step `run` has asked for it.

@@ -26,7 +26,20 @@ std::vector<int> QuorumModel::Each(NodeSet nodes) const {
 void QuorumModel::Pass(Nanos now) {
   if (std::exchange(now_, now) == now) return;
   LowerFloor();
-  AdoptReload();
+  // Each daemon applies two_node by itself, but must tell the others of new votes.
+  const bool is_local = next_ && next_->two_node != voting_.two_node &&
+                        next_->votes == voting_.votes && next_->expected() == ceiling_ &&
+                        floor_ == ceiling_ && next_->unlisted == voting_.unlisted;
+  AdoptReload(is_local ? 5 * kLogDelay : grace_);
+  SettleTouched();
+}
+
+void QuorumModel::Rest() {
+  AdoptReload(0);
+  SettleTouched();
+}
+
+void QuorumModel::SettleTouched() {
   for (const int node : Each(touched_)) {
     if (Has(touched_, node) && At(node).is_ready) Settle(At(node).members);
   }
@@ -145,9 +158,9 @@ void QuorumModel::LowerFloor() {
   }
 }
 
-void QuorumModel::AdoptReload() {
+void QuorumModel::AdoptReload(Nanos grace) {
   const auto is_done = [&](int node) {
-    return At(node).is_ready && now_ >= At(node).changed_at + grace_;
+    return At(node).is_ready && now_ >= At(node).changed_at + grace;
   };
   if (!next_ || unread_ != 0 || !std::ranges::all_of(Each(running_), is_done)) return;
   // The nodes change their votes one by one, and expect the greatest sum that they have seen.

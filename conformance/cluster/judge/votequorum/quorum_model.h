@@ -48,9 +48,12 @@ class QuorumModel {
   // The daemons are asked to reload these settings, whose `features` must be unchanged.
   void Reload(const Voting& voting);
   void Reread(int node);
+  // The cluster has recovered, so a reload that all daemons have read is complete.
+  void Rest();
   // The device has had time to vote for the membership that has this node, and for no other.
   void JudgeDevice(int favourite);
 
+  [[nodiscard]] bool awaits_reload() const { return next_ && unread_ != 0; }
   [[nodiscard]] std::vector<Breach> TakeBreaches() { return std::exchange(breaches_, {}); }
 
  private:
@@ -81,7 +84,8 @@ class QuorumModel {
   void Unsettle();
   void Spread();
   void LowerFloor();
-  void AdoptReload();
+  void AdoptReload(Nanos grace);
+  void SettleTouched();
   void Settle(NodeSet members);
   [[nodiscard]] std::shared_ptr<Settled> Successor(NodeSet members, Nanos since);
   void Judge(Nanos at, int node, const std::optional<Demand>& demand);

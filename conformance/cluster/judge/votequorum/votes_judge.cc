@@ -15,7 +15,7 @@ class VotesJudge : public EventJudge {
   explicit VotesJudge(Judging& all) : EventJudge(all) {
     voting_ = VotingOf(0);
     if (voting_) model_.emplace(*voting_, case_.rules.timing.detect);
-    if (!voting_) verdicts_.Suspend(0, kClause, "votequorum(5) does not cover this corosync.conf");
+    if (!voting_) verdicts_.Suspend(0, kClause, kUncovered);
   }
 
   void Take(const ClusterEvent& event) override {
@@ -24,13 +24,23 @@ class VotesJudge : public EventJudge {
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
       return Suspend(event, "the nodelist changes with a tie breaker or a device");
     }
+    // Nodes with different settings take each other's expected votes into a new membership.
+    const bool needs_settings = event.kind == EventKind::kPhase || event.kind == EventKind::kLook;
+    if (differs_since_ && needs_settings) return Suspend({*differs_since_}, kDiffer);
     model_->Pass(event.at);
     Report();
+    if (event.kind == EventKind::kCalm) model_->Rest();
     if (event.kind == EventKind::kFormed) model_->Form();
     if (event.kind == EventKind::kCalm && case_.rules.device_poll != 0) model_->JudgeDevice(0);
     if (event.kind == EventKind::kStep) OnStep(event);
     if (event.node != kNoNode && event.node < nodes_) OfNode(event);
     Report();
+  }
+
+  void Finish(Nanos /*now*/, bool /*whole*/) override {
+    if (differs_since_) Suspend({*differs_since_}, kDiffer);
+    if (model_ && model_->awaits_reload())
+      Suspend({changed_at_}, "a daemon has missed the last reload");
   }
 
  private:
@@ -47,18 +57,30 @@ class VotesJudge : public EventJudge {
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
     unlisted_ = step.Unlisted(unlisted_);
-    if (step.reloads()) Reload(event);
+    if (!step.reloads()) return;
+    unread_ = cluster_.running();
+    FollowFiles(event);
   }
 
-  void Reload(const ClusterEvent& event) {
-    const auto voting = VotingOf(0);
-    if (!voting || plan_.Where([&](int i) { return i < nodes_ && VotingOf(i) != voting; }) != 0)
-      return Suspend(event, kDiffer);
+  // A node without a daemon is compared when it starts one.
+  void FollowFiles(const ClusterEvent& event) {
+    const NodeSet nodes = cluster_.running() != 0 ? cluster_.running() : plan_.members();
+    const auto voting = VotingOf(std::countr_zero(nodes));
+    if (!voting) return Suspend(event, kUncovered);
+    if (plan_.Where([&](int i) { return Has(nodes, i) && VotingOf(i) != voting; }) != 0) {
+      differs_since_ = differs_since_.value_or(event.at);
+      return;
+    }
+    differs_since_.reset();
+    if (!model_->awaits_reload()) changed_at_ = event.at;
     // A reload leaves the features unchanged: only a daemon that starts later gets the new ones.
     const VotingFeatures features = voting_->features;
     voting_ = voting;
     voting_->features = features;
     model_->Reload(*voting_);
+    for (int i = 0; i < nodes_; ++i) {
+      if (!Has(unread_, i)) model_->Reread(i);
+    }
   }
 
   void OfNode(const ClusterEvent& event) {
@@ -90,7 +112,9 @@ class VotesJudge : public EventJudge {
   }
 
   void OnEffect(const ClusterEvent& event, const ev::Effect& done) {
-    if (done.effect == CommandEffect::kReloads) Reload(event);
+    if (done.effect == CommandEffect::kReloads) unread_ = cluster_.running();
+    if (done.effect == CommandEffect::kReloads || EditsQuorumOption(done))
+      return FollowFiles(event);
     // At any change of the nodelist, votequorum computes its expected votes again.
     if (AffectsVotes(done) || AffectsLog(done) || done.key.starts_with("nodelist.") ||
         done.effect == CommandEffect::kStartsDaemon)
@@ -100,11 +124,14 @@ class VotesJudge : public EventJudge {
   void OnLog(const ClusterEvent& event, const ev::Says& says) {
     if (ClosesConnections(says)) model_->Leave(event.node);
     if (says.meaning == LogMeaning::kRefusesReload) Suspend(event, "a daemon refuses its file");
-    if (says.meaning == LogMeaning::kReloads) model_->Reread(event.node);
+    if (says.meaning != LogMeaning::kReloads) return;
+    unread_ &= ~Only(event.node);
+    model_->Reread(event.node);
   }
 
   void Report() {
     for (const Breach& breach : model_->TakeBreaches()) {
+      if (differs_since_) continue;
       verdicts_.Find({breach.at, breach.node}, "quorum.votes/" + breach.demand.rule,
                      (breach.demand.quorate ? "is not quorate with " : "is quorate with ") +
                          trace_.NamesOf(breach.members) + ", though " + breach.demand.why,
@@ -113,10 +140,14 @@ class VotesJudge : public EventJudge {
   }
 
   static constexpr char kClause[] = "quorum.votes";
+  static constexpr char kUncovered[] = "votequorum(5) does not cover this corosync.conf";
   static constexpr char kDiffer[] = "the nodes have different settings of votequorum";
 
   const int nodes_ = std::popcount(plan_.members());
   NodeSet unlisted_ = plan_.unlisted();
+  NodeSet unread_ = 0;                  // daemons that have not taken the last request to reload
+  std::optional<Nanos> differs_since_;  // the files of the running daemons
+  Nanos changed_at_ = 0;                // the settings that the model is to adopt
   std::optional<Voting> voting_;
   std::optional<QuorumModel> model_;
 };

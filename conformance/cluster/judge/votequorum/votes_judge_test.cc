@@ -121,6 +121,35 @@ TEST(VotesJudge, FollowsReloads) {
   EXPECT_EQ(Demanded(reloaded(3, "{nodelist.node.3.nodeid: 4}", "abc"), 20, "ab"), "-minority");
 }
 
+TEST(VotesJudge, FollowsAnOptionThatACommandHasEditedOnceAllHaveReloaded) {
+  using enum CommandEffect;
+  const auto edited = [](MadeUpCluster cluster, double at, const std::string& nodes,
+                         const std::string& value) {
+    cluster.Event(at, "a", ev::Effect{kReloads})
+        .Event(at, "ab", ev::Log{"Config reload requested by node 1"});
+    for (const char node : nodes) {
+      cluster.Event(at, {&node, 1}, ev::QuorumOption{"two_node", value})
+          .Event(at, {&node, 1}, ev::Effect{kEditsSetting, 0, "quorum.two_node"});
+    }
+    return cluster;
+  };
+  EXPECT_EQ(Demanded(edited({2, ""}, 1, "ab", "1"), 2, "a"), "+two_node");
+  const MadeUpCluster half = edited({2, "quorum.two_node: 1"}, 1, "a", kRemovedValue);
+  EXPECT_EQ(Demanded(half, 20, "a"), "");
+  EXPECT_TRUE(half.ResultOf("quorum.votes").starts_with("not judged from 1.0 s on"));
+  const MadeUpCluster both = edited(half, 2, "b", kRemovedValue);
+  EXPECT_EQ(Demanded(both, 3, "a"), "-minority");
+  EXPECT_EQ(both.ResultOf("quorum.votes"), "held");
+}
+
+TEST(VotesJudge, SaysThatADaemonHasMissedAReload) {
+  EXPECT_EQ(MadeUpCluster(3, "")
+                .Step(1, "reload: {quorum.expected_votes: 5}")
+                .Event(1, "ab", ev::Log{"Config reload requested by node 1"})
+                .ResultOf("quorum.votes"),
+            "not judged from 1.0 s on: a daemon has missed the last reload");
+}
+
 TEST(VotesJudge, FollowsTheNodelist) {
   const std::string reload = "Config reload requested by node 1";
   MadeUpCluster cluster = MadeUpCluster(4, "").Kill(1, "d").Ring(5, "abc", true);
@@ -142,7 +171,7 @@ TEST(VotesJudge, SaysThatItDoesNotKnowWhatACommandHasChanged) {
         after({kEditsSetting, 0, "logging.debug"})})
     EXPECT_EQ(Demanded(cluster, 5, "a"), "-minority");
   for (const MadeUpCluster& cluster :
-       {after({kSetsVotes}), after({kEditsSetting, 0, "quorum.two_node"}),
+       {after({kSetsVotes}), after({kEditsSetting, 0, "quorum.device.votes"}),
         MadeUpCluster(3, "").Step(1, "reload: {quorum.expected_votes: 1}, on: a")}) {
     EXPECT_EQ(Demanded(cluster, 5, "a"), "");
     EXPECT_TRUE(cluster.ResultOf("quorum.votes").starts_with("not judged from 1.0 s on"));
