@@ -73,6 +73,9 @@ std::span<const ClusterClause> ClusterClauses() {
        "No corosync polls for a second without a wait and with almost no data."},
       {"daemon.storm", kAlways,
        "The nodes send at most about 20,000 datagrams a second each, besides the token and `say`."},
+      {"daemon.growth", kAlways,
+       "No corosync keeps gaining descriptors, shared mappings or memory over eight or more rounds "
+       "of the same steps, each of which ends with `measure`."},
       {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
       {"program.exit", kAlways,
        "No program of the plan ends with an error, unless its corosync has gone, another command "

@@ -13,7 +13,7 @@ namespace {
 std::vector<ClusterStep> FaultStepsOf(const ClusterPlan& plan) {
   std::vector<ClusterStep> faults;
   for (ClusterStep step : plan.steps) {
-    if (step.has(StepRow::kIsCommand)) continue;
+    if (step.has(StepRow::kIsCommand) || step.verb == Verb::kMeasure) continue;
     step.after = step.wait = 0;
     step.when = Phase::kNone;
     step.at = 0;

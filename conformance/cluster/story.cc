@@ -49,6 +49,11 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
       return fmt::format("{} ends with status {}", CommandOf(static_cast<Service>(index)).program,
                          status);
     }
+    case EventKind::kSize: {
+      const auto [descriptors, shared, memory] = event.As<ev::Size>();
+      return fmt::format("{} descriptors, {} KiB shared", descriptors, shared >> 10) +
+             (memory == 0 ? "" : fmt::format(", {} KiB of memory", memory >> 10));
+    }
     case EventKind::kRefused:
       return "corosync answers " + event.As<ev::Refused>().error;
     case EventKind::kFinding:

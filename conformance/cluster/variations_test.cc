@@ -126,8 +126,8 @@ TEST(ClusterPlans, KeepEachFieldOfEachKindOfStep) {
           one.field == ClusterField::others
               ? !given.contains(ClusterField::nodes)
               : (one.name == "at" || one.name == "nth") && !given.contains(ClusterField::when);
-      if (lacks_other || (!one.is_needed && random.Below(2) == 0) ||
-          !given.insert(one.field).second)
+      if (lacks_other || one.field == ClusterField::rounds ||
+          (!one.is_needed && random.Below(2) == 0) || !given.insert(one.field).second)
         continue;
       step += (step.empty() ? "{" : ", ") + std::string(one.name) + ": " + AnyValue(one, random);
     }
@@ -141,6 +141,19 @@ TEST(ClusterPlans, KeepEachFieldOfEachKindOfStep) {
                 (plan.steps.at(0).has(StepRow::kIsCommand) && !given.contains(ClusterField::nodes)))
         << step << text;
   }
+}
+
+TEST(ClusterPlans, WriteOutTheRoundsSinceTheLastMeasure) {
+  const std::string head = "cmapsim: 1\nnodes: [a, b]\nsteps: [{after: 1s, say: 1}, {measure: a}, ";
+  EXPECT_EQ(Parsed(head + "{cut: a}, {measure: b, rounds: 2}]"),
+            Parsed(head + "{cut: a}, {measure: b}, {cut: a}, {measure: b}]"));
+  const auto refusal = [&](const std::string& steps) {
+    const auto plan = ParseClusterPlan(head + steps, "p", {});
+    return plan ? "" : plan.error();
+  };
+  EXPECT_TRUE(
+      refusal("{after: 2s, cut: a}, {measure: b, rounds: 2}]").ends_with("expected `wait`"));
+  EXPECT_TRUE(refusal("{cut: a}, {measure: b, rounds: 1000}]").ends_with("at most 2000 in all"));
 }
 
 TEST(ClusterPlans, HaveAtMost64Nodes) {
@@ -232,7 +245,8 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
   EXPECT_LT(ordered, 400);
   for (const StepRow& row : StepRows()) {
     const bool is_generated = row.target != StepRow::kPart && row.name() != "run" &&
-                              row.name() != "reset" && !row.name().starts_with("kill_");
+                              row.name() != "reset" && row.name() != "measure" &&
+                              !row.name().starts_with("kill_");
     EXPECT_EQ(verbs.contains(row.verb), is_generated) << row.name();
   }
 }

@@ -15,9 +15,10 @@ inline namespace cluster {
 ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
   const ClusterPlan& plan = case_.plan;
   for (const PlannedNode& node : plan.nodes) trace_.names.push_back(node.name);
-  for (JudgeMaker* const make : {MakeRealTimeJudge, MakeDaemonJudge, MakeCommandJudge,
-                                 MakeCallJudge, MakeReloadJudge, MakeMembersJudge, MakeVotesJudge,
-                                 MakeTimeJudge, MakeLinkJudge, MakeJoinJudge, MakePowerJudge})
+  for (JudgeMaker* const make :
+       {MakeRealTimeJudge, MakeDaemonJudge, MakeCommandJudge, MakeCallJudge, MakeReloadJudge,
+        MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakeLinkJudge, MakeJoinJudge,
+        MakePowerJudge, MakeGrowthJudge})
     judges_.push_back(make(all_));
   if (plan.talk == Talk::kNone) verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");
   if (plan.cib.empty()) {

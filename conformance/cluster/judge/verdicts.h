@@ -175,6 +175,7 @@ JudgeMaker MakeMembersJudge;   // quorum and members
 JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)
 JudgeMaker MakeTimeJudge;      // when memberships change, and how soon
 JudgeMaker MakeDaemonJudge;    // what the daemons log and refuse, and how they end
+JudgeMaker MakeGrowthJudge;    // whether they leak
 JudgeMaker MakeCommandJudge;   // programs, oracles and `run`
 JudgeMaker MakeCallJudge;      // the answers that a step `call` expects
 JudgeMaker MakeReloadJudge;    // the keys after a reload

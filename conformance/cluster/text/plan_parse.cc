@@ -320,6 +320,24 @@ class ClusterReader {
         with == 0 || (step.program > 0 && (step.nodes & ~with) != 0))
       Fail(*map[row.name()], "there is no such program; expected its place in `programs`, from 1");
     if (step.changes_links()) ReadEnds(*map[row.name()], map, step);
+    if (step.rounds > 1) WriteOutRounds(*map["rounds"]);
+  }
+
+  // Of the last step.
+  void WriteOutRounds(const YamlNode& place) {
+    std::vector<ClusterStep>& steps = plan_.steps;
+    const auto rounds = static_cast<size_t>(std::exchange(steps.back().rounds, 1));
+    size_t first = steps.size() - 1;
+    while (first > 0 && steps[first - 1].verb != Verb::kMeasure) --first;
+    const size_t end = first + (steps.size() - first) * rounds;
+    if (end > kMostSteps)
+      Fail(place, "these rounds have too many steps; expected at most 2000 in all");
+    for (size_t i = first; steps.size() < end; ++i) {
+      if (steps[i].after != 0)
+        Fail(place, "a step of these rounds has `after`, which comes only once; expected `wait`");
+      steps.push_back(steps[i]);
+      source_.steps.push_back(source_.steps[i]);
+    }
   }
 
   void ReadSteps(const YamlNode& node) {

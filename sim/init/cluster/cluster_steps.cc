@@ -20,6 +20,7 @@
 #include "sim/init/cluster/links.h"
 #include "sim/init/cluster/node_steps.h"
 #include "sim/init/cluster/power_control.h"
+#include "sim/init/cluster/probes/daemon_size.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_library.h"
 #include "sim/kernel/shared/record.h"
@@ -293,6 +294,7 @@ class ClusterSteps {
     if (step.row().changes_network()) return ChangeLinks(plan_, step);
     if (step.changes_nodelist()) return ChangeNodelist(step, number);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
+    if (step.verb == Verb::kMeasure) return Measure(nodes);
     if (step.verb == Verb::kSay) {
       constexpr int64_t kInDatagram = 500;
       asked_ += static_cast<uint64_t>(step.messages * (step.message_bytes / kInDatagram + 8) *
@@ -301,6 +303,18 @@ class ClusterSteps {
     TakeOn(nodes, step, number);
     if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
       At(std::countr_zero(nodes & Running())).Reload(number);
+    }
+  }
+
+  // A cluster that has not recovered is not measured: its queues may rightly grow.
+  void Measure(NodeSet nodes) {
+    AwaitCommands();
+    Nanos since = WorldTime();
+    for (const NodeSteps& node : nodes_) since = std::max(since, node.held_until());
+    if (!Await([&] { return IsCalm(since); }, since + timing_.patience)) return;
+    for (Node& node : machines_) {
+      if (!Has(nodes & Running(), node.index())) continue;
+      if (const auto size = SizeOfDaemon(node.corosync().pid())) Note(node.index(), *size);
     }
   }
 

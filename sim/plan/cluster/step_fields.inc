@@ -30,6 +30,7 @@ FIELD(bool, by_cpg_leave, false, Choice("way", kWaysToLeave))
 FIELD(std::string, group, , Group())
 FIELD(int, process, 1, Number("N", 1, 8))
 FIELD(bool, by_cpg_finalize, false, Choice("function", kCallsToLeave))
+FIELD(int, rounds, 1, Number("N", 1, 1000))  // the parser writes them out, and leaves 1
 FIELD(std::string, part, , Part())            // an id of the CIB, or the path of a disk
 FIELD(std::string, operation, , Operation())  // of its agent
 

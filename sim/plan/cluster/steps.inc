@@ -75,6 +75,9 @@ STEP(Join, "join", kDaemon, kNeedsTalk | kChangesGroup, group, ON MAY("process",
      "own. It sends a message at each change of the group.")
 STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
      ON MAY("process", process) MAY("by", by_cpg_finalize), "It leaves this group, and stays in its others.")
+STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
+     "Waits until the cluster has recovered, and records the size of their daemons for "
+     "`daemon.growth`. With `rounds`, this step and those since the last `measure` run N times.")
 
 #undef ON
 #undef ENDS

@@ -36,6 +36,8 @@ EVENT(Unjudged, "unjudged", TEXT(why, ""))  // or there was no look
 EVENT(Over, "over", )  // the nodes are switched off; of the later events only Keys count
 // "KEY VALUE", each before a tab, after the node's reload with this number.
 EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_of_new_daemon) TEXT(keys, ""))
+// The daemon at a step `measure`. The sizes are bytes; `memory` is 0 if its heap cannot be read.
+EVENT(Size, "size", NUMBER(int64_t, descriptors) NUMBER(int64_t, shared) NUMBER(int64_t, memory))
 // What the Log before it means (corosync_log.h).
 EVENT(Says, "says", NUMBER(LogMeaning, meaning) NUMBER(trace::Phase, phase) NUMBER(uint32_t, message)
       NUMBER(uint32_t, received) NAME(name, " ") TEXT(line, ""))
