@@ -367,6 +367,27 @@
   replace: qb_list_add (
   effect: A client that has fallen behind gets its messages in the wrong order.
 
+- name: udpu-socket-leaks
+  file: totemudpu.c
+  function: totemudpu_member_list_rebind_ip
+  find: close (member->fd);
+  replace: ''
+  effect: Each change of the interface leaks a descriptor for each node.
+
+- name: cpg-connection-leaks
+  file: cpg.c
+  function: cpg_lib_exit_fn
+  find: api->ipc_refcnt_dec (conn);
+  replace: ''
+  effect: The shared memory of each client of CPG stays mapped after it has gone.
+
+- name: ipc-backlog-leaks
+  file: ipc_glue.c
+  function: cs_ipcs_connection_destroyed
+  find: free (outq_item->msg);
+  replace: ''
+  effect: The backlog of a client that ends is never freed.
+
 - name: libknet-dead-link-chosen
   package: kronosnet
   file: host.c
