@@ -31,7 +31,6 @@ namespace {
 struct CheckCommandOptions {
   CheckOptions check;
   std::string update_expectations;
-  bool verbose = false;
 };
 
 // The result of the whole check in one line.
@@ -94,7 +93,7 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
   const auto old_results = ReadOldResults(search.old_results, search.limits.shard);
   if (!old_results) return Error(old_results.error());
   options.check.is_brief =
-      Glob::Parse(search.clause) && HasSummary(search.clause) && !options.verbose;
+      Glob::Parse(search.clause) && HasSummary(search.clause) && !search.verbose;
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);
@@ -106,7 +105,7 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
   const auto told = Tell(search, ReportOfCheck(search, *outcome,
                                                {.colour = is_on_screen && OutputHasColours(),
                                                 .width = is_on_screen ? OutputWidth() : 0,
-                                                .verbose = options.verbose}));
+                                                .verbose = search.verbose}));
   if (!told) {
     const int status = FailWith(told.error());
     return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;
@@ -138,10 +137,11 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory) {
       .AddOption("--update-expectations", takes::kFile, options->update_expectations,
                  "Write new expectations to FILE: those that were used, with what this run showed")
       .NotRepeated();
+  check.OnlyFor(kCheckLibrary | kCheckClusters);
   check
-      .AddFlag("-v", options->verbose,
+      .AddFlag("-v", options->check.search.verbose,
                "Show every clause, the reason for each one that does not pass, and what evidence "
-               "is missing")
+               "is missing; of clusters, the details of known defects")
       .NotRepeated();
   check.SetFooter(
       "Examples:\n"

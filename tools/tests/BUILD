@@ -25,6 +25,7 @@ TESTS = {
     ],
     "cluster_effects_test": [],
     "cluster_files_test": ["//docs:guides/cluster.md"],
+    "cluster_gate_test": ["//fixtures/clusters/daemon:defects.so"],
     "cluster_input_test": [
         "//docs:reference/cluster-plans.md",
         "//fixtures/clusters",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
+#include <set>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
@@ -18,13 +19,26 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
+bool ShowsId(const ErrorOr<ClusterRun>& run, const std::string& id) {
+  return run && !WasInterrupted() &&
+         std::ranges::count(run->trace.findings(), id, &ev::Finding::id) > 0;
+}
+
 class Searcher {
  public:
   Searcher(const ClusterSearchSettings& settings, const Builds& builds, const ClusterSearch& search)
       : settings_(settings), builds_(builds), search_(search) {}
 
   ClusterSearchEnd Run() {
-    RunAll();
+    for (int64_t first = 0;; first = last_ + 1) {
+      RunFrom(first);
+      const bool has_stopped = MustStop();
+      for (ClusterFinding& found : findings_) {
+        if (!found.repeats.are_compared()) settings_.compare(found);
+        if (found.is_excused_by_reference() && settings_.is_sure(found)) excused_.insert(found.id);
+      }
+      if (!has_stopped || MustStop() || WasInterrupted()) break;
+    }
     if (auto done = ShrinkAll(); !done) results_.problem = done.error();
     for (ClusterFinding& found : findings_) {
       if (auto written = Write(found); !written) {
@@ -44,11 +58,20 @@ class Searcher {
 
   static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
 
+  // An id that the reference has excused is compared again only at the end.
+  [[nodiscard]] bool MustStop() const {
+    return settings_.stops_at_finding && std::ranges::any_of(findings_, [&](auto& one) {
+             return settings_.is_new(one) && settings_.is_sure(one) && !one.is_by_chance &&
+                    !excused_.contains(one.id);
+           });
+  }
+
   // Whether the run may become the example of a finding.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
       const auto known = examples_.find(finding.id);
-      return known == examples_.end() || RankOf(plan) < RankOf(known->second.plan);
+      return search_.expects_known || known == examples_.end() ||
+             RankOf(plan) < RankOf(known->second.plan);
     };
     return run.problem || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
@@ -67,7 +90,7 @@ class Searcher {
                                                : FormatClusterTrace(run->trace);
   }
 
-  void RunAll() {
+  void RunFrom(int64_t first) {
     const SearchLimits& limits = settings_.limits;
     progress_.Begin("clusters");
     CheckpointStore store;
@@ -79,9 +102,9 @@ class Searcher {
           later < search_.runs ? CommonCheckpoint(plan, search_.plan_of(later)) : std::nullopt;
       return ResultOfRun(plan, {&store, common});
     };
-    const std::string left =
-        RunShard(limits, search_.runs, search_.is_open_ended, progress_, run,
-                 [&](int64_t number, const std::string& result) { return Take(number, result); });
+    const std::string left = RunShard(
+        limits, search_.runs, search_.is_open_ended, progress_, run,
+        [&](int64_t number, const std::string& result) { return Take(number, result); }, first);
     if (!left.empty()) results_.problem = left;
   }
 
@@ -98,42 +121,50 @@ class Searcher {
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);
     }
-    std::vector<std::string> fixed_plan;
-    if (number < std::ssize(search_.fixed_plans)) {
-      fixed_plan = {search_.fixed_plans[static_cast<size_t>(number)]};
-      results_.clusters.fixed_plans.push_back(fixed_plan.front());
-    }
+    const FixedPlan* const fixed = number < std::ssize(search_.fixed_plans)
+                                       ? &search_.fixed_plans[static_cast<size_t>(number)]
+                                       : nullptr;
+    if (fixed != nullptr) results_.clusters.fixed_plans.push_back(fixed->name);
     AddClusterRun(*trace, results_);
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
       once.example = number + 1;
       once.numbers = {once.example};
-      once.fixed_plans = fixed_plan;
+      if (fixed != nullptr) {
+        // The best example is a plan that a right build is known to pass.
+        once.rank = fixed->is_evidence ? 1 : 0;
+        once.fixed_plans = {fixed->name};
+        once.fixed_plan = fixed->name;
+        once.promise = fixed->promise;
+      }
       ClusterFinding& sum = results_.clusters.Add(once);
       if (sum.example == once.example) {
         sum.plan = FormatClusterPlan(plan);
         examples_[sum.id] = {plan, result};
       }
-      if (sum.runs > 1) continue;
+      if (sum.runs > 1 || (!settings_.names_old_findings && !settings_.is_new(sum))) continue;
       progress_.SayFinding("found in run " + std::to_string(sum.example) + ": " + sum.id +
                            (settings_.is_new(sum) ? "" : " (known)"));
     }
-    return !settings_.stops_at_finding || std::ranges::none_of(findings_, [&](auto& one) {
-      return settings_.is_new(one) && settings_.is_sure(one);
-    });
+    return !MustStop();
   }
 
   ErrorOr<void> ShrinkAll() {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
     std::vector<ClusterFinding*> all;
     for (ClusterFinding& found : findings_) all.push_back(&found);
-    std::erase_if(all, [&](const ClusterFinding* found) { return !settings_.is_new(*found); });
+    // What a fixed plan expects holds only after all of its steps.
+    std::erase_if(all, [&](const ClusterFinding* found) {
+      return !settings_.is_new(*found) || found->is_by_chance || !found->fixed_plan.empty();
+    });
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
       const ClusterFinding& found = *all[static_cast<size_t>(i)];
-      const ClusterPlan plan = ShrinkFor(found.id, examples_.at(found.id).plan, builds_,
-                                         settings_.shrink_runs, search_.given);
+      const ClusterPlan& whole = examples_.at(found.id).plan;
+      ClusterPlan plan = ShrinkFor(found.id, whole, builds_, settings_.shrink_runs, search_.given);
+      if (settings_.reference && ShowsId(RunCluster(plan, *settings_.reference), found.id))
+        plan = whole;
       return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
     };
     auto done = InProcesses(
@@ -173,8 +204,9 @@ class Searcher {
     finding.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(finding.path);
     finding.real_time = RealTimeCommandOf(example.plan, builds_, finding.path);
     const std::string head =
-        Commented(finding.id + ": " + finding.detail + "\nreplay: " + finding.replay +
-                  (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
+        Commented(finding.id + ": " + finding.detail +
+                  (finding.fixed_plan.empty() ? "" : "\n" + PromiseOf(finding)) + "\nreplay: " +
+                  finding.replay + (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
     if (auto written = WriteRunFiles(name, example.result, finding.id, finding.replay); !written)
       return written;
     return WriteFindingFile(finding.path, head + finding.plan);
@@ -186,6 +218,7 @@ class Searcher {
   FileNames names_;
   Progress progress_{stderr};
   std::map<std::string, ExampleRun> examples_;  // by id
+  std::set<std::string> excused_;
   int64_t unjudged_ = 0;
   int64_t last_ = 0;  // the number of the last run among those of all shards
   RecordedTarget results_ = NewClusterRecord(search_.seed, settings_.clause);
@@ -196,10 +229,6 @@ class Searcher {
 
 ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
                       int runs, const std::optional<ClusterPlan>& given) {
-  const auto shows = [&](const ErrorOr<ClusterRun>& run) {
-    return run && !WasInterrupted() &&
-           std::ranges::count(run->trace.findings(), id, &ev::Finding::id) > 0;
-  };
   CheckpointStore store;
   ClusterPlan best = plan;
   ClusterPlan sure = plan;  // the last that has shown it from nothing, as people will run it
@@ -207,24 +236,26 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
     if (WasInterrupted()) return false;
     const auto run =
         RunCluster(smaller, builds, {.start = {&store, CommonCheckpoint(smaller, best)}});
-    if (!shows(run)) return false;
+    if (!ShowsId(run, id)) return false;
     best = smaller;
     if (!run->start.place) sure = smaller;
     return true;
   };
   best = ShrinkClusterPlan(plan, runs, still_shows, given);
-  return best == sure || WasInterrupted() || shows(RunCluster(best, builds)) ? best : sure;
+  return best == sure || WasInterrupted() || ShowsId(RunCluster(best, builds), id) ? best : sure;
 }
 
 std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ended,
                      Progress& progress, const std::function<std::string(int64_t)>& work,
-                     const std::function<bool(int64_t, const std::string&)>& take) {
+                     const std::function<bool(int64_t, const std::string&)>& take, int64_t first) {
+  const int64_t made = limits.shard.Count(0, first);
   const int64_t count = limits.shard.Count(0, runs);
   const bool ends_by_time = is_open_ended && limits.duration > 0;
   bool is_cut = false;
   const auto done = InProcesses(
-      count, limits.jobs, [&](int64_t i) { return work(limits.shard.Nth(i)); },
-      [&](int64_t i, const std::string& result) {
+      count - made, limits.jobs, [&](int64_t i) { return work(limits.shard.Nth(made + i)); },
+      [&](int64_t nth, const std::string& result) {
+        const int64_t i = made + nth;
         const bool goes_on = take(limits.shard.Nth(i), result);
         progress.Update(i + 1, ends_by_time ? i + 1 : count);
         const bool is_late = limits.IsLate();

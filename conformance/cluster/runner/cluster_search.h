@@ -17,16 +17,22 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A plan that cmapsim ships.
+struct FixedPlan {
+  std::string name;
+  std::string promise = {};  // the comment at its head
+  bool is_evidence = false;  // of a known defect, so a genuine build fails it
+};
+
 struct ClusterSearch {
   uint64_t seed = 1;
   int64_t runs = 0;
   bool is_open_ended = false;  // any number of its runs is a complete search
   PlanSource source = {};      // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
-  std::vector<std::string> fixed_plans =
-      {};                                 // the names of the first plans, which are not generated
-  bool expects_known = false;             // known defects do not count
-  std::optional<ClusterPlan> given = {};  // the user's plan, with which all others begin
+  std::vector<FixedPlan> fixed_plans = {};  // the first plans, which are not generated
+  bool expects_known = false;               // known defects do not count
+  std::optional<ClusterPlan> given = {};    // the user's plan, with which all others begin
 };
 
 struct ClusterSearchSettings {
@@ -40,6 +46,10 @@ struct ClusterSearchSettings {
   std::function<bool(const ClusterFinding&)> is_new = [](const ClusterFinding&) { return true; };
   // And it stops it only if this holds, too.
   std::function<bool(const ClusterFinding&)> is_sure = is_new;
+  // May excuse a finding, before it is shrunk or stops the search.
+  std::function<void(ClusterFinding&)> compare = [](ClusterFinding&) {};
+  std::optional<Builds> reference = {};  // no plan is shrunk into one that fails there
+  bool names_old_findings = true;        // in its progress
 };
 
 struct ClusterSearchEnd {
@@ -49,11 +59,12 @@ struct ClusterSearchEnd {
 
 // Makes the shard's runs among `runs`, each in a process, and gives `take` their results in order,
 // until it returns false. Both functions get the run's number in the whole search. Returns why
-// runs are left, unless `take` has ended them.
+// runs are left, unless `take` has ended them. `first`: the number before which all are made.
 [[nodiscard]] std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ended,
                                    Progress& progress,
                                    const std::function<std::string(int64_t)>& work,
-                                   const std::function<bool(int64_t, const std::string&)>& take);
+                                   const std::function<bool(int64_t, const std::string&)>& take,
+                                   int64_t first = 0);
 
 // Tells its progress on standard error.
 [[nodiscard]] ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings,

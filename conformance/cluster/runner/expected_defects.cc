@@ -8,32 +8,37 @@
 
 namespace cmapsim {
 inline namespace cluster {
-namespace {
 
-bool IsEvidence(const std::string& fixed_plan) {
-  return std::ranges::any_of(CorosyncDefects(), [&](const KnownDefect& defect) {
-    return defect.evidence.ends_with("/" + fixed_plan);
-  });
+bool ExpectedDefects::IsKnown(const std::string& id) const {
+  return FindKnownDefect(CorosyncDefects(), id, version_) != nullptr;
 }
-
-}  // namespace
 
 void ExpectedDefects::Mark(ClusterFinding& finding) const {
   const KnownDefect* const defect = FindKnownDefect(CorosyncDefects(), finding.id, version_);
+  const auto is_evidence = [&](const std::string& name) {
+    return std::ranges::find(search_.fixed_plans, name, &FixedPlan::name)->is_evidence;
+  };
   // The other fixed plans meet no known defect, so what they show only looks like one.
-  if (defect == nullptr || !std::ranges::all_of(finding.fixed_plans, &IsEvidence)) return;
+  if (defect == nullptr || !std::ranges::all_of(finding.fixed_plans, is_evidence)) return;
   finding.known = defect->reason;
   finding.is_expected = search_.expects_known && finding.id != sought_;
 }
 
+bool ExpectedDefects::AlwaysCounts(const ClusterFinding& finding) const {
+  const std::string_view clause = ClauseOfId(finding.id);
+  return !search_.expects_known || finding.id == sought_ || !finding.fixed_plans.empty() ||
+         clause == "daemon.crash" || clause == "daemon.sanitizer";
+}
+
 bool ExpectedDefects::IsSure(const ClusterFinding& finding) const {
-  constexpr std::string_view kGrave[] = {"daemon.crash", "daemon.sanitizer", "quorum.split"};
-  return !search_.expects_known || finding.id == sought_ || !finding.is_rare() ||
-         std::ranges::count(kGrave, ClauseOfId(finding.id)) != 0;
+  return AlwaysCounts(finding) || !finding.is_rare() || ClauseOfId(finding.id) == "quorum.split";
 }
 
 void ExpectedDefects::MarkChance(ClusterFinding& finding) const {
-  finding.is_by_chance = !finding.is_expected && !IsSure(finding) && finding.repeats.are_clean();
+  const auto& [own, reference] = finding.repeats;
+  finding.is_by_chance = Counts(finding) && !AlwaysCounts(finding) &&
+                         (finding.repeats.are_compared() ? !own.Exceed(reference)
+                                                         : !IsSure(finding) && own.are_clean());
 }
 
 }  // namespace cluster

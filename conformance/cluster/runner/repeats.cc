@@ -1,23 +1,24 @@
 #include "conformance/cluster/runner/repeats.h"
 
 #include <algorithm>
-#include <cstdio>
-#include <optional>
+#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/in_processes.h"
-#include "conformance/fixed/read_file.h"
+#include "conformance/cluster/runner/node_configuration.h"
+#include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare_ids.h"
-#include "conformance/search/lists.h"
-#include "sim/core/sha256.h"
+#include "conformance/targets/interruption.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
 constexpr int64_t kRepeats = 8;
+constexpr int64_t kVariations = 24;
+constexpr int64_t kMostVariations = 96;
 
 // Variation 0 is the plan itself.
 ClusterPlan WithOtherDelays(ClusterPlan plan, int64_t variation) {
@@ -29,95 +30,143 @@ ClusterPlan WithOtherDelays(ClusterPlan plan, int64_t variation) {
   return plan;
 }
 
-class Repeater {
- public:
-  explicit Repeater(int jobs) : jobs_(jobs) {}
-
-  [[nodiscard]] const ErrorOr<void>& done() const { return done_; }
-
-  // Runs all variations of a plan that has shown the id. With `seeks` it runs the plan itself and
-  // its variations, until one shows the id.
-  RepeatedRuns Repeat(const std::string& id, const std::string& text, const Builds& builds,
-                      bool seeks) {
-    RepeatedRuns repeats;
-    const auto plan = ParseClusterPlan(
-        text, id,
-        [](const std::string&) -> ErrorOr<std::vector<std::string>> { return Error(""); });
-    if (!plan || !done_) return repeats;
-    const auto run_one = [&](int64_t i) {
-      const auto run = RunCluster(WithOtherDelays(*plan, seeks ? i : i + 1), builds);
-      const bool shows =
-          run && std::ranges::count(run->trace.findings(), id, &ev::Finding::id) != 0;
-      const Verdict verdict = shows                  ? Verdict::kFail
-                              : run && !run->problem ? Verdict::kPass
-                                                     : Verdict::kSkipped;
-      return std::string(1, static_cast<char>(verdict));
-    };
-    progress_.Begin("repeating");
-    done_ = InProcesses(kRepeats, jobs_, run_one, [&](int64_t i, const std::string& result) {
-      const Verdict verdict =
-          result.size() == 1 ? static_cast<Verdict>(result[0]) : Verdict::kSkipped;
-      repeats.runs += verdict != Verdict::kSkipped ? 1 : 0;
-      repeats.showing += verdict == Verdict::kFail ? 1 : 0;
-      progress_.Update(i + 1, kRepeats);
-      return !seeks || repeats.showing == 0;
-    });
-    progress_.End();
-    return repeats;
-  }
-
- private:
-  const int jobs_;
-  Progress progress_{stderr};
-  ErrorOr<void> done_;
-};
-
-// Nothing: the daemon or a library of its own is gone, or has been built again. Such a program is
-// never started.
-std::optional<Builds> BuildsOf(const RecordedTarget& old) {
-  const auto is_intact = [](const std::string& path, const std::string& sha256) {
-    const auto bytes = ReadFile(path);
-    return bytes && Sha256Hex(*bytes) == sha256;
-  };
-  if (!is_intact(old.target.library, old.target.library_sha256)) return std::nullopt;
-  BuildOptions options = {old.target.library};
-  for (const std::string_view role : {"libknet", "libqb"}) {
-    const FileIdentity* const file = old.identity.Find(role);
-    if (file == nullptr || file->path.starts_with("/lib") || file->path.starts_with("/usr/lib"))
-      continue;
-    if (!is_intact(file->path, file->sha256)) return std::nullopt;
-    AddListed(options.libraries, file->path.substr(0, file->path.rfind('/')), ":");
-  }
-  const auto builds = FindBuilds(options);
-  return builds ? std::optional(*builds) : std::nullopt;
+// None, if the text of old results cannot be read.
+std::vector<ClusterPlan> SavedPlanOf(const ClusterFinding& finding) {
+  const auto plan = ParseClusterPlan(
+      finding.plan, finding.id,
+      [](const std::string&) -> ErrorOr<std::vector<std::string>> { return Error(""); });
+  return plan ? std::vector{*plan} : std::vector<ClusterPlan>();
 }
 
 }  // namespace
 
-ErrorOr<void> RepeatFindings(RecordedTarget& results, const Builds& builds,
-                             const RecordedTarget* old, int jobs) {
-  Repeater repeater(jobs);
-  const std::optional<Builds> old_builds = old ? BuildsOf(*old) : std::nullopt;
-  for (ClusterFinding& finding : results.clusters.findings) {
-    if (old != nullptr && FindingWithId(*old, finding.id) != nullptr) continue;
-    const bool is_fixed = !finding.fixed_plans.empty();
+RunsOnBoth CountOnBoth(const VariationCounter& build, const VariationCounter& reference,
+                       bool is_common) {
+  RunsOnBoth both = {build(0, kVariations), reference(0, kVariations)};
+  if (!both.are_compared() || (both.on_build.showing == 0 && !is_common) ||
+      both.on_reference.showing > 0 || both.on_build.Exceed(both.on_reference))
+    return both;
+  const auto add = [](const VariationCounter& count, RepeatedRuns& sum) {
+    const RepeatedRuns more = count(kVariations, kMostVariations);
+    sum = {sum.runs + more.runs, sum.showing + more.showing};
+  };
+  add(build, both.on_build);
+  add(reference, both.on_reference);
+  return both;
+}
+
+// The circumstances in an id vary with the timing, so the clause counts. Known defects are left out,
+// because both builds have them, and they would hide a new one.
+Repeater::IdFilter Repeater::FilterFor(const ClusterFinding& finding) const {
+  return [this, own = finding.id](const std::string& id) {
+    return id == own ||
+           (ClauseOfId(id) == ClauseOfId(own) && !expected_.IsKnown(id) && !expected_.IsKnown(own));
+  };
+}
+
+RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
+                                 const IdFilter& counts, const Builds& builds) {
+  RepeatedRuns repeats;
+  if (!done_ || WasInterrupted()) return repeats;
+  const auto run_one = [&](int64_t i) {
+    const auto run = RunCluster(plan_of(i), builds);
+    const bool shows = run && std::ranges::any_of(run->trace.findings(), counts, &ev::Finding::id);
+    const Verdict verdict = shows                  ? Verdict::kFail
+                            : run && !run->problem ? Verdict::kPass
+                                                   : Verdict::kSkipped;
+    return std::string(1, static_cast<char>(verdict));
+  };
+  Progress progress(stderr);
+  progress.Begin(&builds == &builds_ ? "repeating" : "repeating on the reference");
+  done_ = InProcesses(runs, jobs_, run_one, [&](int64_t i, const std::string& result) {
+    const Verdict verdict =
+        result.size() == 1 ? static_cast<Verdict>(result[0]) : Verdict::kSkipped;
+    repeats.runs += verdict != Verdict::kSkipped ? 1 : 0;
+    repeats.showing += verdict == Verdict::kFail ? 1 : 0;
+    progress.Update(i + 1, runs);
+    return true;
+  });
+  return repeats;
+}
+
+// Both the moment and the delays vary. Otherwise a build that is only a little slower could lose
+// the same race each time.
+VariationCounter Repeater::Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
+                                      const Builds& builds) {
+  return [this, all = std::move(plans), counts = FilterFor(finding), &builds](int64_t first,
+                                                                              int64_t end) {
+    const auto plan_of = [&](int64_t i) {
+      const int64_t variation = first + i + 1;
+      const ClusterPlan& plan = all[static_cast<size_t>(variation) % all.size()];
+      const Timing timing = RulesOf(plan, ConfigurationFor(plan, builds_).value_or("")).timing;
+      return VariedPlan(WithOtherDelays(plan, variation), timing, variation);
+    };
+    return CountRuns(all.empty() ? 0 : end - first, plan_of, counts, builds);
+  };
+}
+
+RepeatedRuns Repeater::WithDelays(const ClusterFinding& finding, int64_t first,
+                                  const Builds& builds) {
+  const std::vector<ClusterPlan> plans = SavedPlanOf(finding);
+  return CountRuns(
+      plans.empty() ? 0 : kRepeats,
+      [&](int64_t i) { return WithOtherDelays(plans.front(), first + i); },
+      [&](const std::string& id) { return id == finding.id; }, builds);
+}
+
+void Repeater::Compare(ClusterFinding& finding) {
+  if (!reference_ || !expected_.Counts(finding) || expected_.AlwaysCounts(finding)) return;
+  std::vector<ClusterPlan> plans;
+  for (const int64_t number : finding.numbers) plans.push_back(search_.plan_of(number - 1));
+  const RunsOnBoth both =
+      CountOnBoth(Variations(plans, finding, builds_),
+                  Variations(plans, finding, reference_->builds), !finding.is_rare());
+  if (!done_ || WasInterrupted()) return;
+  lacks_reference_ |= !both.are_compared();
+  if (!both.are_compared()) return;
+  finding.repeats = both;
+  expected_.MarkChance(finding);
+}
+
+void Repeater::RepeatPresent(ClusterFinding& finding) {
+  const bool is_fixed = !finding.fixed_plans.empty();
+  if (finding.is_expected) {
     // Only a fixed plan can show that a known defect is back.
-    if (finding.is_expected && !(is_fixed && old_builds)) continue;
-    if (finding.is_expected || finding.is_rare()) {
-      finding.repeats = repeater.Repeat(finding.id, finding.plan, builds, /*seeks=*/false);
-    }
-    if (!old_builds) continue;
-    finding.on_old_build = repeater.Repeat(finding.id, finding.plan, *old_builds, /*seeks=*/true);
-    results.clusters.old_build_sha256 = old_builds->sha256;
+    if (!is_fixed || old_builds() == nullptr) return;
+    finding.repeats = CountOnBoth(Variations(SavedPlanOf(finding), finding, builds_),
+                                  Variations(SavedPlanOf(finding), finding, *old_builds()));
+    return;
   }
-  if (old == nullptr) return repeater.done();
+  // Those of a fixed plan tell a later comparison whether one clean run proves a fix.
+  if (is_fixed || finding.is_rare()) finding.repeats.on_build = WithDelays(finding, 1, builds_);
+  if (old_builds() != nullptr) finding.repeats.on_reference = WithDelays(finding, 0, *old_builds());
+  expected_.MarkChance(finding);
+}
+
+RunsOnBoth Repeater::RepeatAbsent(const ClusterFinding& old) {
+  const VariationCounter on_build = Variations(SavedPlanOf(old), old, builds_);
+  if (old_builds() == nullptr) return {on_build(0, kVariations)};
+  const RunsOnBoth swapped =
+      CountOnBoth(Variations(SavedPlanOf(old), old, *old_builds()), on_build);
+  return {swapped.on_reference, swapped.on_build};
+}
+
+void Repeater::Finish(RecordedTarget& results, const RecordedTarget* old) {
   ClusterTally& tally = results.clusters;
-  for (const ClusterFinding& earlier : old->clusters.findings) {
-    const bool is_judged = tally.clauses.contains(std::string(ClauseOfId(earlier.id)));
-    if (!is_judged || std::ranges::count(tally.findings, earlier.id, &Finding::id) != 0) continue;
-    tally.absent[earlier.id] = repeater.Repeat(earlier.id, earlier.plan, builds, /*seeks=*/true);
+  tally.lacks_reference = lacks_reference_;
+  if (reference_) tally.reference = reference_->builds.first.daemon;
+  if (old_builds() != nullptr) tally.old_build_sha256 = old_builds()->sha256;
+  for (ClusterFinding& finding : tally.findings) {
+    const bool is_old = old != nullptr && FindingWithId(*old, finding.id) != nullptr;
+    if (!is_old && !finding.repeats.are_compared()) RepeatPresent(finding);
   }
-  return repeater.done();
+  for (size_t i = 0; old != nullptr && i < old->clusters.findings.size(); ++i) {
+    const ClusterFinding& earlier = old->clusters.findings[i];
+    const bool is_judged = tally.clauses.contains(std::string(ClauseOfId(earlier.id)));
+    if (is_judged && FindingWithId(results, earlier.id) == nullptr)
+      tally.absent[earlier.id] = RepeatAbsent(earlier);
+  }
+  if (!done_) results.problem = done_.error();
 }
 
 }  // namespace cluster

@@ -1,19 +1,66 @@
-// Runs the plans of findings again with other delays, so that a comparison can tell a change of
-// corosync from a change of its timing (conformance/report/results/compare_ids.h).
+// Runs variations of the plans of a check's findings, to tell a change of corosync from a change of
+// its timing. docs/reference/clusters.md has the rules.
 //
-//   RepeatFindings(results, builds, &old, /*jobs=*/2);     // fills in `repeats`
+//   Repeater repeater(search, expected, builds, reference, /*jobs=*/2);
+//   repeater.Compare(finding);             // each one, before it is shrunk
+//   repeater.Finish(results, &old);
 #pragma once
 
-#include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/report/results/result_file.h"
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/runner/expected_defects.h"
+#include "conformance/cluster/runner/reference.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-// A rare finding runs on this build. With old results, a new one also runs on their daemon,
-// if that is still in its place, and each one that only they have runs on this build.
-[[nodiscard]] ErrorOr<void> RepeatFindings(RecordedTarget& results, const Builds& builds,
-                                           const RecordedTarget* old, int jobs);
+// Makes the variations from `first` up to, but without, `end` on one build.
+using VariationCounter = std::function<RepeatedRuns(int64_t first, int64_t end)>;
+// Makes 24 variations on each build, and 96 if only the first one has failed, but too seldom.
+// `is_common`: the search has seen it fail so often that it gets the 96 even without a failure.
+[[nodiscard]] RunsOnBoth CountOnBoth(const VariationCounter& build,
+                                     const VariationCounter& reference, bool is_common = false);
+
+class Repeater {
+ public:
+  Repeater(const ClusterSearch& search, const ExpectedDefects& expected, const Builds& builds,
+           const std::optional<Reference>& reference, int jobs)
+      : search_(search), expected_(expected), builds_(builds), reference_(reference), jobs_(jobs) {}
+
+  // Decides by the reference whether a finding of generated plans counts.
+  void Compare(ClusterFinding& finding);
+  // Decides the others, and makes the runs that a comparison of results needs.
+  void Finish(RecordedTarget& results, const RecordedTarget* old);
+
+ private:
+  using IdFilter = std::function<bool(const std::string&)>;
+
+  [[nodiscard]] IdFilter FilterFor(const ClusterFinding& finding) const;
+  RepeatedRuns CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
+                         const IdFilter& counts, const Builds& builds);
+  // The plans take turns.
+  VariationCounter Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
+                              const Builds& builds);
+  // Changes only the delays of the finding's own plan, from this variation on.
+  RepeatedRuns WithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
+  void RepeatPresent(ClusterFinding& finding);
+  RunsOnBoth RepeatAbsent(const ClusterFinding& old);
+  // Null: the reference is not the daemon of the old results.
+  [[nodiscard]] const Builds* old_builds() const {
+    return reference_ && reference_->is_of_old_results ? &reference_->builds : nullptr;
+  }
+
+  const ClusterSearch& search_;
+  const ExpectedDefects& expected_;
+  const Builds& builds_;
+  const std::optional<Reference>& reference_;
+  const int jobs_;
+  bool lacks_reference_ = !reference_;
+  ErrorOr<void> done_;
+};
 
 }  // namespace cluster
 }  // namespace cmapsim

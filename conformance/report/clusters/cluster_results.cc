@@ -20,14 +20,44 @@ std::string LineOfSearch(const RecordedTarget& results) {
   const ClusterTally& tally = results.clusters;
   const int64_t counting = std::ranges::count_if(tally.findings, &ClusterFinding::counts);
   const int64_t expected = std::ranges::count_if(tally.findings, &ClusterFinding::is_expected);
-  const int64_t rare = std::ranges::count_if(tally.findings, &ClusterFinding::is_by_chance);
   std::string line = Count(counting, "finding");
-  if (counting == 0) line = expected + rare == 0 ? "nothing found" : "nothing new found";
+  if (counting == 0) line = tally.findings.empty() ? "nothing found" : "nothing new found";
   line += " in " + Count(results.cases, "run") + (tally.is_real ? " in real time" : "");
   if (expected > 0) line += ", beside " + Count(expected, "known defect");
-  if (rare > 0) line += "; " + Count(rare, "rare finding") + " did not come again";
+  int64_t shared = 0;
+  int64_t rare = 0;
+  int64_t once = 0;
+  for (const ClusterFinding& finding : tally.findings) {
+    if (!finding.is_by_chance) continue;
+    ++(finding.repeats.on_reference.showing > 0 ? shared
+       : finding.repeats.on_build.showing > 0   ? rare
+                                                : once);
+  }
+  if (shared > 0) line += "; the reference also has " + Count(shared, "finding");
+  if (rare > 0) line += "; " + Count(rare, "rare finding") + " came too seldom to count";
+  if (once > 0) line += "; " + Count(once, "rare finding") + " did not come again";
   if (tally.partial > 0) line += "; the end of " + Count(tally.partial, "run") + " is not judged";
+  if (tally.lacks_reference) {
+    line +=
+        tally.reference.empty() ? "; there is no reference" : "; the reference cannot run a plan";
+    line += ", so a finding counts if it repeats";
+  }
   return line;
+}
+
+// Empty: the repeats have not decided whether the finding counts.
+std::string VerdictOfRepeats(const ClusterFinding& finding) {
+  const auto& [own, reference] = finding.repeats;
+  if (finding.repeats.are_compared() && !finding.is_expected) {
+    return fmt::format("{}: broken in {} of {} variations, and in {} of {} on the reference",
+                       finding.counts()        ? "new"
+                       : reference.showing > 0 ? "also in the reference"
+                                               : "rare",
+                       own.showing, own.runs, reference.showing, reference.runs);
+  }
+  if (!finding.is_by_chance) return {};
+  return fmt::format("rare: it does not count, since none of {} with other delays shows it",
+                     Count(own.runs, "run"));
 }
 
 // A table promises a verdict for each of its rows.
@@ -114,6 +144,7 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
     for (const ClusterFinding& finding : results.clusters.findings) {
       if (ClauseOfId(finding.id) != clause.id || !finding.counts()) continue;
       std::string evidence = "# replay: " + finding.replay + "\n" + finding.plan;
+      if (!finding.fixed_plan.empty()) evidence.insert(0, "# " + PromiseOf(finding) + "\n");
       for (const std::string& line : finding.report) evidence += "# " + line + "\n";
       elements += JunitElement(
           "failure", {{"message", finding.id + ": " + finding.detail}, {"type", "finding"}},
@@ -145,22 +176,33 @@ std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
   return lines;
 }
 
-std::string FormatClusterFindings(const RecordedTarget& results) {
+std::string PromiseOf(const ClusterFinding& finding) {
+  return "the shipped plan " + finding.fixed_plan + " says: " + finding.promise;
+}
+
+std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {
   std::string text;
   // The findings that count are printed last, next to the outcome.
   std::vector<ClusterFinding> findings = results.clusters.findings;
-  std::ranges::stable_sort(findings, std::less(), &ClusterFinding::counts);
+  std::ranges::stable_sort(findings, std::less(), [](const ClusterFinding& one) {
+    return std::pair(one.counts(), !one.is_expected);
+  });
   for (const ClusterFinding& finding : findings) {
     const std::string runs = results.clusters.is_real ? fmt::format("{} of {}", finding.runs,
                                                                     Count(results.cases, "run"))
                                                       : Count(finding.runs, "run");
+    if (finding.is_expected && !verbose) {
+      text += fmt::format("known: {}, in {}\n", finding.id, runs);
+      continue;
+    }
     text += fmt::format("\n{}, in {}\n  {}\n", finding.id, runs, finding.detail);
     if (!finding.known.empty()) text += "  known: " + finding.known + "\n";
-    if (finding.is_by_chance) {
-      text +=
-          fmt::format("  rare: it does not count, since none of {} with other delays shows it\n",
-                      Count(finding.repeats.runs, "run"));
-    }
+    if (!finding.fixed_plan.empty()) text += "  " + PromiseOf(finding) + "\n";
+    std::vector<std::string> others = finding.fixed_plans;
+    std::erase(others, finding.fixed_plan);
+    if (!others.empty()) text += "  also in " + Few(others, 5) + "\n";
+    if (const std::string verdict = VerdictOfRepeats(finding); !verdict.empty())
+      text += "  " + verdict + "\n";
     for (const std::string& line : finding.report) text += "  > " + line + "\n";
     if (finding.path.empty()) {
       text += "  its plan, which could not be written:\n" + finding.plan;

@@ -37,7 +37,11 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
 
 // With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
 [[nodiscard]] std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results);
-[[nodiscard]] std::string FormatClusterFindings(const RecordedTarget& results);
+// Names the fixed plan that is the finding's example, and what it promises.
+[[nodiscard]] std::string PromiseOf(const ClusterFinding& finding);
+// A known defect that does not count has its details only with `verbose`.
+[[nodiscard]] std::string FormatClusterFindings(const RecordedTarget& results,
+                                                bool verbose = false);
 
 }  // namespace report
 }  // namespace cmapsim

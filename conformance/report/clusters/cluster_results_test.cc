@@ -30,6 +30,25 @@ TEST(OutcomeOfClusters, CountsARowThatIsDownOnlyInAStrictTable) {
   EXPECT_EQ(OutcomeOfClusters(results).status, 0);
 }
 
+TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
+  RecordedTarget results = NewClusterRecord(1, "*");
+  ClusterFinding finding = {{.id = "group.order", .runs = 2}};
+  finding.repeats = {{24, 5}, {24, 3}};
+  finding.is_by_chance = true;
+  results.clusters.Add(finding);
+  results.clusters.Add(finding);
+  EXPECT_EQ(OutcomeOfClusters(results).line,
+            "nothing new found in 0 runs; the reference also has 1 finding");
+  EXPECT_NE(FormatClusterFindings(results).find(
+                "also in the reference: broken in 5 of 24 variations, and in 3 of 24"),
+            std::string::npos);
+  finding.rank = 9;
+  finding.repeats.on_build.showing = 24;
+  finding.is_by_chance = false;
+  EXPECT_EQ(results.clusters.Add(finding).repeats.on_build.showing, 24);
+  EXPECT_EQ(OutcomeOfClusters(results).status, 1);
+}
+
 }  // namespace
 }  // namespace report
 }  // namespace cmapsim

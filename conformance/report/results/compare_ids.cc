@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/search/lists.h"
@@ -12,22 +11,10 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-double LogOfChoices(int64_t among, int64_t chosen) {
-  const auto log_factorial = [](int64_t n) { return std::lgamma(static_cast<double>(n) + 1); };
-  return log_factorial(among) - log_factorial(chosen) - log_factorial(among - chosen);
-}
-
-// By Fisher's exact test: equal builds differ so in less than one of a million comparisons.
-bool IsFarMoreOften(int64_t now, int64_t now_of, int64_t before, int64_t before_of) {
-  if (now < 0 || before < 0 || now > now_of || before > before_of) return false;
-  if (now * before_of <= before * now_of) return false;
-  const int64_t both = now + before;
-  double chance = 0;
-  for (int64_t i = now; i <= std::min(both, now_of); ++i) {
-    chance += std::exp(LogOfChoices(now_of, i) + LogOfChoices(before_of, both - i) -
-                       LogOfChoices(now_of + before_of, both));
-  }
-  return chance < 1e-6;
+// A search has dozens of ids, and their runs are no fresh sample, so the bound is far lower than
+// kSignificance.
+bool IsFarMoreOften(const RepeatedRuns& one, const RepeatedRuns& other) {
+  return one.ChanceBeside(other) < 1e-6;
 }
 
 std::vector<std::string> FixedPlansShowing(const RecordedTarget& report, const std::string& id) {
@@ -57,12 +44,10 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
 Change::Kind KindOfNew(const ClusterFinding& finding, const RepeatedRuns& on_old, bool was_clean) {
   using enum Change::Kind;
   if (was_clean && !finding.is_expected) return kNewlyFailing;
+  const RepeatedRuns& repeats = finding.repeats.on_build;
+  if (finding.is_expected && repeats.Exceed(on_old)) return kNewlyFailing;
   if (on_old.showing > 0) return kByChance;
-  const RepeatedRuns& repeats = finding.repeats;
-  if (finding.is_expected) {
-    const bool is_steady = repeats.runs > 0 && repeats.showing == repeats.runs;
-    return on_old.runs > 0 && is_steady ? kNewlyFailing : was_clean ? kNewDeparture : kByChance;
-  }
+  if (finding.is_expected) return was_clean ? kNewDeparture : kByChance;
   return finding.is_rare() && repeats.are_clean() && on_old.runs == 0 ? kByChance : kNewlyFailing;
 }
 
@@ -70,16 +55,23 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
                     const ClusterFinding& finding, std::vector<Change>& changes) {
   const std::string& id = finding.id;
   const bool has_old_build = after.clusters.old_build_sha256 == before.target.library_sha256;
-  const RepeatedRuns on_old = has_old_build ? finding.on_old_build : RepeatedRuns();
+  const RepeatedRuns on_old = has_old_build ? finding.repeats.on_reference : RepeatedRuns();
   const ClusterFinding* const old = FindingWithId(before, id);
   const bool was_clean = IsCleanIn(before, finding);
-  Change change = {
-      Change::Kind::kNewlyFailing,        after.target.name, id, {}, ShareOf(before, id, on_old),
-      ShareOf(after, id, finding.repeats)};
+  Change change = {Change::Kind::kNewlyFailing,
+                   after.target.name,
+                   id,
+                   {},
+                   ShareOf(before, id, on_old),
+                   ShareOf(after, id, finding.repeats.on_build)};
   const bool has_risen =
-      IsFarMoreOften(finding.runs, after.cases, old ? old->runs : 0, before.cases);
+      IsFarMoreOften({after.cases, finding.runs}, {before.cases, old ? old->runs : 0});
   change.passed_before = has_risen || was_clean || on_old.runs > 0;
-  if (!has_risen) {
+  if (!has_risen && finding.repeats.are_compared() && !finding.is_expected) {
+    // Another reference says nothing about a failure that the old build has, too.
+    if (old != nullptr && (!finding.counts() || (old->counts() && !has_old_build))) return;
+    if (!finding.counts()) change.kind = Change::Kind::kByChance;
+  } else if (!has_risen) {
     if (old != nullptr && (finding.is_expected || !was_clean)) return;
     if (old == nullptr) change.kind = KindOfNew(finding, on_old, was_clean);
   }
@@ -95,13 +87,19 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
   const std::string& id = old.id;
   if (std::ranges::count(after.results, ClauseOfId(id), &Result::clause) == 0) return;
   const auto& absent = after.clusters.absent;
-  const RepeatedRuns repeats = absent.contains(id) ? absent.at(id) : RepeatedRuns();
-  const bool is_gone = repeats.runs > 0 ? repeats.showing == 0 : IsCleanIn(after, old);
+  auto [repeats, on_old] = absent.contains(id) ? absent.at(id) : RunsOnBoth();
+  if (after.clusters.old_build_sha256 != before.target.library_sha256 || on_old.runs == 0)
+    on_old = old.repeats.on_build;
+  // One clean run is enough only for a plan that has failed with all delays.
+  const bool was_steady = on_old.runs > 0 && on_old.showing == on_old.runs;
+  const bool is_gone =
+      repeats.showing == 0 && (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
+                               IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));
   changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
                      after.target.name,
                      id,
                      {},
-                     ShareOf(before, id, {}),
+                     ShareOf(before, id, on_old),
                      ShareOf(after, id, repeats)});
 }
 

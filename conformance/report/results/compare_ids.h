@@ -1,12 +1,7 @@
 // Finds what changed between two searches of clusters, by the ids of their findings.
 //
 // Each change of a daemon changes its timing, so that even the same plans meet other rare defects.
-// Therefore:
-//   - A new id counts if a fixed plan shows it, if it is common, or if its plan is clean on the old
-//     build. Otherwise it must show again with other delays. It does not count if the old build
-//     shows it, too.
-//   - An id that is known, or in both, counts if it comes more often than chance explains.
-//   - An id is fixed if a plan that showed it has run again, and does not show it.
+// So a difference counts only if chance does not explain it; docs/guides/compare.md has the rules.
 #pragma once
 
 #include <cstdint>

@@ -31,8 +31,7 @@ RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
 ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_fixed = false,
                     bool is_expected = false) {
   ClusterFinding finding;
-  finding.repeats = repeats;
-  finding.on_old_build = on_old_build;
+  finding.repeats = {repeats, on_old_build};
   finding.fixed_plans.resize(is_fixed ? 1 : 0, "a.yaml");
   finding.is_expected = is_expected;
   return finding;
@@ -74,12 +73,28 @@ TEST(CompareIds, CountsAKnownDefectThatIsBackWithAllDelays) {
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 8}, {8, 0}, true, true))), kNewlyFailing);
 }
 
-TEST(CompareIds, SaysFixedOnlyOfAPlanThatHasRunAgain) {
+TEST(CompareIds, TakesTheVerdictOfTheReference) {
+  ClusterFinding rare = With({96, 3}, {96, 0});
+  rare.is_by_chance = true;
+  EXPECT_EQ(KindOf(Search(0), Search(3, rare)), kByChance);
+  RecordedTarget blamed = Search(3, With({24, 20}, {24, 1}));
+  EXPECT_EQ(KindOf(Search(0), blamed), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(1), blamed), kNewlyFailing);
+  blamed.clusters.old_build_sha256.clear();
+  EXPECT_EQ(KindOf(blamed, blamed), std::nullopt);
+}
+
+TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
   EXPECT_EQ(KindOf(Search(9), Search(0)), kByChance);
-  EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kFixed);
-  const RecordedTarget fixed = Search(1, With({}, {}, /*is_fixed=*/true));
-  EXPECT_EQ(KindOf(fixed, Search(0)), kFixed);
-  EXPECT_EQ(KindOf(fixed, Search(0, With({3, 1}))), kByChance);
+  EXPECT_EQ(KindOf(Search(90), Search(0)), kFixed);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kByChance);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({96, 0}, {96, 4}))), kByChance);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({24, 0}, {24, 9}))), kFixed);
+  EXPECT_EQ(KindOf(Search(1, With({}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
+  EXPECT_EQ(KindOf(Search(1, With({8, 5}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
+  const RecordedTarget steady = Search(1, With({8, 8}, {}, /*is_fixed=*/true));
+  EXPECT_EQ(KindOf(steady, Search(0)), kFixed);
+  EXPECT_EQ(KindOf(steady, Search(0, With({24, 1}))), kByChance);
 }
 
 }  // namespace

@@ -186,8 +186,10 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("known", OrNull{finding.known});
   field("expected", finding.is_expected);
   field("fixed_plans", finding.fixed_plans);
-  field("repeats", finding.repeats);
-  field("on_baseline", finding.on_old_build);
+  field("fixed_plan", finding.fixed_plan, Key::kIfSet);
+  field("promise", finding.promise, Key::kIfSet);
+  field("repeats", finding.repeats.on_build);
+  field("on_baseline", finding.repeats.on_reference);
   field("by_chance", finding.is_by_chance, Key::kLater);
   field("runs", finding.numbers, Key::kLater);
   field("example", finding.example, Key::kLater);
@@ -298,6 +300,8 @@ void Fields(auto& field, RecordedTarget& report) {
   field("ids", ids, of_clusters);
   if (kReads<decltype(field)> && IsOfClusters(report)) ReadClusterLayout(ids, report);
   field("fixed_plans", clusters.fixed_plans, of_clusters);
+  field("reference", clusters.reference, Key::kIfSet);
+  field("lacks_reference", clusters.lacks_reference, Key::kIfSet);
   field("baseline_sha256", clusters.old_build_sha256, Key::kIfSet);
   field("cases_partial", clusters.partial, Key::kIfSet);
   field("cases_skipped", clusters.skipped, Key::kIfSet);

@@ -34,6 +34,8 @@ void AddTally(const ClusterTally& more, ClusterTally& sum) {
   sum.skipped += more.skipped;
   sum.fixed_plans.insert(sum.fixed_plans.end(), more.fixed_plans.begin(), more.fixed_plans.end());
   if (!more.old_build_sha256.empty()) sum.old_build_sha256 = more.old_build_sha256;
+  if (!more.reference.empty()) sum.reference = more.reference;
+  sum.lacks_reference |= more.lacks_reference;
   AddTable(more.table, sum.table);
 }
 

@@ -1,10 +1,27 @@
 #include "conformance/search/findings/cluster_tally.h"
 
 #include <algorithm>
+#include <cmath>
+#include <tuple>
 #include <utility>
 
 namespace cmapsim {
 inline namespace search {
+
+double RepeatedRuns::ChanceBeside(const RepeatedRuns& other) const {
+  if (showing < 0 || other.showing < 0 || showing > runs || other.showing > other.runs) return 1;
+  const auto log_of_choices = [](int64_t among, int64_t chosen) {
+    const auto log_factorial = [](int64_t n) { return std::lgamma(static_cast<double>(n) + 1); };
+    return log_factorial(among) - log_factorial(chosen) - log_factorial(among - chosen);
+  };
+  const int64_t both = showing + other.showing;
+  double chance = 0;
+  for (int64_t i = showing; i <= std::min(both, runs); ++i) {
+    chance += std::exp(log_of_choices(runs, i) + log_of_choices(other.runs, both - i) -
+                       log_of_choices(runs + other.runs, both));
+  }
+  return std::min(chance, 1.0);
+}
 
 void ClusterTally::Add(const std::string& clause, const ClauseRuns& more) {
   ClauseRuns& sum = clauses[clause];
@@ -19,7 +36,10 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   if (at == findings.end() || at->id != more.id) return *findings.insert(at, more);
   ClusterFinding& sum = *at;
   ClusterFinding other = more;
-  if (std::pair(other.rank, other.example) < std::pair(sum.rank, sum.example)) {
+  const auto order = [](const ClusterFinding& one) {
+    return std::tuple(one.is_excused_by_reference(), one.rank, one.example);
+  };
+  if (order(other) < order(sum)) {
     std::swap(other, sum);
     std::swap(other.fixed_plans, sum.fixed_plans);  // they stay in the order in which they came
   }
@@ -30,7 +50,7 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   sum.fixed_plans.insert(sum.fixed_plans.end(), other.fixed_plans.begin(), other.fixed_plans.end());
   if (other.known.empty()) sum.known.clear();
   sum.is_expected = sum.is_expected && other.is_expected;
-  sum.is_by_chance = sum.is_by_chance && sum.is_rare();
+  sum.is_by_chance = sum.is_by_chance && (sum.repeats.are_compared() || sum.is_rare());
   return sum;
 }
 

@@ -13,12 +13,31 @@
 namespace cmapsim {
 inline namespace search {
 
-// Further runs of a finding's plan, with other delays.
+// Two builds differ if equal ones would give their counts less often than this.
+inline constexpr double kSignificance = 0.001;
+
+// Variations of a finding's plans on one build.
 struct RepeatedRuns {
   int64_t runs = 0;
   int64_t showing = 0;
 
   [[nodiscard]] bool are_clean() const { return runs > 0 && showing == 0; }
+  // The p-value of Fisher's exact test, one-sided: of showing so much more often than `other`.
+  [[nodiscard]] double ChanceBeside(const RepeatedRuns& other) const;
+  [[nodiscard]] bool Exceed(const RepeatedRuns& other) const {
+    return ChanceBeside(other) < kSignificance;
+  }
+};
+
+struct RunsOnBoth {
+  RepeatedRuns on_build = {};
+  RepeatedRuns on_reference = {};
+
+  // Whether both builds could run enough variations for a verdict.
+  [[nodiscard]] bool are_compared() const {
+    constexpr int64_t kFewest = 12;
+    return on_build.runs >= kFewest && on_reference.runs >= kFewest;
+  }
 };
 
 // An id that so many runs show is not rare.
@@ -36,13 +55,17 @@ struct ClusterFinding : Finding {
   int64_t example = 0;                   // the number of the run that its plan comes from
   std::vector<std::string> fixed_plans = {};  // that have shown it
   bool is_expected = false;                   // it is known, and does not count
-  RepeatedRuns repeats = {};
-  RepeatedRuns on_old_build = {};
-  bool is_by_chance = false;  // it is rare and has not come again, so it does not count
+  std::string fixed_plan = {};                // the one of those that is the example
+  std::string promise = {};                   // of that plan
+  RunsOnBoth repeats = {};
+  bool is_by_chance = false;  // its repeats do not blame this build, so it does not count
 
-  // Only such a finding can be a matter of chance.
+  // Without a reference, only such a finding can be a matter of chance.
   [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && fixed_plans.empty(); }
   [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
+  [[nodiscard]] bool is_excused_by_reference() const {
+    return is_by_chance && repeats.are_compared();
+  }
 };
 
 struct ClauseRuns {
@@ -55,17 +78,19 @@ struct ClusterTally {
   bool is_real = false;  // the runs are of one plan, in real time
   std::map<std::string, ClauseRuns> clauses = {};
   std::vector<ClusterFinding> findings = {};
-  int64_t partial = 0;                              // runs whose end was not judged
-  int64_t skipped = 0;                              // runs that left out what was asked for
-  std::string omitted = {};                         // by the last run
-  FailureTable table = {};                          // without rows: it is another search
-  std::vector<std::string> fixed_plans = {};        // that have run
-  std::map<std::string, RepeatedRuns> absent = {};  // ids that only the old results have
-  std::string old_build_sha256 = {};                // of the daemon of `on_old_build`
+  int64_t partial = 0;                            // runs whose end was not judged
+  int64_t skipped = 0;                            // runs that left out what was asked for
+  std::string omitted = {};                       // by the last run
+  FailureTable table = {};                        // without rows: it is another search
+  std::vector<std::string> fixed_plans = {};      // that have run
+  std::map<std::string, RunsOnBoth> absent = {};  // ids of only the reference or old results
+  std::string reference = {};                     // the path of its daemon
+  bool lacks_reference = false;                   // a check had none, or one that cannot run a plan
+  std::string old_build_sha256 = {};  // of the reference, if it is the daemon of the old results
 
   void Add(const std::string& clause, const ClauseRuns& more);
   // Returns the sum for its id. The example is the run with the lowest rank, and of those the
-  // first. Findings that are added so are sorted by id.
+  // first, unless the reference has excused it. Findings that are added so are sorted by id.
   ClusterFinding& Add(const ClusterFinding& more);
 };
 

@@ -21,10 +21,12 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
+#include "conformance/cluster/runner/reference.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/report/clusters/both_counts.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
@@ -53,7 +55,6 @@ struct ClusterOptions {
   DebugOptions debug;
   std::string trace;
   std::string log;
-  bool verbose = false;
 };
 
 ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
@@ -245,7 +246,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   };
   ErrorOr<ClusterRun> run;
   const auto debugged = (*debugger)->Repeat([&] {
-    ClusterStory story(options.verbose, &Fitted);
+    ClusterStory story(options.search.verbose, &Fitted);
     run = RunCluster(file.plan, builds,
                      {.source = file.source,
                       .logs = !options.log.empty(),
@@ -280,7 +281,7 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
   const std::string path = directory + "/run-" + std::to_string(number) + ".yaml";
   const auto saved = WriteFindingFile(path, FormatClusterPlan(plan));
   if (options.search.prints_text()) {
-    const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run.trace);
+    const std::string story = ClusterStory(options.search.verbose, &Fitted).Finish(run.trace);
     const auto written = WriteOutput({}, story + (saved ? "" : FormatClusterPlan(plan)));
     if (!written) return Error(written.error());
   }
@@ -296,9 +297,11 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
   return status;
 }
 
-// In real time each run differs by itself, and none can be repeated. So all are made, and counted.
-ErrorOr<int> CountRealRuns(const SearchOptions& search, const Builds& builds,
-                           RecordedTarget results) {
+// In real time no run can be repeated, and beside a reference one run says nothing. So all are made,
+// and counted.
+ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
+                        const Builds* reference = nullptr,
+                        const RecordedTarget& on_reference = {}) {
   const std::string version = VersionOf(builds);
   for (ClusterFinding& finding : results.clusters.findings) {
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
@@ -307,6 +310,11 @@ ErrorOr<int> CountRealRuns(const SearchOptions& search, const Builds& builds,
   std::string text = fmt::format("corosync {}: {}\n{}\n", version, builds.first.daemon,
                                  FormatClusterFindings(results));
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
+  if (reference != nullptr) {
+    text += LineOfReference(*reference) + FormatBothCounts(results, on_reference);
+    results.clusters.reference = reference->first.daemon;
+    AddReferenceCounts(on_reference, results);
+  }
   return TellClusters(search, results, text);
 }
 
@@ -324,24 +332,36 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
   const std::string directory = search.findings + "/runs-" +
                                 Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
                                 search.ShardSuffix();
-  ClusterSearchEnd end = RunClusterSearch({.clause = search.clause,
-                                           .stops_at_finding = !builds.real_time,
-                                           .stops_at_problem = !builds.real_time,
-                                           .limits = search.limits,
-                                           .directory = directory},
-                                          builds,
-                                          {.seed = file.plan.seed,
-                                           .runs = search.runs == 0 ? usual : search.runs,
-                                           .is_open_ended = true,
-                                           .source = file.source,
-                                           .plan_of = plan_of});
+  const auto reference =
+      search.reference.empty() ? builds : FindReference(search.reference, builds);
+  if (!reference) return Error(reference.error());
+  const bool makes_all = builds.real_time || !search.reference.empty();
+  ClusterSearchSettings settings = {.clause = search.clause,
+                                    .stops_at_finding = !makes_all,
+                                    .stops_at_problem = !makes_all,
+                                    .limits = search.limits,
+                                    .directory = directory};
+  ClusterSearch runs = {.seed = file.plan.seed,
+                        .runs = search.runs == 0 ? usual : search.runs,
+                        .is_open_ended = true,
+                        .source = file.source,
+                        .plan_of = plan_of};
+  ClusterSearchEnd end = RunClusterSearch(settings, builds, runs);
   RecordedTarget& results = end.results;
   if (search.wants_records()) {
     if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
       results.problem = kept.error();
   }
   results.identity = IdentityOfClusters(search, builds, file.plan);
-  if (builds.real_time) return CountRealRuns(search, builds, results);
+  if (!search.reference.empty()) {
+    Inform("cmapsim: the same runs on the reference");
+    settings.directory += "-reference";
+    settings.limits.duration = 0;
+    runs.runs = end.begun;
+    return TellCounts(search, builds, results, &*reference,
+                      RunClusterSearch(settings, *reference, runs).results);
+  }
+  if (builds.real_time) return TellCounts(search, builds, results);
   auto status = TellClusters(search, results, "");
   const bool is_found = !results.clusters.findings.empty();
   const bool has_stopped = !Interrupted() && (is_found || !results.problem.empty());
@@ -381,7 +401,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
                           (search.runs == 1 || search.limits.duration == 0);
   const bool is_table = file->is_of_files || options.table.each_failure;
-  if (is_table && (options.verbose || !(options.trace + options.log).empty()))
+  if (is_table && (options.search.verbose || !(options.trace + options.log).empty()))
     return Error(
         "--trace, --world-log and -v are for one plan; each row of the table gets its own");
   if (!is_table && (options.table.strict || options.table.margins)) {
@@ -391,6 +411,12 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   if (options.debug.any() && (is_table || !is_one_run)) {
     return Error(
         "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
+  }
+  if (!search.reference.empty() && (is_table || is_one_run || search.limits.shard.total > 1 ||
+                                    search.verbose || !(options.trace + options.log).empty())) {
+    return Error(
+        "--reference counts the runs of one plan; expected --runs=N, such as 24, without --shard, "
+        "--trace, --world-log and -v");
   }
   if (search.builds.real_time) {
     if (is_table || options.debug.any() || !options.log.empty()) {
@@ -444,7 +470,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
                  "Write each system call of all nodes to PATH")
       .NotRepeated();
   cluster
-      .AddFlag("-v", options->verbose, "Also show the daemons' logs, and who is in the CPG group")
+      .AddFlag("-v", options->search.verbose,
+               "Also show the daemons' logs, and who is in the CPG group")
       .NotRepeated();
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(

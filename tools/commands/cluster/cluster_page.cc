@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "conformance/report/clusters/cluster_results.h"
 #include "tools/commands/cluster/table_page.h"
 
 namespace cmapsim {
@@ -29,6 +30,8 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
           remarks.push_back(fmt::format("{}: in {} of {} runs, first in run {}", finding.id,
                                         finding.runs, report.cases, finding.numbers.front()));
         }
+        if (!finding.fixed_plan.empty() && finding.counts())
+          remarks.push_back(finding.id + ": " + PromiseOf(finding));
         if (finding.plan.empty() && finding.trace.empty()) continue;
         auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(finding.trace, "\n")));
         if (!trace) {

@@ -87,9 +87,13 @@ std::string LibrariesInUse(const BuildOptions& options, const Builds& builds) {
   return text;
 }
 
-ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
-                         const RecordedTarget& now) {
-  const Comparison comparison = Compare(old_results, {now});
+ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results, const RecordedTarget& now,
+                         const ExpectedDefects& expected, bool verbose) {
+  Comparison comparison = Compare(old_results, {now});
+  // Rare known defects come and go with each change, and would push what is new off the screen.
+  std::erase_if(comparison.changes, [&](const Change& change) {
+    return !verbose && change.kind == Change::Kind::kByChance && expected.IsKnown(change.clause);
+  });
   std::fputs(Fitted("\ncompared with the baseline\n" + FormatComparison(comparison)).c_str(),
              stderr);
   return comparison.status();
@@ -154,14 +158,22 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
            (old == nullptr || FindingWithId(*old, finding.id) == nullptr);
   };
   settings.is_sure = [&](const ClusterFinding& finding) { return expected.IsSure(finding); };
+  // The search for a fix needs the very findings that the installed corosync has, too.
+  const bool has_reference =
+      !options.reference.empty() || (search.expects_known && options.bisect != "mended");
+  const auto reference =
+      has_reference ? ChooseReference(options.reference, builds, old) : std::nullopt;
+  if (!reference) return Error(reference.error());
+  Repeater repeater(search, expected, builds, *reference, options.limits.jobs);
+  settings.compare = [&](ClusterFinding& finding) { repeater.Compare(finding); };
+  if (*reference) settings.reference = (*reference)->builds;
+  settings.names_old_findings = options.verbose;
   TakeInterrupt();
   ClusterSearchEnd end = RunClusterSearch(settings, builds, search);
   RecordedTarget& results = end.results;
   for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);
   if (search.expects_known && !Interrupted()) {
-    if (auto done = RepeatFindings(results, builds, old, options.limits.jobs); !done)
-      results.problem = done.error();
-    for (ClusterFinding& finding : results.clusters.findings) expected.MarkChance(finding);
+    repeater.Finish(results, old);
     if (Interrupted()) results.problem = kInterrupted;
   }
   results.identity = IdentityOfClusters(options, builds, plan);
@@ -173,21 +185,30 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     options.limits.duration = 0;
   }
   results.identity.command = CommandAgain(options);
-  std::string text = fmt::format("corosync {}: {}\n{}{}\nagain: {}\n", expected.version(),
-                                 builds.first.daemon, LibrariesInUse(options.builds, builds),
-                                 FormatClusterFindings(results), results.identity.command);
+  std::string text =
+      fmt::format("corosync {}: {}\n{}{}{}\nagain: {}\n", expected.version(), builds.first.daemon,
+                  LibrariesInUse(options.builds, builds),
+                  settings.reference ? LineOfReference(*settings.reference) : "",
+                  FormatClusterFindings(results, options.verbose), results.identity.command);
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
   auto status = TellClusters(options, results, text);
   if (status && !options.old_results.empty() && !Interrupted())
-    status = CompareWith(*old_results, Concluded(results));
+    status = CompareWith(*old_results, Concluded(results), expected, options.verbose);
   // The finding at which the search has stopped does not count, and the rest has not run.
-  const bool has_stopped = settings.stops_at_finding && has_runs_left &&
-                           std::ranges::any_of(results.clusters.findings, settings.is_new);
+  const bool has_stopped =
+      settings.stops_at_finding && has_runs_left &&
+      std::ranges::any_of(results.clusters.findings, [&](const ClusterFinding& one) {
+        return settings.is_new(one) && !one.is_excused_by_reference();
+      });
   return has_stopped && status == kConforms ? kProblem : status;
 }
 
 std::string VersionOf(const Builds& builds) {
   return CorosyncVersion(builds.first.daemon, builds.first.libraries).value_or("");
+}
+
+std::string LineOfReference(const Builds& reference) {
+  return fmt::format("reference: corosync {}: {}\n", VersionOf(reference), reference.first.daemon);
 }
 
 std::string Fitted(const std::string& text) {

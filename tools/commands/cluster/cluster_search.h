@@ -31,6 +31,8 @@ inline namespace tools {
 // Of the first build. Empty: it is unknown.
 [[nodiscard]] std::string VersionOf(const Builds& builds);
 
+[[nodiscard]] std::string LineOfReference(const Builds& reference);
+
 // Within 80 columns, or those of the terminal.
 [[nodiscard]] std::string Fitted(const std::string& text);
 

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
@@ -42,6 +43,16 @@ ClusterPlan NthGenerated(uint64_t seed, int64_t run, GeneratorOptions options) {
   };
   options.base_seed = seed_of(-1 - run / kRunsOfOneStart);
   return GenerateClusterPlan(seed_of(run), options);
+}
+
+FixedPlan DescriptionOf(const EmbeddedText& file) {
+  FixedPlan plan = {std::string(file.name)};
+  for (std::string_view lines = file.text; lines.starts_with("# ");)
+    AddListed(plan.promise, std::string(TakeTo(lines, "\n").substr(2)), " ");
+  plan.is_evidence = std::ranges::any_of(CorosyncDefects(), [&](const KnownDefect& defect) {
+    return defect.evidence.ends_with("/" + plan.name);
+  });
+  return plan;
 }
 
 // `globs`: with commas between them.
@@ -173,10 +184,10 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = GeneratorOptionsFor(*builds);
   std::vector<ClusterPlan> fixed;
-  std::vector<std::string> names;
+  std::vector<FixedPlan> described;
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
-    names.emplace_back(text.name);
+    described.push_back(DescriptionOf(text));
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }
   const auto plan_of = [&](int64_t run) {
@@ -190,7 +201,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
                          .runs = options.runs == 0 ? kMostRuns : options.runs,
                          .is_open_ended = true,
                          .plan_of = plan_of,
-                         .fixed_plans = names,
+                         .fixed_plans = described,
                          .expects_known = true});
 }
 

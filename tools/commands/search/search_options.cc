@@ -63,6 +63,14 @@ constexpr OptionRow kOptionRows[] = {
        line.AddOption("--other-library-dir", takes::kDirectory, o.builds.other_libraries,
                       "Directory with the libraries of those nodes (default: the system's)");
      }},
+    {kCheckClusters | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--reference", takes::kBuild, o.reference,
+                      line.forms().all() == kRunCluster
+                          ? "Make all --runs on this build too, and say whether the two differ"
+                          : "A finding of a generated plan counts only if this build has it less "
+                            "often (default: the daemon of --baseline, or the machine's)");
+     }},
     // `check` and `shrink` have it for libraries, too.
     {kSweepCluster | kFuzzClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {

@@ -44,6 +44,8 @@ struct SearchOptions {
   std::string bisect = {};       // empty, "broken" or "mended"
   std::string old_results = {};  // the file of --baseline
   BuildOptions builds = {};
+  std::string reference = {};
+  bool verbose = false;
   int shrink_runs = 40;
 
   std::string format = "text";

@@ -24,6 +24,14 @@ boot: never
 $3" "${@:4}"
 }
 
+# with DEFECT: the option for a corosync that has it.
+with() {
+  printf '#!/bin/sh\nDEFECT=%s LD_PRELOAD=%q exec corosync "$@"\n' \
+    "$1" "$PWD/fixtures/clusters/daemon/defects.so" >"$work/$1"
+  chmod +x "$work/$1"
+  echo "--corosync=$work/$1"
+}
+
 in_order() {
   local rest=$out line
   for line in "$@"; do

@@ -74,13 +74,6 @@ says_last 'what the oracles say is not judged'
 
 # --- daemons
 
-# with DEFECT: the option for a corosync that has it.
-with() {
-  printf '#!/bin/sh\nDEFECT=%s LD_PRELOAD=%q exec corosync "$@"\n' \
-    "$1" "$PWD/fixtures/clusters/daemon/defects.so" >"$work/$1"
-  chmod +x "$work/$1"
-  echo "--corosync=$work/$1"
-}
 pair 0 'until: 3s' "$(with nothing)"
 pair 1 'until: 3s' "$(with exit)"
 in_order '! daemon.exit/status-3' '> '
@@ -103,10 +96,5 @@ for command in 'fuzz --runs=2' sweep shrink; do
 done
 call 1 fuzz --cluster "$work/plan.yaml" --runs=1 --shrink-runs=0 --output="$work/found" "$(with overflow)"
 in_order 'daemon.sanitizer/undefined-in-defects.c, in 1 run' 'signed integer overflow'
-
-gate=(check --cluster --cases=1 --clause=daemon.exit --shrink-runs=0 --findings="$work/found")
-call 0 "${gate[@]}" --format=json --output="$work/old.json"
-call 1 "${gate[@]}" --baseline="$work/old.json" "$(with exit)"
-says 'before: in 0 of 1 run; its plan shows it in 0 of 8 runs'
 
 finish

@@ -1,0 +1,27 @@
+// The build against which a check decides whether a finding is new.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/report/results/result_file.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct Reference {
+  Builds builds;
+  bool is_of_old_results = false;
+};
+
+// The value of --reference, for the plans that `tested` runs.
+[[nodiscard]] ErrorOr<Builds> FindReference(const std::string& name, const Builds& tested);
+// The named one, or else the daemon of the old results, or else the installed corosync if it is not
+// the tested one.
+[[nodiscard]] ErrorOr<std::optional<Reference>> ChooseReference(const std::string& name,
+                                                                const Builds& tested,
+                                                                const RecordedTarget* old);
+
+}  // namespace cluster
+}  // namespace cmapsim

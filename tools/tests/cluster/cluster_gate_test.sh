@@ -1,0 +1,55 @@
+#!/usr/bin/env bash
+# Tests what counts in `check --cluster`, the reference, and leaks of a daemon.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+wrong=$(with exit)
+gate=(check --cluster --findings="$work/found")
+
+# --- shipped plans
+
+call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split
+in_order $'\nknown: quorum.split/last-man, in 1 run\n\nagain: ' 'there is no reference'
+call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split -v
+prints '  replay: '
+
+first=("${gate[@]}" --cases=1 --clause=daemon.exit)
+call 0 "${first[@]}" --json="$work/old.json"
+call 1 "${first[@]}" --baseline="$work/old.json" --json="$work/new.json" "$wrong"
+prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process ends'
+says 'before: in 0 of 1 run; its plan shows it in 0 of 8 runs'
+grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the whole plan'
+call 0 compare "$work/new.json" "$work/old.json"
+prints '0 newly failing, 1 fixed'
+
+# --- one generated plan
+
+generated=("${gate[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
+call 1 "${generated[@]}"
+prints 'new: broken in 24 of 24 variations, and in 0 of 24 on the reference'
+call 0 "${generated[@]}" --reference="$work/exit"
+in_order 'also in the reference: broken in 24 of 24' 'replay: ' 'the reference also has 1 finding'
+call 1 "${generated[@]}" --reference=/bin/false
+prints 'the reference cannot run a plan'
+call 2 "${generated[@]}" --reference="$work/absent"
+says "--reference=$work/absent: No such file"
+
+# --- the proof of a fix
+
+pair 0 'until: 3s' --runs=8 --reference="$work/exit"
+in_order 'daemon.exit/status-3: in 0 of 8 runs, and in 8 of 8 on the reference: less often' 'the builds differ'
+pair 1 'until: 3s' --runs=2 --reference="$(command -v corosync)" "$wrong"
+in_order 'in 2 of 2 runs, and in 0 of 2' 'these runs show no difference'
+pair 2 'until: 3s' --runs=2 --reference=/bin/false
+prints 'not complete: on the reference, '
+
+# --- leaks
+
+pair 1 'steps: [{wait: 1s, measure: a, rounds: 8}]' "$(with leak)"
+in_order '! daemon.growth/descriptors' '! daemon.growth/mappings' '! daemon.growth/memory'
+pair 0 'steps: [{wait: 1s, measure: a, rounds: 8}]' "$(with nothing)" --clause=daemon.growth
+says 'daemon.growth: held'
+
+finish
