@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/text.h"
+
 namespace cmapsim {
 inline namespace search {
 
@@ -23,6 +25,12 @@ inline namespace search {
 
 inline void AddListed(std::string& list, std::string_view item, std::string_view between = ", ") {
   list.append(list.empty() ? "" : between).append(item);
+}
+
+[[nodiscard]] inline std::vector<std::string> SplitLines(std::string_view text) {
+  std::vector<std::string> lines;
+  while (!text.empty()) lines.emplace_back(TakeTo(text, "\n"));
+  return lines;
 }
 
 // Returns the first `most` names, and the number of the others.

@@ -10,8 +10,8 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/search/findings/finding.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
 

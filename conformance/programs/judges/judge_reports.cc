@@ -5,6 +5,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace programs {

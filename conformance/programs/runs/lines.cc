@@ -91,12 +91,6 @@ LineShape ShapeOf(std::string_view line) {
   return shape;
 }
 
-std::vector<std::string> SplitLines(std::string_view text) {
-  std::vector<std::string> lines;
-  while (!text.empty()) lines.emplace_back(TakeTo(text, "\n"));
-  return lines;
-}
-
 std::vector<std::string> VaryingNumbers::Learn(std::string_view a, std::string_view b,
                                                const VaryingNumbers* except) {
   // Compare the nth line of a shape with the nth line of the same shape in the other text.

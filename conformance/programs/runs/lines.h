@@ -63,7 +63,6 @@ struct IgnoredLines {
   }
 };
 
-[[nodiscard]] std::vector<std::string> SplitLines(std::string_view text);
 [[nodiscard]] LineCounts CountLines(std::string_view text, const IgnoredLines& ignored);
 // Returns the lines that `part` has less often than `whole`, each as often as it is missing.
 [[nodiscard]] std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part);

@@ -7,7 +7,6 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/table_text.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"

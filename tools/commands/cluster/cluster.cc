@@ -25,7 +25,6 @@
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/report/clusters/both_counts.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"

@@ -17,7 +17,6 @@
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/match/glob.h"
