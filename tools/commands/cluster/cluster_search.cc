@@ -10,8 +10,8 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/runner/expected_defects.h"
-#include "conformance/cluster/runner/repeats.h"
+#include "conformance/cluster/runner/gate/expected_defects.h"
+#include "conformance/cluster/runner/gate/repeats.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/report/results/compare_ids.h"

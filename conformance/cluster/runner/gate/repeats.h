@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/runner/expected_defects.h"
-#include "conformance/cluster/runner/reference.h"
+#include "conformance/cluster/runner/gate/expected_defects.h"
+#include "conformance/cluster/runner/gate/reference.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/reference.h"
+#include "conformance/cluster/runner/gate/reference.h"
 
 #include <string_view>
 #include <utility>

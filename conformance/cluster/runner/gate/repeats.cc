@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/repeats.h"
+#include "conformance/cluster/runner/gate/repeats.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "conformance/cluster/runner/expected_defects.h"
+#include "conformance/cluster/runner/gate/expected_defects.h"
 
 #include <algorithm>
 #include <string_view>
