@@ -78,6 +78,7 @@ class MembersJudge : public EventJudge {
           const bool is_first = At(i).rings == 1 && At(j).rings == 1;
           // Wait, because the log may still show a second change at this instant.
           if (is_first && !rules_.options.empty() && now == begin) continue;
+          if (may_have_edits_ && now < begin + kLogDelay) continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -92,6 +93,7 @@ class MembersJudge : public EventJudge {
   }
 
   void OnEffect(Nanos now, const ev::Effect& done) {
+    may_have_edits_ |= done.effect == CommandEffect::kWritesFile;
     if (!AffectsVotes(done)) return;
     rules_.may_split = SentenceOfEffect(done);
     rules_.by_majority = false;
@@ -362,6 +364,7 @@ class MembersJudge : public EventJudge {
   static constexpr char kOtherVotes[] = "a quorum device or the plan's votes decide";
 
   ClusterRules rules_ = case_.rules;
+  bool may_have_edits_ = false;  // of corosync.conf, which only the log of a reload reveals
   std::optional<Nanos> votes_changed_at_;  // by a command, for the first time
   std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
   std::optional<Nanos> ended_at_;  // when a daemon last ended

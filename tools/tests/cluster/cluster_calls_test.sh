@@ -44,6 +44,15 @@ steps: [{after: 1s, reload: {totem.interface.1.knet_link_priority: null}}]' --cl
 says 'links.traffic, links.status: held'
 grep -q ' 0 link 1 2 0 0 0 :' "$work/links" || fail "$last" 'expected no data on link 1' "$(grep ' link ' "$work/links")"
 
+# A command's reload makes a node quorate before its log tells of that reload.
+edit='printf "quorum {\n%s\n}\n" >>/etc/corosync/corosync.conf'
+pair 0 "steps: [{cut: b}, {wait: 4s, run: '$edit \"two_node: 1\"; corosync-cfgtool -R', on: all}]"
+prints 'b quorate: b'
+# One that a node misses leaves the final quorum open.
+pair 0 "steps: [{cut: b}, {wait: 4s, run: '$edit \"expected_votes: 7\"', on: all},
+  {wait: 1s, reload: {totem.join: 60}}, {wait: 1s, heal: all}]"
+says_last 'a part of the final quorum is not judged'
+
 # The file of a step outlasts a power failure.
 pair 0 'steps: [{reload: {totem.join: 60}}, {wait: 1s, kill: b, unsynced: lost}, {start: b},
   {run: grep -c join /etc/corosync/corosync.conf, on: b, prints: "1"}]'

@@ -25,8 +25,9 @@ class VotesJudge : public EventJudge {
       return Suspend(event, "the nodelist changes with a tie breaker or a device");
     }
     // Nodes with different settings take each other's expected votes into a new membership.
-    const bool needs_settings = event.kind == EventKind::kPhase || event.kind == EventKind::kLook;
-    if (differs_since_ && needs_settings) return Suspend({*differs_since_}, kDiffer);
+    if (differs_since_ && event.kind == EventKind::kPhase)
+      return Suspend({*differs_since_}, kDiffer);
+    if (event.kind == EventKind::kLook) DemandCommonSettings();
     model_->Pass(event.at);
     Report();
     if (event.kind == EventKind::kCalm) model_->Rest();
@@ -37,13 +38,15 @@ class VotesJudge : public EventJudge {
     Report();
   }
 
-  void Finish(Nanos /*now*/, bool /*whole*/) override {
+  void Finish(Nanos /*now*/, bool /*whole*/) override { DemandCommonSettings(); }
+
+ private:
+  void DemandCommonSettings() {
     if (differs_since_) Suspend({*differs_since_}, kDiffer);
     if (model_ && model_->awaits_reload())
       Suspend({changed_at_}, "a daemon has missed the last reload");
   }
 
- private:
   [[nodiscard]] std::optional<Voting> VotingOf(int node) const {
     std::optional<Voting> voting = VotingIn(cluster_.FileOf(node), nodes_);
     if (voting) voting->unlisted = unlisted_;
@@ -101,7 +104,11 @@ class VotesJudge : public EventJudge {
         return model_->Enter(node, observed.phase);
       case EventKind::kBlind:
       case EventKind::kQuorum:
-        return model_->Tell(node, observed.quorum().members, observed.quorum().is_quorate);
+        model_->Tell(node, observed.quorum().members, observed.quorum().is_quorate);
+        // A client can hear of a new quorum before the log shows the reload, and what a command
+        // has edited. The membership is judged again when it has settled.
+        if (Has(unread_ & written_, node)) static_cast<void>(model_->TakeBreaches());
+        return;
       case EventKind::kSays:
         return OnLog(event, event.As<ev::Says>());
       case EventKind::kEffect:
@@ -112,6 +119,7 @@ class VotesJudge : public EventJudge {
   }
 
   void OnEffect(const ClusterEvent& event, const ev::Effect& done) {
+    if (done.effect == CommandEffect::kWritesFile) written_ |= Only(event.node);
     if (done.effect == CommandEffect::kReloads) unread_ = cluster_.running();
     if (done.effect == CommandEffect::kReloads || EditsQuorumOption(done))
       return FollowFiles(event);
@@ -146,6 +154,7 @@ class VotesJudge : public EventJudge {
   const int nodes_ = std::popcount(plan_.members());
   NodeSet unlisted_ = plan_.unlisted();
   NodeSet unread_ = 0;                  // daemons that have not taken the last request to reload
+  NodeSet written_ = 0;                 // nodes on which a command has written in /etc/corosync
   std::optional<Nanos> differs_since_;  // the files of the running daemons
   Nanos changed_at_ = 0;                // the settings that the model is to adopt
   std::optional<Voting> voting_;
