@@ -66,7 +66,7 @@ class Searcher {
            });
   }
 
-  // Whether the run may become the example of a finding.
+  // Whether the run may become the example of a finding. In a check that need not be the smallest.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
       const auto known = examples_.find(finding.id);

@@ -23,6 +23,7 @@ RepeatedRuns RunsWithId(const RecordedTarget& results, const std::string& id) {
 }  // namespace
 
 std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& reference) {
+  if (build.cases == 0 || reference.cases == 0) return "the builds could not be compared\n";
   std::map<std::string_view, std::set<std::string>> clauses;
   for (const RecordedTarget* const results : {&build, &reference}) {
     for (const Finding& one : results->clusters.findings)

@@ -69,7 +69,10 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
   change.passed_before = has_risen || was_clean || on_old.runs > 0;
   if (!has_risen && finding.repeats.are_compared() && !finding.is_expected) {
     // Another reference says nothing about a failure that the old build has, too.
-    if (old != nullptr && (!finding.counts() || (old->counts() && !has_old_build))) return;
+    const bool is_worse =
+        old == nullptr || has_old_build ||
+        (!old->counts() && finding.repeats.on_build.Exceed(old->repeats.on_build));
+    if (old != nullptr && !(finding.counts() && is_worse)) return;
     if (!finding.counts()) change.kind = Change::Kind::kByChance;
   } else if (!has_risen) {
     if (old != nullptr && (finding.is_expected || !was_clean)) return;
@@ -92,9 +95,9 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
     on_old = old.repeats.on_build;
   // One clean run is enough only for a plan that has failed with all delays.
   const bool was_steady = on_old.runs > 0 && on_old.showing == on_old.runs;
-  const bool is_gone =
-      repeats.showing == 0 && (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
-                               IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));
+  const bool is_gone = (repeats.are_clean() || !absent.contains(id)) &&
+                       (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
+                        IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));
   changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
                      after.target.name,
                      id,

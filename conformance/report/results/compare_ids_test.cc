@@ -24,7 +24,8 @@ RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
   finding.id = "group.gap/x";
   finding.runs = runs;
   if (runs > 0) search.clusters.Add(finding);
-  if (runs == 0) search.clusters.absent[finding.id] = finding.repeats;
+  if (runs == 0 && finding.repeats.on_build.runs > 0)
+    search.clusters.absent[finding.id] = finding.repeats;
   return ReadResults(FormatJson({Concluded(search)}), "a.json").value().targets.at(0);
 }
 
@@ -82,6 +83,9 @@ TEST(CompareIds, TakesTheVerdictOfTheReference) {
   EXPECT_EQ(KindOf(Search(1), blamed), kNewlyFailing);
   blamed.clusters.old_build_sha256.clear();
   EXPECT_EQ(KindOf(blamed, blamed), std::nullopt);
+  EXPECT_EQ(KindOf(Search(3, rare), blamed), kNewlyFailing);
+  rare.repeats = {{24, 20}, {24, 20}};
+  EXPECT_EQ(KindOf(Search(3, rare), blamed), std::nullopt);
 }
 
 TEST(CompareIds, CallsNothingFixedThatChanceExplains) {

@@ -296,8 +296,8 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
   return status;
 }
 
-// In real time no run can be repeated, and beside a reference one run says nothing. So all are made,
-// and counted.
+// In real time no run can be repeated, and beside a reference one run says nothing. So all are
+// made, and counted.
 ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
                         const Builds* reference = nullptr,
                         const RecordedTarget& on_reference = {}) {

@@ -158,9 +158,11 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
            (old == nullptr || FindingWithId(*old, finding.id) == nullptr);
   };
   settings.is_sure = [&](const ClusterFinding& finding) { return expected.IsSure(finding); };
-  // The search for a fix needs the very findings that the installed corosync has, too.
-  const bool has_reference =
-      !options.reference.empty() || (search.expects_known && options.bisect != "mended");
+  const bool has_reference = search.expects_known && options.bisect != "mended";
+  if (!has_reference && !options.reference.empty())
+    return Error(
+        "--bisect=mended needs the findings that an unfixed build has, too; expected no "
+        "--reference");
   const auto reference =
       has_reference ? ChooseReference(options.reference, builds, old) : std::nullopt;
   if (!reference) return Error(reference.error());

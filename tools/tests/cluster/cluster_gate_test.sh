@@ -6,6 +6,7 @@ set -uo pipefail
 source tools/tests/cluster/cluster_testing.sh
 
 wrong=$(with exit)
+crash=$(with crash)
 gate=(check --cluster --findings="$work/found")
 
 # --- shipped plans
@@ -31,10 +32,12 @@ call 1 "${generated[@]}"
 prints 'new: broken in 24 of 24 variations, and in 0 of 24 on the reference'
 call 0 "${generated[@]}" --reference="$work/exit"
 in_order 'also in the reference: broken in 24 of 24' 'replay: ' 'the reference also has 1 finding'
-call 1 "${generated[@]}" --reference=/bin/false
+call 1 "${generated[@]}" --reference="${crash#*=}"
 prints 'the reference cannot run a plan'
 call 2 "${generated[@]}" --reference="$work/absent"
 says "--reference=$work/absent: No such file"
+call 125 "${generated[@]}" --reference="$work/exit" --bisect=mended
+says 'expected no --reference'
 
 # --- the proof of a fix
 

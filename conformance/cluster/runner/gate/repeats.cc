@@ -38,6 +38,16 @@ std::vector<ClusterPlan> SavedPlanOf(const ClusterFinding& finding) {
   return plan ? std::vector{*plan} : std::vector<ClusterPlan>();
 }
 
+// Whether a run without the finding could have shown it.
+bool IsEvidenceOn(const ClusterFinding& finding, const ClusterRun& run) {
+  const auto was_judged = [](const ClauseResult& result) {
+    return result.is_judged() || (result.verdict != Verdict::kSkipped && result.judged_until > 0);
+  };
+  return !run.problem && run.trace.findings("daemon.crash").empty() &&
+         std::ranges::any_of(ResultsOfClauses(run.trace, std::string(ClauseOfId(finding.id))),
+                             was_judged);
+}
+
 }  // namespace
 
 RunsOnBoth CountOnBoth(const VariationCounter& build, const VariationCounter& reference,
@@ -55,8 +65,8 @@ RunsOnBoth CountOnBoth(const VariationCounter& build, const VariationCounter& re
   return both;
 }
 
-// The circumstances in an id vary with the timing, so the clause counts. Known defects are left out,
-// because both builds have them, and they would hide a new one.
+// The circumstances in an id vary with the timing, so the clause counts. Known defects are left
+// out, because both builds have them, and they would hide a new one.
 Repeater::IdFilter Repeater::FilterFor(const ClusterFinding& finding) const {
   return [this, own = finding.id](const std::string& id) {
     return id == own ||
@@ -65,15 +75,16 @@ Repeater::IdFilter Repeater::FilterFor(const ClusterFinding& finding) const {
 }
 
 RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
-                                 const IdFilter& counts, const Builds& builds) {
+                                 const ClusterFinding& finding, const IdFilter& counts,
+                                 const Builds& builds) {
   RepeatedRuns repeats;
   if (!done_ || WasInterrupted()) return repeats;
   const auto run_one = [&](int64_t i) {
     const auto run = RunCluster(plan_of(i), builds);
     const bool shows = run && std::ranges::any_of(run->trace.findings(), counts, &ev::Finding::id);
-    const Verdict verdict = shows                  ? Verdict::kFail
-                            : run && !run->problem ? Verdict::kPass
-                                                   : Verdict::kSkipped;
+    const Verdict verdict = shows                                ? Verdict::kFail
+                            : run && IsEvidenceOn(finding, *run) ? Verdict::kPass
+                                                                 : Verdict::kSkipped;
     return std::string(1, static_cast<char>(verdict));
   };
   Progress progress(stderr);
@@ -93,15 +104,14 @@ RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(i
 // the same race each time.
 VariationCounter Repeater::Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
                                       const Builds& builds) {
-  return [this, all = std::move(plans), counts = FilterFor(finding), &builds](int64_t first,
-                                                                              int64_t end) {
+  return [this, all = std::move(plans), &finding, &builds](int64_t first, int64_t end) {
     const auto plan_of = [&](int64_t i) {
       const int64_t variation = first + i + 1;
       const ClusterPlan& plan = all[static_cast<size_t>(variation) % all.size()];
       const Timing timing = RulesOf(plan, ConfigurationFor(plan, builds_).value_or("")).timing;
       return VariedPlan(WithOtherDelays(plan, variation), timing, variation);
     };
-    return CountRuns(all.empty() ? 0 : end - first, plan_of, counts, builds);
+    return CountRuns(all.empty() ? 0 : end - first, plan_of, finding, FilterFor(finding), builds);
   };
 }
 
@@ -110,7 +120,7 @@ RepeatedRuns Repeater::WithDelays(const ClusterFinding& finding, int64_t first,
   const std::vector<ClusterPlan> plans = SavedPlanOf(finding);
   return CountRuns(
       plans.empty() ? 0 : kRepeats,
-      [&](int64_t i) { return WithOtherDelays(plans.front(), first + i); },
+      [&](int64_t i) { return WithOtherDelays(plans.front(), first + i); }, finding,
       [&](const std::string& id) { return id == finding.id; }, builds);
 }
 

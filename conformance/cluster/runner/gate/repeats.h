@@ -40,7 +40,8 @@ class Repeater {
 
   [[nodiscard]] IdFilter FilterFor(const ClusterFinding& finding) const;
   RepeatedRuns CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
-                         const IdFilter& counts, const Builds& builds);
+                         const ClusterFinding& finding, const IdFilter& counts,
+                         const Builds& builds);
   // The plans take turns.
   VariationCounter Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
                               const Builds& builds);
