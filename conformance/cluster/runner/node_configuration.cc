@@ -88,7 +88,10 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
 std::vector<PlannedFile> LogFilesOf(const std::string& configuration) {
   std::vector<PlannedFile> files;
   for (const auto& [key, path] : ConfigurationFile(configuration).Keys()) {
-    const bool is_special = path.starts_with("/dev/") || path.starts_with("/proc/");
+    // These are no files, or would be gone after a reboot.
+    constexpr std::string_view kSpecial[] = {"/dev/", "/proc/", "/run/", "/var/run/"};
+    const bool is_special = std::ranges::any_of(
+        kSpecial, [&file = path](auto begin) { return file.starts_with(begin); });
     if (NameOfSetting(key) == "logfile" && path.starts_with('/') && !is_special)
       files.push_back({path});
   }
