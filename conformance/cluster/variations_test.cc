@@ -83,7 +83,8 @@ until: 9s)");
   EXPECT_EQ(odd.loss, 2500);
   EXPECT_EQ(Parsed(FormatClusterPlan(odd)), odd);
   for (const EmbeddedText& text : kCheckedClusters) {
-    const ClusterPlan plan = Parsed(std::string(text.text));
+    ClusterPlan plan = Parsed(std::string(text.text));
+    std::ranges::sort(plan.files, {}, &PlannedFile::path);  // as they are written
     EXPECT_EQ(Parsed(FormatClusterPlan(plan)), plan) << text.name;
   }
 }

@@ -64,7 +64,7 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   call 1 cluster "$cluster/finding.yaml"
   prints '! group.leave:'
   again=(check --cluster --cases=1 --shrink-runs=0 --clause=group.leave)
-  opens 0 'nothing new found in 1 run, beside 1 known defect' "${again[@]}"
+  opens 0 'nothing new found in 1 run, beside 1 known defect; *' "${again[@]}"
   call 0 "${again[@]}" --baseline="$cluster/result.json"
   says '0 newly failing, '
 else
