@@ -84,6 +84,13 @@ for line in 'class="split"' 'off: fenced by alpha' 'off: fenced by beta' fencing
   prints "$line"
 done
 
+# --- the shards of a table
+opens 0 '' report --strict --format=json --output=table.json "$stored"/table/shard-{2,1}.json
+says 'nothing found in 20 failures'
+call 0 report table.json
+for line in 'alpha is cut off for 10 s' 'corosync is killed on beta' '<svg'; do prints "$line"; done
+opens 0 '0 newly failing, *' compare table.json table.json
+
 # --- results of check --cluster, with their ids
 gate=$stored/gate/result.json
 call 0 report "$gate"
