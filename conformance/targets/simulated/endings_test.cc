@@ -61,6 +61,20 @@ INSTANTIATE_TEST_SUITE_P(All, EndingsTest,
                                   (std::get<1>(info.param) == Transport::kShm ? "Shm" : "Socket");
                          });
 
+// Otherwise the bound of processor time would end the run, at another virtual time in each.
+TEST(Endings, OfAWaitBesideATrackedStatisticIsADeadlock) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto target = OpenForTest(Transport::kShm, std::string(kLibraryForTest));
+  ASSERT_NE(target, nullptr);
+  EXPECT_EQ(Ending(TraceOf(*target, PlanOf(R"(clock: {reading: 1ns}
+steps:
+  - {op: initialize_map, map: STATS}
+  - {op: track_add, key: stats.srp.orf_token_rx, track: [modify]}
+  - {op: initialize, connection: 1}
+  - {op: dispatch, connection: 1, mode: ONE})"))),
+            "deadlock poll");
+}
+
 }  // namespace
 }  // namespace targets
 }  // namespace cmapsim

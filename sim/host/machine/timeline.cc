@@ -12,6 +12,7 @@ void Timeline::Begin(const Plan& plan) {
   horizon_ns_ = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon;
   calls_ = {};
   pending_.Clear();
+  besides_statistics_ = 0;
   shared_.now_ns.store(0, std::memory_order_relaxed);
 }
 
@@ -61,6 +62,7 @@ Nanos Timeline::ReadingStep() const {
 
 void Timeline::HappenAll() {
   while (const auto event = pending_.PopDue(now_ns_)) {
+    if (static_cast<Due>(event->kind) != Due::kStats) --besides_statistics_;
     if (!run_.Happen(*event)) continue;
     last_event_ns_ = std::max(last_event_ns_, now_ns_);
     Progress();

@@ -79,7 +79,10 @@ class Timeline {
 
   void At(Nanos at_ns, Due due, int64_t which = 0) {
     pending_.At(at_ns, static_cast<uint32_t>(due), which);
+    if (due != Due::kStats) ++besides_statistics_;
   }
+  // The updates of a tracked statistic go on for ever.
+  [[nodiscard]] bool has_only_statistics() const { return besides_statistics_ == 0; }
   [[nodiscard]] Nanos NextEvent() const { return pending_.NextTime().value_or(kForever); }
   void HappenDue() {
     if (NextEvent() <= now_ns_) HappenAll();
@@ -119,6 +122,7 @@ class Timeline {
   Nanos horizon_ns_ = kDefaultHorizon;
   Calls calls_;
   Scheduler pending_;
+  int64_t besides_statistics_ = 0;  // of the pending events
 };
 
 }  // namespace host

@@ -46,11 +46,15 @@ bool Waits::CanRun(const ClientThread& task) const {
 
 // Lets time pass until a task can run.
 ClientThread& Waits::NextTask() {
-  for (;;) {
+  // If an hour's updates of the statistics have woken no task, later ones will not either.
+  constexpr int kMostUpdates = 2400;
+  for (int updates = 0;;) {
     time_.HappenDue();
     for (const auto& task : tasks_.all()) {
       if (CanRun(*task)) return *task;
     }
+    if (time_.has_only_statistics() && NextDeadline() == kForever && ++updates > kMostUpdates)
+      EndInVain(EndingKind::kDeadlock);
     LetTimePass();
   }
 }
