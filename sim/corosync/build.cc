@@ -34,12 +34,12 @@ std::string EncryptionFor(const std::string& daemon, const std::string& librarie
 
 }  // namespace
 
-ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name) {
+ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::string& option) {
   CorosyncBuild build = {.daemon = name};
   if (IsDirectory(name)) {
     const BuildTree tree = LookIntoTree(name);
     if (tree.daemon.empty()) {
-      return Error("--corosync=" + name + ": there is no daemon in this directory; looked for " +
+      return Error(option + "=" + name + ": there is no daemon in this directory; looked for " +
                    PlacesOfDaemon() + "; build it (make) or name the program");
     }
     build.daemon = tree.daemon;
@@ -47,13 +47,14 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name) {
   } else if (name == kMachinesCorosync) {
     const auto found = FindCorosync();
     if (!found) {
-      return Error(
-          "--corosync: there is no corosync on this machine; install the package corosync, "
-          "or name a build with --corosync=BUILD");
+      return Error(option +
+                   ": there is no corosync on this machine; install the package corosync, "
+                   "or name a build with " +
+                   option + "=BUILD");
     }
     build.daemon = *found;
   } else if (access(name.c_str(), X_OK) != 0) {
-    return SystemError("--corosync=" + name);
+    return SystemError(option + "=" + name);
   }
   build.encryption = EncryptionFor(build.daemon, build.libraries);
   return build;

@@ -24,7 +24,8 @@ struct CorosyncBuild {
 };
 
 // `name`: a program, a directory, or kMachinesCorosync. The error begins with "--corosync".
-[[nodiscard]] ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name);
+[[nodiscard]] ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name,
+                                                       const std::string& option = "--corosync");
 
 // Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.
 [[nodiscard]] std::optional<std::string> FindCorosync();

@@ -146,18 +146,16 @@ std::string NameOfDaemon(const Builds& builds) {
   return std::filesystem::path(builds.first.daemon).filename().string().substr(0, 15);
 }
 
-ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
-  constexpr std::string_view kOption = "--corosync";
-  const auto first = FindCorosyncBuild(options.corosync).and_then([&](const CorosyncBuild& build) {
-    return WithLibraries(build, "--corosync-library-dir", options.libraries);
-  });
+ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& option) {
+  const auto first =
+      FindCorosyncBuild(options.corosync, option).and_then([&](const CorosyncBuild& build) {
+        return WithLibraries(build, "--corosync-library-dir", options.libraries);
+      });
   if (!first) return Error(first.error());
   const bool has_other = !options.other.empty() || !options.other_libraries.empty();
   auto other = first;
   if (has_other) {
-    other = FindCorosyncBuild(options.other.empty() ? options.corosync : options.other)
-                .map_error(
-                    [&](const std::string& why) { return "--other" + why.substr(kOption.size()); })
+    other = FindCorosyncBuild(options.other.empty() ? options.corosync : options.other, "--other")
                 .and_then([&](const CorosyncBuild& build) {
                   return WithLibraries(build, "--other-library-dir", options.other_libraries);
                 });

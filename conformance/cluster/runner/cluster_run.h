@@ -40,7 +40,9 @@ struct Builds {
 };
 // As StoppedThread::program.
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
-[[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
+// `option`: the one that has named the first build, for messages.
+[[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options,
+                                         const std::string& option = "--corosync");
 
 struct ClusterRunOptions {
   PlanSource source = {};

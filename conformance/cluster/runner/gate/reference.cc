@@ -40,11 +40,8 @@ Builds WithEncryptionOf(const Builds& tested, Builds reference) {
 }  // namespace
 
 ErrorOr<Builds> FindReference(const std::string& name, const Builds& tested) {
-  constexpr std::string_view kOption = "--corosync";
-  auto builds = FindBuilds({.corosync = name, .real_time = tested.real_time});
-  if (builds) return WithEncryptionOf(tested, std::move(*builds));
-  const std::string& why = builds.error();
-  return Error("--reference" + (why.starts_with(kOption) ? why.substr(kOption.size()) : "=" + why));
+  return FindBuilds({.corosync = name, .real_time = tested.real_time}, "--reference")
+      .map([&](Builds builds) { return WithEncryptionOf(tested, std::move(builds)); });
 }
 
 ErrorOr<std::optional<Reference>> ChooseReference(const std::string& name, const Builds& tested,
