@@ -78,7 +78,8 @@ class MembersJudge : public EventJudge {
           const bool is_first = At(i).rings == 1 && At(j).rings == 1;
           // Wait, because the log may still show a second change at this instant.
           if (is_first && !rules_.options.empty() && now == begin) continue;
-          if (may_have_edits_ && now < begin + kLogDelay) continue;
+          if (cluster_.With(&ObservedNode::may_have_edits) != 0 && now < begin + kLogDelay)
+            continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -93,7 +94,6 @@ class MembersJudge : public EventJudge {
   }
 
   void OnEffect(Nanos now, const ev::Effect& done) {
-    may_have_edits_ |= done.effect == CommandEffect::kWritesFile;
     if (!AffectsVotes(done)) return;
     rules_.may_split = SentenceOfEffect(done);
     rules_.by_majority = false;
@@ -364,7 +364,6 @@ class MembersJudge : public EventJudge {
   static constexpr char kOtherVotes[] = "a quorum device or the plan's votes decide";
 
   ClusterRules rules_ = case_.rules;
-  bool may_have_edits_ = false;  // of corosync.conf, which only the log of a reload reveals
   std::optional<Nanos> votes_changed_at_;  // by a command, for the first time
   std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
   std::optional<Nanos> ended_at_;  // when a daemon last ended

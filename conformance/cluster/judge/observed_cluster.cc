@@ -57,6 +57,9 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
     case EventKind::kHeld:
       node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
       return;
+    case EventKind::kEffect:
+      node.may_have_edits |= event.As<ev::Effect>().effect == CommandEffect::kWritesFile;
+      return;
     case EventKind::kRuns:
       if (IsOfPacemaker(event.If<ev::Runs>())) node.stays_out = false;
       return;
@@ -100,6 +103,12 @@ void ObservedCluster::Take(const ClusterEvent& event) {
   size_ = std::max(size_, event.node + 1);
   previous_ = nodes_.at(index);
   Observe(event, nodes_.at(index));
+  if (const auto* const fence = event.If<ev::Fence>();
+      fence && fence->target >= 0 && fence->target < size_) {
+    bool& lacks = nodes_.at(static_cast<size_t>(fence->target)).lacks_storage;
+    lacks = fence->effect == FenceEffect::kStorageOff ||
+            (lacks && fence->effect != FenceEffect::kStorageOn);
+  }
   if (index < configurations_.size()) ReadFile(event, configurations_[index]);
 }
 

@@ -39,6 +39,8 @@ struct ObservedNode : ObservedDaemon {
   bool has_power = false;       // from the start of its daemon until it is killed or reset
   bool has_lost_power = false;  // at some time of the run
   bool stays_out = false;  // it has power, but its pacemaker has ended for good, or never starts
+  bool lacks_storage = false;   // a fence device has cut it off from the shared storage
+  bool may_have_edits = false;  // a command has written in /etc/corosync; a reload reveals what
   NodeSet reach = 0;
   Nanos held_until = 0;  // the end of its last pause or freeze
 };

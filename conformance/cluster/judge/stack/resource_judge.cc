@@ -130,13 +130,6 @@ class ResourceJudge : public EventJudge {
         node.noticed.insert(id);
         return;
       }
-      case EventKind::kFence: {
-        const auto effect = event.As<ev::Fence>().effect;
-        const NodeSet target = Only(event.As<ev::Fence>().target);
-        if (effect == FenceEffect::kStorageOff) without_storage_ |= target;
-        if (effect == FenceEffect::kStorageOn) without_storage_ &= ~target;
-        return;
-      }
       case EventKind::kFenceResult: {
         const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
         FencingFailures& failures = fencing_[{event.node, target}];
@@ -192,7 +185,7 @@ class ResourceJudge : public EventJudge {
         verdicts_.LeaveOut(at, Omission::kPartial, "fencing.fails", "the failed fencing",
                            "pacemaker's scheduler does not answer");
       if (failures.count == 0 || !node.answer.Fences(target)) continue;
-      if (Has(without_storage_, ends.first)) continue;  // this node was fenced first
+      if (cluster_[ends.first].lacks_storage) continue;  // this node was fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
                      fmt::format("still has to fence {}, after {} failed attempt{}: {}", target,
@@ -343,7 +336,7 @@ class ResourceJudge : public EventJudge {
     for (int i = 0; i < plan_.size(); ++i) {
       const NodeSet members = cluster_[i].last_quorum.members;
       if (!At(i).answer.Starts(resource.id) || (has_quorum && !Has(quorate_, i)) ||
-          Has(without_storage_, i)) {
+          cluster_[i].lacks_storage) {
         continue;
       }
       const std::string though = ", though it could on " + trace_.NamesOf(members);
@@ -412,7 +405,6 @@ class ResourceJudge : public EventJudge {
   std::vector<std::string> errors_;  // the first ones that pacemaker has logged
   std::map<std::tuple<int, std::string, int64_t>, int> starts_;  // by node, id and instance
   NodeSet quorate_ = 0;  // at the last look; all members if pacemaker ignores quorum
-  NodeSet without_storage_ = 0;
   bool has_had_coordinator_ = false;
   bool lacks_answer_ = false;  // crm_simulate has failed
   bool is_at_rest_ = false;

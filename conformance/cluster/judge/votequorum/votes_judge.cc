@@ -107,7 +107,8 @@ class VotesJudge : public EventJudge {
         model_->Tell(node, observed.quorum().members, observed.quorum().is_quorate);
         // A client can hear of a new quorum before the log shows the reload, and what a command
         // has edited. The membership is judged again when it has settled.
-        if (Has(unread_ & written_, node)) static_cast<void>(model_->TakeBreaches());
+        if (Has(unread_, node) && observed.may_have_edits)
+          static_cast<void>(model_->TakeBreaches());
         return;
       case EventKind::kSays:
         return OnLog(event, event.As<ev::Says>());
@@ -119,7 +120,6 @@ class VotesJudge : public EventJudge {
   }
 
   void OnEffect(const ClusterEvent& event, const ev::Effect& done) {
-    if (done.effect == CommandEffect::kWritesFile) written_ |= Only(event.node);
     if (done.effect == CommandEffect::kReloads) unread_ = cluster_.running();
     if (done.effect == CommandEffect::kReloads || EditsQuorumOption(done))
       return FollowFiles(event);
@@ -154,7 +154,6 @@ class VotesJudge : public EventJudge {
   const int nodes_ = std::popcount(plan_.members());
   NodeSet unlisted_ = plan_.unlisted();
   NodeSet unread_ = 0;                  // daemons that have not taken the last request to reload
-  NodeSet written_ = 0;                 // nodes on which a command has written in /etc/corosync
   std::optional<Nanos> differs_since_;  // the files of the running daemons
   Nanos changed_at_ = 0;                // the settings that the model is to adopt
   std::optional<Voting> voting_;
