@@ -64,5 +64,10 @@ inline constexpr char kOracleId[] = "command.expected/oracle";
 // Fails if the glob is about oracles with certain names, and the plan has none of them.
 [[nodiscard]] ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan);
 
+// A crash or a sanitizer's report, which needs no repetition to be believed.
+[[nodiscard]] inline bool IsIdOfCrash(std::string_view id) {
+  return ClauseOfId(id) == "daemon.crash" || ClauseOfId(id) == "daemon.sanitizer";
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

@@ -21,6 +21,8 @@ struct RepeatedRuns {
   int64_t runs = 0;
   int64_t showing = 0;
 
+  // For a comparison: half of the variations.
+  [[nodiscard]] bool are_enough() const { return runs >= 12; }
   [[nodiscard]] bool are_clean() const { return runs > 0 && showing == 0; }
   // The p-value of Fisher's exact test, one-sided: of showing so much more often than `other`.
   [[nodiscard]] double ChanceBeside(const RepeatedRuns& other) const;
@@ -33,10 +35,8 @@ struct RunsOnBoth {
   RepeatedRuns on_build = {};
   RepeatedRuns on_reference = {};
 
-  // Whether both builds could run enough variations for a verdict.
   [[nodiscard]] bool are_compared() const {
-    constexpr int64_t kFewest = 12;
-    return on_build.runs >= kFewest && on_reference.runs >= kFewest;
+    return on_build.are_enough() && on_reference.are_enough();
   }
 };
 

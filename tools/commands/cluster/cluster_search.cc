@@ -176,6 +176,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);
   if (search.expects_known && !Interrupted()) {
     repeater.Finish(results, old);
+    repeater.AddCrashes(settings, results);
     if (Interrupted()) results.problem = kInterrupted;
   }
   results.identity = IdentityOfClusters(options, builds, plan);

@@ -34,6 +34,16 @@ call 0 "${generated[@]}" --reference="$work/exit"
 in_order 'also in the reference: broken in 24 of 24' 'replay: ' 'the reference also has 1 finding'
 call 1 "${generated[@]}" --reference="${crash#*=}"
 prints 'the reference cannot run a plan'
+# Only a variation moves the clock, so the plan itself shows no crash.
+cat >"$work/later" <<END
+#!/bin/sh
+[ "\$(date -u +%M)" = 00 ] && exec "$work/exit" "\$@"
+exec "$work/crash" "\$@"
+END
+chmod +x "$work/later"
+call 1 "${gate[@]}" --cases=400 --shard=400/400 --shrink-runs=0 --corosync="$work/later" \
+  --reference="$work/exit" --clause='daemon.*'
+prints $'\ndaemon.crash'
 call 2 "${generated[@]}" --reference="$work/absent"
 says "--reference=$work/absent: No such file"
 call 125 "${generated[@]}" --reference="$work/exit" --bisect=mended

@@ -1,7 +1,6 @@
 #include "conformance/cluster/runner/gate/expected_defects.h"
 
 #include <algorithm>
-#include <string_view>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
@@ -25,9 +24,8 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
 }
 
 bool ExpectedDefects::AlwaysCounts(const ClusterFinding& finding) const {
-  const std::string_view clause = ClauseOfId(finding.id);
   return !search_.expects_known || finding.id == sought_ || !finding.fixed_plans.empty() ||
-         clause == "daemon.crash" || clause == "daemon.sanitizer";
+         IsIdOfCrash(finding.id);
 }
 
 bool ExpectedDefects::IsSure(const ClusterFinding& finding) const {

@@ -85,13 +85,20 @@ RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(i
     const Verdict verdict = shows                                ? Verdict::kFail
                             : run && IsEvidenceOn(finding, *run) ? Verdict::kPass
                                                                  : Verdict::kSkipped;
-    return std::string(1, static_cast<char>(verdict));
+    // The verdict is one byte. The id of a new crash may follow it.
+    std::string result(1, static_cast<char>(verdict));
+    for (const ev::Finding& one : run ? run->trace.findings() : std::vector<ev::Finding>()) {
+      if (IsIdOfCrash(one.id) && !expected_.IsKnown(one.id)) return result + one.id;
+    }
+    return result;
   };
   Progress progress(stderr);
   progress.Begin(&builds == &builds_ ? "repeating" : "repeating on the reference");
   done_ = InProcesses(runs, jobs_, run_one, [&](int64_t i, const std::string& result) {
+    const bool has_crash = !result.empty() && IsIdOfCrash(result.substr(1));
     const Verdict verdict =
-        result.size() == 1 ? static_cast<Verdict>(result[0]) : Verdict::kSkipped;
+        result.size() == 1 || has_crash ? static_cast<Verdict>(result[0]) : Verdict::kSkipped;
+    if (has_crash && &builds == &builds_) crashes_.emplace(result.substr(1), plan_of(i));
     repeats.runs += verdict != Verdict::kSkipped ? 1 : 0;
     repeats.showing += verdict == Verdict::kFail ? 1 : 0;
     progress.Update(i + 1, runs);
@@ -132,7 +139,7 @@ void Repeater::Compare(ClusterFinding& finding) {
       CountOnBoth(Variations(plans, finding, builds_),
                   Variations(plans, finding, reference_->builds), !finding.is_rare());
   if (!done_ || WasInterrupted()) return;
-  lacks_reference_ |= !both.are_compared();
+  lacks_reference_ |= !both.on_reference.are_enough();
   if (!both.are_compared()) return;
   finding.repeats = both;
   expected_.MarkChance(finding);
@@ -177,6 +184,26 @@ void Repeater::Finish(RecordedTarget& results, const RecordedTarget* old) {
       tally.absent[earlier.id] = RepeatAbsent(earlier);
   }
   if (!done_) results.problem = done_.error();
+}
+
+void Repeater::AddCrashes(ClusterSearchSettings settings, RecordedTarget& results) const {
+  const std::string glob = settings.clause;
+  settings.limits = {};
+  settings.compare = [](ClusterFinding&) {};
+  for (const auto& crash : crashes_) {
+    settings.clause = crash.first;
+    if (!MatchesId(glob, crash.first) || FindingWithId(results, crash.first) != nullptr) continue;
+    const ClusterSearch once = {.runs = 1, .plan_of = [&](int64_t) { return crash.second; }};
+    RecordedTarget again = RunClusterSearch(settings, builds_, once).results;
+    if (again.clusters.findings.empty()) results.problem = crash.first + " is flaky";
+    if (!again.problem.empty()) results.problem = again.problem;
+    for (ClusterFinding& finding : again.clusters.findings) {
+      finding.numbers.clear();  // it is none of the search's runs
+      finding.example = 0;
+      results.clusters.Add(finding);
+      results.clusters.Add(std::string(ClauseOfId(finding.id)), {.failing = 1});
+    }
+  }
 }
 
 }  // namespace cluster

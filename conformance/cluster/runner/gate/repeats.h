@@ -7,6 +7,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,8 @@ class Repeater {
   void Compare(ClusterFinding& finding);
   // Decides the others, and makes the runs that a comparison of results needs.
   void Finish(RecordedTarget& results, const RecordedTarget* old);
+  // Adds a finding for each new crash of the tested build that only a variation has shown.
+  void AddCrashes(ClusterSearchSettings settings, RecordedTarget& results) const;
 
  private:
   using IdFilter = std::function<bool(const std::string&)>;
@@ -60,6 +63,7 @@ class Repeater {
   const std::optional<Reference>& reference_;
   const int jobs_;
   bool lacks_reference_ = !reference_;
+  std::map<std::string, ClusterPlan> crashes_;  // by id
   ErrorOr<void> done_;
 };
 
