@@ -126,6 +126,8 @@ class Searcher {
                                        : nullptr;
     if (fixed != nullptr) results_.clusters.fixed_plans.push_back(fixed->name);
     AddClusterRun(*trace, results_);
+    if (fixed != nullptr && !fixed->is_evidence)
+      AddOmissionsOfFixedPlan(fixed->name, *trace, results_);
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};

@@ -36,6 +36,7 @@ std::string LineOfSearch(const RecordedTarget& results) {
   if (rare > 0) line += "; " + Count(rare, "rare finding") + " came too seldom to count";
   if (once > 0) line += "; " + Count(once, "rare finding") + " did not come again";
   if (tally.partial > 0) line += "; the end of " + Count(tally.partial, "run") + " is not judged";
+  if (tally.lacks_memory) line += "; the daemons' memory is not judged";
   if (tally.lacks_reference) {
     line +=
         tally.reference.empty() ? "; there is no reference" : "; the reference cannot run a plan";
@@ -89,6 +90,17 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results) {
   }
   if (!tally.is_real || tally.skipped == 0 || is_skipped)
     tally.omitted = FormatOmissions(trace, clauses);
+}
+
+void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
+                             RecordedTarget& results) {
+  if (!trace.findings().empty()) return;
+  for (const ClauseResult& one : ResultsOfClauses(trace, results.asking.clause_glob)) {
+    results.clusters.lacks_memory |=
+        one.clause == "daemon.growth" && one.verdict == Verdict::kInconclusive;
+    if (one.verdict == Verdict::kSkipped)
+      results.problem = fmt::format("{} is not judged in {}: {}", one.clause, name, one.why);
+  }
 }
 
 std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace, const std::string& glob,

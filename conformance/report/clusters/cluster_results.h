@@ -22,6 +22,9 @@ inline namespace report {
 [[nodiscard]] RecordedTarget NewClusterRecord(uint64_t seed, const std::string& glob);
 // Counts the run and the results of its clauses, but not its findings.
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
+// No other run replaces a shipped plan, so the last line says what it has left unjudged.
+void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
+                             RecordedTarget& results);
 // One for each id of a run that the glob matches.
 [[nodiscard]] std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace,
                                                         const std::string& glob,

@@ -49,6 +49,22 @@ TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
   EXPECT_EQ(OutcomeOfClusters(results).status, 1);
 }
 
+TEST(ClusterResults, SayWhatAShippedPlanHasLeftUnjudged) {
+  const auto after = [](Omission omission) {
+    ClusterTrace trace;
+    trace.events.emplace_back(TimeAndNode(), ev::LeftOut{omission, "daemon.growth", "it", "so"});
+    RecordedTarget results = NewClusterRecord(1, "*");
+    AddOmissionsOfFixedPlan("cut.yaml", trace, results);
+    const Outcome outcome = OutcomeOfClusters(results);
+    return std::to_string(outcome.status) + " " + outcome.line;
+  };
+  EXPECT_EQ(after(Omission::kInapplicable), "0 nothing found in 0 runs");
+  EXPECT_EQ(after(Omission::kPartial),
+            "0 nothing found in 0 runs; the daemons' memory is not judged");
+  EXPECT_EQ(after(Omission::kAsked),
+            "2 nothing found in 0 runs; not complete: daemon.growth is not judged in cut.yaml: so");
+}
+
 }  // namespace
 }  // namespace report
 }  // namespace cmapsim

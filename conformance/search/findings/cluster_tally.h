@@ -86,6 +86,7 @@ struct ClusterTally {
   std::map<std::string, RunsOnBoth> absent = {};  // ids of only the reference or old results
   std::string reference = {};                     // the path of its daemon
   bool lacks_reference = false;                   // a check had none, or one that cannot run a plan
+  bool lacks_memory = false;          // a shipped plan could not measure that of the daemons
   std::string old_build_sha256 = {};  // of the reference, if it is the daemon of the old results
 
   void Add(const std::string& clause, const ClauseRuns& more);
