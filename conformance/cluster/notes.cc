@@ -16,7 +16,7 @@ namespace {
 // Follows which links are cut, as sim/init/cluster/links.cc does.
 class CutFollower {
  public:
-  CutFollower(const ClusterPlan& plan, int rings) : plan_(plan), rings_(rings) {}
+  explicit CutFollower(const ClusterPlan& plan) : plan_(plan) {}
 
   // By the index of the step.
   std::map<size_t, std::string> Notes() {
@@ -38,8 +38,8 @@ class CutFollower {
     bool has_links = false;
     for (int from = 0; from < plan_.size(); ++from) {
       for (int to = 0; to < plan_.size(); ++to) {
-        for (int ring = 0; ring < rings_ && from != to; ++ring) {
-          if (step.ring >= 0 && step.ring != ring) continue;
+        for (const int ring : links_) {
+          if (from == to || (step.ring >= 0 && step.ring != ring)) continue;
           const Way way(from, to, ring);
           const bool concerned = step.Concerns(from, to);
           has_links = has_links || concerned;
@@ -71,7 +71,7 @@ class CutFollower {
   }
 
   const ClusterPlan& plan_;
-  const int rings_;
+  const std::vector<int> links_ = plan_.links();
   std::set<Way> cut_;
   std::map<size_t, std::set<Way>> fresh_;  // what each step of this instant has cut
   std::map<size_t, std::string> notes_;
@@ -106,9 +106,9 @@ std::vector<std::string> NotesOnOverridden(std::string_view given, std::string_v
   return {"some settings are not in force: cmapsim sets " + list};
 }
 
-std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source, int rings) {
+std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source) {
   std::vector<std::string> notes;
-  for (const auto& [step, note] : CutFollower(plan, rings).Notes()) {
+  for (const auto& [step, note] : CutFollower(plan).Notes()) {
     notes.push_back(source.Place(source.steps.at(step)) + note);
   }
   return notes;

@@ -22,7 +22,7 @@ inline namespace cluster {
                                                          std::string_view read);
 // `rings`: how many the nodes have.
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
-                                                   const PlanSource& source, int rings);
+                                                   const PlanSource& source);
 // On steps that take a node for listed that is not, or the other way round.
 // `configuration`: what all nodes begin with.
 [[nodiscard]] std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan,

@@ -28,7 +28,7 @@ std::string NotesOn(const std::string& text) {
   const std::string first = ClusterConfigurationOf({"a", "b", "c", "d"}, plan.rings, "");
   std::string all;
   const auto is_new = [](const std::string& key) { return key == "totem.newer"; };
-  for (const Lines& notes : {NotesOnSettings(source, is_new), NotesOnCuts(plan, source, plan.rings),
+  for (const Lines& notes : {NotesOnSettings(source, is_new), NotesOnCuts(plan, source),
                              NotesOnNodelist(plan, source, first)}) {
     for (const std::string& note : notes) all += note + "\n";
   }

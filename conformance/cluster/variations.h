@@ -28,8 +28,7 @@ struct GeneratorOptions {
   // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated,
   // too.
   std::optional<ClusterPlan> base = {};
-  Timing timing = {};  // of `base`
-  int rings = 1;
+  Timing timing = {};      // of `base`
   uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
   std::vector<Verb> left_out = {};  // of kGeneratedFaults, with `base`
 };

@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -45,7 +46,8 @@ std::vector<ListedNode> NodesOf(std::string_view configuration) {
   const bool is_ipv6 = UsesIpv6(configuration);
   for (const auto& section : ConfigurationFile(configuration).Nodes()) {
     ListedNode& node = nodes.emplace_back();
-    for (const auto& [key, value] : section.settings) {
+    // Sorted, so that the addresses are in the order of their links. The last value of a key wins.
+    for (const auto& [key, value] : std::map(section.settings.rbegin(), section.settings.rend())) {
       if (key == "name") node.name = value;
       if (key == "nodeid") node.id = ParseNumber<uint32_t>(value).value_or(0);
       if (key.starts_with("ring") && key.ends_with("_addr")) {

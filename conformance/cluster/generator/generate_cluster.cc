@@ -45,7 +45,7 @@ class Generator {
     if (options_.base) {
       GenerateOrder(has_own_jitter);
       if (!plan_.cib.empty())
-        return WithGeneratedFailures(std::move(plan_), options_.rings, seed_, options_.left_out);
+        return WithGeneratedFailures(std::move(plan_), seed_, options_.left_out);
       random_ = Random(seed_);
     }
     if (opening_ != nullptr) (this->*opening_)();

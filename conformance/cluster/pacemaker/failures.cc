@@ -17,10 +17,12 @@ namespace {
 // Longer than fencing takes with any usual delay.
 constexpr Nanos kLongHang = 180 * kSecond;
 
-void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& failures) {
+void AddLinks(const ClusterPlan& plan, std::vector<ClusterFailure>& failures) {
   const int members = std::popcount(plan.members());
+  // The loss of the only link is the row "is cut off".
+  const std::vector<int> links = plan.links().size() > 1 ? plan.links() : std::vector<int>();
   for (int node = 0; node < members && members > 1; ++node) {
-    for (int ring = 0; ring < rings && rings > 1; ++ring) {
+    for (const int ring : links) {
       failures.push_back({fmt::format("link {} of {{}} fails", ring),
                           {.verb = Verb::kCut, .nodes = Only(node), .ring = ring},
                           node});
@@ -44,8 +46,7 @@ std::optional<ClusterStep> RepairOf(const ClusterStep& step) {
 
 }  // namespace
 
-std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
-                                           const ResourceStates& placed) {
+std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, const ResourceStates& placed) {
   std::vector<ClusterFailure> failures;
   for (int node = 0; node < plan.size(); ++node) {
     failures.push_back({"{} dies", {.verb = Verb::kKill, .nodes = Only(node)}, node});
@@ -55,7 +56,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
     if (plan.size() > 1)
       failures.push_back({"{} is cut off", {.verb = Verb::kCut, .nodes = Only(node)}, node});
   }
-  AddLinks(plan, rings, failures);
+  AddLinks(plan, failures);
   for (size_t i = 0; i < plan.disks.size(); ++i) {
     const std::string name = plan.disks.size() == 1 ? "the disk" : fmt::format("disk {}", i + 1);
     failures.push_back({name + " fails", {.verb = Verb::kFail, .part = plan.disks[i]}});
@@ -76,11 +77,11 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
   return failures;
 }
 
-ClusterPlan WithGeneratedFailures(ClusterPlan plan, int rings, uint64_t seed,
+ClusterPlan WithGeneratedFailures(ClusterPlan plan, uint64_t seed,
                                   const std::vector<Verb>& left_out) {
   Random random(seed);
   std::vector<ClusterStep> failures;
-  for (const ClusterFailure& one : SingleFailures(plan, rings, {})) failures.push_back(one.step);
+  for (const ClusterFailure& one : SingleFailures(plan, {})) failures.push_back(one.step);
   for (int node = 0; node < std::popcount(plan.members()); ++node) {
     failures.push_back({.verb = Verb::kKillCorosync, .nodes = Only(node)});
     for (int program = 1; program <= std::ssize(plan.ProgramsOf(node)); ++program)

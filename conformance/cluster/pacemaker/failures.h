@@ -17,11 +17,11 @@ struct ClusterFailure {
 };
 
 // `placed`: where the resources run before. One that is not there fails wherever it runs.
-[[nodiscard]] std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
+[[nodiscard]] std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan,
                                                          const ResourceStates& placed);
 // Adds two to four of them to the plan's steps, or kills of corosync and of the plan's programs,
 // and repairs some.
-[[nodiscard]] ClusterPlan WithGeneratedFailures(ClusterPlan plan, int rings, uint64_t seed,
+[[nodiscard]] ClusterPlan WithGeneratedFailures(ClusterPlan plan, uint64_t seed,
                                                 const std::vector<Verb>& left_out = {});
 
 }  // namespace cluster

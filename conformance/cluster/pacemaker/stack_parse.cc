@@ -15,6 +15,7 @@
 #include "conformance/cluster/settings.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
+#include "conformance/cluster/text/units.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
@@ -98,6 +99,7 @@ class StackReader {
     settings_ = ConfigurationFile(own + "\n" + plan_.corosync).settings();
     const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
     if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
+    ReadLinks();
     if (const YamlNode* node = map_["boot"])
       plan_.boot = node->text == "never" ? kNeverBoots : ReadTime(*node);
     if (const YamlNode* node = map_["watchdog"]) {
@@ -123,6 +125,16 @@ class StackReader {
       if (setting.key == key) values.push_back(setting.value);
     }
     return values;
+  }
+
+  void ReadLinks() {
+    std::vector<int> numbers;
+    for (int link = 0; link < kMostPlannedRings; ++link) {
+      if ((plan_.configuration.empty() && link < plan_.rings) ||
+          !ValuesOf("nodelist.node.ring" + std::to_string(link) + "_addr").empty())
+        numbers.push_back(link);
+    }
+    if (numbers != plan_.links()) plan_.listed_links = numbers;
   }
 
   // corosync 2 could find its peers by multicast.

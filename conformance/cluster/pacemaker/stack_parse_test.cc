@@ -35,7 +35,7 @@ steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}]
   EXPECT_EQ(plan->FindResource("web")->longest_outage, 3 * kSecond);
   EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE"), "/dev/sdb;/dev/sdc");
   for (uint64_t seed = 0; seed < 50; ++seed) {
-    const ClusterPlan generated = WithGeneratedFailures(*plan, 1, seed);
+    const ClusterPlan generated = WithGeneratedFailures(*plan, seed);
     EXPECT_GE(generated.steps.size(), plan->steps.size() + 2);
     const auto again = ParseClusterPlan(FormatClusterPlan(generated), "p.yaml", {});
     ASSERT_TRUE(again) << again.error();

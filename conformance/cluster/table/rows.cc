@@ -209,12 +209,11 @@ std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_re
   return {std::min(coordinator, other), std::max(coordinator, other)};
 }
 
-std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
-                                    const ClusterTrace& at_rest) {
+std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& at_rest) {
   const ClusterPlan& plan = files.plan;
   const ResourceStates placed(at_rest);
   std::vector<PlannedRow> rows;
-  for (const auto& [kind, step, node] : SingleFailures(plan, rings, placed))
+  for (const auto& [kind, step, node] : SingleFailures(plan, placed))
     rows.push_back({kind, node, {step}});
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});

@@ -1,6 +1,6 @@
 // The rows of a cluster's table of failures, and how often each runs.
 //
-//   for (const PlannedRow& row : RowsOfTable(files, 1, at_rest)) Run(row.PlanOf(files.plan));
+//   for (const PlannedRow& row : RowsOfTable(files, at_rest)) Run(row.PlanOf(files.plan));
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,7 @@ struct PlannedRow {
 };
 
 // `at_rest`: a run without any failure, which says where the DC and the resources are.
-[[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files, int rings,
+[[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files,
                                                   const ClusterTrace& at_rest);
 
 // The DC and one other node, if possible one with resources.

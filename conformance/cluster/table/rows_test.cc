@@ -19,10 +19,9 @@ struct Shop {
                         "</group>" + "<master id='m'>" + Monitored("db") +
                         "</master><clone id='k'>" + Primitive("ping") + "</clone>"));
   std::vector<PlannedRow> rows = RowsOfTable(
-      files, 1,
-      TraceOf(files, {At(0, 2, ev::Coordinator{true}), Runs("fs", 1), Runs("vip", 1),
-                      Runs("ping", 0, 3), Runs("db", 0, 3, 1), Runs("db", 2, 3, 1),
-                      At(0, 0, ev::Resource{ResourceChange::kPromoted, 0, 3, 1, "db"})}));
+      files, TraceOf(files, {At(0, 2, ev::Coordinator{true}), Runs("fs", 1), Runs("vip", 1),
+                             Runs("ping", 0, 3), Runs("db", 0, 3, 1), Runs("db", 2, 3, 1),
+                             At(0, 0, ev::Resource{ResourceChange::kPromoted, 0, 3, 1, "db"})}));
 
   // Empty: there is no such row.
   [[nodiscard]] std::string PlanOfRow(const std::string& name) const {

@@ -1,6 +1,7 @@
 #include "sim/init/cluster/links.h"
 
 #include <algorithm>
+#include <vector>
 
 #include "sim/init/cluster/recorder.h"
 #include "sim/kernel/shared/memory.h"
@@ -47,6 +48,8 @@ int RingsOf(int one, int other) {
 }  // namespace
 
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
+  const std::vector<int> numbers = plan.links();
+  const auto named = std::ranges::find(numbers, step.ring) - numbers.begin();
   for (int from = 0; from < plan.size(); ++from) {
     if (step.is_on(from)) {
       if (step.verb == Verb::kDown) MachineAt(from).down = true;
@@ -54,7 +57,7 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
     }
     for (int to = 0; to < plan.size(); ++to) {
       for (int ring = 0; ring < MachineAt(to).addresses; ++ring) {
-        if (step.ring >= 0 && step.ring != ring) continue;
+        if (step.ring >= 0 && named != ring) continue;
         Change(plan, step, step.Concerns(from, to), LinkAt(from, to, ring));
       }
     }

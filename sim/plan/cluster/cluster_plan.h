@@ -107,6 +107,7 @@ struct ClusterPlan {
   std::string configuration;  // a path; empty: cmapsim writes one
   std::string corosync;
   int rings = 1;
+  std::vector<int> listed_links;  // the numbers in the nodelist, unless they follow from `rings`
   Nanos latency = kUsualLatency;
   Nanos jitter = 0;
   bool ordered = false;
@@ -141,6 +142,12 @@ struct ClusterPlan {
   }
   [[nodiscard]] uint64_t forming_seed() const { return seed % kFormingSeeds; }
   [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
+  // The numbers of the links, in ascending order, which is also that of a node's addresses.
+  [[nodiscard]] std::vector<int> links() const {
+    std::vector<int> numbers = listed_links;
+    for (int ring = 0; ring < rings && listed_links.empty(); ++ring) numbers.push_back(ring);
+    return numbers;
+  }
   // For how long at least the formed cluster is left alone.
   [[nodiscard]] Nanos rest_after_forming() const {
     if (steps.empty()) return until;

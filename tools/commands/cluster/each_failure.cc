@@ -88,9 +88,9 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   if (!plan.steps.empty()) Inform("cmapsim: note: the table leaves the plan's own steps out");
   const std::string directory =
       options.findings + "/failures-" + Sha256Hex(FormatClusterPlan(plan)).substr(0, 8);
-  auto end = RunTable({options.clause, options.limits, options.runs, file.rings,
-                       table_options.margins, directory, file.source},
-                      plan, builds);
+  auto end = RunTable(
+      {options.clause, options.limits, options.runs, table_options.margins, directory, file.source},
+      plan, builds);
   if (!end) return Error(end.error());
   RecordedTarget& results = end->results;
   FailureTable& table = results.clusters.table;

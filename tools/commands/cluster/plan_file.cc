@@ -9,7 +9,6 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/known_settings.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
@@ -38,17 +37,6 @@ constexpr char kExpectedFiles[] =
 bool NeedsOtherBuild(const ClusterPlan& plan) {
   return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
          std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
-}
-
-int RingsIn(const std::vector<Setting>& settings) {
-  int rings = 1;
-  for (const Setting& setting : settings) {
-    const std::string_view name = NameOfSetting(setting.key);
-    if (name.starts_with("ring") && name.ends_with("_addr") && IsKnownSetting(setting.key)) {
-      rings = std::max(rings, name[4] - '0' + 1);
-    }
-  }
-  return rings;
 }
 
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
@@ -157,11 +145,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!notes) return Error(notes.error());
   for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());
-  const std::string own =
-      plan->configuration.empty() ? "" : ConfigurationFor(*plan, {}).value_or("");
-  const int rings =
-      std::max({plan->rings, RingsIn(ConfigurationFile(own).settings()), RingsIn(source.settings)});
-  return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
+  return ClusterPlanFile{*plan, source, is_of_files, std::move(*notes)};
 }
 
 ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
@@ -199,7 +183,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   if (const auto setup = SetupFor(plan, builds, configuration))
     say(NotesOnOverridden(configuration, setup->configuration));
   say(file.notes);
-  say(NotesOnCuts(plan, file.source, file.rings));
+  say(NotesOnCuts(plan, file.source));
   say(NotesOnNodelist(plan, file.source, configuration));
   if (NeedsOtherBuild(plan) && !builds.has_other) {
     say({"without --other=BUILD, the other build is the first one"});

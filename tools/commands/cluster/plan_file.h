@@ -18,7 +18,6 @@ inline namespace tools {
 struct ClusterPlanFile {
   ClusterPlan plan;
   PlanSource source;
-  int rings = 1;
   bool is_of_files = false;             // the user has given no plan
   std::vector<std::string> notes = {};  // on the CIB
 };

@@ -134,7 +134,6 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
       return Error(kept.error());
     generation.base = file->plan;
     generation.timing = RulesOf(file->plan, *configuration).timing;
-    generation.rings = file->rings;
     source = file->source;
     if (auto selected = SelectFaults(faults, generation); !selected)
       return Error("--faults=" + faults + ": " + selected.error());

@@ -98,7 +98,7 @@ class TableRun {
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
     if (is_sound) {
-      const std::vector<PlannedRow> planned = RowsOfTable(files_, settings_.rings, first->trace);
+      const std::vector<PlannedRow> planned = RowsOfTable(files_, first->trace);
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();

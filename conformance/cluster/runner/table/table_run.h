@@ -16,7 +16,6 @@ struct TableSettings {
   std::string clause = "*";
   SearchLimits limits = {};
   int64_t runs = 0;  // of each row that is repeated; 0: the default
-  int rings = 1;
   bool finds_margins = false;
   std::string directory = {};  // for the plans and the traces
   PlanSource source = {};
