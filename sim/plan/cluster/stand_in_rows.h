@@ -47,7 +47,8 @@ inline constexpr auto kStandInRows = std::to_array<StandInRow>({
        return OrElse(given("name"), "opa-" + id);
      }},
     // resource-agents 4.12, heartbeat/ethmonitor
-    {":heartbeat:ethmonitor", StandInRow::kInterface, "name multiplier interface",
+    {":heartbeat:ethmonitor", StandInRow::kInterface,
+     "name multiplier interface repeat_count repeat_interval",
      [](const StandInRow::Parameters& given, const std::string&) {
        return OrElse(given("name"), "ethmonitor-" + given("interface"));
      }},

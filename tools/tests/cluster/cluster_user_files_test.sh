@@ -92,7 +92,8 @@ says_last 'starts or promotes flag again and again'
 hana() {
   echo "<master id='$1-clone'>$(primitive "$1" suse:SAPHana "$(pairs instance_attributes "${@:2}" | sed "s/id='/&$1/")")</master>"
 }
-cib "$unfenced" "$(hana takeover SID=A)$(hana local PREFER_SITE_TAKEOVER=false)$(hana registers AUTOMATED_REGISTER=true)
+cib "$unfenced" "$(hana takeover PREFER_SITE_TAKEOVER=true)$(hana local SID=A)
+    $(hana registers AUTOMATED_REGISTER=true PREFER_SITE_TAKEOVER=true)
     <master id='db-clone'>$(primitive db a:db)</master><master id='given-clone'>$(primitive given a:db)</master>
     $(primitive uplink pacemaker:ping "$(pairs instance_attributes host_list=gateway failure_score=1)")
     $(primitive ers heartbeat:SAPInstance "$(pairs instance_attributes IS_ERS=true InstanceName=AB1_ERS10_x)")" \

@@ -200,8 +200,18 @@ class ResourceAgent {
     const auto before =
         static_cast<size_t>(std::count_if(plan_.resources.data(), &resource_, is_hana));
     return HanaInstance{all.at(before % all.size()), Backend().OwnNode(),
-                        IsTrueInCib(OrElse(Parameter("PREFER_SITE_TAKEOVER"), "true")),
+                        IsTrueInCib(Parameter("PREFER_SITE_TAKEOVER")),
                         IsTrueInCib(Parameter("AUTOMATED_REGISTER"))};
+  }
+
+  // Looks as often as ethmonitor does. Returns false if the interface stays down.
+  [[nodiscard]] static bool AwaitInterface() {
+    for (int left = NumberInVariable("OCF_RESKEY_repeat_count", 5);
+         MachineAt(Backend().OwnNode()).down;) {
+      if (--left <= 0) return false;
+      Sleep(NumberInVariable("OCF_RESKEY_repeat_interval", 10) * kSecond);
+    }
+    return true;
   }
 
   // Updates the stand-in's node attribute. Returns false if a ping is below its `failure_score`.
@@ -211,12 +221,14 @@ class ResourceAgent {
     const bool is_ping = row_.kind == StandInRow::kPing;
     int number = runs ? NumberInVariable("OCF_RESKEY_multiplier", 1) : 0;
     if (is_ping && runs) number *= CountAnswering(Parameter("host_list"));
-    if (row_.kind == StandInRow::kInterface && MachineAt(Backend().OwnNode()).down) number = 0;
-    const std::string value =
-        OrElse(Parameter(runs ? "active_value" : "inactive_value"), std::to_string(number));
+    if (row_.kind == StandInRow::kInterface && runs && !AwaitInterface()) number = 0;
+    const bool deletes = !runs && (is_ping || row_.kind == StandInRow::kInterface);
+    const std::string value = deletes ? ""
+                                      : OrElse(Parameter(runs ? "active_value" : "inactive_value"),
+                                               std::to_string(number));
     const std::string last = file_ + "=";
     if (FirstLineOf(last) != value &&
-        RunTool({"attrd_updater", "--name=" + name, "--update-both=" + value,
+        RunTool({"attrd_updater", "--name=" + name, deletes ? "--delete" : "--update-both=" + value,
                  "--delay=" + (is_ping ? OrElse(Parameter("dampen"), "5s") : "0")}) == 0) {
       mkdir(kStateDirectory, ACCESSPERMS);
       std::ofstream(last) << value << "\n";
