@@ -28,7 +28,8 @@ void NodeServices::StartOne(const SystemdUnit& unit) {
     state = {.counted_since = now};
   ++state.starts;
   StartLog(/*follows_controller=*/true);
-  if (service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/true);
+  if (service == Service::kPacemaker && !(std::exchange(has_orphans_, false) && HasController()))
+    NotePacemaker(node_.index(), /*runs=*/true);
   if (service == Service::kSbd) {
     const OnNode here(node_.index());
     unlink(kSbdHasStarted);
@@ -69,10 +70,11 @@ std::optional<Service> NodeServices::ServiceOfStage() const {
                                      : Service::kQdevice;
 }
 
-std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service) const {
+std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service,
+                                             std::string_view name) const {
   std::set<pid_t> found;
   for (const auto& [pid, command, program] : node_.Processes()) {
-    if (!command.exists) continue;
+    if (!command.exists || (!name.empty() && name != program.data())) continue;
     const auto source = static_cast<Source>(command.source);
     if (service ? source == Source::kService && static_cast<Service>(command.index) == *service
                 : source == Source::kProgram) {
@@ -82,12 +84,27 @@ std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service) con
   return {found.begin(), found.end()};
 }
 
+bool NodeServices::HasController() const {
+  // Linux keeps 15 letters of a program's name.
+  return !ProcessesOf(Service::kPacemaker, "pacemaker-contr").empty();
+}
+
+// pacemaker's unit has KillMode=process, and a restarted pacemakerd is younger than its children.
+std::vector<pid_t> NodeServices::ProcessesOfStage() const {
+  if (stage_ == Stage::kPacemaker) {
+    std::vector<pid_t> main =
+        ProcessesOf(Service::kPacemaker, CommandOf(Service::kPacemaker).program);
+    if (!main.empty() || has_orphans_) return main;
+  }
+  return ProcessesOf(ServiceOfStage());
+}
+
 void NodeServices::EnterNextStage() {
   stage_ = static_cast<Stage>(static_cast<int>(stage_) + 1);
   if (stage_ == Stage::kDown) return;
   const std::optional<Service> service = ServiceOfStage();
   stage_ends_ = WorldTime() + (service ? UnitOf(*service).stop_timeout : kUsualUnitTimeout);
-  for (const pid_t process : ProcessesOf(service)) {
+  for (const pid_t process : ProcessesOfStage()) {
     kill(process, SIGTERM);
     if (service) return;  // a daemon ends its children itself
   }
@@ -111,10 +128,16 @@ void NodeServices::AwaitSbd() {
 
 void NodeServices::GoOn() {
   if (awaits_sbd_) AwaitSbd();
+  if (has_orphans_ && !HasController()) {
+    has_orphans_ = false;
+    NotePacemaker(node_.index(), /*runs=*/false);
+  }
   while (shuts_down() && stage_ != Stage::kDown) {
-    const std::vector<pid_t> left = ProcessesOf(ServiceOfStage());
+    const std::vector<pid_t> left = ProcessesOfStage();
     if (!left.empty() && WorldTime() < stage_ends_) return;
-    for (const pid_t process : left) kill(process, SIGKILL);
+    if (const auto service = ServiceOfStage(); !service || UnitOf(*service).sends_sigkill) {
+      for (const pid_t process : left) kill(process, SIGKILL);
+    }
     EnterNextStage();
   }
 }
@@ -124,7 +147,10 @@ void NodeServices::NoteChild(pid_t pid, int status) {
     State& state = StateOf(unit.service);
     if (pid != state.process) continue;
     state.process = 0;
-    if (unit.service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/false);
+    if (unit.service == Service::kPacemaker) {
+      has_orphans_ = WEXITSTATUS(status) > kBySignal && HasController();
+      if (!has_orphans_) NotePacemaker(node_.index(), /*runs=*/false);
+    }
     if (unit.service == Service::kSbd) awaits_sbd_ = false;
     const Nanos at = WorldTime() + unit.restart_delay;
     const bool is_limited =
@@ -135,7 +161,8 @@ void NodeServices::NoteChild(pid_t pid, int status) {
 }
 
 void NodeServices::NotePowerOff() {
-  if (StateOf(Service::kPacemaker).process != 0) NotePacemaker(node_.index(), /*runs=*/false);
+  if (std::exchange(has_orphans_, false) || StateOf(Service::kPacemaker).process != 0)
+    NotePacemaker(node_.index(), /*runs=*/false);
   states_ = {};
   has_log_ = awaits_sbd_ = false;
   stage_ = Stage::kUp;

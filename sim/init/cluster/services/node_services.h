@@ -9,6 +9,7 @@
 #include <array>
 #include <functional>
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -66,8 +67,12 @@ class NodeServices {
   void StartOne(const SystemdUnit& unit);
   void AwaitSbd();
   // The processes of a service, oldest first. Without a service, those of the plan's programs.
-  [[nodiscard]] std::vector<pid_t> ProcessesOf(std::optional<Service> service) const;
+  // `name`: only those of this program.
+  [[nodiscard]] std::vector<pid_t> ProcessesOf(std::optional<Service> service,
+                                               std::string_view name = {}) const;
+  [[nodiscard]] bool HasController() const;
   [[nodiscard]] std::optional<Service> ServiceOfStage() const;
+  [[nodiscard]] std::vector<pid_t> ProcessesOfStage() const;
   void EnterNextStage();
 
   const ClusterPlan& plan_;
@@ -76,6 +81,7 @@ class NodeServices {
   std::array<State, kServices.size()> states_ = {};
   bool has_log_ = false;
   bool is_stopped_ = false;
+  bool has_orphans_ = false;  // pacemakerd was killed, and its next process adopts its children
   bool awaits_sbd_ = false;
   Nanos sbd_started_ = 0;
   Nanos sbd_timeout_ = 0;  // 0: sbd may take any time to start

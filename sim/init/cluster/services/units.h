@@ -32,6 +32,7 @@ struct SystemdUnit {
   Nanos start_timeout = kUsualUnitTimeout;   // TimeoutStartSec; only sbd can take that long
   Nanos stop_timeout = kUsualUnitTimeout;    // TimeoutStopSec
   int success_status = 0;                    // SuccessExitStatus
+  bool sends_sigkill = true;                 // SendSIGKILL
 
   // By the table of exit causes in systemd.service(5). `status`: as a shell reports it.
   [[nodiscard]] constexpr bool RestartsAfter(int status) const {
@@ -53,7 +54,8 @@ inline constexpr auto kUnits = std::to_array<SystemdUnit>({
      .start_interval = 25 * kSecond,
      .start_timeout = 60 * kSecond,
      .stop_timeout = 1800 * kSecond,
-     .success_status = kPacemakerStaysDown},
+     .success_status = kPacemakerStaysDown,
+     .sends_sigkill = false},
 });
 
 [[nodiscard]] constexpr const SystemdUnit& UnitOf(Service service) {
