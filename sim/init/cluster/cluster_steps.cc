@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "sim/corosync/readiness.h"
+#include "sim/init/cluster/agents/agents.h"
 #include "sim/init/cluster/links.h"
 #include "sim/init/cluster/node_steps.h"
 #include "sim/init/cluster/power_control.h"
@@ -454,7 +455,12 @@ class ClusterSteps {
     AwaitMonitor();
     // A frozen or paused node notices nothing before it resumes, so the quiet time starts then.
     for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
-    const Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
+    const Nanos begin = WorldTime();
+    Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
+    if (const Nanos due = TimeOfDueMonitors(plan_, Running()); due != 0 && rest == Rest::kAtRest) {
+      noticed_by_ = std::max(noticed_by_, std::max(begin, TheCluster().changed_at) + due);
+      rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
+    }
     for (int i = 0; i < plan_.size() && rest != Rest::kResetLoop; ++i) {
       if (StatusOfNode(i).is_coordinator && At(i).runs())
         At(i).RunService(Service::kSimulation, /*awaited=*/true);

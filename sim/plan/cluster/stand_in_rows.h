@@ -72,6 +72,12 @@ inline constexpr auto kStandInRows = std::to_array<StandInRow>({
   return found == kStandInRows.end() ? nullptr : found;
 }
 
+// Whether it fails on a node that is fenced from the storage.
+[[nodiscard]] inline bool UsesStorage(const PlannedResource& resource) {
+  constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
+  return std::ranges::any_of(kOfStorage, [&](auto type) { return resource.agent.ends_with(type); });
+}
+
 // Whether it is promoted by the scores of the generic stand-in, which its agent may not have.
 [[nodiscard]] inline bool HasAssumedScores(const PlannedResource& resource) {
   return resource.is_promotable && !resource.is_real && resource.scores.empty() &&

@@ -23,6 +23,10 @@ void InstallAgents(const ClusterPlan& plan, const Node& node);
 // For a step `fail`. The next monitor finds that the resource does not run.
 void CrashResource(const Node& node, const std::string& id);
 
+// The longest time until a monitor ends that may fail in the present state of power, links and
+// storage, though no step names its resource. 0: there is none. `running`: the nodes with a daemon.
+[[nodiscard]] Nanos TimeOfDueMonitors(const ClusterPlan& plan, NodeSet running);
+
 // These return the exit status.
 [[nodiscard]] int RunAgent(std::span<char* const> words);
 [[nodiscard]] int RunResourceAgent(const ClusterPlan& plan, const std::string& action);

@@ -76,11 +76,8 @@ class ResourceAgent {
 
  private:
   [[nodiscard]] bool LacksStorageFor(const std::string& action) const {
-    constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
     return StatusOfNode(Backend().OwnNode()).lacks_storage &&
-           (action == "start" || action == "monitor") &&
-           std::ranges::any_of(kOfStorage,
-                               [&](auto type) { return resource_.agent.ends_with(type); });
+           (action == "start" || action == "monitor") && UsesStorage(resource_);
   }
 
   void Tell(ResourceChange change, int node = Backend().OwnNode()) const {
