@@ -13,6 +13,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
+constexpr std::string_view kFailCount = "fail-count-";
+
 // With the line of the first element that reads each.
 std::map<std::string, int> AttributesInRules(XmlElement& root) {
   constexpr std::string_view kBuiltIn[] = {"#uname",        "#id",        "#kind",      "#is_dc",
@@ -23,7 +25,8 @@ std::map<std::string, int> AttributesInRules(XmlElement& root) {
     for (const char* const name :
          {"attribute", "score-attribute", "node-attribute", "target-attribute"}) {
       const std::string attribute = element.Get(name);
-      if (!attribute.empty() && !IsListed(attribute, kBuiltIn))
+      if (!attribute.empty() && !IsListed(attribute, kBuiltIn) &&
+          !attribute.starts_with(kFailCount))
         read.emplace(attribute, element.line);
     }
   });
@@ -75,6 +78,26 @@ void AddNodeAttributes(const ClusterPlan& plan, Cib& cib) {
   }
 }
 
+std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib) {
+  std::vector<FailCount> counts;
+  for (const XmlElement* const state : cib.status.All("node_state")) {
+    const std::string node = state->Get("uname");
+    if (std::ranges::count(plan.nodes, node, &PlannedNode::name) == 0) continue;
+    for (const XmlElement* const pair : state->All("nvpair")) {
+      std::string name = pair->Get("name");
+      const std::string count = pair->Get("value");
+      if (!name.starts_with(kFailCount) || count.empty() || count == "0" ||
+          (name + count).find_first_of(" \t\n") != name.npos)
+        continue;
+      name.erase(0, kFailCount.size());
+      if (plan.FindResource(name.substr(0, name.find_first_of(":#"))) == nullptr) continue;
+      // Before 1.1.17, pacemaker had one count for all operations.
+      counts.push_back({node, name.find('#') == name.npos ? name + "#monitor_0" : name, count});
+    }
+  }
+  return counts;
+}
+
 std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   AddNodeAttributes(plan, cib);
   std::set<std::string> set = AttributesOfStandIns(plan, cib.root);
@@ -90,6 +113,14 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
     AddIfNew(name, is_set ? left_out : of_status);
   }
   std::vector<std::string> notes;
+  std::vector<std::string> failed;
+  for (const auto& [node, name, count] : FailCountsIn(plan, cib))
+    AddIfNew(name.substr(0, name.find('#')) + " on " + node, failed);
+  if (!failed.empty()) {
+    notes.push_back(
+        "the status has a fail count of " + Few(failed, 4) +
+        ", which is kept as if it were new; the failed operation and its on-fail are left out");
+  }
   if (!left_out.empty()) {
     notes.push_back("the status has " + Few(left_out, 4) +
                     ", which is left out: all nodes start anew, and the stand-ins set their own "
@@ -107,7 +138,7 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
                       "changes it, the rows in which its resource moves may be wrong",
                       plan.cib, line, name));
     }
-    if (set.contains(name) || name.starts_with("fail-count-")) continue;
+    if (set.contains(name)) continue;
     notes.push_back(
         fmt::format("{}:{}: a rule reads the node attribute {}, which no stand-in and no file "
                     "sets, so the rows in "

@@ -16,6 +16,14 @@ XmlElement& NodeInCib(XmlElement& root, const std::string& name);
 // stand-in sets. pacemaker drops the status when it starts, so they become permanent ones.
 void AddNodeAttributes(const ClusterPlan& plan, Cib& cib);
 
+struct FailCount {
+  std::string node;
+  std::string name;  // of the attribute, without "fail-count-": "vip#monitor_10000"
+  std::string count;
+};
+// Those of the status that are above 0, for the plan's nodes and resources.
+[[nodiscard]] std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib);
+
 // One for each attribute that rules read, and that nothing sets, and one for those of the status
 // that are left out and may matter.
 [[nodiscard]] std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib);

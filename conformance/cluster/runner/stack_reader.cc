@@ -28,7 +28,7 @@ bool PassesStatusOn(std::string_view file) {
 StopRequest StackReader::Request() {
   StopRequest request = debugger_ == nullptr ? StopRequest() : debugger_->Request();
   for (const StopReason reason : kReasonsForStack) request.Add(reason);
-  // Watch the services before kTickets. That last one is cmapsim's own script, and never fails.
+  // Watch the services before kTickets. The others are cmapsim's own scripts.
   constexpr auto kMayFail = static_cast<size_t>(Service::kTickets);
   static_assert(kMayFail < std::tuple_size_v<decltype(request.failing)>);
   for (size_t i = 0; i < kMayFail; ++i) request.failing[i] = kServices[i].program;

@@ -161,6 +161,13 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
       AddListed(tickets, id, " ");
   }
   if (!tickets.empty()) setup.variables.push_back(kTicketsVariable + ("=" + tickets));
+  PlannedFile counts = {"/var/lib/pacemaker/first-fail-counts"};
+  for (const auto& [node, name, count] : FailCountsIn(plan, *cib))
+    counts.content += fmt::format("{} {} {}\n", node, count, name);
+  if (!counts.content.empty()) {
+    setup.variables.push_back(kFailCountsVariable + ("=" + counts.path));
+    setup.files.push_back(counts);
+  }
   setup.secrets = std::move(simulated.secrets);
   return setup;
 }

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <bit>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <deque>
 #include <functional>
@@ -69,6 +70,12 @@ class ClusterSteps {
       return SwitchOff();
     }
     if (!plan_.cib.empty()) AwaitRest(kQuietAtStart);
+    if (std::getenv(kFailCountsVariable) != nullptr && Running() != 0) {
+      At(std::countr_zero(Running())).RunService(Service::kFailCounts, /*awaited=*/true);
+      AwaitCommands();
+      noticed_by_ = WorldTime();
+      AwaitRest(kQuietAtStart);
+    }
     formed_ = WorldTime();
     Note(kNoNode, ev::Formed());
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);

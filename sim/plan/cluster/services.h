@@ -27,6 +27,8 @@ enum class Service : uint8_t {
   kSimulation,
   // On each new DC: grants those tickets of the user's CIB that have no state yet.
   kTickets,
+  // Once, before time 0: sets the fail counts of the user's CIB, as if each failure had just come.
+  kFailCounts,
 };
 
 struct ServiceCommand {
@@ -47,6 +49,7 @@ inline constexpr Nanos kUsualUnitTimeout = 90 * kSecond;
 inline constexpr char kSbdStartTimeout[] = "TimeoutStartSec";
 
 inline constexpr char kTicketsVariable[] = "CMAPSIM_TICKETS";
+inline constexpr char kFailCountsVariable[] = "CMAPSIM_FAIL_COUNTS";  // a path
 inline constexpr char kFirstCib[] = "/var/lib/pacemaker/first-cib.xml";
 inline constexpr char kSbdHasStarted[] = "/run/sbd.started";
 inline constexpr char kCertificateDirectory[] = "/var/lib/cmapsim-certificates";
@@ -76,6 +79,11 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
       for id in $CMAPSIM_TICKETS; do
         cibadmin -Q --xpath "//ticket_state[@id='$id']" || crm_ticket --ticket "$id" --grant --force
       done; :)"},
+    {"attrd_updater", R"sh(set -e
+      while read -r node count name; do
+        attrd_updater --node="$node" --name="last-failure-$name" --update="$(date +%s)"
+        attrd_updater --node="$node" --name="fail-count-$name" --update="$count"
+      done <"$CMAPSIM_FAIL_COUNTS")sh"},
 });
 
 [[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {
