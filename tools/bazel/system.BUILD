@@ -71,7 +71,9 @@ cc_library(
         "-l:libarchive.a",
         "-lbz2",
         "-llzma",
+        "-lnettle",
         "-lz",
+        "-lzstd",
     ],
 )
 

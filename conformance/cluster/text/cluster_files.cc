@@ -2,15 +2,17 @@
 
 #include <archive.h>
 #include <archive_entry.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <memory>
 #include <tuple>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -24,45 +26,110 @@ constexpr size_t kLargestFile = 16 << 20;
 constexpr char kTooLarge[] = "is too large; expected at most 16 MiB";
 // To skip a member, a reader must decompress it.
 constexpr int64_t kLargestArchive = int64_t{1} << 30;
+constexpr size_t kMostRead = 256 << 20;  // of all members that may be needed
 constexpr int64_t kMostMembers = 200'000;
 constexpr char kUnpackIt[] = "; expected its corosync.conf and its cib.xml as files of their own";
 
-// By the names that `pcs config backup`, `crm report` and `sos report` give them.
-bool MayBeNeeded(const std::filesystem::path& member) {
-  const std::filesystem::path name = member.filename();
-  return name == "corosync.conf" || name == "cib.xml" || name == "sbd";
+constexpr char kIsLink[] = "is a link, which is not followed";
+
+// The names that `pcs config backup`, `crm report` and `sos report` give the files.
+struct MemberRow {
+  std::string_view name;
+  ClusterFileKind kind;
+  std::string_view sign = {};  // a member without it is another file, such as the program sbd
+};
+constexpr MemberRow kMemberRows[] = {
+    {"corosync.conf", ClusterFileKind::kConfiguration, "totem"},
+    {"cib.xml", ClusterFileKind::kCib},
+    {"cib.xml.live", ClusterFileKind::kCib},
+    {"sbd", ClusterFileKind::kSbd, "SBD_"},
+    {"sbd.txt", ClusterFileKind::kSbdDump, "(msgwait)"},
+    {"pcs_stonith_sbd_status_--full", ClusterFileKind::kSbdDump, "(msgwait)"}};
+
+// Lower is better. A report has the files of each node, and perhaps old copies.
+auto RankOfMember(const ClusterFile& file) {
+  constexpr std::string_view kUsual[] = {"/etc/corosync/corosync.conf",
+                                         "/var/lib/pacemaker/cib/cib.xml", "/etc/default/sbd",
+                                         "/etc/sysconfig/sbd"};
+  const std::string path = "/" + file.member;
+  const bool is_live = file.text && path.ends_with(".live");
+  const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
+                        std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
+  const bool has_status = file.text && file.text->find("<node_state") != path.npos;
+  return std::tuple(!is_usual, !file.text, !is_live, !has_status, std::ranges::count(path, '/'),
+                    path);
 }
 
-// A report has those of each node. A CIB of a running cluster comes before the one on its disk.
-void Consider(ClusterFile file, ClusterFiles& files) {
-  const auto kind = KindOfText(file.text);
-  if (!kind) return;
-  const auto rank = [](const ClusterFile& one) {
-    return std::pair(one.text.find("<node_state") == std::string::npos, one.member);
-  };
-  if (!files.contains(*kind) || rank(file) < rank(files[*kind])) files[*kind] = std::move(file);
-}
+// Keeps the best member of each kind.
+class MemberChoice {
+ public:
+  // Calls `read` only for a member that may be needed.
+  ErrorOr<void> Consider(const std::string& member,
+                         const std::function<ErrorOr<std::string>()>& read) {
+    const std::filesystem::path path = member;
+    if (path.stem() == "cib.xml" &&
+        IsListed(path.extension(), std::array{".gz", ".bz2", ".xz", ".zst"}))
+      Offer(ClusterFileKind::kCib, {member, Error("is compressed")});
+    const auto* const row =
+        std::ranges::find(kMemberRows, path.filename().native(), &MemberRow::name);
+    if (row == std::end(kMemberRows)) return {};
+    ErrorOr<std::string> text = read();
+    read_ += text ? text->size() : 0;
+    if (read_ > kMostRead)
+      return Error(std::string("has more than 256 MiB of corosync.conf, cib.xml and sbd") +
+                   kUnpackIt);
+    if (text && !row->sign.empty() &&
+        (text->find(row->sign) == text->npos || text->find('\0') != text->npos))
+      return {};
+    if (text && text->find_first_not_of(" \r\n") == text->npos) text = Error("is empty");
+    // Without sbd's files, the output says what is assumed.
+    if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)
+      Offer(row->kind, {member, std::move(text)});
+    return {};
+  }
+  void Offer(ClusterFileKind kind, ClusterFile file) {
+    const Rank rank = RankOfMember(file);
+    if (ranks_.contains(kind) && ranks_[kind] <= rank) return;
+    ranks_[kind] = rank;
+    files_[kind] = std::move(file);
+  }
+  [[nodiscard]] const ClusterFiles& files() const { return files_; }
+
+ private:
+  using Rank = decltype(RankOfMember({}));
+
+  ClusterFiles files_;
+  std::map<ClusterFileKind, Rank> ranks_;
+  size_t read_ = 0;
+};
 
 ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   namespace fs = std::filesystem;
-  ClusterFiles files;
+  MemberChoice choice;
   std::error_code error;
   int64_t count = 0;
+  std::string closed;  // a directory that the user may not read
   fs::recursive_directory_iterator entry(path, fs::directory_options::skip_permission_denied,
                                          error);
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
     if (++count > kMostMembers) return Error(std::string("has more than 200000 files") + kUnpackIt);
-    // A link of a report may lead to a file of this machine.
-    if (!MayBeNeeded(entry->path()) || !fs::is_regular_file(entry->symlink_status(error))) continue;
     const std::string member = entry->path().lexically_relative(path);
-    auto text =
-        entry->file_size(error) > kLargestFile ? Error(kTooLarge) : ReadWhole(entry->path());
-    // A report also has the program sbd, and what only root may read.
-    if (!text && entry->path().filename() != "sbd") return Error(member + ": " + text.error());
-    if (text) Consider({member, std::move(*text)}, files);
+    const fs::file_status status = entry->symlink_status(error);
+    if (fs::is_directory(status)) {
+      if (access(entry->path().c_str(), R_OK | X_OK) != 0) closed = std::max(closed, member);
+      continue;
+    }
+    const auto taken = choice.Consider(member, [&]() -> ErrorOr<std::string> {
+      // A link of a report may lead to a file of this machine.
+      if (!fs::is_regular_file(status)) return Error(kIsLink);
+      return entry->file_size(error) > kLargestFile ? Error(kTooLarge) : ReadWhole(entry->path());
+    });
+    if (!taken) return Error(taken.error());
   }
   if (error) return Error(error.message());
-  return files;
+  if (!closed.empty() && !choice.files().contains(ClusterFileKind::kCib))
+    choice.Offer(ClusterFileKind::kCib, {closed, Error("cannot be read, and may have the CIB")});
+  return choice.files();
 }
 
 std::string ProblemOf(archive* reader) {
@@ -86,44 +153,65 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
                                                                      &archive_read_free);
   archive* const reader = owner.get();
   for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_gzip,
-                             archive_read_support_filter_xz, archive_read_support_format_tar,
+                             archive_read_support_filter_xz, archive_read_support_filter_zstd,
+                             archive_read_support_format_tar, archive_read_support_format_zip,
                              archive_read_support_format_raw})
     support(reader);
   if (archive_read_open_filename(reader, path.c_str(), 1 << 16) != ARCHIVE_OK)
     return Error(ProblemOf(reader));
-  ClusterFiles files;
+  MemberChoice choice;
   archive_entry* entry = nullptr;
   int64_t left = kLargestArchive;
   for (int64_t count = 1;; ++count) {
     const int status = archive_read_next_header(reader, &entry);
-    if (status == ARCHIVE_EOF) return files;
+    if (status == ARCHIVE_EOF) return choice.files();
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(ProblemOf(reader));
     if (count > kMostMembers || archive_entry_size(entry) > left ||
         archive_filter_bytes(reader, 0) > kLargestArchive)
       return Error(std::string("expands to more than 1 GiB or 200000 files") + kUnpackIt);
     left -= archive_entry_size(entry);
     const char* const name = archive_entry_pathname(entry);
-    const bool is_whole = archive_format(reader) == ARCHIVE_FORMAT_RAW;
-    const std::string member = is_whole || name == nullptr ? "" : name;
-    if (!is_whole && (archive_entry_filetype(entry) != AE_IFREG || !MayBeNeeded(member))) continue;
-    auto text = ReadMember(reader);
-    if (!text) return Error((is_whole ? "" : Quoted(member) + " ") + text.error());
-    Consider({member, std::move(*text)}, files);
+    if (archive_format(reader) == ARCHIVE_FORMAT_RAW) {
+      const auto text = ReadMember(reader);
+      if (!text) return Error(text.error());
+      if (const auto kind = KindOfText(*text)) choice.Offer(*kind, {"", text});
+    } else if (name != nullptr && archive_entry_filetype(entry) != AE_IFDIR) {
+      std::string damage;
+      const auto taken = choice.Consider(name, [&]() -> ErrorOr<std::string> {
+        if (archive_entry_filetype(entry) != AE_IFREG) return Error(kIsLink);
+        return ReadMember(reader).map_error([&](const std::string& why) { return damage = why; });
+      });
+      if (!damage.empty()) return Error(QuotedMember(name) + " " + damage);
+      if (!taken) return Error(taken.error());
+    }
   }
 }
 
 }  // namespace
 
+std::string QuotedMember(std::string_view member) {
+  constexpr size_t kLongest = 57;  // with the dots, as much as Quoted keeps
+  return member.size() <= kLongest
+             ? Quoted(member)
+             : Quoted("..." + std::string(member.substr(member.size() - kLongest)));
+}
+
 std::optional<ClusterFileKind> KindOfText(std::string_view text) {
-  if (text.find("<configuration") != text.npos || text.starts_with("\xff\xfe<"))
-    return ClusterFileKind::kCib;
-  if (text.find('\0') != text.npos || IsClusterPlan(text) || text.find("cmapsim:") != text.npos)
-    return std::nullopt;
+  if (text.starts_with("\xff\xfe<")) return ClusterFileKind::kCib;
+  if (text.find('\0') != text.npos) return std::nullopt;
+  bool is_plan = false;
+  bool has_totem = false;
   for (std::string_view rest = text; !rest.empty();) {
-    const ConfigurationLine line(TakeTo(rest, "\n"));
-    if (line.kind == ConfigurationLine::kOpens && line.name.ends_with("totem"))
-      return ClusterFileKind::kConfiguration;
+    const std::string_view whole = TakeTo(rest, "\n");
+    const std::string_view line = Trimmed(whole);
+    if (line.empty() || line.starts_with('#') || line.starts_with(';')) continue;
+    if (line.find("<configuration") != line.npos) return ClusterFileKind::kCib;
+    is_plan |= line.substr(0, line.find(" #")).find("cmapsim:") != line.npos ||
+               whole.starts_with("nodes:") || whole.starts_with("configuration:");
+    has_totem |= line.find('{') != line.npos && ConfigurationLine(line).name.ends_with("totem");
   }
+  if (is_plan) return std::nullopt;
+  if (has_totem) return ClusterFileKind::kConfiguration;
   const bool is_sbd = text.find("SBD_") != text.npos && AdviceOnShownCib(text).empty();
   return is_sbd ? std::optional(ClusterFileKind::kSbd) : std::nullopt;
 }
@@ -148,11 +236,11 @@ bool IsPacked(const std::string& path) {
   constexpr size_t kMarkOfTar = 257;
   std::string head(kMarkOfTar + 5, '\0');
   std::ifstream(path).read(head.data(), std::ssize(head));
-  return head.starts_with("BZh") || head.starts_with("\x1f\x8b") ||
-         head.starts_with(
-             "\xfd"
-             "7zXZ") ||
-         head.ends_with("ustar");
+  // Those of bzip2, gzip, xz, zstd and zip.
+  constexpr std::string_view kMarks[] = {"BZh", "\x1f\x8b", "\3757zXZ", "\x28\xb5\x2f\xfd",
+                                         "PK\3\4"};
+  return head.ends_with("ustar") ||
+         std::ranges::any_of(kMarks, [&](auto mark) { return head.starts_with(mark); });
 }
 
 ErrorOr<ClusterFiles> ReadPacked(const std::string& path) {
@@ -182,10 +270,14 @@ ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind ki
   if (!IsPacked(path)) return ReadSettingsFile(path);
   auto files = ReadPacked(path);
   if (!files) return Error(files.error());
-  constexpr std::array kNames = {"corosync.conf", "CIB", "settings of sbd"};
+  constexpr std::array kNames = {"corosync.conf", "CIB", "settings of sbd", "sbd.txt"};
   if (!files->contains(kind))
     return Error(path + ": has no " + kNames.at(static_cast<size_t>(kind)));
-  return std::move(files->at(kind).text);
+  ClusterFile& file = files->at(kind);
+  if (file.text) return std::move(file.text);
+  return Error(path + ": " + QuotedMember(file.member) + " " + file.text.error() +
+               "; expected a readable " + kNames.at(static_cast<size_t>(kind)) +
+               " there, or as a file of its own");
 }
 
 }  // namespace cluster

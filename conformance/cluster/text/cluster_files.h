@@ -15,13 +15,16 @@
 namespace cmapsim {
 inline namespace cluster {
 
-enum class ClusterFileKind : uint8_t { kConfiguration, kCib, kSbd };
+enum class ClusterFileKind : uint8_t { kConfiguration, kCib, kSbd, kSbdDump };
 
 struct ClusterFile {
   std::string member;  // its path in an archive or a directory; empty: it is the whole file
-  std::string text;
+  ErrorOr<std::string> text = {};  // a report may have a CIB that cannot be read
 };
 using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
+
+// In quotes, and of a long path its end.
+[[nodiscard]] std::string QuotedMember(std::string_view member);
 
 // Nothing: it is none of them.
 [[nodiscard]] std::optional<ClusterFileKind> KindOfText(std::string_view text);

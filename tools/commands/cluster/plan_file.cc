@@ -42,6 +42,7 @@ bool NeedsOtherBuild(const ClusterPlan& plan) {
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
+    if (files) files->erase(ClusterFileKind::kSbdDump);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
     // Any machine with sbd has its settings. The plan's reader takes them if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
@@ -87,7 +88,7 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
        {std::pair(kConfiguration, plan.configuration), {kCib, plan.cib}, {kSbd, source.sbd_file}}) {
     if (!IsPacked(path)) continue;
     const std::string member = ReadPacked(path).value_or(ClusterFiles())[kind].member;
-    if (!member.empty()) AddListed(taken[path], Quoted(member));
+    if (!member.empty()) AddListed(taken[path], QuotedMember(member));
   }
   std::vector<std::string> notes;
   for (const auto& [path, members] : taken)
