@@ -18,7 +18,9 @@ struct PlanSource {
   std::vector<Setting> settings = {};  // of all sections in the plan
   std::vector<int> keys = {};          // lines
   std::vector<int> steps = {};
-  std::string sbd_file = {};            // that it names
+  std::string sbd_file = {};  // that it names
+  std::string sbd_dump = {};  // the report that has the timeouts of the disks
+  bool assumes_msgwait = false;
   std::vector<std::string> notes = {};  // on the files that it names
   // Who starts the daemons of a quorum device. The parser takes kCommands if a command seems to,
   // unless it is given kCmapsim.

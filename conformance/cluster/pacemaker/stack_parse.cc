@@ -27,6 +27,7 @@ inline namespace cluster {
 namespace {
 
 constexpr size_t kMostPlannedDisks = 8;
+constexpr size_t kLargestSbdEnvironment = 32 << 10;
 
 // Those of Debian's /etc/default/sbd.
 std::map<std::string, std::string> UsualSbd() {
@@ -233,6 +234,22 @@ class StackReader {
         "with fencing are wrong, so add its /etc/default/sbd or /etc/sysconfig/sbd");
   }
 
+  // Reads lines such as "Timeout (msgwait)  : 120", of the first disk.
+  void ReadSbdDump(std::map<std::string, std::string>& variables) const {
+    for (const std::string& path : {source_.sbd_file, plan_.cib, plan_.configuration}) {
+      const std::string dump =
+          IsPacked(path) ? ReadClusterFile(path, ClusterFileKind::kSbdDump).value_or("") : "";
+      for (const std::string name : {kSbdDiskWatchdog, kSbdMsgwait}) {
+        std::string_view rest = std::string_view(dump).substr(
+            std::min(dump.find("Timeout (" + name + ")"), dump.size()));
+        static_cast<void>(TakeTo(rest, ":"));
+        const auto seconds = ParseNumber<uint32_t>(Trimmed(TakeTo(rest, "\n")));
+        if (seconds && variables.emplace(name, std::to_string(*seconds)).second)
+          source_.sbd_dump = path;
+      }
+    }
+  }
+
   void ReadSbdMap(const YamlNode& node, std::map<std::string, std::string>& variables) const {
     for (const bool reads_file : {true, false}) {
       for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
@@ -241,15 +258,15 @@ class StackReader {
         if ((name == "file") != reads_file) continue;
         if (reads_file) {
           ReadSbdFile(value, variables);
-        } else if (name == "msgwait" || name == kSbdStartTimeout) {
+        } else if (name == kSbdMsgwait || name == kSbdDiskWatchdog || name == kSbdStartTimeout) {
           const auto seconds = ParseNumber<uint32_t>(value.text);
           variables[name] = std::to_string(seconds ? *seconds : ReadTime(value) / kSecond);
         } else if (name.starts_with("SBD_") && name.find('=') == name.npos) {
           variables[name] = IsNull(value) ? "" : ReadScalar(value, "a value");
         } else {
-          FailExpected(
-              node.children[i],
-              "file, msgwait, TimeoutStartSec, or a variable of sbd(8) such as SBD_DEVICE");
+          FailExpected(node.children[i],
+                       "file, msgwait, watchdog, TimeoutStartSec, or a variable of sbd(8) such as "
+                       "SBD_DEVICE");
         }
       }
     }
@@ -292,9 +309,22 @@ class StackReader {
     const Nanos timeout = seconds.empty() ? 5 : ParseInterval(seconds) / kSecond;
     if (timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
     seconds = std::to_string(timeout);
-    if (!devices.empty()) variables.try_emplace("msgwait", std::to_string(2 * timeout));
+    if (!devices.empty() && !variables.contains(kSbdMsgwait)) {
+      ReadSbdDump(variables);
+      const Nanos of_disk = variables.contains(kSbdDiskWatchdog)
+                                ? ParseInterval(variables[kSbdDiskWatchdog]) / kSecond
+                                : timeout;
+      source_.assumes_msgwait = variables.emplace(kSbdMsgwait, std::to_string(2 * of_disk)).second;
+    }
+    size_t size = 0;
     for (const auto& [name, value] : variables) {
       if (!value.empty()) plan_.sbd.push_back({name, value});
+      size += name.size() + value.size() + 2;
+    }
+    if (size > kLargestSbdEnvironment) {
+      Fail(place,
+           (source_.sbd_file.empty() ? "sbd" : source_.sbd_file) + ": has " + std::to_string(size) +
+               " bytes of variables; expected at most 32 KiB, because they become an environment");
     }
   }
 

@@ -126,8 +126,11 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   std::string sbd_file;
   for (const auto& [name, value] : plan.sbd) {
     if (name == kSbdStartTimeout) continue;
-    setup.variables.push_back((name == "msgwait" ? "CMAPSIM_MSGWAIT" : name) + "=" + value);
-    if (name != "msgwait") sbd_file += fmt::format("{}=\"{}\"\n", name, value);
+    setup.variables.push_back((name == kSbdMsgwait        ? "CMAPSIM_MSGWAIT"
+                               : name == kSbdDiskWatchdog ? "CMAPSIM_WATCHDOG"
+                                                          : name) +
+                              "=" + value);
+    if (name.starts_with("SBD_")) sbd_file += fmt::format("{}=\"{}\"\n", name, value);
   }
   if (!sbd_file.empty()) setup.files.push_back({"/etc/default/sbd", sbd_file});
   if (plan.qnetd >= 0) {

@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "conformance/search/lists.h"
+#include "sim/core/shell.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -35,6 +36,16 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
 std::string UserFiles::Property(std::string_view name) const {
   const auto sections = cib.All("crm_config");
   return sections.empty() ? "" : ValueInSets(*sections[0], "cluster_property_set", name);
+}
+
+std::string OptionsForSbdDisks(const ClusterPlan& plan) {
+  const std::string devices = plan.OfSbd("SBD_DEVICE");
+  std::string words;
+  for (std::string_view rest = devices; !rest.empty();) {
+    if (const std::string path(TakeTo(rest, "; ")); !path.empty())
+      words += " -d " + ShellWord(path);
+  }
+  return words;
 }
 
 ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& configuration) {

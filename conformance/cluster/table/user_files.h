@@ -39,6 +39,9 @@ struct UserFiles {
   [[nodiscard]] std::string Property(std::string_view name) const;
 };
 
+// " -d /dev/sdb -d /dev/sdc"
+[[nodiscard]] std::string OptionsForSbdDisks(const ClusterPlan& plan);
+
 // `configuration`: the text of the nodes' corosync.conf.
 [[nodiscard]] ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan,
                                                const std::string& configuration);

@@ -26,7 +26,7 @@ OWN(attributes, , AttributesText(plan), R"({"type": "object", "additionalPropert
     "Node attributes for the rules of the CIB, by node: `{alpha: {site: east}}`.")
 OWN(sbd, , SbdText(plan),
     R"js({"type": ["string", "object", "boolean"],
-          "propertyNames": {"pattern": "^(file|msgwait|TimeoutStartSec|SBD_.*)$"}})js",
+          "propertyNames": {"pattern": "^(file|msgwait|watchdog|TimeoutStartSec|SBD_.*)$"}})js",
     "The path of sbd's settings, a map of them, `true` for Debian's, or `false`.")
 OWN(disks, , plan.disks.empty() ? "" : FormatScalars(plan.disks), Texts("").schema,
     "Paths below `/dev` of up to eight disks of 64 MiB, which all nodes share.")

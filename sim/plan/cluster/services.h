@@ -47,6 +47,9 @@ inline constexpr Nanos kPowerSwitchTime = kSecond;
 inline constexpr Nanos kUsualUnitTimeout = 90 * kSecond;
 // The key in ClusterPlan::sbd that stands for a drop-in of sbd.service, in seconds.
 inline constexpr char kSbdStartTimeout[] = "TimeoutStartSec";
+// Those for the timeouts in the header of sbd's disks, as `sbd dump` names them.
+inline constexpr char kSbdMsgwait[] = "msgwait";
+inline constexpr char kSbdDiskWatchdog[] = "watchdog";  // if it is not SBD_WATCHDOG_TIMEOUT
 
 inline constexpr char kTicketsVariable[] = "CMAPSIM_TICKETS";
 inline constexpr char kFailCountsVariable[] = "CMAPSIM_FAIL_COUNTS";  // a path
@@ -61,7 +64,8 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
       make() { certutil -S -x -d . -k ec -q nistp256 -t CTP,, -v 1200 -z /etc/corosync/authkey \
         -m "$1" -n "$2" -s "CN=$3" >/dev/null 2>&1; }
       make 1 'QNetd Cert' 'Qnetd Server'; make 2 'Cluster Cert' "$CMAPSIM_CLUSTER_NAME")"},
-    {"sbd", R"(sbd -1 "$SBD_WATCHDOG_TIMEOUT" -4 "$CMAPSIM_MSGWAIT" create >/dev/null)"},
+    {"sbd", R"(sbd -1 "${CMAPSIM_WATCHDOG:-$SBD_WATCHDOG_TIMEOUT}" \
+      -4 "$CMAPSIM_MSGWAIT" create >/dev/null)"},
     {"corosync-qnetd",
      R"(mkdir -p /run/corosync-qnetd; exec corosync-qnetd -f -p "$CMAPSIM_QNETD_PORT" \
       -s "$CMAPSIM_QNETD_TLS" -S nss_db_dir=/var/lib/cmapsim-certificates >/dev/null 2>&1)"},

@@ -12,6 +12,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/table_run.h"
+#include "conformance/cluster/table/user_files.h"
 #include "conformance/report/results/conclusion.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
@@ -48,11 +49,24 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds, const std::stri
          (debug.empty() ? "" : "  debug: " + debug + "\n");
 }
 
-std::string AssumedTimes(const ClusterPlan& plan) {
-  return fmt::format(
-      "the times assume {} for each start, stop and promotion, {} for fencing by power, and {}",
-      FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
-      plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
+// Empty: the times assume nothing.
+std::string AssumedTimes(const ClusterPlanFile& file) {
+  const ClusterPlan& plan = file.plan;
+  std::string text;
+  if (!plan.cib.empty()) {
+    text = fmt::format(
+        "the times assume {} for each start, stop and promotion, {} for fencing by power, and {}",
+        FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
+        plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
+  }
+  if (file.source.assumes_msgwait) {
+    AddListed(
+        text,
+        fmt::format("sbd's msgwait is assumed to be {} s, and `sbd{} dump` shows the real one",
+                    plan.OfSbd(kSbdMsgwait), OptionsForSbdDisks(plan)),
+        "; ");
+  }
+  return text;
 }
 
 // Whoever signs the page wants the version of each program, and each of the user's files.
@@ -111,7 +125,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   print(FormatFailureTable(table.rows, OutputWidth() == 0 ? 120 : OutputWidth()) + Fitted(details) +
         "\n");
   Inform("cmapsim: " + FormatRepeats(table));
-  if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(AssumedTimes(plan)));
+  if (const std::string assumed = AssumedTimes(file); !assumed.empty())
+    Inform("cmapsim: " + table.notes.emplace_back(assumed));
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
   recorded.json = directory + "/table" + options.ShardSuffix() + ".json";

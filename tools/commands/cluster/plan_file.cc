@@ -84,8 +84,10 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
 std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSource& source) {
   using enum ClusterFileKind;
   InOrder<std::string, std::string> taken;
-  for (const auto& [kind, path] :
-       {std::pair(kConfiguration, plan.configuration), {kCib, plan.cib}, {kSbd, source.sbd_file}}) {
+  for (const auto& [kind, path] : {std::pair(kConfiguration, plan.configuration),
+                                   {kCib, plan.cib},
+                                   {kSbd, source.sbd_file},
+                                   {kSbdDump, source.sbd_dump}}) {
     if (!IsPacked(path)) continue;
     const std::string member = ReadPacked(path).value_or(ClusterFiles())[kind].member;
     if (!member.empty()) AddListed(taken[path], QuotedMember(member));
