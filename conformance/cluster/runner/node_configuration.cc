@@ -71,6 +71,9 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                                .append(builds.real_time ? kWithoutPrivileges : ""));
   if (!setup) return setup;
   setup->configuration += UsersLogging(configuration);
+  // A world has no multicast. udpu runs the same protocol over the nodelist's addresses.
+  if (!builds.real_time && ConfigurationFile(configuration).Keys()["totem.transport"] == "udp")
+    setup->configuration += "totem {\n  transport: udpu\n}\n";
   // A later nodelist changes the nodes of the first.
   const auto members =
       static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));

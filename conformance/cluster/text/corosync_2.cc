@@ -93,11 +93,15 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   const bool has_rings = !keys[KeyOfNode(0, "ring1_addr")].empty();
   const std::string& cipher = keys["totem.crypto_cipher"];
   const std::string& hash = keys["totem.crypto_hash"];
-  const bool has_crypto = (!cipher.empty() && cipher != "none") ||
-                          (!hash.empty() && hash != "none") ||
-                          (cipher.empty() && keys["totem.secauth"] == "on");
+  const auto is_on = [&](const std::string& value) {
+    return value.empty() ? keys["totem.secauth"] == "on" : value != "none";
+  };
+  const bool has_crypto = is_on(cipher) || is_on(hash);
+  // corosync 2 had 3des, and a hash by default.
+  const bool lacks_hash = is_on(cipher) && hash.empty() && !is_on(hash);
   const std::string& mode = keys["totem.rrp_mode"];
-  const bool is_refused = listed == 0 || (has_rings && lacks_name) ||
+  const bool is_refused = listed == 0 || cipher == "3des" || lacks_hash ||
+                          (has_rings && lacks_name) ||
                           (is_knet ? !has_knet_ids || mode == "none" : has_rings || has_crypto);
   if (nodes == 0 || !is_refused || HasSettingOfCorosync3(file)) return std::nullopt;
   for (const char* const key : {"totem.interface.", "totem.rrp_mode", "totem.nodeid", "service."})
@@ -106,7 +110,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   if (mode == "active") file.Set("totem.link_mode", mode);
   if (keys["totem.token"].empty()) file.Set("totem.token", "1000");  // its default
   if (keys["totem.cluster_name"].empty()) file.Set("totem.cluster_name", "cmapsim");
-  if (!cipher.empty() && cipher != "none" && hash.empty()) file.Set("totem.crypto_hash", "sha1");
+  if (!cipher.empty() && is_on(cipher) && hash.empty()) file.Set("totem.crypto_hash", "sha1");
   if (cipher == "3des") file.Set("totem.crypto_cipher", "aes256");
   // Before corosync 2, pacemaker counted the votes itself.
   if (keys["quorum.provider"].empty()) file.Set("quorum.provider", "corosync_votequorum");
@@ -133,7 +137,7 @@ std::string NoteOnCorosync2(const std::string& text) {
   const bool lacks_names = !file.Nodes().empty() && keys[KeyOfNode(0, "name")].empty();
   const bool looks_old = !HasSettingOfCorosync3(file) &&
                          (HasSetting(file, {"rrp_mode", "ringnumber", "bindnetaddr"}) ||
-                          (lacks_names && keys["totem.transport"] == "udpu"));
+                          (lacks_names && keys["totem.transport"].starts_with("udp")));
   if (!looks_old || !keys["totem.token"].empty()) return note;
   return "may be a file of corosync 2, but gets the `token` of corosync 3, which is 3000; if it "
          "is, "

@@ -44,6 +44,19 @@ TEST(Corosync2, KeepsTheOrderOfItsIds) {
   EXPECT_EQ(keys["nodelist.node.0.nodeid"] + keys["quorum.auto_tie_breaker_node"], "22");
 }
 
+TEST(Corosync2, GetsAnEncryptionThatCorosync3Accepts) {
+  const auto of = [](const std::string& lines) {
+    auto keys =
+        KeysOfEquivalent("totem {;" + lines + ";};nodelist {;node {;ring0_addr: a;nodeid: 1;};}");
+    return keys["totem.transport"] + " " + keys["totem.crypto_cipher"] + " " +
+           keys["totem.crypto_hash"];
+  };
+  EXPECT_EQ(of("crypto_cipher: aes128"), "knet aes128 sha1");
+  EXPECT_EQ(of("crypto_cipher: 3des;crypto_hash: md5"), "knet aes256 md5");
+  EXPECT_EQ(of("transport: udpu;secauth: on;crypto_cipher: none"), "knet none ");
+  EXPECT_EQ(of("secauth: on;crypto_cipher: aes128"), "  ");
+}
+
 TEST(Corosync2, NamesTheTokenOfAFileThatBothVersionsRead) {
   const std::string rest = "}\nnodelist {\nnode {\nring0_addr: a\nnodeid: 1\n}\n}\n";
   EXPECT_TRUE(NoteOnCorosync2("totem {\ntransport: udpu\n" + rest).starts_with("may be"));
