@@ -3,9 +3,10 @@
 #
 #   bash spread.sh [-n SHARDS] [-f FILE]... [-c COMMAND] HOST[,HOST...] SEARCH [ARGUMENT...]
 #
-# The host ":" is this machine. -c is cmapsim's command on the hosts. Arguments that are files below
-# this directory are sent along, and -f names more. The same command again runs only the shards that
-# are left. The exit status is that of `cmapsim report --strict`. docs/guides/shards.md has more.
+# The host ":" is this machine. -c is cmapsim's command on the hosts. Arguments that are files or
+# reports below this directory are sent along, and -f names more. The same command again runs only
+# the shards that are left. The exit status is that of `cmapsim report --strict`.
+# docs/guides/shards.md has more.
 set -euo pipefail
 shards=16 files=() remote=cmapsim
 while getopts n:f:c: option; do
@@ -21,20 +22,30 @@ die() { echo "spread.sh: $*" >&2 && exit 2; }
 (($# >= 2)) || die 'expected HOSTS and a search, such as: worker1,worker2 fuzz --cluster --runs=480'
 [[ $shards =~ ^[1-9][0-9]*$ ]] || die "-n $shards: expected a number of shards"
 command -v parallel >/dev/null || die 'GNU parallel is missing; install the package parallel'
-hosts=$1 search=$2 options=''
+hosts=$1 search=$2 options='' previous=''
 shift 2
 for file in "${files[@]}"; do
   [[ -e $file && $file != /* && /$file/ != */../* ]] || die "-f $file: expected a file below this directory"
 done
 for word; do
   file=${word#--*=}
-  [[ ! -f $file || $file == /* || /$file/ == */../* ]] || files+=("$file")
+  if [[ $file != /* && /$file/ != */../* ]]; then
+    [[ ! -f $file ]] || files+=("$file")
+    # Of a report only the regular files go, because its links may lead to this machine's.
+    [[ ! -d $word || $previous == --findings ]] || mapfile -d '' -O "${#files[@]}" files < <(
+      find "./$word/" -name 'cmapsim-*' -prune -o -type f -print0 | sort -z
+    )
+  fi
+  previous=$word
 done
 # shellcheck disable=SC2016 # for the worker's shell
 [[ " $* " == *' --jobs'[=\ ]* ]] || options='--jobs=$(nproc)'
 
 # Another search, or the same one with other files, gets another directory.
-pack() { tar --create --dereference --sort=name --mtime=@0 --owner=0 --group=0 --files-from=/dev/null -- "${files[@]}"; }
+pack() {
+  for file in "${files[@]}"; do printf '%s\0' "$file"; done |
+    tar --create --dereference --sort=name --mtime=@0 --owner=0 --group=0 --null --files-from=-
+}
 out=cmapsim-shards-$({ printf '%s\0' "$shards" "$search" "$@" && pack; } | sha256sum | cut -c 1-8)
 mkdir -p "$out"
 pack >"$out/files.tar"
