@@ -37,6 +37,11 @@ ErrorOr<std::string> ReadFile(const std::string& path) {
     if (const ProjectPlan* plan = error == ENOENT ? FindProjectPlan(path) : nullptr) {
       return std::string(plan->text);
     }
+    // Two shipped plans were released under other names.
+    constexpr std::string_view kOld = "-leaves-an-empty-folder.yaml";
+    if (error == ENOENT && path.ends_with(kOld))
+      return ReadFile(path.substr(0, path.size() - kOld.size()) +
+                      "-leaves-an-empty-directory.yaml");
     return Error(std::strerror(error));
   }
   auto text = ReadAll(fd, kMost);
