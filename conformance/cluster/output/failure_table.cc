@@ -17,6 +17,19 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
+// Whether another attempt succeeds: a later one, or one since the scheduler has last asked.
+bool SucceedsAnyway(const ClusterTrace& trace, const ClusterEvent& failure) {
+  const int target = failure.As<ev::FenceResult>().target;
+  bool succeeds = false;
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const result = event.If<ev::FenceResult>();
+    succeeds |= result != nullptr && result->succeeds && result->target == target;
+    const auto* const wanted = event.If<ev::FenceWanted>();
+    if (wanted != nullptr && wanted->target == target && event.at < failure.at) succeeds = false;
+  }
+  return succeeds;
+}
+
 // In the order in which they first happen, and how often.
 std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
@@ -37,7 +50,9 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
         sentence = node + " fences " + trace.NameOf(fence->target);
     } else if (result != nullptr && !result->succeeds) {
       // Each node reports a failed fencing, so the sentence appears once and without a count.
-      AddIfNew("fencing of " + trace.NameOf(result->target) + " fails", sentences);
+      AddIfNew("fencing of " + trace.NameOf(result->target) +
+                   (SucceedsAnyway(trace, event) ? " takes several attempts" : " fails"),
+               sentences);
     } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest) {
       sentence = told;
     } else if (const auto* power = event.If<ev::Power>();
@@ -114,9 +129,13 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   if (std::ranges::all_of(places, [&](NodeSet nodes) { return (first & ~nodes) == 0; }))
     return {"also starts", "also start", "on " + trace.NamesOf(others)};
   if (others != 0) return {"moves", "move", "to " + to};
-  return {"comes", "come",
-          "back on " + trace.NamesOf(last) +
-              (stopped == 0 ? "" : ", but not on " + trace.NamesOf(stopped))};
+  const std::string where =
+      "on " + trace.NamesOf(last) + (stopped == 0 ? "" : ", but not on " + trace.NamesOf(stopped));
+  // Otherwise its node was only frozen, or cut off from its clients or its storage.
+  const bool has_restarted = std::ranges::any_of(state.instances, [&](const auto& one) {
+    return Has(last, one.first.first) && one.second.since > trace.formed();
+  });
+  return has_restarted ? Course{"comes", "come", "back " + where} : Course{"stays", "stay", where};
 }
 
 // The longest time in which no node was quorate, apart from frozen ones.

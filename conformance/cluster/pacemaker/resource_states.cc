@@ -60,7 +60,7 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   if (event.node == kNoNode) return false;
   bool changes = false;
   if (event.kind == EventKind::kResource) {
-    changes = Change(event.node, event.As<ev::Resource>());
+    changes = Change(event, event.As<ev::Resource>());
   } else if (const auto* clients = event.If<ev::ReachedFrom>()) {
     clients_[clients->id] = event.node;
   } else if (const auto* held = event.If<ev::Held>(); held && held->is_frozen) {
@@ -85,21 +85,24 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   return changes;
 }
 
-bool ResourceStates::Change(int node, const ev::Resource& told) {
+bool ResourceStates::Change(TimeAndNode at, const ev::Resource& told) {
   const ResourceChange change = told.change;
-  const std::pair key(node, told.instance);
+  const std::pair key(at.node, told.instance);
   if (change == ResourceChange::kStarted) {
     ResourceState& state = all_[told.id];
     state.most = told.most;
     state.most_promoted = told.most_promoted;
-    state.instances[key] = {};
+    state.instances[key] = {.since = at.at};
     return true;
   }
   const auto state = all_.find(told.id);
   if (state == all_.end() || !state->second.instances.contains(key)) return false;
   ResourceState::Instance& instance = state->second.instances[key];
-  if (change == ResourceChange::kPromoted) state->second.most_promoted = told.most_promoted;
-  if (change == ResourceChange::kPromoted) instance.is_promoted = instance.leads = true;
+  if (change == ResourceChange::kPromoted) {
+    state->second.most_promoted = told.most_promoted;
+    instance.is_promoted = instance.leads = true;
+    instance.since = at.at;
+  }
   if (change == ResourceChange::kDemoting) instance.leads = false;
   if (change == ResourceChange::kDemoted) instance.is_promoted = false;
   if (change == ResourceChange::kStopping) instance.serves = instance.leads = false;

@@ -36,6 +36,7 @@ struct ResourceState {
     bool leads = false;  // it is promoted, and has not begun to be demoted
     bool has_crashed = false;
     bool is_fenced = false;  // from the storage, while it ran
+    Nanos since = 0;         // its last start or promotion
   };
   // By node and number, until their stop has succeeded.
   std::map<std::pair<int, int64_t>, Instance> instances = {};
@@ -68,7 +69,7 @@ class ResourceStates {
   [[nodiscard]] const ObservedCluster& cluster() const { return cluster_; }
 
  private:
-  bool Change(int node, const ev::Resource& told);
+  bool Change(TimeAndNode at, const ev::Resource& told);
   void Place(Nanos at);
 
   std::map<std::string, ResourceState> all_;

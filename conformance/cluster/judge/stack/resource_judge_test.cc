@@ -211,6 +211,22 @@ TEST(FailureTable, NamesAnInstanceThatStopsOrRestarts) {
   EXPECT_EQ(RowOf(cluster.Db(6, "b", kStarted)).course, "db stops on b; db starts on b");
 }
 
+TEST(FailureTable, CallsNoFencingFailedThatSucceeds) {
+  MadeUpCluster cluster = ClusterWithVip(2).Event(5, "a", ev::FenceResult{1, false});
+  EXPECT_EQ(RowOf(cluster).course, "fencing of b fails");
+  cluster.Event(6, "a", ev::FenceResult{1, true});
+  EXPECT_EQ(RowOf(cluster).course, "fencing of b takes several attempts");
+  cluster.Event(20, "a", ev::FenceWanted{1}).Event(21, "a", ev::FenceResult{1, false});
+  EXPECT_TRUE(RowOf(cluster).course.ends_with("; fencing of b fails"));
+}
+
+TEST(FailureTable, LetsOnlyWhatHasStoppedComeBack) {
+  EXPECT_EQ(RowOf(ClusterWithVip(2).Event(1, "a", ev::Held{3 * kSecond, true})).course,
+            "vip stays on a");
+  EXPECT_EQ(RowOf(ClusterWithVip(2).Vip(1, "a", kStopped).Vip(2, "a", kStarted)).course,
+            "vip comes back on a");
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
