@@ -53,7 +53,8 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
       AddIfNew("fencing of " + trace.NameOf(result->target) +
                    (SucceedsAnyway(trace, event) ? " takes several attempts" : " fails"),
                sentences);
-    } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest) {
+    } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest ||
+               event.kind == EventKind::kUnresponsive) {
       sentence = told;
     } else if (const auto* power = event.If<ev::Power>();
                power && power->cause != PowerCause::kFenced) {

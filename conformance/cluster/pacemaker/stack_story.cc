@@ -83,6 +83,8 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
       return node + " is off: " + CauseOfPowerOff(trace, event.As<ev::Power>());
     case EventKind::kKill:
       return EndWishes(trace, Only(event.node), "it has lost its own power first");
+    case EventKind::kUnresponsive:
+      return node + " kills its " + event.As<ev::Unresponsive>().program + ", which hangs";
     case EventKind::kBoot:
       return node + " boots";
     case EventKind::kStart:

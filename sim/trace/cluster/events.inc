@@ -115,6 +115,7 @@ EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // a pr
 EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why, ""))
 EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, "")
       DERIVED(id))                  // the resource of the instance
+EVENT(Unresponsive, "unresponsive", NAME(program, ""))  // pacemakerd kills this child, which hangs
 EVENT(PoisonPill, "pill", )         // sbd has read on its disk that it must reset the node
 EVENT(SbdStaysOut, "stays-out", )   // it has found such a message at its start
 EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ended its start

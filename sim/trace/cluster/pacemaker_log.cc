@@ -82,6 +82,14 @@ std::optional<ClusterEvent> EventOfController(std::string_view line, NodeNames n
   return ClusterEvent({}, ev::FenceResult{target, succeeds, succeeds ? "" : Sentence(line)});
 }
 
+// "pacemaker-controld[9] is unresponsive to ipc after 5 tries but we ... have it killed ..."
+std::optional<ClusterEvent> EventOfPacemakerd(std::string_view line) {
+  std::string_view head = line.substr(0, line.find(" is unresponsive"));
+  if (!Skip(line, " is unresponsive") || !Skip(line, " killed")) return std::nullopt;
+  head.remove_prefix(head.rfind(' ') + 1);
+  return ClusterEvent({}, ev::Unresponsive{std::string(TakeTo(head, "["))});
+}
+
 std::optional<ClusterEvent> EventOfSbd(std::string_view line) {
   if (Skip(line, "Found fencing message - aborting start-up"))
     return ClusterEvent({}, ev::SbdStaysOut());
@@ -115,6 +123,7 @@ std::optional<ClusterEvent> EventInLog(std::string_view line, std::span<const st
   if (line.starts_with("pacemaker-schedulerd")) return EventOfScheduler(line, names);
   if (line.starts_with("pacemaker-fenced")) return EventOfFencer(line, names);
   if (line.starts_with("pacemaker-controld")) return EventOfController(line, names);
+  if (line.starts_with("pacemakerd")) return EventOfPacemakerd(line);
   return line.starts_with("sbd") ? EventOfSbd(line) : std::nullopt;
 }
 

@@ -57,6 +57,14 @@ TEST(PacemakerLog, TellsOnlyOperationsThatFail) {
   EXPECT_EQ(result("probe", "not running"), "");
 }
 
+TEST(PacemakerLog, TellsOfAChildOnlyWhenItIsKilled) {
+  const std::string line =
+      "pacemakerd[7]: error: pacemaker-based[9] is unresponsive to ipc after 5 tries";
+  EXPECT_EQ(Read(line), "");
+  EXPECT_EQ(Read(line + " but we found the pid so have it killed"),
+            "unresponsive : pacemaker-based\n");
+}
+
 }  // namespace
 }  // namespace trace
 }  // namespace cmapsim
