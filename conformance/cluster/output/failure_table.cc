@@ -161,6 +161,37 @@ bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
   return true;
 }
 
+// From when on the node can deliver messages, if nothing else happens. Its token is lost as soon as
+// a member is gone, which is long before the daemon notices.
+std::optional<Nanos> WorksFrom(const ObservedCluster& cluster, int node) {
+  const ObservedNode& own = cluster[node];
+  const NodeSet members = own.last_quorum.members;
+  if (AreForming(cluster, Only(node)) || (members & ~(own.reach & cluster.running())) != 0)
+    return std::nullopt;
+  Nanos from = 0;
+  for (NodeSet left = members; left != 0; left &= left - 1)
+    from = std::max(from, cluster[std::countr_zero(left)].held_until);
+  return from;
+}
+
+// The longest time in which no quorate node had a working membership.
+Nanos LongestWithoutService(const ClusterTrace& trace) {
+  Nanos longest = 0;
+  Nanos last = trace.formed();  // at which one had
+  Nanos previous = 0;
+  ObservedCluster cluster;
+  for (const ClusterEvent& event : trace.events) {
+    Nanos from = event.at + 1;
+    for (NodeSet left = cluster.quorate(); left != 0; left &= left - 1)
+      from = std::min(from, WorksFrom(cluster, std::countr_zero(left)).value_or(from));
+    longest = std::max(longest, std::min(std::max(from, previous), event.at) - last);
+    if (from <= event.at) last = std::max(last, event.at);
+    previous = event.at;
+    cluster.Take(event);
+  }
+  return longest;
+}
+
 // Whether a daemon has begun to form a membership in the last quarter of the run.
 bool HasUnsettledRing(const ClusterTrace& trace) {
   const Nanos end = trace.events.back().at;
@@ -222,7 +253,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
     const bool is_stalled = has_quorum && AreForming(cluster, quorate);
-    worst = {.longest = LongestWithoutQuorum(trace), .lasts = !has_quorum || is_stalled};
+    worst = {.longest = LongestWithoutService(trace), .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
     } else if (has_quorum &&
@@ -230,8 +261,9 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       sentences.push_back("split brain, quorate in different partitions: " +
                           trace.NamesOf(quorate));
     } else if (has_quorum) {
-      sentences.push_back((worst.longest > 0 ? "no quorum, then quorate: " : "quorate: ") +
-                          trace.NamesOf(quorate));
+      sentences.push_back(
+          (LongestWithoutQuorum(trace) > 0 ? "no quorum, then quorate: " : "quorate: ") +
+          trace.NamesOf(quorate));
     }
   }
   std::vector<std::string> clauses;

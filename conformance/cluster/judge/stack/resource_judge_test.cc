@@ -227,6 +227,19 @@ TEST(FailureTable, LetsOnlyWhatHasStoppedComeBack) {
             "vip comes back on a");
 }
 
+FailureRow RowWithoutCib(const MadeUpCluster& cluster) {
+  ClusterTrace trace = cluster.Judged(90);
+  std::erase_if(trace.events, [](auto& event) { return event.kind == EventKind::kCoordinator; });
+  return RowOfFailure("x", trace, "quorum.split");
+}
+
+TEST(FailureTable, CountsTheTimeWithoutAWorkingMembership) {
+  EXPECT_EQ(RowWithoutCib(MadeUpCluster(3, "")).outage, "none");
+  EXPECT_EQ(RowWithoutCib(MadeUpCluster(3, "").Kill(1, "c").Ring(9, "ab", true)).outage, "8.0 s");
+  EXPECT_EQ(RowWithoutCib(MadeUpCluster(3, "").Event(1, "c", ev::Held{3 * kSecond, true})).outage,
+            "2.0 s");
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
