@@ -90,7 +90,7 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
   std::vector<std::array<std::string, 4>> cells = {
       {"failure", "what happened", "outage", "verdict"}};
   for (const FailureRow& row : MergedRows(rows))
-    cells.push_back({row.failure(), row.course, row.outage, row.CountedVerdict()});
+    cells.push_back({row.title(), row.course, row.outage, row.CountedVerdict()});
   std::array<size_t, 4> widths = {};
   for (const auto& row : cells) {
     for (size_t i = 0; i < row.size(); ++i) widths.at(i) = std::max(widths.at(i), row.at(i).size());

@@ -64,7 +64,8 @@ void FailSwitch(const Subject& one, PlannedRow& row) {
   if (!HasPeers(one)) return;
   ClusterStep cut = {.verb = Verb::kCut, .nodes = plan.all()};
   for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
-  row.steps = {cut, HealAfter(std::max(30 * kSecond, 2 * one.files.timing.detect))};
+  row.duration = std::max(30 * kSecond, 2 * one.files.timing.detect);
+  row.steps = {cut, HealAfter(row.duration)};
   // Watchdogs are meant to reset each node without quorum.
   if (one.files.Setting("quorum.two_node") == "1") return;
   if (plan.watchdog != 0 || !plan.sbd.empty() ||
@@ -214,7 +215,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   const ResourceStates placed(at_rest);
   std::vector<PlannedRow> rows;
   for (const auto& [kind, step, node] : SingleFailures(plan, placed))
-    rows.push_back({kind, node, {step}});
+    rows.push_back({.kind = kind, .node = node, .steps = {step}, .duration = step.duration});
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});
   for (const int node : TypicalNodes(plan, at_rest))

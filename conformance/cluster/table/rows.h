@@ -21,6 +21,7 @@ struct PlannedRow {
   std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks
   std::vector<std::string> boards = {};  // fence devices that lose their power with the node
   bool must_serve = false;               // also while the cluster waits for the last step
+  Nanos duration = 0;                    // as in FailureRow
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);

@@ -202,6 +202,7 @@ void Fields(auto& field, FailureRow& row) {
   field("number", row.number);
   field("failure", failure);
   field("node", row.node, Key::kIfSet);
+  field("duration_ms", row.duration_ms, Key::kIfSet);
   field("happened", row.course);
   field("outage", row.outage);
   field("longest_outage_ms", row.longest_outage_ms, Key::kLater);

@@ -33,7 +33,8 @@ struct FailureRow {
   int64_t longest_outage_ms = 0;
   bool outage_lasts = false;
   // Only in a table.
-  int64_t number = 0;  // 0: the row without a failure
+  int64_t number = 0;       // 0: the row without a failure
+  int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
   int64_t runs = 1;
   int64_t worst_runs = 1;                  // those with its severity
   bool is_allowed = false;                 // to be down or unstable
@@ -45,6 +46,11 @@ struct FailureRow {
   std::vector<std::string> trace = {};
 
   [[nodiscard]] std::string failure() const { return NameOfFailure(kind, node); }
+  // As it is printed: "alpha hangs (180 s)".
+  [[nodiscard]] std::string title() const {
+    return failure() +
+           (duration_ms == 0 ? "" : " (" + std::to_string((duration_ms + 500) / 1000) + " s)");
+  }
   // One of kVerdictsOfRows, or the clauses of its findings.
   [[nodiscard]] std::string verdict() const {
     if (severity != Severity::kFinding)

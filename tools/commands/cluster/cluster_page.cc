@@ -22,7 +22,7 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
       remarks.push_back(
           fmt::format("corosync {}, {}: {}", target.version, target.library, report.outcome.line));
       for (const FailureRow& row : rows) {
-        remarks.push_back(fmt::format("{}: {}; outage: {}; verdict: {}", row.failure(), row.course,
+        remarks.push_back(fmt::format("{}: {}; outage: {}; verdict: {}", row.title(), row.course,
                                       row.outage, row.CountedVerdict()));
       }
       for (const ClusterFinding& finding : report.clusters.findings) {

@@ -49,7 +49,7 @@ std::string Rows(const FailureTable& table) {
       "<th>outage<th>verdict<tbody>\n";
   for (const FailureRow& row : MergedRows(table.rows)) {
     html += fmt::format("<tr><td><a href=\"#row-{}\">{}</a></td>{}{}{}", row.number,
-                        Html(row.failure()), Element("td", row.course), Element("td", row.outage),
+                        Html(row.title()), Element("td", row.course), Element("td", row.outage),
                         Element("td", row.CountedVerdict(), LookOf(row)));
   }
   return html + "</table></div>\n" + Element("p", FormatRepeats(table), "muted");
@@ -112,7 +112,7 @@ PictureView ViewOfFailure(const ClusterTrace& trace) {
 
 std::string Timeline(const FailureRow& row) {
   std::string html = fmt::format("<section id=\"row-{}\">", row.number) +
-                     Element("h3", row.failure() + ": " + row.CountedVerdict(), LookOf(row)) +
+                     Element("h3", row.title() + ": " + row.CountedVerdict(), LookOf(row)) +
                      Element("p", row.course + "; outage: " + row.outage);
   if (const auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(row.trace, "\n")))) {
     const PictureView failure = ViewOfFailure(*trace);

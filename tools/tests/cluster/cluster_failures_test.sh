@@ -24,7 +24,7 @@ prints 'no remedy is known for: alpha loses clients'
 with_cib 1 "$examples/fence-race.xml" '' --each-failure --runs=2 --findings="$work/rows" --json="$work/table.json"
 has_row 'none +nothing +none +ok'
 has_row 'alpha dies +beta fences alpha; vip moves to beta +[0-9.]+ s +ok'
-has_row 'beta hangs +alpha fences beta +none +ok'
+has_row 'beta hangs \(180 s\) +alpha fences beta +none +ok'
 has_row 'vip fails +vip comes back on alpha +[0-9.]+ to 10.[0-9] s +ok, 2 of 2'
 has_row 'alpha goes to standby and back +vip moves to beta +0.2 s +ok'
 has_row 'alpha loses power and IPMI +fencing of alpha fails.* lasts +down'
@@ -54,7 +54,7 @@ fi
 
 call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
 has_row 'alpha or beta dies +no quorum +lasts +down'
-has_row 'alpha or beta hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
+has_row 'alpha or beta hangs \(180 s\) +no quorum, then quorate: alpha beta +18[0-9.]+ s +ok'
 has_row 'alpha or beta shuts down and returns +no quorum, until that is undone +lasts +down'
 in_order 'remedy.two-nodes' 'two_node: 1' 'it helps'
 call 0 cluster "$examples/shop.conf" --runs=1 --shard=10/99 --findings="$work/rows"

@@ -170,7 +170,7 @@ class TableRun {
     const auto take = [&](int64_t i, const std::string& result) {
       if (!Take(row_of(i), PlanOf(row_of(i)), result)) return false;
       const FailureRow& row = row_of(i).all.back();
-      progress_.Say(fmt::format("{}: {}; outage: {}; {}", row.failure(), row.course, row.outage,
+      progress_.Say(fmt::format("{}: {}; outage: {}; {}", row.title(), row.course, row.outage,
                                 row.verdict()));
       return true;
     };
@@ -228,6 +228,7 @@ class TableRun {
     FailureRow& row = runs.all.emplace_back(
         RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.must_serve));
     row.node = runs.node;
+    row.duration_ms = runs.planned.duration / kMillisecond;
     bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : trace->findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
