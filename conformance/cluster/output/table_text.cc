@@ -185,7 +185,7 @@ std::string LastLineOfTable(const FailureTable& table) {
     line += fmt::format("; {}: {} ({})", kVerdictsOfRows.at(static_cast<size_t>(severity)),
                         count(severity), Few(NamesOfRows(rows, has_it), kMostNamedRows));
   }
-  return line;
+  return line + (table.lacks_cib ? "; there is no CIB, so only quorum was tested" : "");
 }
 
 }  // namespace cluster

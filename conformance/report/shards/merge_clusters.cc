@@ -14,6 +14,7 @@ void AddTable(const FailureTable& more, FailureTable& sum) {
   sum.margins.insert(sum.margins.end(), more.margins.begin(), more.margins.end());
   sum.notes = more.notes;
   sum.is_strict = more.is_strict;
+  sum.lacks_cib |= more.lacks_cib;
   // Each shard has tried a remedy with its own rows. The one that helped least stands for all.
   const auto rank = [](const Remedy& one) { return std::pair(one.failing_runs, one.runs); };
   for (const Remedy& remedy : more.remedies) {

@@ -94,6 +94,7 @@ struct FailureTable {
   std::vector<Margin> margins = {};
   std::vector<std::string> notes = {};  // what was replaced, and what the times assume
   bool is_strict = false;
+  bool lacks_cib = false;
 };
 
 }  // namespace search

@@ -118,6 +118,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
     return Error("not judged: " + end->problem->line);
   }
   table.is_strict = table_options.strict;
+  table.lacks_cib = plan.cib.empty();
   table.notes = file.notes;
   std::string details;
   const std::string version = VersionOf(builds);
