@@ -124,6 +124,20 @@ NodeSet ObservedCluster::quorate() const {
   return nodes;
 }
 
+NodeSet ObservedCluster::InSplitBrain() const {
+  const NodeSet active = quorate() & ~With(&ObservedNode::lacks_storage);
+  NodeSet nodes = 0;
+  for (int i = 0; i < size_; ++i) {
+    for (int j = 0; j < i; ++j) {
+      const NodeSet both = Only(i) | Only(j);
+      if ((active & both) == both &&
+          ((*this)[i].last_quorum.members & (*this)[j].last_quorum.members) == 0)
+        nodes |= both;
+    }
+  }
+  return nodes;
+}
+
 void ObservedCluster::EditFiles(const ClusterStep& step) {
   for (size_t i = 0; i < configurations_.size(); ++i) {
     if (!step.is_on(static_cast<int>(i))) continue;

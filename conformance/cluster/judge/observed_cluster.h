@@ -70,6 +70,8 @@ class ObservedCluster {
   [[nodiscard]] NodeSet running() const { return With(&ObservedNode::runs); }
   // The nodes whose daemons have last called themselves quorate.
   [[nodiscard]] NodeSet quorate() const;
+  // The quorate nodes beside which another partition is quorate, too. Fenced ones do not count.
+  [[nodiscard]] NodeSet InSplitBrain() const;
   // When the plan's time began. Nothing: it has not yet.
   [[nodiscard]] std::optional<Nanos> formed() const { return formed_; }
   [[nodiscard]] size_t steps_taken() const { return steps_taken_; }

@@ -235,8 +235,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     const auto* const stopped = event.If<ev::Stopped>();
     if (stopped == nullptr) continue;
     if (stopped->is_fence_device) {
-      sentences.push_back("the fence device " + stopped->id + " is stopped" +
-                          (stopped->has_failed ? ", and needs a cleanup" : ""));
+      sentences.push_back("the fence device " + stopped->id + " is stopped");
     } else if (!has_steps || failure.empty()) {
       // A table tells what never starts once, in the row without a failure.
       const auto state = states.all().find(stopped->id);
@@ -249,6 +248,15 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
+  bool is_degraded = cluster.InSplitBrain() != 0;
+  if (is_degraded)
+    sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const left = event.If<ev::NeedsCleanup>();
+    if (left == nullptr) continue;
+    is_degraded = true;
+    sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
+  }
   const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
@@ -256,11 +264,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     worst = {.longest = LongestWithoutService(trace), .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
-    } else if (has_quorum &&
-               (quorate & ~cluster[std::countr_zero(quorate)].last_quorum.members) != 0) {
-      sentences.push_back("split brain, quorate in different partitions: " +
-                          trace.NamesOf(quorate));
-    } else if (has_quorum) {
+    } else if (has_quorum && !is_degraded) {
       sentences.push_back(
           (LongestWithoutQuorum(trace) > 0 ? "no quorum, then quorate: " : "quorate: ") +
           trace.NamesOf(quorate));
@@ -284,6 +288,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const Severity severity = !is_judged         ? Severity::kNotJudged
                             : !clauses.empty() ? Severity::kFinding
                             : is_down          ? Severity::kDown
+                            : is_degraded      ? Severity::kDegraded
                             : is_unstable      ? Severity::kUnstable
                                                : Severity::kOk;
   const int64_t longest = (worst.longest + kMillisecond - 1) / kMillisecond;

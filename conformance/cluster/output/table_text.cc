@@ -179,7 +179,8 @@ std::string LastLineOfTable(const FailureTable& table) {
                          ? fmt::format("findings in {} of {}", count(Severity::kFinding), failures)
                      : count(Severity::kDown) > 0 ? "no finding in " + failures
                                                   : "nothing found in " + failures;
-  for (const Severity severity : {Severity::kDown, Severity::kUnstable, Severity::kNotJudged}) {
+  for (const Severity severity :
+       {Severity::kDown, Severity::kDegraded, Severity::kUnstable, Severity::kNotJudged}) {
     if (count(severity) == 0) continue;
     const auto has_it = [&](const FailureRow& row) { return row.severity == severity; };
     line += fmt::format("; {}: {} ({})", kVerdictsOfRows.at(static_cast<size_t>(severity)),

@@ -41,6 +41,14 @@ bool PreventsStart(const XmlElement& pair, bool promoted) {
   return name == (IsTrueInCib(value) ? "maintenance" : "is-managed") && value != "default";
 }
 
+// Empty: the <failure> is that of another resource.
+std::string FailedOperationOf(const XmlElement& failure, const std::string& id) {
+  const std::string task = failure.Get("task");
+  const std::string key = failure.Get("op_key");
+  if (ResourceOfInstance(key.substr(0, key.rfind("_" + task + "_"))) != id) return {};
+  return task == "asyncmon" ? "monitor" : task;
+}
+
 std::string WithId(const std::string& sentence, const std::string& id) {
   return id.empty() ? sentence : sentence + " (" + id + ")";
 }
@@ -104,9 +112,7 @@ std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id,
                                [](auto* one) { return ScoreIn(one->Get("fail-count")) > 0; });
   }
   return std::ranges::any_of(status_.All("failure"), [&](const XmlElement* one) {
-    const std::string task = one->Get("task");
-    return one->Get("op_key").starts_with(id + "_" + task + "_") &&
-           (task == "asyncmon" ? "monitor" : task) == operation;
+    return FailedOperationOf(*one, id) == operation;
   });
 }
 
@@ -209,20 +215,66 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonOnNode(const Path& path, cons
                                                           bool promoted) const {
   if (StopReason reason = ReasonInSettings(path, node, promoted); !reason.first.empty())
     return reason;
+  if (const std::string setting = ReachedThreshold(path, node); !setting.empty())
+    return {"it has failed", setting};
+  return ReasonInOthers(path, node, promoted);
+}
+
+std::string SchedulerAnswer::ReachedThreshold(const Path& path, const std::string& node) const {
   for (const XmlElement* const history : status_.All("node", "name", node)) {
-    for (const XmlElement* const own : history->All("resource_history", "id", path[0]->Get("id"))) {
+    for (const XmlElement* const own : history->All("resource_history")) {
       const int failures = ScoreIn(own->Get("fail-count"));
       const int most = ScoreIn(own->Get("migration-threshold"));
-      if (most <= 0 || failures < most) continue;
-      if (failures == kInfiniteScore) return {"it has failed", "start-failure-is-fatal"};
-      std::string setting = "migration-threshold";
+      if (ResourceOfInstance(own->Get("id")) != path[0]->Get("id") || most <= 0 || failures < most)
+        continue;
+      if (failures == kInfiniteScore) return "start-failure-is-fatal";
       for (const XmlElement* const pair : MetaAttributesOf(path)) {
-        if (pair->Get("name") == "migration-threshold") setting = pair->Get("id");
+        if (pair->Get("name") == "migration-threshold") return pair->Get("id");
       }
-      return {"it has failed", setting};
+      return "migration-threshold";
     }
   }
-  return ReasonInOthers(path, node, promoted);
+  return {};
+}
+
+std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operation) const {
+  Path places = path[0]->All("op", "name", operation);
+  if (const XmlElement* const defaults = configuration_.Child("op_defaults"))
+    places.push_back(defaults);
+  for (const XmlElement* const place : places) {
+    std::string response =
+        place->Get("on-fail") + ValueInSets(*place, "meta_attributes", "on-fail");
+    if (!response.empty()) return response;
+  }
+  return {};
+}
+
+std::string SchedulerAnswer::WhyCleanup(const std::string& id, const std::string& node) const {
+  Path path;
+  if (!online_.contains(node) || !FindPrimitive(configuration_, id, path)) return {};
+  for (const XmlElement* const one : status_.All("resource", "failed", "true")) {
+    if (ResourceOfInstance(one->Get("id")) == id && one->Get("managed") == "false" &&
+        !one->All("node", "name", node).empty())
+      return "pacemaker does not recover it";
+  }
+  for (const XmlElement* const pair : MetaAttributesOf(path)) {
+    if (pair->Get("name") == "failure-timeout" && ParseInterval(pair->Get("value")) != 0) return {};
+  }
+  const bool is_missing = !NodesOf(id).contains(node);
+  for (const XmlElement* const failure : status_.All("failure", "node", node)) {
+    const std::string operation = FailedOperationOf(*failure, id);
+    if (operation.empty() || !is_missing) continue;
+    const std::string response = OnFail(path, operation);
+    if (response == "stop" ||
+        (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
+      return "it has failed with on-fail=" + response;
+    // The hard and the fatal errors of OCF.
+    if (const int status = ScoreIn(failure->Get("exitcode"));
+        status >= 2 && status <= 6 && !Excludes(id, node))
+      return "its " + operation + " gives: " + failure->Get("exitstatus");
+  }
+  const std::string setting = ReachedThreshold(path, node);
+  return setting.empty() || Excludes(id, node) ? "" : WithId("its fail count bans it", setting);
 }
 
 SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,

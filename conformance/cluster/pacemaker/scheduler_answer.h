@@ -53,6 +53,8 @@ class SchedulerAnswer {
   [[nodiscard]] std::string WhyAllStopped() const;
   // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.
   [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;
+  // What a failure of the primitive on the node does until a cleanup. Empty: nothing lasts.
+  [[nodiscard]] std::string WhyCleanup(const std::string& id, const std::string& node) const;
 
  private:
   using Path = std::vector<const XmlElement*>;  // from a primitive to its outermost clone or group
@@ -61,6 +63,9 @@ class SchedulerAnswer {
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
+  // The setting by which failures ban it from the node. Empty: they do not.
+  [[nodiscard]] std::string ReachedThreshold(const Path& path, const std::string& node) const;
+  [[nodiscard]] std::string OnFail(const Path& path, const std::string& operation) const;
   [[nodiscard]] StopReason ReasonInAttributes(const Path& path, bool promoted) const;
   [[nodiscard]] StopReason ReasonEverywhere(const Path& path, bool promoted) const;
   [[nodiscard]] StopReason ReasonInSettings(const Path& path, const std::string& node,

@@ -13,9 +13,9 @@ namespace cmapsim {
 inline namespace search {
 
 // From the best to the worst.
-enum class Severity : uint8_t { kOk, kUnstable, kDown, kNotJudged, kFinding };
-inline constexpr std::array<std::string_view, 4> kVerdictsOfRows = {"ok", "unstable", "down",
-                                                                    "not judged"};
+enum class Severity : uint8_t { kOk, kUnstable, kDegraded, kDown, kNotJudged, kFinding };
+inline constexpr std::array<std::string_view, 5> kVerdictsOfRows = {"ok", "unstable", "degraded",
+                                                                    "down", "not judged"};
 
 // "alpha dies", from the kind "{} dies". A row that is not about one node has its name as its kind.
 [[nodiscard]] inline std::string NameOfFailure(std::string kind, const std::string& node) {
@@ -37,7 +37,7 @@ struct FailureRow {
   int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
   int64_t runs = 1;
   int64_t worst_runs = 1;                  // those with its severity
-  bool is_allowed = false;                 // to be down or unstable
+  bool is_allowed = false;                 // to be down, degraded or unstable
   std::vector<std::string> remedies = {};  // ids
   // Of its worst run.
   std::string path = {};
@@ -60,7 +60,7 @@ struct FailureRow {
     return words;
   }
   [[nodiscard]] bool fails_if_strict() const {
-    return !is_allowed && (severity == Severity::kDown || severity == Severity::kUnstable);
+    return !is_allowed && severity > Severity::kOk && severity <= Severity::kDown;
   }
   // "down, 4 of 10"
   [[nodiscard]] std::string CountedVerdict() const {

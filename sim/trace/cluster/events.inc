@@ -133,3 +133,5 @@ EVENT(Remark, "remark", TEXT(text, ""))
 EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))
 // In the end it runs nowhere, or is promoted nowhere.
 EVENT(Stopped, "stopped", NUMBER(bool, is_fence_device) NUMBER(bool, has_failed) NAME(id, ""))
+// In the end a failure keeps it from these nodes, or blocks it there, until somebody cleans up.
+EVENT(NeedsCleanup, "needs-cleanup", NUMBER(NodeSet, nodes) NAME(id, ""))

@@ -454,7 +454,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
                   "Make the table of failures for the plan's cluster, in place of its steps");
   cluster.AddFlag(
       "--strict", options->table.strict,
-      "Exit with 1 if a row of the table is down or unstable, unless the plan allows it");
+      "Exit with 1 if a row of the table is down, degraded or unstable, unless the plan allows it");
   cluster.AddFlag(
       "--margins", options->table.margins,
       "With the table, find the longest pause and cut, and the slowest sbd disk, that end "

@@ -12,6 +12,8 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
+#include "conformance/search/lists.h"
+#include "sim/core/shell.h"
 #include "sim/plan/cluster/part_faults.h"
 #include "sim/plan/cluster/stand_in_rows.h"
 #include "sim/trace/cluster/pacemaker_log.h"
@@ -237,6 +239,7 @@ class ResourceJudge : public EventJudge {
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
+      TellOfCleanup(at, resource.id);
       if (resource.is_fence_device()) {
         TellOfDevice(at, resource);
         continue;
@@ -283,6 +286,22 @@ class ResourceJudge : public EventJudge {
            (!why.empty()   ? ", since " + why
             : lacks_device ? ", since fencing is enabled, and the CIB has no fence device"
                            : "; " + ids[0] + " runs nowhere" + reason.second));
+  }
+
+  void TellOfCleanup(TimeAndNode at, const std::string& id) {
+    const auto has_noticed = [&](const NodeView& node) { return node.noticed.contains(id); };
+    if (lacks_answer_ && std::ranges::any_of(nodes_, has_noticed))
+      return LeaveOutPlaces(
+          at, "pacemaker's scheduler does not say whether " + id + " needs a cleanup");
+    InOrder<std::string, NodeSet> causes;
+    for (int node = 0; node < plan_.size(); ++node)
+      causes[Answer().WhyCleanup(id, trace_.NameOf(node))] |= Only(node);
+    for (const auto& [why, nodes] : causes) {
+      if (why.empty()) continue;
+      verdicts_.Note({at, ev::NeedsCleanup{nodes, id}});
+      verdicts_.Remark(at, fmt::format("{} needs `crm_resource --cleanup --resource={}`: on {}, {}",
+                                       id, ShellWord(id), trace_.NamesOf(nodes), why));
+    }
   }
 
   // A resource that was disabled from the start is no outage, so it gets only a remark.

@@ -240,6 +240,30 @@ TEST(FailureTable, CountsTheTimeWithoutAWorkingMembership) {
             "2.0 s");
 }
 
+TEST(FailureTable, CallsARowDegradedIfABanLasts) {
+  const auto row = [](int failures, const std::string& meta, const std::string& more = "") {
+    ClusterWithVip cluster(2);
+    cluster.AtRest(
+        "", Rest::kAtRest,
+        "<node name='b'><resource_history id='vip' migration-threshold='2' fail-count='" +
+            std::to_string(failures) + "'/></node>" + more + "</s><configuration>" +
+            Primitive("vip", SetOf("meta", meta)) + "</configuration><s>");
+    const FailureRow result = RowOfFailure("x", cluster.Judged(90), "resource.*");
+    return result.verdict() + ": " + result.course;
+  };
+  const std::string degraded = "degraded: vip needs a cleanup on b";
+  const std::string expires = Pair("failure-timeout", "60s");
+  EXPECT_EQ(row(1, ""), "ok: nothing");
+  EXPECT_EQ(row(2, ""), degraded);
+  EXPECT_EQ(row(2, expires), "ok: nothing");
+  EXPECT_EQ(row(2, "", "<ban node='b' resource='vip' weight='-1000000'/>"), "ok: nothing");
+  EXPECT_EQ(row(1, "", "<failure node='b' op_key='vip_start_0' task='start' exitcode='5'/>"),
+            degraded);
+  EXPECT_EQ(row(1, expires,
+                "<resource id='vip' failed='true' managed='false'><node name='b'/></resource>"),
+            degraded);
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
