@@ -160,6 +160,16 @@ class EventJudge {
                                                      Nanos now) const {
     return recoveries_.IdOfStall(clause, nodes, now - 2 * case_.rules.timing.detect);
   }
+  // For a cluster at rest that has `fencing`. Its settings may allow a split brain until that acts.
+  void JudgeLastingSplit(Nanos now, const std::string& fencing) {
+    const NodeSet nodes = cluster_.InSplitBrain();
+    if (nodes == 0 || verdicts_.HasClause("quorum.split")) return;
+    verdicts_.Find({now}, "quorum.split/unfenced",
+                   "split brain: " + trace_.NamesOf(nodes) +
+                       " stay quorate in different partitions, and " + fencing +
+                       " fences none of them",
+                   nodes);
+  }
 
   const ClusterCase& case_;
   const ClusterPlan& plan_ = case_.plan;

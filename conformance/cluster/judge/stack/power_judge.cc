@@ -24,6 +24,9 @@ class PowerJudge : public EventJudge {
   void Take(const ClusterEvent& event) override {
     if (event.kind == EventKind::kFormed) has_changed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
+    if (const auto* end = event.If<ev::Rest>();
+        end && end->rest == Rest::kAtRest && plan_.watchdog != 0)
+      JudgeLastingSplit(event.at, "the watchdog");
     // A step `run` restarts the count of resets only if its command may have caused a failure.
     if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
     if (event.node == kNoNode) return;

@@ -232,6 +232,8 @@ class ResourceJudge : public EventJudge {
     }
     is_at_rest_ = true;
     is_unstable_ = rest == Rest::kUnstable;
+    if (!is_unstable_ && !fencing_fails && Answer().NeedsFencing())
+      JudgeLastingSplit(at.at, "pacemaker");
     if (is_unstable_)
       verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
     if (const NodeSet nodes = cluster_.With(&ObservedNode::shuts_down); nodes != 0)

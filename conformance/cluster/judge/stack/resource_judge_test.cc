@@ -264,6 +264,19 @@ TEST(FailureTable, CallsARowDegradedIfABanLasts) {
             degraded);
 }
 
+TEST(FailureTable, CallsNoLastingSplitBrainOk) {
+  const auto verdict = [](const std::string& fields, FenceEffect effect = FenceEffect::kNothing) {
+    MadeUpCluster cluster(2, "quorum.two_node: 1", fields);
+    cluster.Reach(1, "a").Reach(1, "b").Ring(8, "a", true).Ring(8, "b", true);
+    return RowWithoutCib(
+               cluster.Event(9, "a", ev::Fence{1, effect}).OfAll(80, ev::Rest{Rest::kAtRest}))
+        .verdict();
+  };
+  EXPECT_EQ(verdict(""), "degraded");
+  EXPECT_EQ(verdict("watchdog: 60s"), "quorum.split");
+  EXPECT_EQ(verdict("watchdog: 60s", FenceEffect::kStorageOff), "ok");
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
