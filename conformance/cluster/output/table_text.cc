@@ -142,7 +142,8 @@ std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
   std::string text =
       fit(remedy.id + (rows.empty() ? "" : " (" + rows + ")") + ": " + remedy.cause + "\n");
   for (const auto* const commands : {&remedy.pcs, &remedy.crm}) {
-    if (!commands->empty()) text += fmt::format("  {}\n", fmt::join(*commands, " && "));
+    if (!commands->empty() && (commands == &remedy.pcs || remedy.crm != remedy.pcs))
+      text += fmt::format("  {}\n", fmt::join(*commands, " && "));
   }
   for (const std::string& line : remedy.lines) text += "  " + line + "\n";
   return text + fit("  " + FormatTrial(remedy) + "\n");

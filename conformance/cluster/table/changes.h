@@ -1,47 +1,56 @@
-// Changes of the user's files. Each is made to a copy, and written down as commands of pcs and of
-// crm, or as a line of a file. The user's own files stay as they are.
+// The changes of the user's files that make up a remedy. Each is made to a copy, and written down
+// as commands or as a line of a file. The user's own files stay as they are.
 //
-//   Changes changes = {files.cib};
-//   changes.SetProperty("stonith-enabled", "true");
-//   changes.remedy.pcs == {"pcs property set stonith-enabled=true"}
+//   Changes changes = {"remedy.two-nodes", CibEdits(files.written_cib)};
+//   changes.SetQuorum("two_node", "1");
+//   changes.AsRemedy().lines == {"in quorum { } of each corosync.conf: two_node: 1"}
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "conformance/cluster/table/cib_edits.h"
 #include "conformance/cluster/table/user_files.h"
 #include "conformance/search/findings/failure_rows.h"
+#include "sim/core/machine/memory_file.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-using Parameters = std::vector<std::pair<std::string, std::string>>;
-
 struct Changes {
-  XmlElement cib;
-  Remedy remedy = {};
-  std::string sections = {};  // for corosync.conf
+  std::string id;
+  CibEdits cib = CibEdits();
+  std::string cause = {};
+  std::vector<std::string> lines = {};    // as in Remedy
+  std::vector<PlannedKey> settings = {};  // of corosync.conf
   std::vector<PlannedKey> sbd = {};
   std::optional<Nanos> boot = {};
-  bool is_setting = true;  // false: only `remedy` has it, so it cannot be tried
+  std::set<std::string> subjects = {};  // the resources or constraints, if it is about single ones
+  bool is_setting = true;               // false: only the commands and lines have it
 
-  // An empty value removes the parameter. One that has its value already is left out.
-  void SetParameters(const FenceDevice& device, const Parameters& parameters);
-  void SetProperty(const std::string& name, const std::string& value);
-  void RemoveConstraint(const std::string& id);
-  // `role`: may be empty.
-  void AddMonitor(const std::string& resource, const std::string& role, int seconds);
-  void AddDevice(const std::string& id, const std::string& agent, const Parameters& parameters);
-  // For a CIB without fencing levels: for each node, the devices of its levels.
-  void AddLevels(const std::vector<std::pair<std::string, std::vector<std::string>>>& levels);
   void SetQuorum(const std::string& name, const std::string& value);
   // A key of ClusterPlan::sbd, and the line that tells the user how to set it.
   void SetSbd(const std::string& key, const std::string& value, const std::string& line);
 
-  // `cib_path`: of a file that has FormatXml(cib).
-  [[nodiscard]] ClusterPlan AppliedTo(ClusterPlan plan, const std::string& cib_path) const;
+  // Empty: it can be tried.
+  [[nodiscard]] std::string WhyNotTried() const;
+  [[nodiscard]] Remedy AsRemedy() const;
+};
+
+// The changed files. They are only in memory, because a CIB has passwords.
+class ChangedFiles {
+ public:
+  explicit ChangedFiles(Changes changes) : changes_(std::move(changes)) {}
+
+  // Writes the files, and reads the plan again with them. It is valid as long as this object.
+  [[nodiscard]] ErrorOr<ClusterPlan> AppliedTo(ClusterPlan plan) const;
+
+ private:
+  const Changes changes_;
+  const MemoryFile configuration_{"cmapsim-configuration"};
+  const MemoryFile cib_{"cmapsim-cib"};
 };
 
 }  // namespace cluster

@@ -12,6 +12,7 @@
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/search/lists.h"
+#include "conformance/spec/versions.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/plan/cluster/services.h"
@@ -23,19 +24,25 @@ struct RunEvidence {
   const UserFiles& files;
   const ClusterPlan& plan;
   const ClusterTrace& trace;
+  const std::set<std::string>& subjects;  // of other runs
   NodeSet quorate = QuorateInEnd(trace);
   std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
   NodeSet unfenced = 0;                           // their fencing has failed, and never succeeded
   NodeSet racing = 0;                             // each has fenced one that has fenced it
+  bool is_split = false;                          // two partitions are quorate in the end
 
   [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
   [[nodiscard]] int members() const { return std::popcount(plan.members()); }
   [[nodiscard]] bool is_diskless() const {
     return !plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty();
   }
+  [[nodiscard]] bool is_fencing_off() const {
+    const std::string enabled = files.Property("stonith-enabled");
+    return !enabled.empty() && !IsTrueInCib(enabled);
+  }
   [[nodiscard]] std::string Place(const XmlElement& element) const {
-    return fmt::format("{}:{}: ", FileName(plan.cib, "the CIB"), element.line);
+    return fmt::format("{}:{}: ", FileName(files.plan.cib, "the CIB"), element.line);
   }
   [[nodiscard]] std::string PlaceOfProperty(std::string_view name) const {
     return Place(*files.cib.All("nvpair", "name", name).at(0));
@@ -44,7 +51,7 @@ struct RunEvidence {
     return path.empty() ? otherwise : std::filesystem::path(path).filename().string();
   }
   [[nodiscard]] std::string configuration() const {
-    return FileName(plan.configuration, "corosync.conf");
+    return FileName(files.plan.configuration, "corosync.conf");
   }
 };
 
@@ -62,22 +69,27 @@ void SetVariable(Changes& changes, const std::string& name, const std::string& v
                  fmt::format("in sbd's settings on each node: {}=\"{}\"", name, value));
 }
 
+// The end of a cause whose remedy has pcmk_delay_base=NODE:TIME.
+std::string VersionForDelayByNode(const RunEvidence& run) {
+  const std::string version = run.files.Property("dc-version");
+  const std::string own = version.substr(0, version.find_first_not_of("0123456789."));
+  const bool is_older = IsVersion(own) && !IsAtLeast(own, "2.1.2");
+  return "; a delay by node needs pacemaker 2.1.2" +
+         (is_older ? ", and this CIB is from " + own +
+                         ", so update first, or use one device for each node"
+                   : "");
+}
+
 // It stands for whatever device the site has.
 std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& changes,
                            Parameters more = {}) {
-  std::string id = "pdu";
-  for (bool is_taken = true; is_taken;) {
-    is_taken = std::ranges::any_of(run.plan.resources, [&](auto& r) { return r.IsNamedBy(id); });
-    if (is_taken) id += "2";
-  }
   std::string outlets;
   for (int node = 0; node < run.members(); ++node) {
     if (Has(nodes, node))
       AddListed(outlets, fmt::format("{}:{}", run.plan.NameOf(node), node + 1), ";");
   }
   more.insert(more.begin(), {{"ip", "ADDRESS"}, {"pcmk_host_map", outlets}});
-  changes.AddDevice(id, "fence_apc_snmp", more);
-  return id;
+  return changes.cib.AddDevice("pdu", "fence_apc_snmp", more);
 }
 
 std::string FenceRace(const RunEvidence& run, Changes& changes) {
@@ -85,24 +97,32 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
   const int winner = BusiestNode(run.trace, run.racing);
   const std::string& name = run.plan.NameOf(winner);
   std::string place;
+  std::string version;
+  std::map<std::string, std::string> delays;
   for (const FenceDevice& device : run.files.devices) {
-    const bool is_its = Has(device.targets, winner);
-    if (is_its && place.empty()) place = run.Place(device.primitive);
-    const std::string delay =
-        (device.targets == Only(winner) ? "" : name + ":") + std::string(kRaceDelay);
-    changes.SetParameters(
-        device, {{"pcmk_delay_base", is_its ? delay : ""}, {"pcmk_delay_max", ""}, {"delay", ""}});
+    if ((device.targets & run.racing) == 0) continue;
+    std::string& delay = delays[device.id()];
+    if (!Has(device.targets, winner)) continue;
+    if (place.empty()) place = run.Place(device.primitive);
+    delay = kRaceDelay;
+    if (device.targets == Only(winner)) continue;
+    delay.insert(0, name + ":");
+    version = VersionForDelayByNode(run);
   }
-  if (changes.remedy.pcs.empty()) return {};
+  changes.cib.SetParameter("pcmk_delay_base", delays);
+  for (auto& [id, delay] : delays) delay.clear();
+  for (const char* const other : {"pcmk_delay_max", "delay"})
+    changes.cib.SetParameter(other, delays);
+  if (changes.cib.pcs().empty() && changes.cib.refused().empty()) return {};
   return place +
          "the delays of the fence devices let the nodes fence each other at once; a fixed " +
-         "delay for fencing " + name + " lets that node win";
+         "delay for fencing " + name + " lets that node win" + version;
 }
 
 std::string FenceLoop(const RunEvidence& run, Changes& changes) {
   if (!run.Finds("fencing.loop") || run.racing == 0) return {};
   if (run.files.Property("no-quorum-policy") == "ignore") {
-    changes.SetProperty("no-quorum-policy", "stop");
+    changes.cib.SetProperty("no-quorum-policy", "stop");
     if (run.members() == 2 && run.plan.qnetd < 0) {
       if (run.files.Setting("quorum.two_node") != "1") changes.SetQuorum("two_node", "1");
       if (run.files.Setting("quorum.wait_for_all") == "0") changes.SetQuorum("wait_for_all", "1");
@@ -116,32 +136,41 @@ std::string FenceLoop(const RunEvidence& run, Changes& changes) {
            ": without wait_for_all, a node that boots alone is quorate, and fences the others";
   }
   changes.boot = kNeverBoots;
-  changes.remedy.pcs = {"pcs cluster disable --all"};
-  changes.remedy.crm = {"crm cluster disable --all"};
-  return "the cluster starts at boot, and a node that boots fences the one that it cannot reach";
+  changes.cib.AddCommands("pcs cluster disable --all", "crm cluster disable --all");
+  return "the cluster starts at boot, and a node that boots fences the one that it cannot reach; "
+         "--all needs crmsh 4.4";
 }
 
 std::string TwoNodes(const RunEvidence& run, Changes& changes) {
+  const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
   const bool is_all_off = run.is_diskless() && run.Finds("fencing.all-off");
+  const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
   const bool lacks_quorum = run.quorate == 0 && run.racing == 0 &&
-                            (run.plan.cib.empty() || !run.down.empty()) &&
-                            run.files.Setting("quorum.two_node") != "1";
+                            (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
-  if (run.members() != 2 || has_device || !(is_all_off || lacks_quorum)) return {};
+  if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
   const bool has_tie_breaker = run.files.Setting("quorum.auto_tie_breaker") == "1";
-  if (!run.is_diskless() && run.plan.watchdog == 0 && !has_tie_breaker) {
+  const bool has_watchdog = run.is_diskless() || run.plan.watchdog != 0;
+  const bool has_fencing =
+      !run.is_fencing_off() &&
+      std::ranges::any_of(run.plan.resources, &PlannedResource::is_fence_device);
+  if (has_fencing && !has_watchdog && !has_tie_breaker) {
     changes.SetQuorum("two_node", "1");
-    return run.configuration() + ": without two_node or a quorum device, one of two nodes is " +
-           "never quorate" +
-           (run.files.devices.empty() ? "; with two_node, only fencing prevents a split brain"
-                                      : "");
+    return run.configuration() +
+           ": without two_node or a quorum device, one of two nodes is never quorate";
   }
+  if (has_two_node) changes.lines = {"in quorum { } of each corosync.conf: remove two_node"};
   changes.is_setting = false;
-  changes.remedy.pcs = {"pcs quorum device add model net host=HOST algorithm=ffsplit"};
-  changes.remedy.crm = {"crm cluster init qdevice --qnetd-hostname=HOST"};
+  changes.cib.AddCommands("pcs quorum device add model net host=HOST algorithm=ffsplit",
+                          "crm cluster init qdevice --qnetd-hostname=HOST");
   if (has_tie_breaker) {
     return run.configuration() + ": with auto_tie_breaker, only one of the two nodes can go on " +
            "alone; replace it with a quorum device on a third machine";
+  }
+  if (!has_watchdog) {
+    return run.configuration() +
+           ": two nodes need a quorum device on a third machine; two_node is safe only with "
+           "fencing, which these files lack";
   }
   return run.configuration() +
          ": two nodes that fence by their watchdogs need a quorum device on a third machine";
@@ -161,8 +190,7 @@ std::vector<std::string> StrangersOf(const FenceDevice& device, const ClusterPla
 }
 
 std::string NoFencing(const RunEvidence& run, Changes& changes) {
-  const std::string enabled = run.files.Property("stonith-enabled");
-  const bool is_off = !enabled.empty() && !IsTrueInCib(enabled);
+  const bool is_off = run.is_fencing_off();
   const bool has_other_means =
       !run.plan.sbd.empty() ||
       std::ranges::count_if(run.plan.resources, &PlannedResource::is_fence_device) >
@@ -186,9 +214,10 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
     AddPowerSwitch(run, lacking, changes,
                    may_race ? Parameters{{"pcmk_delay_base", delay}} : Parameters());
   }
-  if (is_off) changes.SetProperty("stonith-enabled", "true");
-  const std::string no_device =
-      "no device fences " + run.trace.NamesOf(lacking) + "; a power switch is one example";
+  if (is_off) changes.cib.SetProperty("stonith-enabled", "true");
+  const std::string no_device = "no device fences " + run.trace.NamesOf(lacking) +
+                                "; a power switch is one example" +
+                                (may_race ? VersionForDelayByNode(run) : "");
   if (!is_off) return run.Place(*run.files.cib.All("resources").at(0)) + no_device;
   return run.PlaceOfProperty("stonith-enabled") + "fencing is switched off" +
          (lacking == 0 ? "" : ", and " + no_device);
@@ -216,7 +245,7 @@ std::string HostList(const RunEvidence& run, Changes& changes) {
       list.replace(at, stranger.size(), run.plan.NameOf(node));
       at += run.plan.NameOf(node).size();
     }
-    changes.SetParameters(device, {{parameter, list}});
+    changes.cib.SetParameter(parameter, {{device.id(), list}});
     AddListed(cause,
               fmt::format("{}{} of {} names {}, which is no node", run.Place(device.primitive),
                           parameter, device.id(), fmt::join(strangers, " and ")),
@@ -237,8 +266,13 @@ std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
     const auto is_banned = [&](const PlannedResource* one) {
       return one->IsNamedBy(ban->Get("rsc"));
     };
-    shows = shows || ((nodes & run.quorate) != 0 && std::ranges::any_of(run.down, is_banned));
-    changes.RemoveConstraint(ban->Get("id"));
+    if ((nodes & run.quorate) != 0 && std::ranges::any_of(run.down, is_banned)) {
+      shows = true;
+    } else if (!run.subjects.contains(ban->Get("id"))) {
+      continue;
+    }
+    changes.subjects.insert(ban->Get("id"));
+    changes.cib.RemoveConstraint(ban->Get("id"));
     AddListed(cause, run.Place(*ban) + "a move or a ban has left " + ban->Get("id") + " behind",
               "; ");
   }
@@ -261,10 +295,10 @@ std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
   const std::string added = AddPowerSwitch(run, nodes, changes);
   for (auto& [node, devices] : levels) devices.push_back(added);
   if (run.files.cib.All("fencing-level").empty()) {
-    changes.AddLevels(levels);
+    changes.cib.AddLevels(levels);
   } else {
     changes.is_setting = false;
-    changes.remedy.lines = {"add " + added + " as the last fencing level of each node"};
+    changes.lines = {"add " + added + " as the last fencing level of each node"};
   }
   return place + "a node that loses its power cannot be fenced through its own board; add a " +
          "second device, such as a power switch or sbd";
@@ -287,7 +321,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
     const std::string given = run.plan.OfSbd("SBD_DELAY_START");
     const int64_t delay = !IsTrueInCib(given) ? ParseInterval(given) / kSecond
                           : run.is_diskless() ? 2 * NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT")
-                                              : NumberOfSbd(run.plan, "msgwait");
+                                              : NumberOfSbd(run.plan, kSbdMsgwait);
     SetStartTimeout(run, delay, changes);
     if (changes.sbd.empty()) return {};
     return fmt::format(
@@ -315,7 +349,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
   const int64_t delay = SecondsAbove(fencing + spare);
   if (run.plan.sbd.empty()) {
     changes.boot = std::max<Nanos>(run.plan.boot, 0) + delay * kSecond;
-    changes.remedy.lines = {
+    changes.lines = {
         fmt::format("in [Service] of /etc/systemd/system/corosync.service.d/delay.conf: "
                     "ExecStartPre=/bin/sleep {} and TimeoutStartSec={}",
                     delay, delay + kUsualUnitTimeout / kSecond)};
@@ -324,8 +358,9 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
     SetStartTimeout(run, delay, changes);
   }
   return fmt::format(
-      "{}a node is back before its fencing has ended, which takes {} s",
-      run.plan.sbd.empty() ? "" : "SBD_DELAY_START is off or too short: ", SecondsAbove(fencing));
+      "{}a node is back before its fencing has ended, which takes {} s{}",
+      run.plan.sbd.empty() ? "" : "SBD_DELAY_START is off or too short: ", SecondsAbove(fencing),
+      run.plan.sbd.empty() ? "" : "; a delay in seconds needs sbd 1.4");
 }
 
 std::string SlowDisk(const RunEvidence& run, Changes& changes) {
@@ -336,7 +371,9 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
       delay = std::max(delay, step.duration);
   }
   // A round of sbd reads the disk's header, and then the node's slot.
-  const int64_t now = NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT");
+  const int64_t now =
+      NumberOfSbd(run.plan, run.plan.OfSbd(kSbdDiskWatchdog).empty() ? "SBD_WATCHDOG_TIMEOUT"
+                                                                     : kSbdDiskWatchdog);
   const int64_t timeout = std::max(now, 3 * SecondsAbove(delay));
   const bool is_reset = std::ranges::any_of(run.trace.events, [](const ClusterEvent& event) {
     const auto* const power = event.If<ev::Power>();
@@ -346,20 +383,26 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
   const bool is_short = 2 * delay + kSecond >= now * kSecond || delay >= kUsualIoTimeout;
   if (delay == 0 || now == 0 || !is_short || !(is_reset || run.unfenced != 0)) return {};
   SetVariable(changes, "SBD_WATCHDOG_TIMEOUT", std::to_string(timeout));
-  const std::string options = run.plan.OfSbd("SBD_OPTS");
-  SetVariable(
-      changes, "SBD_OPTS",
-      fmt::format("{}{}-I {}", options, options.empty() ? "" : " ", SecondsAbove(delay) + 1));
-  changes.SetSbd("msgwait", std::to_string(2 * timeout),
-                 fmt::format("with the cluster stopped: sbd -d DISK -1 {} -4 {} create", timeout,
-                             2 * timeout));
+  // The nodes may differ in their other options, such as -n.
+  const std::string option = fmt::format("-I {}", SecondsAbove(delay) + 1);
+  changes.SetSbd("SBD_OPTS", run.plan.OfSbd("SBD_OPTS") + " " + option,
+                 "in sbd's settings on each node, at the end of SBD_OPTS: " + option);
+  const int64_t msgwait = std::max(2 * timeout, NumberOfSbd(run.plan, kSbdMsgwait));
+  changes.SetSbd(kSbdDiskWatchdog, std::to_string(timeout), "");
+  changes.SetSbd(kSbdMsgwait, std::to_string(msgwait),
+                 fmt::format("with the cluster stopped: sbd{} -1 {} -4 {} create",
+                             OptionsForSbdDisks(run.plan), timeout, msgwait));
+  // pacemaker shuts down if this is below the timeout of sbd.
+  const Nanos waits = ParseInterval(run.files.Property("stonith-watchdog-timeout"));
+  if (waits != 0 && waits < 2 * timeout * kSecond)
+    changes.cib.SetProperty("stonith-watchdog-timeout", fmt::format("{}s", 2 * timeout));
   // A message takes about ten reads and writes, and then msgwait.
-  const int64_t fencing = 2 * timeout + 12 * SecondsAbove(delay);
+  const int64_t fencing = msgwait + 12 * SecondsAbove(delay);
   const Nanos given = ParseInterval(run.files.Property("stonith-timeout"));
   if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : 60 * kSecond))
-    changes.SetProperty("stonith-timeout", fmt::format("{}s", fencing));
+    changes.cib.SetProperty("stonith-timeout", fmt::format("{}s", fencing));
   return fmt::format(
-      "a read of sbd's disk takes {}, too long for SBD_WATCHDOG_TIMEOUT={} and the timeout of `sbd "
+      "a read of sbd's disk takes {}, too long for its watchdog timeout of {} s and for `sbd "
       "-I`",
       FormatDuration(delay), now);
 }
@@ -371,6 +414,8 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
   for (const XmlElement* const primitive : run.files.cib.All("primitive")) {
     const PlannedResource* const resource = run.plan.FindResource(primitive->Get("id"));
     if (resource == nullptr || resource->is_fence_device()) continue;
+    if (!IsListed(resource->id, run.crashed) && !run.subjects.contains(resource->id)) continue;
+    changes.subjects.insert(resource->id);
     std::set<bool> monitored;  // by whether it is promoted
     std::set<Nanos> intervals;
     for (const XmlElement* const operation : primitive->All("op", "name", "monitor")) {
@@ -386,7 +431,7 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
       int seconds = 10;
       while (!intervals.insert(seconds * kSecond).second) ++seconds;  // each must have its own
       const char* const role = promoted ? "Promoted" : "Unpromoted";
-      changes.AddMonitor(resource->id, resource->is_promotable ? role : "", seconds);
+      changes.cib.AddMonitor(resource->id, resource->is_promotable ? role : "", seconds);
       ids.push_back(resource->is_promotable ? resource->id + " as " + role : resource->id);
       if (place.empty()) place = run.Place(*primitive);
       shows = shows || IsListed(resource->id, run.crashed);
@@ -405,9 +450,9 @@ constexpr RemedyRow kRemedyRows[] = {
      "without "
      "no-quorum-policy=ignore, it waits instead.",
      FenceLoop},
-    {"remedy.two-nodes", "resource.nowhere", "no quorum",
-     "One of two nodes has no majority. They need two_node, or a quorum device if they fence by "
-     "their watchdogs.",
+    {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
+     "One of two nodes has no majority. With fence devices they need two_node. With only "
+     "watchdogs, or without fencing, that gives a split brain, so they need a quorum device.",
      TwoNodes},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
      "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
@@ -434,7 +479,7 @@ constexpr RemedyRow kRemedyRows[] = {
      EarlyBoot},
     {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
      "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
-     "timeout, msgwait, `sbd -I` and stonith-timeout must grow together.",
+     "timeout, msgwait, `sbd -I` and pacemaker's timeouts for fencing must grow together.",
      SlowDisk},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
@@ -448,9 +493,10 @@ constexpr RemedyRow kRemedyRows[] = {
 std::span<const RemedyRow> RemedyRows() { return kRemedyRows; }
 
 std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
-                              const ClusterTrace& trace) {
-  RunEvidence run = {files, plan, trace};
+                              const ClusterTrace& trace, const std::set<std::string>& subjects) {
+  RunEvidence run = {files, plan, trace, subjects};
   const ResourceStates states(trace);
+  run.is_split = states.cluster().InSplitBrain() != 0;
   for (const PlannedResource& resource : plan.resources) {
     const auto found = states.all().find(resource.id);
     const bool has_run = found != states.all().end();
@@ -477,9 +523,9 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
   }
   std::vector<Changes> found;
   for (const RemedyRow& row : kRemedyRows) {
-    Changes changes = {files.cib, {std::string(row.id)}};
-    changes.remedy.cause = row.diagnose(run, changes);
-    if (!changes.remedy.cause.empty()) found.push_back(std::move(changes));
+    Changes changes = {std::string(row.id), CibEdits(files.written_cib)};
+    changes.cause = row.diagnose(run, changes);
+    if (!changes.cause.empty()) found.push_back(std::move(changes));
   }
   return found;
 }

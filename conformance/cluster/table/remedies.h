@@ -1,6 +1,6 @@
 // The causes in the user's files that cmapsim recognises in a run, and the change for each.
 //
-//   for (const Changes& changes : Diagnose(files, plan, trace)) Print(changes.remedy);
+//   for (const Changes& changes : Diagnose(files, plan, trace)) Print(changes.AsRemedy());
 #pragma once
 
 #include <span>
@@ -26,9 +26,10 @@ struct RemedyRow {
 };
 [[nodiscard]] std::span<const RemedyRow> RemedyRows();
 
-// `plan`: that of the run. Each change is for all of the files, and not only for this run.
+// `plan`: that of the run. `subjects`: those of other runs, which the same change covers.
 [[nodiscard]] std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
-                                            const ClusterTrace& trace);
+                                            const ClusterTrace& trace,
+                                            const std::set<std::string>& subjects = {});
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -22,8 +22,9 @@ std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& even
   const ClusterTrace trace = TraceOf(files, before, events);
   std::string text;
   for (const Changes& changes : Diagnose(files, files.plan, trace)) {
-    AddListed(text, changes.remedy.id, "\n");
-    for (const auto* const lines : {&changes.remedy.pcs, &changes.remedy.lines}) {
+    const Remedy remedy = changes.AsRemedy();
+    AddListed(text, remedy.id, "\n");
+    for (const auto* const lines : {&remedy.pcs, &remedy.lines}) {
       for (const std::string& line : *lines) text += "\n" + line;
     }
   }
@@ -36,7 +37,8 @@ TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
   race.push_back(Found("fencing.all-off/race"));
   const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
   EXPECT_EQ(Advice(files, race),
-            "remedy.fence-race\npcs stonith update ipmi-b pcmk_delay_base=10s pcmk_delay_max=");
+            "remedy.fence-race\npcs stonith update ipmi-b pcmk_delay_base=10s\npcs stonith update "
+            "ipmi-b pcmk_delay_max=");
   EXPECT_EQ(Advice(FilesWith(kPairOfNodes, CibWith(Board("all", "") + Monitored("vip"))), race),
             "remedy.fence-race\npcs stonith update all pcmk_delay_base=b:10s");
   EXPECT_EQ(Advice(files, {Fences(0), Found("fencing.all-off")}), "");
@@ -56,7 +58,8 @@ TEST(Remedies, BlameABanOnlyIfItKeepsAResourceDown) {
     return FilesWith(kPairOfNodes,
                      CibWith(Boards() + Monitored("vip"),
                              "<constraints><rsc_location id='" + id + "' node='" + node +
-                                 "' rsc='vip' score='-INFINITY'/></constraints>"));
+                                 "' rsc='vip' score='-INFINITY'/><rsc_location id='cli-ban-other' "
+                                 "node='a' rsc='ipmi-a'/></constraints>"));
   };
   const ClusterEvent death = At(1, 1, ev::Kill());
   EXPECT_EQ(Advice(with("cli-ban-$x", "a"), {death}),
@@ -72,13 +75,12 @@ TEST(Remedies, GiveEachRoleAMonitorWithItsOwnInterval) {
       kPairOfNodes,
       CibWith(Boards() + Primitive("vip") + "<master id='m'>" + Monitored("db") + "</master>"));
   EXPECT_EQ(Advice(files, {crash}),
-            "remedy.no-monitor\npcs resource op add vip monitor interval=10s\n"
-            "pcs resource op add db monitor interval=11s role=Promoted");
+            "remedy.no-monitor\npcs resource op add vip monitor interval=10s");
   const Changes changes =
-      Diagnose(files, files.plan, TraceOf(files, {Runs("vip", 1)}, {crash})).back();
-  const ClusterPlan plan =
-      changes.AppliedTo(files.plan, FileWith("new.xml", FormatXml(changes.cib)));
-  EXPECT_EQ(plan.FindResource("vip")->monitor, 30 * kSecond);
+      Diagnose(files, files.plan, TraceOf(files, {Runs("vip", 1)}, {crash}), {"db"}).back();
+  EXPECT_EQ(changes.cib.pcs().back(), "pcs resource op add db monitor interval=11s role=Promoted");
+  EXPECT_EQ(ChangedFiles(changes).AppliedTo(files.plan).value().FindResource("vip")->monitor,
+            30 * kSecond);
 }
 
 TEST(Remedies, LeaveAloneWhatNeverRan) {
@@ -106,6 +108,24 @@ TEST(Remedies, DelaySbdBeyondTheFencingAndSystemdBeyondThat) {
                            At(90, 0, ev::FenceResult{1, true}), Found("program.exit/pacemakerd")}),
             "remedy.early-boot\nin sbd's settings on each node: SBD_DELAY_START=\"100\"\n"
             "in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: TimeoutStartSec=125");
+}
+
+TEST(Remedies, AdviseTwoNodeOnlyWithFencing) {
+  const auto with = [](const std::string& devices) {
+    return Advice(
+        FilesWith("nodes: [a, b]\nsteps: [{kill: a}]", CibWith(devices + Monitored("vip")), ""),
+        {At(5, 0, ev::Quorum()), At(6, 1, ev::Kill())});
+  };
+  EXPECT_TRUE(with(Boards()).ends_with("two_node: 1"));
+  EXPECT_TRUE(with("").starts_with("remedy.two-nodes\npcs quorum device add"));
+}
+
+TEST(Remedies, NameAnEditThatAReferenceWouldCarryElsewhere) {
+  const UserFiles files = FilesWith(
+      kPairOfNodes,
+      CibWith(Boards() + Primitive("vip", SetOf("instance", "<nvpair id-ref='pcmk_delay_max'/>"))));
+  EXPECT_TRUE(Advice(files, {Fences(0), Fences(1), Found("fencing.all-off")})
+                  .ends_with("=10s\nin the CIB: give ipmi-b no pcmk_delay_max"));
 }
 
 }  // namespace

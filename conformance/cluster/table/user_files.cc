@@ -2,6 +2,7 @@
 
 #include <bit>
 
+#include "conformance/cluster/text/cluster_files.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
@@ -52,10 +53,11 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   UserFiles files = {plan, RulesOf(plan, configuration).timing,
                      ConfigurationFile(configuration).Keys()};
   if (plan.cib.empty()) return files;
-  auto cib = ReadCib(plan.cib);
+  const auto text = ReadClusterFile(plan.cib, ClusterFileKind::kCib);
+  auto cib = text.and_then([&](const std::string& all) { return ParseCib(all, plan.cib); });
   if (!cib) return Error(cib.error());
   files.cib = std::move(cib->root);
-  files.cib.children.push_back(std::move(cib->status));
+  files.written_cib = ParseXml(*text, plan.cib).value_or(XmlElement());
   for (const XmlElement* const primitive : files.cib.All("primitive")) {
     const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
     const std::string_view method = resource ? MethodOfFenceAgent(resource->agent) : "";

@@ -30,6 +30,7 @@ struct UserFiles {
   Timing timing = {};
   std::map<std::string, std::string> settings = {};  // of corosync.conf
   XmlElement cib = {};                               // without a name if the plan has none
+  XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
 
   // Empty: it is not set.

@@ -230,6 +230,7 @@ void Fields(auto& field, Remedy& remedy) {
   field("runs", remedy.runs);
   field("failing_runs", remedy.failing_runs);
   field("outcome", remedy.outcome);
+  field("subjects", remedy.subjects, Key::kIfSet);
 }
 
 void Fields(auto& field, Margin& margin) {

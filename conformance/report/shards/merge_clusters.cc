@@ -18,7 +18,9 @@ void AddTable(const FailureTable& more, FailureTable& sum) {
   // Each shard has tried a remedy with its own rows. The one that helped least stands for all.
   const auto rank = [](const Remedy& one) { return std::pair(one.failing_runs, one.runs); };
   for (const Remedy& remedy : more.remedies) {
-    const auto known = std::ranges::find(sum.remedies, remedy.id, &Remedy::id);
+    const auto known = std::ranges::find_if(sum.remedies, [&](const Remedy& one) {
+      return one.id == remedy.id && one.subjects == remedy.subjects;
+    });
     if (known == sum.remedies.end()) {
       sum.remedies.push_back(remedy);
     } else if (rank(remedy) > rank(*known)) {

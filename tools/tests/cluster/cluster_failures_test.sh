@@ -56,7 +56,8 @@ call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
 has_row 'alpha or beta dies +no quorum +lasts +down'
 has_row 'alpha or beta hangs \(180 s\) +no quorum, then quorate: alpha beta +18[0-9.]+ s +ok'
 has_row 'alpha or beta shuts down and returns +no quorum, until that is undone +lasts +down'
-in_order 'remedy.two-nodes' 'two_node: 1' 'it helps'
+in_order 'remedy.two-nodes' 'pcs quorum device add' 'not tried'
+says_last 'only quorum was tested'
 call 0 cluster "$examples/shop.conf" --runs=1 --shard=10/99 --findings="$work/rows"
 has_row 'alpha loses beta +quorate, but without a working membership.* lasts +down'
 

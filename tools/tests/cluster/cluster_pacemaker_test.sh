@@ -98,6 +98,7 @@ steps:
   - {after: 1s, cut: beta}' -v --trace="$work/unfenced.trace"
 prints '! resource.once/running: vip runs on alpha beta'
 says 'pcs property set stonith-enabled=true'
+helps 'pcmk_delay_base=10s'
 says 'this pacemaker lacks the schema pacemaker-9.9'
 ! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
 

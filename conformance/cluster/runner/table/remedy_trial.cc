@@ -3,13 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <deque>
+#include <iterator>
 
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/search/lists.h"
-#include "sim/core/machine/memory_file.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {
@@ -24,6 +25,86 @@ std::string CostIn(const FailureRow& now, const FailureRow& before) {
   return before.failure() + ": " + FormatTenths(more) + " longer";
 }
 
+struct RemedyTrial {
+  int64_t runs = 0;
+  int64_t failing_runs = 0;
+  std::vector<std::string> verdicts = {};  // of the failing runs
+  std::string course = {};                 // of the first of them
+  std::vector<std::string> costs = {};
+  std::optional<Changes> next = {};  // for another cause that a run shows
+
+  // `applied`: the ids of the remedies that `files` have.
+  void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
+            const std::vector<std::string>& applied) {
+    const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.must_serve);
+    if (run.control != nullptr && row.severity <= Severity::kDown) {
+      if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
+      return;
+    }
+    ++runs;
+    bool persists = false;
+    for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.must_serve)) {
+      persists |= IsListed(cause.id, applied);
+      if (!next && !IsListed(cause.id, applied)) next = std::move(cause);
+    }
+    if (row.severity == Severity::kDegraded) AddIfNew("the cluster is still degraded", costs);
+    if (!persists && row.severity < Severity::kDown) return;
+    if (failing_runs++ == 0) course = row.course;
+    AddIfNew(row.severity >= Severity::kDown ? row.verdict() : "the same", verdicts);
+  }
+};
+
+// `runs`: with the changed files. `given`: a plan with the user's own, whose names the causes keep.
+ErrorOr<RemedyTrial> RunTrial(const std::vector<TrialRun>& runs, const ClusterPlan& given,
+                              const std::vector<std::string>& applied, const Builds& builds,
+                              const SearchLimits& limits) {
+  auto files = UserFilesOf(runs.front().plan, builds);
+  if (!files) return Error(files.error());
+  files->plan.cib = given.cib;
+  files->plan.configuration = given.configuration;
+  CheckpointStore store;
+  const auto work = [&](int64_t i) {
+    const auto place = runs.size() > 2 ? std::optional(0) : std::nullopt;
+    const auto run =
+        RunCluster(runs[static_cast<size_t>(i)].plan, builds, {.start = {&store, place}});
+    return run ? FormatClusterTrace(run->trace) : run.error();
+  };
+  RemedyTrial trial;
+  std::string problem = "the search has stopped";
+  size_t taken = 0;
+  const auto take = [&](int64_t, const std::string& result) {
+    const auto trace = ParseClusterTrace(result);
+    if (trace) {
+      trial.Take(runs[taken++], *trace, *files, applied);
+    } else {
+      problem = result;
+    }
+    return trace && !limits.Stops();
+  };
+  const auto done = InProcesses(limits.Stops() ? 0 : std::ssize(runs), limits.jobs, work, take);
+  if (taken < runs.size()) return Error(done ? problem : done.error());
+  return trial;
+}
+
+void AddSecondRemedy(const Remedy& second, Remedy& remedy) {
+  remedy.cause += "; it also needs " + second.id + ": " + second.cause;
+  for (const auto list : {&Remedy::pcs, &Remedy::crm, &Remedy::lines})
+    std::ranges::copy(second.*list, std::back_inserter(remedy.*list));
+}
+
+Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
+  if (trial.failing_runs == trial.runs) remedy.pcs = remedy.crm = remedy.lines = {};
+  remedy.runs = trial.runs;
+  remedy.failing_runs = trial.failing_runs;
+  const std::string symptom(std::ranges::find(RemedyRows(), remedy.id, &RemedyRow::id)->symptom);
+  remedy.outcome =
+      fmt::format("{} in {} of {}", trial.verdicts.empty() ? symptom : Few(trial.verdicts, 3),
+                  remedy.failing_runs, Count(remedy.runs, "run"));
+  if (!trial.course.empty()) remedy.outcome += " (" + trial.course + ")";
+  if (!trial.costs.empty()) remedy.outcome += "; " + Few(trial.costs, 3);
+  return remedy;
+}
+
 }  // namespace
 
 ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds) {
@@ -33,74 +114,38 @@ ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds) {
 }
 
 std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
-                                 const ClusterTrace& trace, bool must_serve) {
-  std::vector<Changes> found = Diagnose(files, plan, trace);
-  return found.empty() && must_serve ? Diagnose(files, plan, BeforeLastStep(trace)) : found;
+                                 const ClusterTrace& trace, bool must_serve,
+                                 const std::set<std::string>& subjects) {
+  std::vector<Changes> found = Diagnose(files, plan, trace, subjects);
+  return found.empty() && must_serve ? Diagnose(files, plan, BeforeLastStep(trace), subjects)
+                                     : found;
 }
 
 Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, const Builds& builds,
                  SearchLimits limits) {
-  Remedy remedy = changes.remedy;
+  Remedy remedy = changes.AsRemedy();
   const auto untried = [&](const std::string& why) {
-    Remedy plain = changes.remedy;
-    plain.outcome = why;
-    return plain;
+    remedy.outcome = why;
+    return remedy;
   };
-  if (!changes.is_setting) return untried("it is more than a setting");
   if (!WritableDirectories().empty()) return untried("a run would change the --writable files");
-  const MemoryFile cib("cmapsim-cib");
-  if (!cib.Fill(FormatXml(changes.cib))) return untried("the CIB cannot be copied");
-  const auto plan_of = [&](int64_t i) {
-    return changes.AppliedTo(runs[static_cast<size_t>(i)].plan,
-                             "/proc/self/fd/" + std::to_string(cib.fd()));
-  };
-  const auto files = UserFilesOf(plan_of(0), builds);
-  if (!files) return untried(files.error());
-  CheckpointStore store;
-  const auto work = [&](int64_t i) {
-    const auto place = runs.size() > 2 ? std::optional(0) : std::nullopt;
-    const auto run = RunCluster(plan_of(i), builds, {.start = {&store, place}});
-    return run ? FormatClusterTrace(run->trace) : run.error();
-  };
-  std::vector<std::string> verdicts;
-  std::vector<std::string> others;
-  std::vector<std::string> costs;
-  std::string problem;
-  int64_t taken = 0;
-  const auto take = [&](int64_t i, const std::string& result) {
-    const TrialRun& run = runs[static_cast<size_t>(i)];
-    const auto trace = ParseClusterTrace(result);
-    if (!trace) problem = result;
-    if (!trace) return false;
-    ++taken;
-    const FailureRow row = RowOfFailure(remedy.id, *trace, "*", run.must_serve);
-    if (run.control != nullptr) {
-      if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
-      return !limits.Stops();
+  std::vector<TrialRun> changed = runs;
+  std::deque<ChangedFiles> files;
+  std::vector<std::string> applied;
+  for (Changes next = changes;; AddSecondRemedy(next.AsRemedy(), remedy)) {
+    if (const std::string why = next.WhyNotTried(); !why.empty()) return untried(why);
+    applied.push_back(next.id);
+    files.emplace_back(next);
+    for (TrialRun& run : changed) {
+      auto plan = files.back().AppliedTo(run.plan);
+      if (!plan) return untried(plan.error());
+      run.plan = std::move(*plan);
     }
-    ++remedy.runs;
-    std::vector<std::string> causes;
-    for (const Changes& cause : DiagnoseRun(*files, plan_of(i), *trace, run.must_serve))
-      causes.push_back(cause.remedy.id);
-    if (IsListed(remedy.id, causes) || (causes.empty() && row.severity >= Severity::kDown)) {
-      ++remedy.failing_runs;
-      AddIfNew(row.severity >= Severity::kDown ? row.verdict() : "the same", verdicts);
-    }
-    for (const std::string& id : causes) {
-      if (id != remedy.id) AddIfNew(id, others);
-    }
-    return !limits.Stops();
-  };
-  const auto done = InProcesses(limits.Stops() ? 0 : std::ssize(runs), limits.jobs, work, take);
-  if (!done) problem = done.error();
-  if (taken < std::ssize(runs))
-    return untried(problem.empty() ? "the search has stopped" : problem);
-  const std::string symptom(std::ranges::find(RemedyRows(), remedy.id, &RemedyRow::id)->symptom);
-  remedy.outcome = fmt::format("{} in {} of {}", verdicts.empty() ? symptom : Few(verdicts, 3),
-                               remedy.failing_runs, Count(remedy.runs, "run"));
-  if (!others.empty()) remedy.outcome += ", but then " + Few(others, 3) + " is needed, too";
-  if (!costs.empty()) remedy.outcome += "; " + Few(costs, 3);
-  return remedy;
+    const auto trial = RunTrial(changed, runs.front().plan, applied, builds, limits);
+    if (!trial) return untried(trial.error());
+    if (trial->failing_runs == 0 || !trial->next) return WithOutcome(remedy, *trial);
+    next = *trial->next;
+  }
 }
 
 }  // namespace cluster

@@ -1,5 +1,4 @@
-// Tries a remedy: runs plans again with a changed copy of the user's files. That copy is only in
-// memory, because a CIB has passwords.
+// Tries a remedy: runs plans again with a changed copy of the user's files.
 #pragma once
 
 #include <string>
@@ -22,9 +21,12 @@ struct TrialRun {
 [[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
 // Of a run. With `must_serve`, also of the time before its last step.
 [[nodiscard]] std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
-                                               const ClusterTrace& trace, bool must_serve);
+                                               const ClusterTrace& trace, bool must_serve,
+                                               const std::set<std::string>& subjects = {});
 
 // The remedy with its outcome. It is not tried if it is no setting, or if the limits stop it.
+// If the runs then show another cause, it gets that change too. If it does not help, it loses its
+// commands.
 [[nodiscard]] Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs,
                                const Builds& builds, SearchLimits limits);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -295,10 +296,14 @@ class TableRun {
       results_.clusters.Add(found);
     }
     if (row.is_allowed) return;
-    for (Changes& changes : DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve)) {
-      if (!AddIfNew(changes.remedy.id, row.remedies)) continue;
-      Diagnosed& found = diagnosed_[changes.remedy.id];
-      if (found.runs.empty()) found.changes = std::move(changes);
+    for (Changes& changes :
+         DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve, subjects_)) {
+      if (!AddIfNew(changes.id, row.remedies)) continue;
+      Diagnosed& found = diagnosed_[changes.id];
+      const size_t known = subjects_.size();
+      subjects_.insert(changes.subjects.begin(), changes.subjects.end());
+      // A later change about single resources includes those of the rows before it.
+      if (found.runs.empty() || subjects_.size() > known) found.changes = std::move(changes);
       found.runs.emplace_back(&runs, &run);
     }
   }
@@ -333,7 +338,7 @@ class TableRun {
     controls.resize(std::min(controls.size(), kMostControls));
     for (const RowRuns* const row : controls)
       trial.push_back({PlanOf(*row), false, row->all.data()});
-    progress_.Say(found.changes.remedy.id + " ...");
+    progress_.Say(found.changes.id + " ...");
     results_.clusters.table.remedies.push_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
   }
@@ -346,6 +351,7 @@ class TableRun {
   Progress progress_{stderr};
   std::vector<RowRuns> rows_;  // by number; those of other shards have no runs
   InOrder<std::string, Diagnosed> diagnosed_;
+  std::set<std::string> subjects_;  // of all their changes
   TableEnd end_ = {NewClusterRecord(files_.plan.seed, settings_.clause)};
   RecordedTarget& results_ = end_.results;
 };

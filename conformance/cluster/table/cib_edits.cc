@@ -1,0 +1,317 @@
+#include "conformance/cluster/table/cib_edits.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "conformance/cluster/pacemaker/cib.h"
+#include "sim/core/shell.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr char kParameterSet[] = "instance_attributes";
+constexpr char kPropertySet[] = "cluster_property_set";
+
+std::string WordsOf(const Parameters& parameters) {
+  std::string words;
+  for (const auto& [name, value] : parameters)
+    words += " " + name + "=" + (value.empty() ? "" : ShellWord(value));
+  return words;
+}
+
+bool IsSetWith(const XmlElement& set, const std::string& name) {
+  return (set.name == kParameterSet || set.name == kPropertySet) &&
+         !set.All("nvpair", "name", name).empty();
+}
+
+bool HasPair(const XmlElement& owner, const std::string& name) {
+  return std::ranges::any_of(owner.children, [&](auto& set) { return IsSetWith(set, name); });
+}
+
+// Without its other attributes and its children, as cibadmin finds an element.
+XmlElement ByItsId(const XmlElement& element) {
+  XmlElement bare = {element.name};
+  if (!element.Get("id").empty()) bare.Set("id", element.Get("id"));
+  return bare;
+}
+
+// The schema 3.7 has brought Promoted and Unpromoted.
+bool HasOlderRoles(const XmlElement& root) {
+  const std::string schema = root.Get("validate-with");
+  std::string_view version = std::string_view(schema).substr(schema.find('-') + 1);
+  const int major = ParseNumber<int>(TakeTo(version, ".")).value_or(4);
+  return std::pair(major, ParseNumber<int>(version).value_or(0)) < std::pair(3, 7) ||
+         !root.All("op", "role", "Master").empty() || !root.All("op", "role", "Slave").empty();
+}
+
+}  // namespace
+
+XmlElement& CibEdits::Section(const std::string& name) {
+  return (root_.name == "configuration" ? root_ : root_.NeededChild("configuration"))
+      .NeededChild(name);
+}
+
+XmlElement* CibEdits::Find(const std::string& kind, const std::string& id) {
+  XmlElement* found = nullptr;
+  root_.ForEach([&](XmlElement& one) {
+    if ((kind.empty() || one.name == kind) && one.Get("id") == id) found = &one;
+  });
+  return found;
+}
+
+std::string CibEdits::UnusedId(const std::string& wanted) {
+  std::string id = wanted;
+  for (int number = 2; Find({}, id) != nullptr; ++number) id = wanted + std::to_string(number);
+  return id;
+}
+
+XmlElement CibEdits::NewSet(const std::string& kind, const std::string& owner,
+                            const Parameters& pairs) {
+  XmlElement set = {kind, {{"id", UnusedId(owner + "-" + kind)}}};
+  for (const auto& [name, value] : pairs)
+    set.children.push_back(
+        {"nvpair",
+         {{"id", UnusedId(fmt::format("{}-{}", owner, name))}, {"name", name}, {"value", value}}});
+  return set;
+}
+
+void CibEdits::AddCommands(const std::string& of_pcs, const std::string& of_crm) {
+  pcs_.push_back(of_pcs);
+  crm_.push_back(of_crm);
+}
+
+void CibEdits::AddModification(const XmlElement& owner, XmlElement child) {
+  XmlElement change = ByItsId(owner);
+  change.children.push_back(std::move(child));
+  const std::string text = FormatXml(change);
+  const std::string command =
+      "cibadmin --modify --xml-text " + ShellWord(text.substr(0, text.find('\n')));
+  AddCommands(command, command);
+}
+
+// Whether the owner's value of a pair comes from an id-ref, goes to one, or depends on a rule.
+bool CibEdits::IsIndirect(const XmlElement& owner, const std::string& name) const {
+  const auto is_shared = [&](const XmlElement* one) {
+    return !one->Get("id-ref").empty() ||
+           (!one->Get("id").empty() && !root_.All(one->name, "id-ref", one->Get("id")).empty());
+  };
+  const auto leads_to_it = [&](const XmlElement& one) {
+    return !one.Get("id-ref").empty() &&
+           std::ranges::any_of(root_.All(one.name, "id", one.Get("id-ref")), [&](auto* target) {
+             return target->Get("name") == name || IsSetWith(*target, name);
+           });
+  };
+  return std::ranges::any_of(owner.children, [&](const XmlElement& set) {
+    if (leads_to_it(set) || std::ranges::any_of(set.children, leads_to_it)) return true;
+    return IsSetWith(set, name) &&
+           (set.Child("rule") != nullptr || is_shared(&set) ||
+            std::ranges::any_of(set.All("nvpair", "name", name), is_shared));
+  });
+}
+
+void CibEdits::ChangePairs(XmlElement& owner, const std::string& name, const std::string& value,
+                           bool by_cibadmin) {
+  for (XmlElement& set : owner.children) {
+    if (!IsSetWith(set, name)) continue;
+    for (XmlElement& pair : set.children) {
+      if (pair.Get("name") != name) continue;
+      pair.Set("value", value);
+      if (by_cibadmin && value.empty()) {
+        const std::string command =
+            "cibadmin --delete --xpath " +
+            ShellWord(fmt::format(R"(//{}[@id="{}"]/*[@id="{}"]/nvpair[@name="{}"])", owner.name,
+                                  owner.Get("id"), set.Get("id"), name));
+        AddCommands(command, command);
+      } else if (by_cibadmin) {
+        XmlElement change = ByItsId(set);
+        change.children.push_back({pair.name, pair.attributes});
+        AddModification(owner, std::move(change));
+      }
+    }
+    if (value.empty())
+      std::erase_if(set.children, [&](auto& pair) { return pair.Get("name") == name; });
+  }
+}
+
+// Leaves in `values` what each primitive of the template must have itself.
+void CibEdits::SetInTemplate(XmlElement& owner, const std::string& name,
+                             std::map<std::string, std::string>& values) {
+  if (!HasPair(owner, name)) return;
+  std::vector<std::string> users;
+  std::set<std::string> wanted;
+  bool has_others = false;
+  for (const XmlElement* const user : root_.All("primitive", "template", owner.Get("id"))) {
+    const auto found = values.find(user->Get("id"));
+    has_others |= found == values.end();
+    if (found == values.end()) continue;
+    users.push_back(found->first);
+    wanted.insert(found->second);
+  }
+  if (users.empty()) return;
+  const std::string common = !has_others && wanted.size() == 1 ? *wanted.begin() : "";
+  if (!has_others) ChangePairs(owner, name, common, /*by_cibadmin=*/true);
+  for (const std::string& id : users) {
+    if (values[id] == common) values[id] = has_others ? "0" : "";
+  }
+}
+
+void CibEdits::SetInPrimitive(XmlElement& primitive, const std::string& name,
+                              const std::string& value) {
+  if (ValueInSets(primitive, kParameterSet, name) == value) return;
+  const std::string id = primitive.Get("id");
+  // pcs and crm write into the first set, whatever else depends on that.
+  const XmlElement* const first = primitive.Child(kParameterSet);
+  const bool is_plain =
+      primitive.Get("template").empty() &&
+      std::ranges::count(primitive.children, kParameterSet, &XmlElement::name) <= 1 &&
+      (first == nullptr || (first->Child("rule") == nullptr && first->Get("id-ref").empty() &&
+                            (first->Get("id").empty() ||
+                             root_.All(kParameterSet, "id-ref", first->Get("id")).empty())));
+  if (HasPair(primitive, name)) {
+    ChangePairs(primitive, name, value, !is_plain);
+  } else if (XmlElement set = NewSet(kParameterSet, id, {{name, value}});
+             is_plain && first != nullptr) {
+    primitive.NeededChild(kParameterSet).children.push_back(set.children[0]);
+  } else {
+    if (!is_plain) AddModification(primitive, set);
+    primitive.children.push_back(std::move(set));
+  }
+  if (!is_plain) return;
+  AddCommands("pcs stonith update " + ShellWord(id) + WordsOf({{name, value}}),
+              "crm resource param " + ShellWord(id) +
+                  (value.empty() ? " delete " + name : " set " + name + " " + ShellWord(value)));
+}
+
+void CibEdits::SetParameter(const std::string& name, std::map<std::string, std::string> values) {
+  std::erase_if(values, [&](const auto& one) {
+    const XmlElement* const primitive = Find("primitive", one.first);
+    const XmlElement* const kind = Find("template", primitive->Get("template"));
+    if (!IsIndirect(*primitive, name) && (kind == nullptr || !IsIndirect(*kind, name)))
+      return false;
+    refused_.push_back("give " + one.first +
+                       (one.second.empty() ? " no " + name : WordsOf({{name, one.second}})));
+    return true;
+  });
+  for (XmlElement& owner : Section("resources").children) {
+    if (owner.name == "template") SetInTemplate(owner, name, values);
+  }
+  for (const auto& [id, value] : values) SetInPrimitive(*Find("primitive", id), name, value);
+}
+
+void CibEdits::SetProperty(const std::string& name, const std::string& value) {
+  XmlElement& section = Section("crm_config");
+  const std::string newer = NewerNameOf(name);
+  for (const std::string& own : std::set{name, newer}) {
+    const bool is_set = HasPair(section, own);
+    if (!is_set && (own != name || HasPair(section, newer))) continue;
+    const std::string words = WordsOf({{own, value}});
+    if (IsIndirect(section, own)) {
+      refused_.push_back("set the property" + words);
+      continue;
+    }
+    // pcs and crm differ in which other set they take.
+    constexpr char kUsualSet[] = "cib-bootstrap-options";
+    const bool is_plain = std::ranges::all_of(section.children, [&](const XmlElement& set) {
+      return &set == section.children.data()
+                 ? set.Get("id") == kUsualSet && set.Child("rule") == nullptr
+                 : !IsSetWith(set, own);
+    });
+    ChangePairs(section, own, value, !is_plain);
+    if (!is_set) {
+      const XmlElement set = NewSet(kPropertySet, "options", {{own, value}});
+      if (is_plain && section.children.empty())
+        section.children.push_back({kPropertySet, {{"id", kUsualSet}}});
+      if (is_plain) {
+        section.children[0].children.push_back(set.children[0]);
+      } else {
+        section.children.push_back(set);
+        AddModification(section, set);
+      }
+    }
+    if (!is_plain) continue;
+    // An older pcs does not know the newer names, and each refuses this timeout beside sbd's disks.
+    AddCommands(name == "stonith-watchdog-timeout"
+                    ? fmt::format("crm_attribute --name={} --update={}", own, ShellWord(value))
+                    : "pcs property set" + words + (own == name ? "" : " --force"),
+                "crm configure property" + words);
+  }
+}
+
+void CibEdits::RemoveConstraint(const std::string& id) {
+  std::erase_if(Section("constraints").children,
+                [&](const XmlElement& constraint) { return constraint.Get("id") == id; });
+  AddCommands("pcs constraint delete " + ShellWord(id), "crm configure delete " + ShellWord(id));
+}
+
+void CibEdits::AddMonitor(const std::string& resource, std::string role, int seconds) {
+  if (!role.empty() && HasOlderRoles(root_)) role = IsPromotedRole(role) ? "Master" : "Slave";
+  const std::string interval = std::to_string(seconds) + "s";
+  XmlElement operation = {"op",
+                          {{"id", UnusedId(resource + "-monitor-" + interval)},
+                           {"name", "monitor"},
+                           {"interval", interval}}};
+  if (!role.empty()) operation.Set("role", role);
+  const std::string words = "monitor interval=" + interval + (role.empty() ? "" : " role=" + role);
+  XmlElement& primitive = *Find("primitive", resource);
+  XmlElement& operations = primitive.NeededChild("operations");
+  if (!operations.Get("id-ref").empty() ||
+      (!operations.Get("id").empty() &&
+       !root_.All("operations", "id-ref", operations.Get("id")).empty()))
+    return refused_.push_back("give " + resource + " the operation " + words);
+  // pcs refuses a second monitor of a role, even if the first is disabled or only a probe.
+  const bool has_one = std::ranges::any_of(operations.All("op", "name", "monitor"), [&](auto* one) {
+    return IsPromotedRole(one->Get("role")) == IsPromotedRole(role);
+  });
+  operations.children.push_back(operation);
+  if (has_one || !primitive.Get("template").empty()) {
+    XmlElement change = ByItsId(operations);
+    change.children.push_back(operation);
+    return AddModification(primitive, std::move(change));
+  }
+  AddCommands("pcs resource op add " + ShellWord(resource) + " " + words,
+              fmt::format("crm configure monitor {}{} {}", ShellWord(resource),
+                          role.empty() ? "" : ":" + role, interval));
+}
+
+std::string CibEdits::AddDevice(const std::string& name, const std::string& agent,
+                                const Parameters& parameters) {
+  std::string id = UnusedId(name);
+  XmlElement primitive = {"primitive", {{"id", id}, {"class", "stonith"}, {"type", agent}}};
+  primitive.children.push_back(NewSet(kParameterSet, id, parameters));
+  // pcs would add this monitor by itself.
+  primitive.NeededChild("operations")
+      .children.push_back(
+          {"op", {{"id", UnusedId(id + "-monitor")}, {"name", "monitor"}, {"interval", "60s"}}});
+  Section("resources").children.push_back(std::move(primitive));
+  const std::string words = WordsOf(parameters) + " op monitor interval=60s";
+  AddCommands(fmt::format("pcs stonith create {} {}{}", id, agent, words),
+              fmt::format("crm configure primitive {} stonith:{} params{}", id, agent, words));
+  return id;
+}
+
+void CibEdits::AddLevels(
+    const std::vector<std::pair<std::string, std::vector<std::string>>>& levels) {
+  XmlElement& topology = Section("fencing-topology");
+  std::string crm = "crm configure fencing_topology";
+  for (const auto& [node, devices] : levels) {
+    crm += " " + ShellWord(node + ":");
+    for (size_t i = 0; i < devices.size(); ++i) {
+      topology.children.push_back({"fencing-level",
+                                   {{"id", UnusedId("level")},
+                                    {"target", node},
+                                    {"index", std::to_string(i + 1)},
+                                    {"devices", devices[i]}}});
+      pcs_.push_back(fmt::format("pcs stonith level add {} {} {}", i + 1, ShellWord(node),
+                                 ShellWord(devices[i])));
+      crm += " " + ShellWord(devices[i]);
+    }
+  }
+  crm_.push_back(crm);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
