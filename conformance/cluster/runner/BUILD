@@ -10,15 +10,21 @@ cc_room(
     ],
 )
 
+WORLD = [
+    "//conformance/targets:service_shim.so",
+    "//sim/init:first_process",
+    "//sim/kernel",
+    "//sim/process:libcmapsim_preload.so",
+    "@system//:corosync_daemon",
+]
+
 cc_room_tests(
-    data = [
-        "holds_state.py",
-        "//conformance/targets:service_shim.so",
-        "//sim/init:first_process",
-        "//sim/kernel",
-        "//sim/process:libcmapsim_preload.so",
-        "@system//:corosync_daemon",
-    ],
+    data = ["holds_state.py"] + WORLD,
+    others = {"remedy_commands_test": dict(
+        size = "large",
+        data = WORLD,
+        tags = NO_SANITIZER + ["no-sandbox"],
+    )},
     tags = NO_SANITIZER,
     deps = [":runner"],
 )
