@@ -90,7 +90,7 @@ says 'what happened: fencing of alpha fails'
 sed -e 's/"stonith-enabled" value="true"/"stonith-enabled" value="false"/' -e 's/$/\r/' \
   -e 's/provider="heartbeat" type="IPaddr2"/provider="pacemaker" type="Dummy"/' \
   -e 's/name="ip" value="10.0.0.100"/name="passwd" value="hunter22"/' -e 's/pacemaker-3.9/pacemaker-9.9/' \
-  "$examples/fence-race.xml" >"$work/unfenced.xml"
+  -e 's/options-cluster/cib-bootstrap-options/' "$examples/fence-race.xml" >"$work/unfenced.xml"
 with_cib 1 unfenced.xml 'resources: {vip: {agent: real}}
 steps:
   - {run: ls /run/resource-agents, prints: Dummy-vip.state}

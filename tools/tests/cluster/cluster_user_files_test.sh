@@ -65,6 +65,9 @@ call 2 cluster pe-input-1.bz2
 says 'corosync.conf is missing'
 call 2 cluster report.tar.bz2 pe-input-1.bz2 --trace=t
 says 'are for one plan'
+python3 -m zipfile -c report.zip report/beta
+call 2 cluster report.zip --trace=t
+says 'are for one plan'
 head -c 17M /dev/zero >report/beta/cib.xml
 tar -czf large.tgz report
 call 2 cluster large.tgz
@@ -118,6 +121,38 @@ says ' (assumed)'
 says 'the promotion scores of db are assumed'
 says 'takeover is promoted on beta, and stopped on alpha'
 says 'local comes back on alpha;'
+
+# --- an old fail count; a killed pacemakerd; attributes that a stop deletes; a monitor that is due
+
+cib "$unfenced" "$(primitive vip a:b "$(pairs meta_attributes migration-threshold=2)")
+    $(primitive uplink pacemaker:ping "$(pairs instance_attributes host_list=x dampen=0)")
+    <primitive id='pdu' class='stonith' type='fence_x'>
+      <operations><op id='pdu-m' name='monitor' interval='90s' timeout='2s'/></operations></primitive>" '' '' \
+  "<node_state id='1' uname='alpha'><transient_attributes id='1'>$(pairs instance_attributes fail-count-vip=2)</transient_attributes></node_state>" >old.xml
+with_cib 0 old.xml 'hosts: [rack]
+resources: {vip: {runs_on: []}, pdu: {host: rack}}
+steps:
+  - {after: 1s, run: pkill -KILL -x pacemakerd, on: all}
+  - {settled: true, stop: beta}
+  - {settled: true, run: "crm_resource --ban -r uplink -N alpha"}
+  - {settled: true, run: "! cibadmin -Q -o status | grep pingd", status: 0}
+  - {kill: rack}'
+says 'the status has a fail count of vip on alpha'
+says 'vip needs a cleanup on alpha'
+says 'pdu needs a cleanup on alpha'
+prints 'crm_resource --cleanup --resource=vip'
+
+# --- multicast; links that begin with 1, and are not in their order
+
+sed 's/transport: .*//; s/version: 2/&\n transport: udp/; /crypto_\|secauth/d' "$examples/shop.conf" >udp.conf
+cluster 0 'configuration: udp.conf'
+says 'cmapsim sets totem.transport to udpu'
+sed -E 's/ring0_addr: 10.0.0.(.)/ring3_addr: 10.3.0.\1\n ring1_addr: 10.1.0.\1/' "$examples/shop.conf" >links.conf
+cluster 0 'configuration: links.conf
+steps:
+  - {after: 1s, cut: alpha, ring: 3}
+  - {after: 20s, run: corosync-cmapctl -m stats -g stats.knet.node2.link3.connected, prints: "= 0"}
+  - {run: corosync-cmapctl -m stats -g stats.knet.node2.link1.connected, prints: "= 1"}'
 
 # --- the file of one node; a heuristic needs each target
 
