@@ -67,7 +67,7 @@ OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
 PLAIN(allow, Globs(),
       "Globs of ids that are remarks instead of findings, and of rows of the table of failures, such "
-      "as `alpha dies`, that may be `down` or `unstable`.")
+      "as `alpha dies`, that may be `down`, `degraded` or `unstable`.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),
     R"({"type": ["array", "null"], "items": {"$ref": "#/definitions/step"}})", "The list of steps.")
 OWN(until, GIVEN(ReadUntil), UntilText(plan), Instant().schema, "The minimum duration of the run.")
