@@ -257,6 +257,11 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     is_degraded = true;
     sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
   }
+  is_degraded |= cluster.With(&ObservedNode::stays_out) != 0;
+  // No monitor has noticed such an instance, so the scheduler cannot tell of it.
+  for (const auto& [id, state] : states.all())
+    is_degraded |=
+        std::ranges::any_of(state.instances, [](auto& one) { return one.second.has_crashed; });
   const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
@@ -264,7 +269,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     worst = {.longest = LongestWithoutService(trace), .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
-    } else if (has_quorum && !is_degraded) {
+    } else if (has_quorum && cluster.InSplitBrain() == 0) {
       sentences.push_back(
           (LongestWithoutQuorum(trace) > 0 ? "no quorum, then quorate: " : "quorate: ") +
           trace.NamesOf(quorate));

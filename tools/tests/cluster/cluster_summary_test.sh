@@ -35,7 +35,8 @@ tells 'later runs nowhere: it waits for vip on alpha (after-vip)'
 tells 'ticketed runs nowhere: the ticket site is not granted (by-ticket)'
 tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-target-role)'
 tells 'second runs nowhere: it lacks first on alpha (pair)'
-says 'the fence device ipmi-beta is stopped, and needs a cleanup'
+says 'the fence device ipmi-beta is stopped'
+says 'ipmi-beta needs a cleanup on alpha'
 
 # --- a failed start does not count after a cleanup, and a node's leave is timed
 

@@ -264,6 +264,14 @@ TEST(FailureTable, CallsARowDegradedIfABanLasts) {
             degraded);
 }
 
+TEST(FailureTable, CallsARowDegradedIfAStandbyIsLostUnnoticed) {
+  ClusterWithVip cluster(2);
+  cluster.Db(0, "ab", kStarted).Db(0, "a", kPromoted);
+  EXPECT_EQ(RowOf(cluster).verdict(), "ok");
+  EXPECT_EQ(RowOf(ClusterWithVip(cluster).Db(5, "b", kCrashed)).verdict(), "degraded");
+  EXPECT_EQ(RowOf(cluster.Event(5, "b", ev::SbdStaysOut())).verdict(), "degraded");
+}
+
 TEST(FailureTable, CallsNoLastingSplitBrainOk) {
   const auto verdict = [](const std::string& fields, FenceEffect effect = FenceEffect::kNothing) {
     MadeUpCluster cluster(2, "quorum.two_node: 1", fields);
