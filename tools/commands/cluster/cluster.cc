@@ -91,8 +91,8 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
 // Each is tried with this one run.
 void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const ClusterTrace& trace,
                  const Builds& builds) {
-  if ((plan.cib.empty() && plan.sbd.empty()) || options.debug.any() || builds.real_time ||
-      Interrupted())
+  if ((plan.cib.empty() && plan.sbd.empty() && plan.watchdog == 0) || options.debug.any() ||
+      builds.real_time || Interrupted())
     return;
   const auto files = UserFilesOf(plan, builds);
   if (!files || options.search.clause != "*") return;

@@ -25,7 +25,7 @@ class PowerJudge : public EventJudge {
     if (event.kind == EventKind::kFormed) has_changed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
     if (const auto* end = event.If<ev::Rest>();
-        end && end->rest == Rest::kAtRest && plan_.watchdog != 0)
+        end && end->rest == Rest::kAtRest && has_only_watchdog())
       JudgeLastingSplit(event.at, "the watchdog");
     // A step `run` restarts the count of resets only if its command may have caused a failure.
     if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
@@ -71,6 +71,10 @@ class PowerJudge : public EventJudge {
   }
 
  private:
+  [[nodiscard]] bool has_only_watchdog() const {
+    return plan_.watchdog != 0 ||
+           (plan_.cib.empty() && !plan_.sbd.empty() && plan_.OfSbd("SBD_DEVICE").empty());
+  }
   [[nodiscard]] NodeSet working() const { return cluster_.running() & ~stood_still_; }
 
   void OnEffect(NodeSet self, const ev::Effect& done) {
