@@ -237,8 +237,12 @@ std::string SchedulerAnswer::ReachedThreshold(const Path& path, const std::strin
   return {};
 }
 
-std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operation) const {
+std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operation,
+                                    Nanos interval) const {
   Path places = path[0]->All("op", "name", operation);
+  std::erase_if(places, [&](const XmlElement* one) {
+    return interval != 0 && ParseInterval(one->Get("interval")) != interval;
+  });
   if (const XmlElement* const defaults = configuration_.Child("op_defaults"))
     places.push_back(defaults);
   for (const XmlElement* const place : places) {
@@ -264,7 +268,8 @@ std::string SchedulerAnswer::WhyCleanup(const std::string& id, const std::string
   for (const XmlElement* const failure : status_.All("failure", "node", node)) {
     const std::string operation = FailedOperationOf(*failure, id);
     if (operation.empty() || !is_missing) continue;
-    const std::string response = OnFail(path, operation);
+    const std::string response =
+        OnFail(path, operation, ParseInterval(failure->Get("interval") + "ms"));
     if (response == "stop" ||
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
       return "it has failed with on-fail=" + response;

@@ -65,7 +65,8 @@ class SchedulerAnswer {
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
   // The setting by which failures ban it from the node. Empty: they do not.
   [[nodiscard]] std::string ReachedThreshold(const Path& path, const std::string& node) const;
-  [[nodiscard]] std::string OnFail(const Path& path, const std::string& operation) const;
+  [[nodiscard]] std::string OnFail(const Path& path, const std::string& operation,
+                                   Nanos interval) const;
   [[nodiscard]] StopReason ReasonInAttributes(const Path& path, bool promoted) const;
   [[nodiscard]] StopReason ReasonEverywhere(const Path& path, bool promoted) const;
   [[nodiscard]] StopReason ReasonInSettings(const Path& path, const std::string& node,

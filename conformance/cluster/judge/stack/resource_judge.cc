@@ -400,8 +400,8 @@ class ResourceJudge : public EventJudge {
   // The scheduler's answer, from a quorate DC if there is one.
   [[nodiscard]] const SchedulerAnswer& Answer() const {
     const auto rank = [this](const NodeView& node) {
-      return std::pair(node.answer.exists(),
-                       Has(quorate_, static_cast<int>(&node - nodes_.data())));
+      const auto index = static_cast<int>(&node - nodes_.data());
+      return std::tuple(node.answer.exists(), !cluster_[index].lacks_storage, Has(quorate_, index));
     };
     return std::ranges::max_element(nodes_, {}, rank)->answer;
   }
