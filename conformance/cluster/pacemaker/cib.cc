@@ -178,8 +178,11 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   }
   cib.status = std::move(cib.root.NeededChild("status"));
   std::erase_if(cib.root.children, [](auto& child) { return child.name != "configuration"; });
-  for (XmlElement& node : cib.status.children)
-    std::erase_if(node.children, [](const XmlElement& child) { return child.name == "lrm"; });
+  cib.status.ForEach([](XmlElement& resource) {
+    std::erase_if(resource.children, [](const XmlElement& one) {
+      return one.name == "lrm_rsc_op" && !IsHardError(one.Get("rc-code"));
+    });
+  });
   for (XmlElement& section : cib.root.children[0].children) {
     if (section.name == "crm_config") UseOlderNames(section);
   }

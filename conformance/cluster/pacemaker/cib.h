@@ -23,7 +23,7 @@ struct CibNode {
 struct Cib {
   XmlElement root;             // as `as_written`, but with its references resolved
   XmlElement as_written = {};  // without its status, and with the older names of its properties
-  XmlElement status = {};      // without the history of its resources
+  XmlElement status = {};      // of the operations, only those with a hard error
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
   bool needs_sbd = false;
@@ -55,6 +55,10 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
 [[nodiscard]] std::string LowerCase(std::string_view text);
 [[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
   return role == "Promoted" || role == "Master";
+}
+// Whether this status of an agent bans its resource, whatever the fail count is.
+[[nodiscard]] inline bool IsHardError(std::string_view status) {
+  return status.size() == 1 && status >= "2" && status <= "6";
 }
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);

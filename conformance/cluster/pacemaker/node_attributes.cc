@@ -94,6 +94,11 @@ std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib) {
       // Before 1.1.17, pacemaker had one count for all operations.
       counts.push_back({node, name.find('#') == name.npos ? name + "#monitor_0" : name, count});
     }
+    // The history cannot be restored, but a failed start has the same effect on this node.
+    for (const XmlElement* const failed : state->All("lrm_resource")) {
+      if (!failed->children.empty() && plan.FindResource(failed->Get("id")) != nullptr)
+        counts.push_back({node, failed->Get("id") + "#start_0", "INFINITY"});
+    }
   }
   return counts;
 }

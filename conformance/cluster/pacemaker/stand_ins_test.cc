@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "conformance/cluster/pacemaker/cib_for_test.h"
+#include "conformance/cluster/pacemaker/node_attributes.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -78,6 +79,23 @@ TEST(StandIns, LeaveEachElementOnItsLine) {
   const XmlElement& primitive = again->children.at(0).Child("resources")->children.at(0);
   EXPECT_EQ(primitive.line, 6);
   EXPECT_EQ(primitive.Get("id"), "a<");
+}
+
+TEST(FailCounts, IncludeHardErrors) {
+  const Cib cib =
+      ParseCib("<cib><configuration><resources>" + Primitive("db") + Primitive("vip") +
+                   "</resources></configuration><status><node_state uname='a'>" +
+                   Pair("fail-count-gone", "1") + Pair("fail-count-db", "2") +
+                   "<lrm_resource id='db'><lrm_rsc_op rc-code='7'/></lrm_resource><lrm_resource "
+                   "id='vip'><lrm_rsc_op rc-code='5'/></lrm_resource></node_state></status></cib>",
+               "")
+          .value();
+  ClusterPlan plan;
+  plan.nodes = {{"a"}};
+  plan.resources = cib.resources;
+  std::string text;
+  for (const FailCount& one : FailCountsIn(plan, cib)) text += one.name + "=" + one.count + " ";
+  EXPECT_EQ(text, "db#monitor_0=2 vip#start_0=INFINITY ");
 }
 
 }  // namespace
