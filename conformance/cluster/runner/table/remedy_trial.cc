@@ -37,15 +37,18 @@ struct RemedyTrial {
   void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
             const std::vector<std::string>& applied) {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.must_serve);
-    if (run.control != nullptr && row.severity <= Severity::kDown) {
+    if (run.control != nullptr && row.severity < Severity::kDown) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return;
     }
     ++runs;
     bool persists = false;
-    for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.must_serve)) {
+    for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.must_serve,
+                                      next ? next->subjects : std::set<std::string>())) {
       persists |= IsListed(cause.id, applied);
-      if (!next && !IsListed(cause.id, applied)) next = std::move(cause);
+      const bool covers_more = !next || (cause.id == next->id && !cause.subjects.empty());
+      if (covers_more && !IsListed(cause.id, applied) && row.severity >= Severity::kDown)
+        next = std::move(cause);
     }
     if (row.severity == Severity::kDegraded) AddIfNew("the cluster is still degraded", costs);
     if (!persists && row.severity < Severity::kDown) return;

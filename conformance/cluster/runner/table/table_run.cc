@@ -330,7 +330,7 @@ class TableRun {
       const std::vector<ClusterStep>& steps = row.planned.steps;
       if (steps.size() == 1 && row.planned.boards.empty() && !row.kept.empty() &&
           (steps[0].verb == Verb::kKill || steps[0].is_partition()) &&
-          row.worst().row.severity == Severity::kOk)
+          IsListed(row.worst().row.severity, std::array{Severity::kOk, Severity::kDegraded}))
         controls.push_back(&row);
     }
     std::stable_partition(controls.begin(), controls.end(),
