@@ -92,6 +92,19 @@ std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& chang
   return changes.cib.AddDevice("pdu", "fence_apc_snmp", more);
 }
 
+// The entries of pcmk_delay_base=NODE:TIME;... for the nodes outside the race.
+std::string DelaysOfOtherNodes(const RunEvidence& run, const FenceDevice& device) {
+  const std::string given = device.Parameter("pcmk_delay_base");
+  std::string kept;
+  for (std::string_view rest = given; !rest.empty();) {
+    const std::string_view entry = TakeTo(rest, "; \t");
+    const NodeSet node =
+        run.plan.Where([&](int i) { return entry.starts_with(run.plan.NameOf(i) + ":"); });
+    if ((node & ~run.racing) != 0) AddListed(kept, entry, ";");
+  }
+  return kept;
+}
+
 std::string FenceRace(const RunEvidence& run, Changes& changes) {
   if (run.racing == 0 || !run.Finds("fencing.all-off")) return {};
   const int winner = BusiestNode(run.trace, run.racing);
@@ -101,13 +114,15 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
   std::map<std::string, std::string> delays;
   for (const FenceDevice& device : run.files.devices) {
     if ((device.targets & run.racing) == 0) continue;
-    std::string& delay = delays[device.id()];
+    std::string& delay = delays[device.id()] = DelaysOfOtherNodes(run, device);
     if (!Has(device.targets, winner)) continue;
     if (place.empty()) place = run.Place(device.primitive);
-    delay = kRaceDelay;
-    if (device.targets == Only(winner)) continue;
-    delay.insert(0, name + ":");
-    version = VersionForDelayByNode(run);
+    if (device.targets == Only(winner)) {
+      delay = kRaceDelay;
+    } else {
+      AddListed(delay, fmt::format("{}:{}", name, kRaceDelay), ";");
+      version = VersionForDelayByNode(run);
+    }
   }
   changes.cib.SetParameter("pcmk_delay_base", delays);
   for (auto& [id, delay] : delays) delay.clear();
