@@ -56,8 +56,13 @@ auto RankOfMember(const ClusterFile& file) {
   const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
                         std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
   const bool has_status = file.text && file.text->find("<node_state") != path.npos;
-  return std::tuple(!is_usual, !file.text, !is_live, !has_status, std::ranges::count(path, '/'),
-                    path);
+  // Each change of a CIB's configuration raises its epoch.
+  std::string_view rest = file.text ? *file.text : std::string_view();
+  rest.remove_prefix(std::min(rest.find(" epoch="), rest.size()));
+  static_cast<void>(TakeTo(rest, "\"'"));
+  const int64_t epoch = ParseNumber<uint32_t>(TakeTo(rest, "\"'")).value_or(0);
+  return std::tuple(!is_usual, !file.text, !is_live, !has_status, -epoch,
+                    std::ranges::count(path, '/'), path);
 }
 
 // Keeps the best member of each kind.
@@ -78,10 +83,10 @@ class MemberChoice {
     if (read_ > kMostRead)
       return Error(std::string("has more than 256 MiB of corosync.conf, cib.xml and sbd") +
                    kUnpackIt);
+    if (text && text->find_first_not_of(" \r\n") == text->npos) text = Error("is empty");
     if (text && !row->sign.empty() &&
         (text->find(row->sign) == text->npos || text->find('\0') != text->npos))
       return {};
-    if (text && text->find_first_not_of(" \r\n") == text->npos) text = Error("is empty");
     // Without sbd's files, the output says what is assumed.
     if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)
       Offer(row->kind, {member, std::move(text)});

@@ -36,6 +36,8 @@ TEST(ClusterFiles, PreferTheLiveCibAndTheUsualPath) {
   EXPECT_EQ(Chosen({{disk, "disk"}, {live, "live"}}), "live");
   EXPECT_EQ(Chosen({{disk, "disk"}, {live, ""}, {"root/cib.xml", "<node_state"}}), "disk");
   EXPECT_EQ(Chosen({{"a/cib.xml", ""}, {"b/cib.xml", "b"}, {"b/backup/cib.xml", "old"}}), "b");
+  EXPECT_EQ(Chosen({{"backup/cib.xml", " epoch='9'"}, {"node/cib.xml", " epoch='10'"}}),
+            " epoch='10'");
   EXPECT_EQ(Chosen({{"corosync.conf", "totem 1"}, {"etc/corosync/corosync.conf", "totem 2"}},
                    ClusterFileKind::kConfiguration),
             "totem 2");
