@@ -31,6 +31,16 @@ std::string UsersLogging(const std::string& configuration) {
   return again.Text();
 }
 
+// A world has no multicast. udpu runs the same protocol over the nodelist's addresses.
+std::string WithoutMulticast(const std::string& configuration) {
+  auto given = ConfigurationFile(configuration).Keys();
+  if (given["totem.transport"] != "udp") return {};
+  ConfigurationFile changes("");
+  changes.Set("totem.transport", "udpu");
+  if (given.contains("totem.interface.0.ttl")) changes.Set("totem.interface.0.ttl", "1");
+  return changes.Text();
+}
+
 bool NamesSecauth(const ClusterPlan& plan) {
   const auto names_it = [](const std::string& sections) {
     return ConfigurationFile(sections).Keys().contains("totem.secauth");
@@ -71,9 +81,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                                .append(builds.real_time ? kWithoutPrivileges : ""));
   if (!setup) return setup;
   setup->configuration += UsersLogging(configuration);
-  // A world has no multicast. udpu runs the same protocol over the nodelist's addresses.
-  if (!builds.real_time && ConfigurationFile(configuration).Keys()["totem.transport"] == "udp")
-    setup->configuration += "totem {\n  transport: udpu\n}\n";
+  if (!builds.real_time) setup->configuration += WithoutMulticast(configuration);
   // A later nodelist changes the nodes of the first.
   const auto members =
       static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));

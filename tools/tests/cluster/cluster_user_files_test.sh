@@ -144,9 +144,9 @@ prints 'crm_resource --cleanup --resource=vip'
 
 # --- multicast; links that begin with 1, and are not in their order
 
-sed 's/transport: .*//; s/version: 2/&\n transport: udp/; /crypto_\|secauth/d' "$examples/shop.conf" >udp.conf
+sed 's/transport: .*//; s/version: 2/&\n transport: udp\n interface {\n ttl: 2\n }/; /crypto_\|secauth/d' "$examples/shop.conf" >udp.conf
 cluster 0 'configuration: udp.conf'
-says 'cmapsim sets totem.transport to udpu'
+says 'totem.transport to udpu'
 sed -E 's/ring0_addr: 10.0.0.(.)/ring3_addr: 10.3.0.\1\n ring1_addr: 10.1.0.\1/' "$examples/shop.conf" >links.conf
 cluster 0 'configuration: links.conf
 steps:
