@@ -75,10 +75,12 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
     {"pacemakerd", R"(cd /var/lib/pacemaker
       test -e cib/cib.xml || install -o hacluster -g haclient -m 600 first-cib.xml cib/cib.xml
       exec pacemakerd >/dev/null 2>&1)"},
-    // pacemaker 2.1 ignores --quorum if that is the only change.
+    // pacemaker 2.1 ignores --quorum if that is the only change. With its operations, crm_mon
+    // leaves out the fail count of a resource that has never run on the node.
     {"crm_simulate", R"(exec 2>/dev/null
       crm_simulate --live-check --run --quorum=true --ticket-revoke=cmapsim --output-as=xml || exit
-      crm_mon --output-as=xml --include=bans,tickets --exclude=fencing; cibadmin -Q -o configuration; :)"},
+      crm_mon --output-as=xml --include=bans,tickets --exclude=fencing,operations
+      cibadmin -Q -o configuration; :)"},
     {"crm_ticket", R"(exec >/dev/null 2>&1
       for id in $CMAPSIM_TICKETS; do
         cibadmin -Q --xpath "//ticket_state[@id='$id']" || crm_ticket --ticket "$id" --grant --force
