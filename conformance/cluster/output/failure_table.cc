@@ -252,6 +252,9 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (is_degraded)
     sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
   for (const ClusterEvent& event : trace.events) {
+    // pacemaker recovers nothing else while it waits for this fencing.
+    if (const auto* const allowed = event.If<ev::Allowed>())
+      is_degraded |= allowed->id == "fencing.fails";
     const auto* const left = event.If<ev::NeedsCleanup>();
     if (left == nullptr) continue;
     is_degraded = true;
