@@ -100,4 +100,7 @@ done
 opens 0 '0 newly failing, *' compare "$gate" "$gate"
 opens 0 '0 newly failing, *' compare "$gate" "$cluster/result.json"
 
+# --- a shipped plan by its released name
+call 0 replay fixtures/plans/sweep/death-leaves-an-empty-folder.yaml
+
 finish

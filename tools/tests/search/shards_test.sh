@@ -140,5 +140,7 @@ says_last '1 finding in 3 runs'
 [[ $(<begun) == --shard=2/2 ]] || fail "$last" 'a finished shard has run again'
 spread 1
 (($(wc -l <begun) == 3)) || fail "$last" 'a finished search has not begun anew'
+# The directory of a report goes along.
+HOME=$work ends 0 bash "$root/docs/recipes/spread.sh" -n 1 : cluster --runs=1 given
 
 finish
