@@ -97,8 +97,12 @@ void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const C
   const auto files = UserFilesOf(plan, builds);
   if (!files || options.search.clause != "*") return;
   const std::vector<Changes> found = Diagnose(*files, plan, trace);
+  // A command of the plan that fails anyway says nothing about a remedy.
+  ClusterPlan tried = plan;
+  for (const ev::Finding& finding : trace.findings("command.expected"))
+    tried.allow.push_back(ReadClusterGlob(finding.id));
   for (const Changes& changes : found) {
-    const Remedy remedy = TryRemedy(changes, {{plan}}, builds, {});
+    const Remedy remedy = TryRemedy(changes, {{tried}}, builds, {});
     std::fputs(FormatRemedy(remedy, "", &Fitted).c_str(), stderr);
   }
   if (found.empty() && !trace.findings().empty()) Inform("cmapsim: no remedy is known");
