@@ -93,12 +93,13 @@ sed -e 's/"stonith-enabled" value="true"/"stonith-enabled" value="false"/' -e 's
   -e 's/options-cluster/cib-bootstrap-options/' "$examples/fence-race.xml" >"$work/unfenced.xml"
 with_cib 1 unfenced.xml 'resources: {vip: {agent: real}}
 steps:
-  - {run: ls /run/resource-agents, prints: Dummy-vip.state}
+  - {run: ls -R /run, prints: Dummy-vip.state}
   - {run: cibadmin -Q, prints: passwd}
   - {after: 1s, cut: beta}' -v --trace="$work/unfenced.trace"
 prints '! resource.once/running: vip runs on alpha beta'
 says 'pcs property set stonith-enabled=true'
 helps 'pcmk_delay_base=10s'
+[[ $out != *command.expected* ]] || fail "$last" "$out"
 says 'this pacemaker lacks the schema pacemaker-9.9'
 ! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
 
