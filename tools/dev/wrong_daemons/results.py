@@ -38,14 +38,10 @@ class Result:
                 + (f', `{self.plan}`' if self.plan else ''))
 
 
-def is_by_chance(repeats: dict) -> bool:
-    return bool(repeats.get('runs')) and not repeats['showing']
-
-
 def result_of(daemon: Daemon | Mutant, cases: int | None, status: int, target: dict) -> Result:
     """`target` is from the JSON of `cmapsim check --cluster`."""
     counting = [found for found in target['ids'] if not found['expected']]
-    counting.sort(key=lambda found: is_by_chance(found.get('repeats', {})))
+    counting.sort(key=lambda found: found.get('by_chance', False))
     first = counting[0] if counting and status == DETECTED else {}
     return Result(name=daemon.name, change=daemon.change, cases=cases, status=status,
                   id=first.get('id'), run=target['cases'],
