@@ -94,6 +94,7 @@ class SampleTest(unittest.TestCase):
                                              for one, status in zip(mutants, statuses)})
         self.assertIn('Of 5 mutants, 4 were checked: 1 form no cluster, and 1 are harmless', line)
         self.assertIn('detects 1 of the other 2', line)
+        self.assertIn('1 more are harmless by their code', results.sample_line(mutants, {}))
 
 
 class ResultsTest(unittest.TestCase):
