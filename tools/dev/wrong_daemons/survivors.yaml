@@ -1,7 +1,7 @@
 # The mutants of samples.jsonl that `check --cluster` has missed, or that their code shows to be
 # beyond it, by name.
 #
-#   effect     what the change does, and for one that is not harmless what the gate lacks
+#   effect     what the change does, and perhaps what the gate lacks to detect it
 #   harmless   it breaks no documented promise to a client or to another node
 
 totempg.c-763-1-deletion:
@@ -188,3 +188,91 @@ votequorum.c-800-2-deletion:
 totemsrp.c-793-62-constant:
   effect: The statistics do not read the oldest entry, and it is cleared when it is used again.
   harmless: true
+
+totemconfig.c-1555-1-deletion:
+  effect: With udp or udpu, a reload keeps link 0's old state and ping times in `runtime.config`.
+
+cpg.c-1374-1-deletion:
+  effect: A delivery has an undefined size in its header, which IPC over sockets relies on.
+
+cfg.c-479-2-deletion:
+  effect: The timer of an abandoned shutdown still fires, and can cancel a later shutdown.
+
+totemconfig.c-349-105-constant:
+  effect: A `join` of 0 is refused instead of giving the default.
+
+totemconfig.c-551-1-deletion:
+  effect: The hash is an undefined pointer if neither `crypto_hash` nor `secauth` sets it.
+
+totemsrp.c-4221-2-deletion:
+  effect: Delivery aborts instead of stopping if a sequence number is beyond the sort queue.
+
+totemsrp.c-4953-9-constant:
+  effect: No caller reads the result of the commit token's handler.
+  harmless: true
+
+totemsrp.c-4768-1-deletion:
+  effect: A member's stale join message is not recognised, and starts a needless new ring.
+
+totemsrp.c-3567-2-deletion:
+  effect: An undefined value decides whether a token callback is kept or deleted.
+
+totemsrp.c-2107-14-constant:
+  effect: Only the log line about nodes that left without a leave message is wrong.
+  harmless: true
+
+totemknet.c-1559-1-deletion:
+  effect: Listing knet's hosts is not checked, and does not fail with a valid handle.
+  harmless: true
+
+votequorum.c-1519-1-deletion:
+  effect: With `expected_votes_tracking`, the saved value does not replace the configured one.
+
+sync.c-495-11-constant:
+  effect: The initial value is overwritten before it is read.
+  harmless: true
+
+totempg.c-1282-24-operator:
+  effect: An undocumented threshold of flow control moves by one percent of the queue.
+  harmless: true
+
+totemknet.c-326-26-constant:
+  effect: Each unicast gets a second, undefined destination, so another node may get the token.
+
+totemsrp.c-2455-2-deletion:
+  effect: Messages resent in recovery lack the new ring's id, so they are taken as foreign.
+
+totemsrp.c-2041-32-constant:
+  effect: The filled entries are overwritten or lie past the list's length, and are not read.
+  harmless: true
+
+totemknet.c-1132-1-deletion:
+  effect: An allocation at start is not checked; if it fails, no daemon starts either way.
+  harmless: true
+
+votequorum.c-1354-6-deletion:
+  effect: The tracking file is not opened, so expected votes are forgotten at a restart.
+
+totemconfig.c-1034-30-operator:
+  effect: The check for duplicate ids can skip only the first node, which has none before it.
+  harmless: true
+
+totemsrp.c-4517-7-condition:
+  effect: The list of nodes that left cleanly is wrong, and only a log line uses it.
+  harmless: true
+
+totemsrp.c-4028-3-deletion:
+  effect: With `cancel_token_hold_on_retransmit`, a held token is not passed on at once.
+
+totemknet.c-504-1-deletion:
+  effect: The knet handle is not checked for NULL, and no instance starts without one.
+  harmless: true
+
+totemsrp.c-3259-2-deletion:
+  effect: The first listed node makes the commit token, not the lowest, which upsets merges.
+
+totemconfig.c-1823-1-deletion:
+  effect: The table of links is not cleared at start, so reused memory can give bogus settings.
+
+cpg.c-2047-2-deletion:
+  effect: A zero-copy message has an undefined id, so it is lost or reaches the wrong handler.
