@@ -31,6 +31,10 @@ class SchedulerAnswer {
 
   // Whether crm_simulate has answered.
   [[nodiscard]] bool exists() const { return !online_.empty(); }
+  // Whether crm_mon and cibadmin have answered, too.
+  [[nodiscard]] bool is_whole() const {
+    return exists() && status_.Child("nodes") != nullptr && !configuration_.children.empty();
+  }
   // Or promotes.
   [[nodiscard]] bool Starts(const std::string& id) const { return starts_.contains(id); }
   [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }

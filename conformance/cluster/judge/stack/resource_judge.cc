@@ -114,6 +114,7 @@ class ResourceJudge : public EventJudge {
         if (!IsOfScheduler(event.If<ev::Status>())) return;
         node.answer = SchedulerAnswer(std::exchange(node.output, {}));
         lacks_answer_ |= !node.answer.exists();
+        lacks_failures_ |= !node.answer.is_whole();
         return;
       case EventKind::kCoordinator:
         has_had_coordinator_ = true;
@@ -238,6 +239,9 @@ class ResourceJudge : public EventJudge {
       verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
     if (const NodeSet nodes = cluster_.With(&ObservedNode::shuts_down); nodes != 0)
       verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(nodes) + " has not ended");
+    // A ban may come from the user's file, so a run without a failed operation needs this, too.
+    if (lacks_failures_ && !is_unstable_)
+      LeaveOutPlaces(at, "crm_simulate, crm_mon or cibadmin fails, so a ban would go unnoticed");
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
@@ -291,10 +295,6 @@ class ResourceJudge : public EventJudge {
   }
 
   void TellOfCleanup(TimeAndNode at, const std::string& id) {
-    const auto has_noticed = [&](const NodeView& node) { return node.noticed.contains(id); };
-    if (lacks_answer_ && std::ranges::any_of(nodes_, has_noticed))
-      return LeaveOutPlaces(
-          at, "pacemaker's scheduler does not say whether " + id + " needs a cleanup");
     InOrder<std::string, NodeSet> causes;
     for (int node = 0; node < plan_.size(); ++node)
       causes[Answer().WhyCleanup(id, trace_.NameOf(node))] |= Only(node);
@@ -427,7 +427,8 @@ class ResourceJudge : public EventJudge {
   std::map<std::tuple<int, std::string, int64_t>, int> starts_;  // by node, id and instance
   NodeSet quorate_ = 0;  // at the last look; all members if pacemaker ignores quorum
   bool has_had_coordinator_ = false;
-  bool lacks_answer_ = false;  // crm_simulate has failed
+  bool lacks_answer_ = false;    // crm_simulate has failed
+  bool lacks_failures_ = false;  // that, or one of the tools that tell of bans
   bool is_at_rest_ = false;
   bool is_unstable_ = false;
 };

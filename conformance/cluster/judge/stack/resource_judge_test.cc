@@ -245,7 +245,7 @@ TEST(FailureTable, CallsARowDegradedIfABanLasts) {
     ClusterWithVip cluster(2);
     cluster.AtRest(
         "", Rest::kAtRest,
-        "<node name='b'><resource_history id='vip' migration-threshold='2' fail-count='" +
+        "<nodes/><node name='b'><resource_history id='vip' migration-threshold='2' fail-count='" +
             std::to_string(failures) + "'/></node>" + more + "</s><configuration>" +
             Primitive("vip", SetOf("meta", meta)) + "</configuration><s>");
     const FailureRow result = RowOfFailure("x", cluster.Judged(90), "resource.*");
@@ -262,6 +262,18 @@ TEST(FailureTable, CallsARowDegradedIfABanLasts) {
   EXPECT_EQ(row(1, expires,
                 "<resource id='vip' failed='true' managed='false'><node name='b'/></resource>"),
             degraded);
+}
+
+TEST(FailureTable, JudgesNoRowWithoutTheListOfFailures) {
+  const auto verdict = [](const std::string& status, const std::string& configuration) {
+    ClusterWithVip cluster(2);
+    cluster.AtRest("", Rest::kAtRest,
+                   status + "</s><configuration>" + configuration + "</configuration><s>");
+    return RowOfFailure("x", cluster.Judged(90), "resource.*").verdict();
+  };
+  EXPECT_EQ(verdict("<nodes/>", Primitive("vip")), "ok");
+  EXPECT_EQ(verdict("", Primitive("vip")), "not judged");
+  EXPECT_EQ(verdict("<nodes/>", ""), "not judged");
 }
 
 TEST(FailureTable, CallsARowDegradedIfAStandbyIsLostUnnoticed) {
