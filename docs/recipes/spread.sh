@@ -8,7 +8,7 @@
 # the shards that are left. The exit status is that of `cmapsim report --strict`.
 # docs/guides/shards.md has more.
 set -euo pipefail
-shards=16 files=() remote=cmapsim
+shards=16 files=() reports=() remote=cmapsim
 while getopts n:f:c: option; do
   case $option in
     n) shards=$OPTARG ;;
@@ -31,27 +31,29 @@ for word; do
   file=${word#--*=}
   if [[ $file != /* && /$file/ != */../* ]]; then
     [[ ! -f $file ]] || files+=("$file")
-    # Of a report only the regular files go, because its links may lead to this machine's.
-    [[ ! -d $word || $previous == --findings ]] || mapfile -d '' -O "${#files[@]}" files < <(
-      find "./$word/" -name 'cmapsim-*' -prune -o -type f -print0 | sort -z
-    )
+    [[ ! -d $word || $previous == --findings ]] || reports+=("./$word/")
   fi
   previous=$word
 done
 # shellcheck disable=SC2016 # for the worker's shell
 [[ " $* " == *' --jobs'[=\ ]* ]] || options='--jobs=$(nproc)'
 
-# Another search, or the same one with other files, gets another directory.
+archive() { tar --create --sort=name --mtime=@0 --owner=0 --group=0 "$@" --null --files-from=-; }
 pack() {
-  for file in "${files[@]}"; do printf '%s\0' "$file"; done |
-    tar --create --dereference --sort=name --mtime=@0 --owner=0 --group=0 --null --files-from=-
+  # The links of a report stay links, because they may lead to files of this machine.
+  for report in "${reports[@]}"; do
+    find "$report" -mindepth 1 -name 'cmapsim-*' -prune -o -type f,l -print0 | sort -z | archive || return
+  done
+  for file in "${files[@]}"; do printf '%s\0' "$file"; done | archive --dereference
 }
-out=cmapsim-shards-$({ printf '%s\0' "$shards" "$search" "$@" && pack; } | sha256sum | cut -c 1-8)
+# Another search, or the same one with other files, gets another directory.
+out=cmapsim-shards-$({ printf '%s\0' "$shards" "$search" "$@" && pack; } | sha256sum | cut -c 1-8) ||
+  die 'not all files can be read, so nothing was sent'
 mkdir -p "$out"
 pack >"$out/files.tar"
 cat >"$out/shard.sh" <<END
 out=\$PWD/$out
-work=\$(mktemp -d) && tar -xmf "\$out/files.tar" -C "\$work" && cd "\$work" || exit 2
+work=\$(mktemp -d) && tar --ignore-zeros -xmf "\$out/files.tar" -C "\$work" && cd "\$work" || exit 2
 trap 'rm -rf "\$work"' EXIT
 $remote ${search@Q} --shard=\$1/$shards --format=json $options ${*@Q} >"\$out/\$1.json" 2>"\$out/\$1.log"
 # A verdict is no reason to try another host.

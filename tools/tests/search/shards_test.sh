@@ -142,5 +142,8 @@ spread 1
 (($(wc -l <begun) == 3)) || fail "$last" 'a finished search has not begun anew'
 # The directory of a report goes along.
 HOME=$work ends 0 bash "$root/docs/recipes/spread.sh" -n 1 : cluster --runs=1 given
+ln -s corosync.conf given/cib.xml
+HOME=$work ends 2 bash "$root/docs/recipes/spread.sh" -n 1 : cluster --runs=1 given
+grep -q 'is a link' cmapsim-shards-*/1.log || fail "$last" 'the worker has not seen the link'
 
 finish
