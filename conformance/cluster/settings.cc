@@ -55,6 +55,14 @@ Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
 
 }  // namespace
 
+std::vector<std::string> MemberNames(const ClusterPlan& plan) {
+  std::vector<std::string> names;
+  for (const PlannedNode& node : plan.nodes) {
+    if (node.member) names.push_back(node.name);
+  }
+  return names;
+}
+
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
   AllValues uneven;  // those that only some nodes have

@@ -27,6 +27,9 @@ struct ClusterRules {
   Nanos device_poll = 0;      // how often the device of the model `cmapsim` polls; 0: there is none
 };
 
+// The names of the nodes that have a corosync.
+[[nodiscard]] std::vector<std::string> MemberNames(const ClusterPlan& plan);
+
 // `configuration`: what all nodes begin with, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 

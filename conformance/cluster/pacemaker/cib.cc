@@ -164,6 +164,14 @@ class CibReader {
 
 }  // namespace
 
+void DropHistory(XmlElement& element) {
+  element.ForEach([](XmlElement& resource) {
+    std::erase_if(resource.children, [](const XmlElement& one) {
+      return one.name == "lrm_rsc_op" && !IsHardError(one.Get("rc-code"), one.Get("interval"));
+    });
+  });
+}
+
 ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   auto root = ParseXml(text, file);
   if (const std::string advice = root ? "" : AdviceOnShownCib(text); !advice.empty())
@@ -178,11 +186,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   }
   cib.status = std::move(cib.root.NeededChild("status"));
   std::erase_if(cib.root.children, [](auto& child) { return child.name != "configuration"; });
-  cib.status.ForEach([](XmlElement& resource) {
-    std::erase_if(resource.children, [](const XmlElement& one) {
-      return one.name == "lrm_rsc_op" && !IsHardError(one.Get("rc-code"));
-    });
-  });
+  DropHistory(cib.status);
   for (XmlElement& section : cib.root.children[0].children) {
     if (section.name == "crm_config") UseOlderNames(section);
   }

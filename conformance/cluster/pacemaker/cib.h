@@ -56,10 +56,14 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
 [[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
   return role == "Promoted" || role == "Master";
 }
-// Whether this status of an agent bans its resource, whatever the fail count is.
-[[nodiscard]] inline bool IsHardError(std::string_view status) {
+// Whether this status of an agent bans its resource, whatever the fail count is. pacemaker accepts
+// "unimplemented" from a recurring operation. `interval`: in milliseconds.
+[[nodiscard]] inline bool IsHardError(std::string_view status, std::string_view interval) {
+  if (status == "3") return interval.empty() || interval == "0";
   return status.size() == 1 && status >= "2" && status <= "6";
 }
+// Removes the results of operations, except those with a hard error.
+void DropHistory(XmlElement& element);
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "conformance/cluster/settings.h"
 #include "conformance/search/lists.h"
 #include "sim/plan/cluster/stand_in_rows.h"
 
@@ -96,8 +97,11 @@ std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib) {
     }
     // The history cannot be restored, but a failed start has the same effect on this node.
     for (const XmlElement* const failed : state->All("lrm_resource")) {
-      if (!failed->children.empty() && plan.FindResource(failed->Get("id")) != nullptr)
-        counts.push_back({node, failed->Get("id") + "#start_0", "INFINITY"});
+      if (failed->children.empty() || plan.FindResource(failed->Get("id")) == nullptr) continue;
+      // "Not configured" bans the resource from all nodes.
+      const bool is_fatal = !failed->All("lrm_rsc_op", "rc-code", "6").empty();
+      for (const std::string& name : is_fatal ? MemberNames(plan) : std::vector{node})
+        counts.push_back({name, failed->Get("id") + "#start_0", "INFINITY"});
     }
   }
   return counts;

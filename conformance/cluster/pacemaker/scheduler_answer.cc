@@ -273,7 +273,7 @@ std::string SchedulerAnswer::WhyCleanup(const std::string& id, const std::string
     if (response == "stop" ||
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
       return "it has failed with on-fail=" + response;
-    if (IsHardError(failure->Get("exitcode")) && !Excludes(id, node))
+    if (IsHardError(failure->Get("exitcode"), failure->Get("interval")) && !Excludes(id, node))
       return "its " + operation + " gives: " + failure->Get("exitstatus");
   }
   const std::string setting = ReachedThreshold(path, node);

@@ -82,20 +82,28 @@ TEST(StandIns, LeaveEachElementOnItsLine) {
 }
 
 TEST(FailCounts, IncludeHardErrors) {
-  const Cib cib =
-      ParseCib("<cib><configuration><resources>" + Primitive("db") + Primitive("vip") +
-                   "</resources></configuration><status><node_state uname='a'>" +
-                   Pair("fail-count-gone", "1") + Pair("fail-count-db", "2") +
-                   "<lrm_resource id='db'><lrm_rsc_op rc-code='7'/></lrm_resource><lrm_resource "
-                   "id='vip'><lrm_rsc_op rc-code='5'/></lrm_resource></node_state></status></cib>",
-               "")
-          .value();
-  ClusterPlan plan;
-  plan.nodes = {{"a"}};
-  plan.resources = cib.resources;
-  std::string text;
-  for (const FailCount& one : FailCountsIn(plan, cib)) text += one.name + "=" + one.count + " ";
-  EXPECT_EQ(text, "db#monitor_0=2 vip#start_0=INFINITY ");
+  const auto after = [](const std::string& result) {
+    const Cib cib =
+        ParseCib("<cib><configuration><resources>" + Primitive("db") + Primitive("vip") +
+                     "</resources></configuration><status><node_state uname='a'>" +
+                     Pair("fail-count-gone", "1") + Pair("fail-count-db", "2") +
+                     "<lrm_resource id='vip'><lrm_rsc_op " + result +
+                     "/></lrm_resource></node_state></status></cib>",
+                 "")
+            .value();
+    ClusterPlan plan;
+    plan.nodes = {{"a"}, {"b"}};
+    plan.resources = cib.resources;
+    std::string text;
+    for (const FailCount& one : FailCountsIn(plan, cib))
+      text += one.node + ":" + one.name + "=" + one.count + " ";
+    return text;
+  };
+  const std::string old = "a:db#monitor_0=2 ";
+  EXPECT_EQ(after("rc-code='7'"), old);
+  EXPECT_EQ(after("rc-code='3' interval='10000'"), old);
+  EXPECT_EQ(after("rc-code='5'"), old + "a:vip#start_0=INFINITY ");
+  EXPECT_EQ(after("rc-code='6'"), old + "a:vip#start_0=INFINITY b:vip#start_0=INFINITY ");
 }
 
 }  // namespace

@@ -53,10 +53,7 @@ bool NamesSecauth(const ClusterPlan& plan) {
 }  // namespace
 
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
-  std::vector<std::string> names;
-  for (const PlannedNode& node : plan.nodes) {
-    if (node.member) names.push_back(node.name);
-  }
+  const std::vector<std::string> names = MemberNames(plan);
   if (!plan.configuration.empty()) {
     const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
     if (!text) return Error(text.error());
