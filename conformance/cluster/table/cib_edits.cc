@@ -6,8 +6,8 @@
 #include <set>
 
 #include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/spec/versions.h"
 #include "sim/core/shell.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -39,12 +39,18 @@ XmlElement ByItsId(const XmlElement& element) {
   return bare;
 }
 
+// Whether the element is an id-ref, or the target of one.
+bool IsShared(const XmlElement& root, const XmlElement& element) {
+  const std::string id = element.Get("id");
+  return !element.Get("id-ref").empty() ||
+         (!id.empty() && !root.All(element.name, "id-ref", id).empty());
+}
+
 // The schema 3.7 has brought Promoted and Unpromoted.
 bool HasOlderRoles(const XmlElement& root) {
   const std::string schema = root.Get("validate-with");
-  std::string_view version = std::string_view(schema).substr(schema.find('-') + 1);
-  const int major = ParseNumber<int>(TakeTo(version, ".")).value_or(4);
-  return std::pair(major, ParseNumber<int>(version).value_or(0)) < std::pair(3, 7) ||
+  const std::string version = schema.substr(schema.find('-') + 1);
+  return (IsVersion(version) && !IsAtLeast(version, "3.7")) ||
          !root.All("op", "role", "Master").empty() || !root.All("op", "role", "Slave").empty();
 }
 
@@ -95,10 +101,7 @@ void CibEdits::AddModification(const XmlElement& owner, XmlElement child) {
 
 // Whether the owner's value of a pair comes from an id-ref, goes to one, or depends on a rule.
 bool CibEdits::IsIndirect(const XmlElement& owner, const std::string& name) const {
-  const auto is_shared = [&](const XmlElement* one) {
-    return !one->Get("id-ref").empty() ||
-           (!one->Get("id").empty() && !root_.All(one->name, "id-ref", one->Get("id")).empty());
-  };
+  const auto is_shared = [&](const XmlElement* one) { return IsShared(root_, *one); };
   const auto leads_to_it = [&](const XmlElement& one) {
     return !one.Get("id-ref").empty() &&
            std::ranges::any_of(root_.All(one.name, "id", one.Get("id-ref")), [&](auto* target) {
@@ -168,9 +171,7 @@ void CibEdits::SetInPrimitive(XmlElement& primitive, const std::string& name,
   const bool is_plain =
       primitive.Get("template").empty() &&
       std::ranges::count(primitive.children, kParameterSet, &XmlElement::name) <= 1 &&
-      (first == nullptr || (first->Child("rule") == nullptr && first->Get("id-ref").empty() &&
-                            (first->Get("id").empty() ||
-                             root_.All(kParameterSet, "id-ref", first->Get("id")).empty())));
+      (first == nullptr || (first->Child("rule") == nullptr && !IsShared(root_, *first)));
   if (HasPair(primitive, name)) {
     ChangePairs(primitive, name, value, !is_plain);
   } else if (XmlElement set = NewSet(kParameterSet, id, {{name, value}});
@@ -258,9 +259,7 @@ void CibEdits::AddMonitor(const std::string& resource, std::string role, int sec
   const std::string words = "monitor interval=" + interval + (role.empty() ? "" : " role=" + role);
   XmlElement& primitive = *Find("primitive", resource);
   XmlElement& operations = primitive.NeededChild("operations");
-  if (!operations.Get("id-ref").empty() ||
-      (!operations.Get("id").empty() &&
-       !root_.All("operations", "id-ref", operations.Get("id")).empty()))
+  if (IsShared(root_, operations))
     return refused_.push_back("give " + resource + " the operation " + words);
   // pcs refuses a second monitor of a role, even if the first is disabled or only a probe.
   const bool has_one = std::ranges::any_of(operations.All("op", "name", "monitor"), [&](auto* one) {
