@@ -30,41 +30,41 @@ Remedy Changes::AsRemedy() const {
   return remedy;
 }
 
-ErrorOr<ClusterPlan> ChangedFiles::AppliedTo(ClusterPlan plan) const {
-  const auto replace = [](const MemoryFile& file, const std::string& text, std::string& path) {
-    path = "/proc/self/fd/" + std::to_string(file.fd());
-    return file.Fill(text);
-  };
+ChangedFiles::ChangedFiles(Changes changes, const ClusterPlan& plan)
+    : changes_(std::move(changes)), sections_(plan.corosync) {
+  is_written_ = plan.cib.empty() || cib_.Fill(FormatXml(changes_.cib.root()));
+  if (changes_.settings.empty()) return;
   const auto edited = [&](const std::string& text) {
     ConfigurationFile file(text);
     for (const auto& [key, value] : changes_.settings) file.Set(key, value);
     return file.Text();
   };
-  if (!changes_.settings.empty()) {
-    // The plan's own sections come last, and so would override the file.
-    if (plan.configuration.empty() || !plan.corosync.empty()) {
-      plan.corosync = edited(plan.corosync);
-    } else if (const auto text =
-                   ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
-               !text || !replace(configuration_, edited(*text), plan.configuration)) {
-      return Error("corosync.conf cannot be copied");
-    }
+  // The plan's own sections come last, and so would override the file.
+  if (plan.configuration.empty() || !sections_.empty()) {
+    sections_ = edited(sections_);
+    return;
   }
-  if (!plan.cib.empty() && !replace(cib_, FormatXml(changes_.cib.root()), plan.cib))
-    return Error("the CIB cannot be copied");
+  const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
+  is_written_ = is_written_ && text && configuration_.Fill(edited(*text));
+}
+
+ErrorOr<ClusterPlan> ChangedFiles::AppliedTo(ClusterPlan plan) const {
+  if (!is_written_) return Error("the files cannot be copied");
+  const auto path = [](const MemoryFile& file) {
+    return fmt::format("/proc/self/fd/{}", file.fd());
+  };
+  if (!plan.cib.empty()) plan.cib = path(cib_);
+  if (!changes_.settings.empty() && sections_.empty()) plan.configuration = path(configuration_);
+  plan.corosync = sections_;
   plan.boot = changes_.boot.value_or(plan.boot);
   for (const PlannedKey& changed : changes_.sbd) {
     std::erase_if(plan.sbd, [&](const PlannedKey& one) { return one.key == changed.key; });
     plan.sbd.push_back(changed);
   }
-  std::vector<std::string> names;
-  for (const PlannedNode& node : plan.nodes) {
-    if (node.member) names.push_back(node.name);
-  }
   PlanSource source = {.device_starter =
                            plan.qnetd >= 0 ? PlanSource::kCmapsim : PlanSource::kUnknown};
   return ParseClusterPlan(
-      FormatClusterPlan(plan), "", [&](const std::string&) { return names; }, &source);
+      FormatClusterPlan(plan), "", [&](const std::string&) { return MemberNames(plan); }, &source);
 }
 
 }  // namespace cluster

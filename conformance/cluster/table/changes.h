@@ -42,13 +42,16 @@ struct Changes {
 // The changed files. They are only in memory, because a CIB has passwords.
 class ChangedFiles {
  public:
-  explicit ChangedFiles(Changes changes) : changes_(std::move(changes)) {}
+  // `plan`: it names the user's files.
+  ChangedFiles(Changes changes, const ClusterPlan& plan);
 
-  // Writes the files, and reads the plan again with them. It is valid as long as this object.
+  // Reads a plan of the same cluster again, with these files. It is valid as long as this object.
   [[nodiscard]] ErrorOr<ClusterPlan> AppliedTo(ClusterPlan plan) const;
 
  private:
   const Changes changes_;
+  std::string sections_;  // for ClusterPlan::corosync
+  bool is_written_ = false;
   const MemoryFile configuration_{"cmapsim-configuration"};
   const MemoryFile cib_{"cmapsim-cib"};
 };

@@ -79,8 +79,9 @@ TEST(Remedies, GiveEachRoleAMonitorWithItsOwnInterval) {
   const Changes changes =
       Diagnose(files, files.plan, TraceOf(files, {Runs("vip", 1)}, {crash}), {"db"}).back();
   EXPECT_EQ(changes.cib.pcs().back(), "pcs resource op add db monitor interval=11s role=Promoted");
-  EXPECT_EQ(ChangedFiles(changes).AppliedTo(files.plan).value().FindResource("vip")->monitor,
-            30 * kSecond);
+  EXPECT_EQ(
+      ChangedFiles(changes, files.plan).AppliedTo(files.plan).value().FindResource("vip")->monitor,
+      30 * kSecond);
 }
 
 TEST(Remedies, LeaveAloneWhatNeverRan) {

@@ -58,6 +58,7 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   if (!cib) return Error(cib.error());
   files.cib = std::move(cib->root);
   files.written_cib = ParseXml(*text, plan.cib).value_or(XmlElement());
+  DropHistory(files.written_cib);  // each diagnosis copies it
   for (const XmlElement* const primitive : files.cib.All("primitive")) {
     const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
     const std::string_view method = resource ? MethodOfFenceAgent(resource->agent) : "";

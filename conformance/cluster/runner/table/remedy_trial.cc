@@ -138,7 +138,7 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
   for (Changes next = changes;; AddSecondRemedy(next.AsRemedy(), remedy)) {
     if (const std::string why = next.WhyNotTried(); !why.empty()) return untried(why);
     applied.push_back(next.id);
-    files.emplace_back(next);
+    files.emplace_back(next, changed.front().plan);
     for (TrialRun& run : changed) {
       auto plan = files.back().AppliedTo(run.plan);
       if (!plan) return untried(plan.error());
