@@ -37,7 +37,10 @@ struct RemedyTrial {
   void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
             const std::vector<std::string>& applied) {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.must_serve);
-    if (run.control != nullptr && row.severity < Severity::kDown) {
+    // A remedy need not end each lasting harm of its own rows, but must cause none in a sound one.
+    const bool was_sound = run.control != nullptr && run.control->severity == Severity::kOk;
+    const bool fails = row.severity >= (was_sound ? Severity::kDegraded : Severity::kDown);
+    if (run.control != nullptr && !fails) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return;
     }
@@ -47,13 +50,13 @@ struct RemedyTrial {
                                       next ? next->subjects : std::set<std::string>())) {
       persists |= IsListed(cause.id, applied);
       const bool covers_more = !next || (cause.id == next->id && !cause.subjects.empty());
-      if (covers_more && !IsListed(cause.id, applied) && row.severity >= Severity::kDown)
-        next = std::move(cause);
+      if (covers_more && !IsListed(cause.id, applied) && fails) next = std::move(cause);
     }
-    if (row.severity == Severity::kDegraded) AddIfNew("the cluster is still degraded", costs);
-    if (!persists && row.severity < Severity::kDown) return;
+    if (row.severity == Severity::kDegraded && !fails)
+      AddIfNew("the cluster is still degraded", costs);
+    if (!persists && !fails) return;
     if (failing_runs++ == 0) course = row.course;
-    AddIfNew(row.severity >= Severity::kDown ? row.verdict() : "the same", verdicts);
+    AddIfNew(fails ? row.verdict() : "the same", verdicts);
   }
 };
 
