@@ -139,17 +139,16 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   return has_restarted ? Course{"comes", "come", "back " + where} : Course{"stays", "stay", where};
 }
 
-// The longest time in which no node was quorate, apart from frozen ones.
-Nanos LongestWithoutQuorum(const ClusterTrace& trace) {
-  Nanos longest = 0;
+// Whether for some time no node was quorate, apart from frozen ones.
+bool HasLostQuorum(const ClusterTrace& trace) {
   ResourceStates states;
-  Nanos last = trace.formed();  // at which a node was quorate
+  Nanos previous = trace.formed();
   for (const ClusterEvent& event : trace.events) {
-    if ((states.cluster().quorate() & ~states.frozen()) != 0) last = std::max(last, event.at);
-    longest = std::max(longest, event.at - last);
+    if (event.at > previous && (states.cluster().quorate() & ~states.frozen()) == 0) return true;
+    previous = std::max(previous, event.at);
     states.Take(event);
   }
-  return longest;
+  return false;
 }
 
 // Whether none of the nodes has a working membership.
@@ -202,6 +201,24 @@ bool HasUnsettledRing(const ClusterTrace& trace) {
          });
 }
 
+// Whether the run leaves something that lasts until somebody steps in.
+bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states) {
+  const auto lasts = [](const ClusterEvent& event) {
+    // pacemaker recovers nothing else while it waits for a fencing.
+    const auto* const allowed = event.If<ev::Allowed>();
+    return allowed ? allowed->id == "fencing.fails" : event.kind == EventKind::kNeedsCleanup;
+  };
+  // No monitor has noticed such an instance, so the scheduler cannot tell of it.
+  const auto has_dead_instance = [](const auto& resource) {
+    return std::ranges::any_of(resource.second.instances,
+                               [](auto& one) { return one.second.has_crashed; });
+  };
+  const ObservedCluster& cluster = states.cluster();
+  return (cluster.InSplitBrain() | cluster.With(&ObservedNode::stays_out)) != 0 ||
+         std::ranges::any_of(trace.events, lasts) ||
+         std::ranges::any_of(states.all(), has_dead_instance);
+}
+
 }  // namespace
 
 FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
@@ -248,23 +265,12 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
-  bool is_degraded = cluster.InSplitBrain() != 0;
-  if (is_degraded)
+  if (cluster.InSplitBrain() != 0)
     sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
   for (const ClusterEvent& event : trace.events) {
-    // pacemaker recovers nothing else while it waits for this fencing.
-    if (const auto* const allowed = event.If<ev::Allowed>())
-      is_degraded |= allowed->id == "fencing.fails";
-    const auto* const left = event.If<ev::NeedsCleanup>();
-    if (left == nullptr) continue;
-    is_degraded = true;
-    sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
+    if (const auto* const left = event.If<ev::NeedsCleanup>())
+      sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
   }
-  is_degraded |= cluster.With(&ObservedNode::stays_out) != 0;
-  // No monitor has noticed such an instance, so the scheduler cannot tell of it.
-  for (const auto& [id, state] : states.all())
-    is_degraded |=
-        std::ranges::any_of(state.instances, [](auto& one) { return one.second.has_crashed; });
   const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
@@ -273,9 +279,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
     } else if (has_quorum && cluster.InSplitBrain() == 0) {
-      sentences.push_back(
-          (LongestWithoutQuorum(trace) > 0 ? "no quorum, then quorate: " : "quorate: ") +
-          trace.NamesOf(quorate));
+      sentences.push_back((HasLostQuorum(trace) ? "no quorum, then quorate: " : "quorate: ") +
+                          trace.NamesOf(quorate));
     }
   }
   std::vector<std::string> clauses;
@@ -293,12 +298,12 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.
   const bool is_down = worst.lasts || (!has_quorum && states.all().empty());
-  const Severity severity = !is_judged         ? Severity::kNotJudged
-                            : !clauses.empty() ? Severity::kFinding
-                            : is_down          ? Severity::kDown
-                            : is_degraded      ? Severity::kDegraded
-                            : is_unstable      ? Severity::kUnstable
-                                               : Severity::kOk;
+  const Severity severity = !is_judged                  ? Severity::kNotJudged
+                            : !clauses.empty()          ? Severity::kFinding
+                            : is_down                   ? Severity::kDown
+                            : IsDegraded(trace, states) ? Severity::kDegraded
+                            : is_unstable               ? Severity::kUnstable
+                                                        : Severity::kOk;
   const int64_t longest = (worst.longest + kMillisecond - 1) / kMillisecond;
   FailureRow row = {
       .kind = failure,
