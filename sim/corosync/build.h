@@ -23,7 +23,7 @@ struct CorosyncBuild {
   std::string encryption = {};
 };
 
-// `name`: a program, a directory, or kMachinesCorosync. The error begins with "--corosync".
+// `name`: a program, a directory, or kMachinesCorosync. The error begins with `option`.
 [[nodiscard]] ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name,
                                                        const std::string& option = "--corosync");
 

@@ -79,8 +79,8 @@ struct Remedy {
   int64_t runs = 0;  // with the change; 0: it is not tried
   int64_t failing_runs = 0;
   std::string outcome = {};  // what these runs show, and what the change costs
-  std::vector<std::string> subjects =
-      {};  // the resources or constraints, if it is about single ones
+  // The resources or constraints, if it is about single ones.
+  std::vector<std::string> subjects = {};
 };
 
 // How long a fault can last, or how large it can be, without fencing.
