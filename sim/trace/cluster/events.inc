@@ -8,51 +8,57 @@
 //   TEXT(name, end)      the same, but it may contain a secret of the CIB
 //   DERIVED(name)        a string that is not in the line; ParseEvent computes it
 
-// Of the first process.
+// Events of the first process.
 EVENT(RealTime, "real-time", )  // the run has real processes, on the machine's clock
-EVENT(Delayed, "delayed", NUMBER(Nanos, duration))  // a busy machine has held one of them up
+EVENT(Delayed, "delayed", NUMBER(Nanos, duration))  // a busy machine has delayed a real process
 EVENT(Formed, "formed", )      // the plan's time begins
-EVENT(NotIdle, "not-idle", )   // it is long overdue, because pacemaker is still busy
-EVENT(Unformed, "unformed", )  // it never will
+EVENT(NotIdle, "not-idle", )   // time 0 is long overdue, because pacemaker is still busy
+EVENT(Unformed, "unformed", )  // the nodes have formed no cluster, so time 0 never comes
 // The first process gives only the index, and ReadEvent adds the rest.
 EVENT(Step, "step", NUMBER(size_t, index) EXTRA(NodeSet, nodes) NAME(verb, ": ") NAME(details, ""))
 EVENT(Missed, "missed", NUMBER(int, step))     // the phase that the step waited for did not come
-EVENT(Reach, "reach", NUMBER(NodeSet, nodes))  // in both directions, the node itself included
+// The node reaches these in both directions, and itself.
+EVENT(Reach, "reach", NUMBER(NodeSet, nodes))
 // The daemon stands still, or the whole node.
 EVENT(Held, "held", NUMBER(Nanos, until) EXTRA(bool, is_frozen))
-EVENT(Start, "start", )                 // of the daemon
+EVENT(Start, "start", )                 // the daemon starts
 EVENT(Stop, "stop", )                   // a step asks the daemon to end
 EVENT(Kill, "kill", )                   // the node loses its power
-EVENT(End, "end", NUMBER(int, status))  // of the daemon, as from wait(2)
+EVENT(End, "end", NUMBER(int, status))  // the daemon ends; `status` is that of wait(2)
 EVENT(Log, "log", TEXT(line, ""))
-EVENT(Phase, "phase", NUMBER(trace::Phase, phase))  // a line has its name, or in old files its number
-EVENT(Twice, "twice", NUMBER(size_t, index) NUMBER(NodeSet, nodes))  // they have this file of `once`
-EVENT(Storm, "storm", NUMBER(uint64_t, datagrams))                   // in one second
+// A line has the phase's name, or in old files its number.
+EVENT(Phase, "phase", NUMBER(trace::Phase, phase))
+// These nodes have one file of `once`.
+EVENT(Twice, "twice", NUMBER(size_t, index) NUMBER(NodeSet, nodes))
+// The nodes have sent so many in a second.
+EVENT(Storm, "storm", NUMBER(uint64_t, datagrams))
 EVENT(Spins, "spins", NUMBER(Nanos, duration) NUMBER(Spin, spin))
 EVENT(Look, "look", )                       // all probes are asked what they see
 EVENT(Calm, "calm", )                       // the last look was at a cluster that had recovered
-EVENT(Restless, "restless", )               // or at one that had not
-EVENT(Unjudged, "unjudged", TEXT(why, ""))  // or there was no look
+EVENT(Restless, "restless", )               // the last look was at a cluster that had not recovered
+EVENT(Unjudged, "unjudged", TEXT(why, ""))  // the run ends without a look
 EVENT(Over, "over", )  // the nodes are switched off; of the later events only Keys count
 // "KEY VALUE", each before a tab, after the node's reload with this number.
 EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_of_new_daemon) TEXT(keys, ""))
 // The daemon at a step `measure`. The sizes are bytes; `memory` is 0 if its heap cannot be read.
 EVENT(Size, "size", NUMBER(int64_t, descriptors) NUMBER(int64_t, shared) NUMBER(int64_t, memory))
-// What the Log before it means (corosync_log.h).
+// What the preceding Log means (corosync_log.h).
 EVENT(Says, "says", NUMBER(LogMeaning, meaning) NUMBER(trace::Phase, phase) NUMBER(uint32_t, message)
       NUMBER(uint32_t, received) NAME(name, " ") TEXT(line, ""))
 
-// Of the probe of a node. A process is a ProcessId.
+// Events of the probe of a node. A process is a ProcessId.
 EVENT(Watch, "watch", NUMBER(int64_t, process))  // a new probe begins
-EVENT(Blind, "blind", )                          // it has ended
-EVENT(NoProvider, "no-provider", )               // of quorum, so the daemon is always quorate
+EVENT(Blind, "blind", )                          // the probe has ended
+// The daemon has no quorum provider, so it is always quorate.
+EVENT(NoProvider, "no-provider", )
 EVENT(Quorum, "quorum", NUMBER(bool, is_quorate) NUMBER(NodeSet, members))
 // The CPG group has synchronised.
 EVENT(Ring, "ring", NUMBER(int64_t, leader) NUMBER(uint64_t, sequence) NUMBER(NodeSet, members))
 EVENT(Left, "left", NUMBER(int64_t, process))
-EVENT(Joins, "joins", NUMBER(int64_t, process))  // by its own call, and so before its first message
-EVENT(Meets, "meets", NUMBER(int64_t, process))  // it comes into the group with its node
-EVENT(View, "view", NUMBERS(processes))          // the whole group, after the three above
+// A process joins by its own call, before its first message.
+EVENT(Joins, "joins", NUMBER(int64_t, process))
+EVENT(Meets, "meets", NUMBER(int64_t, process))  // a process enters the group with its node
+EVENT(View, "view", NUMBERS(processes))          // the whole group, after Left, Joins and Meets
 // Only a message that libcpg sends in parts has a size.
 EVENT(Got, "got", NUMBER(int64_t, sender) NUMBER(int64_t, message) EXTRA(size_t, size))
 EVENT(Broken, "broken", NUMBER(int64_t, sender))  // a message is not as it was sent
@@ -70,7 +76,7 @@ EVENT(Answers, "answers", NUMBER(int, quorate) NUMBER(bool, has_quorate_flag) NU
 EVENT(Link, "link", NUMBER(int, number) NUMBER(NodeSet, connected) NUMBER(NodeSet, changed)
       NUMBERS(uses) NAME(states, "\t") NAME(name, ""))
 
-// Of the processes of `join` and `leave`. Each records a call before it, and again with its result.
+// Events of the processes of `join` and `leave`, which record each call and then its result.
 #define IN_GROUP NUMBER(int64_t, process) NAME(group, "")
 EVENT(Asks, "asks", IN_GROUP NUMBER(bool, joins) EXTRA(int, result))
 // A change of the group. The list has those that left, those that joined, and then the members.
@@ -81,57 +87,63 @@ EVENT(Sends, "sends", IN_GROUP NUMBER(int64_t, message))
 EVENT(Hears, "hears", IN_GROUP NUMBER(int64_t, sender) NUMBER(int64_t, message))
 #undef IN_GROUP
 
-// Of the plan's commands and requests.
+// Events of the plan's commands and requests.
 #define OF_COMMAND NUMBER(Source, source) NUMBER(int, index)
 EVENT(Runs, "runs", OF_COMMAND)  // a program or an oracle begins
 EVENT(Output, "output", OF_COMMAND TEXT(line, ""))
-EVENT(Complaint, "complaint", OF_COMMAND TEXT(line, ""))  // it may be about a missing program
+// This error line may name a missing program.
+EVENT(Complaint, "complaint", OF_COMMAND TEXT(line, ""))
 EVENT(Status, "status", OF_COMMAND NUMBER(int, status))
 EVENT(Crash, "crash", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))
-EVENT(Signal, "signal", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))  // from another command
-EVENT(Refused, "refused", OF_COMMAND NAME(error, ""))  // a reload or an initial key
+// Another command has sent this signal.
+EVENT(Signal, "signal", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))
+// corosync refuses a reload or an initial key.
+EVENT(Refused, "refused", OF_COMMAND NAME(error, ""))
 EVENT(Effect, "effect", NUMBER(CommandEffect, effect) EXTRA(int, signal) TEXT(key, ""))
 // A command has given an option of `quorum` this value in corosync.conf, or kRemovedValue.
 EVENT(QuorumOption, "quorum-option", NAME(name, " ") TEXT(value, ""))
 #undef OF_COMMAND
 
-// Of power, fencing and resources. `is_asked`: a step `run` has asked for it.
+// Events of power, fencing and resources. `is_asked`: a step `run` has asked for the reset.
 EVENT(Power, "power", NUMBER(PowerCause, cause) NUMBER(int, by) EXTRA(bool, is_asked)
-      TEXT(program, ""))       // it comes before the Kill
+      TEXT(program, ""))       // the cause of the Kill that follows
 EVENT(Boot, "boot", )          // the node comes back by itself
-EVENT(Shutdown, "shutdown", )  // its programs are asked to end, before the Stop
-// Of the agents. If fencing fails, the reason follows the device.
+EVENT(Shutdown, "shutdown", )  // the node's programs are asked to end, before the Stop
+// Events of the agents. If fencing fails, the reason follows the device.
 EVENT(Fence, "fence", NUMBER(int, target) NUMBER(FenceEffect, effect) EXTRA(bool, is_asked)
       TEXT(device, ""))
 EVENT(Resource, "resource", NUMBER(ResourceChange, change) NUMBER(int64_t, instance)
       NUMBER(int64_t, most) NUMBER(int64_t, most_promoted) NAME(id, ""))
 EVENT(Rest, "rest", NUMBER(trace::Rest, rest))  // the last look at power and resources
 EVENT(SystemLog, "syslog", TEXT(line, ""))
-// What pacemaker and sbd say in it (pacemaker_log.h).
+// What pacemaker and sbd say in the system log (pacemaker_log.h).
 EVENT(Coordinator, "dc", NUMBER(bool, is_it))
 EVENT(FenceWanted, "wanted", NUMBER(int, target) EXTRA(FenceReason, reason) TEXT(why, ""))
 EVENT(FenceDeclined, "declined", TEXT(why, ""))
-EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // a process id
+EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // `client` is a process id
 EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why, ""))
 EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, "")
       DERIVED(id))                  // the resource of the instance
 EVENT(Unresponsive, "unresponsive", NAME(program, ""))  // pacemakerd kills this child, which hangs
 EVENT(PoisonPill, "pill", )         // sbd has read on its disk that it must reset the node
-EVENT(SbdStaysOut, "stays-out", )   // it has found such a message at its start
-EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ended its start
+EVENT(SbdStaysOut, "stays-out", )   // sbd has found a poison pill at its start
+EVENT(SbdTimesOut, "start-timeout", NUMBER(Nanos, timeout))  // systemd has ended the start of sbd
 
-// Of the judge.
+// Events of the judge.
 EVENT(ReachedFrom, "reached-from", NAME(id, ""))  // the clients of the resource are on this host
-EVENT(Assumed, "assumed", NAME(id, ""))  // its promotion scores are those of the generic stand-in
-EVENT(Name, "name", NAME(name, ""))  // of the node, in a file
+// The resource has the promotion scores of the generic stand-in.
+EVENT(Assumed, "assumed", NAME(id, ""))
+EVENT(Name, "name", NAME(name, ""))  // the node's name, in a stored trace
 EVENT(Finding, "finding", NUMBER(NodeSet, nodes) NAME(id, " ") TEXT(text, ""))
-EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))  // by the plan, or by votequorum(5)
-// A line of the finding before it.
+// The plan or votequorum(5) allows this finding.
+EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))
+// A line that belongs to the preceding finding.
 EVENT(Report, "report", EXTRA(bool, is_of_stack) EXTRA(int, process) TEXT(line, ""))
 EVENT(Remark, "remark", TEXT(text, ""))
 // These clauses, with commas between them, have no full verdict from here on.
 EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))
-// In the end it runs nowhere, or is promoted nowhere.
+// In the end the resource runs nowhere, or is promoted nowhere. `has_failed` is part of format 1.
 EVENT(Stopped, "stopped", NUMBER(bool, is_fence_device) NUMBER(bool, has_failed) NAME(id, ""))
-// In the end a failure keeps it from these nodes, or blocks it there, until somebody cleans up.
+// In the end a failure bans the resource from these nodes, or has another effect there, until
+// somebody cleans up.
 EVENT(NeedsCleanup, "needs-cleanup", NUMBER(NodeSet, nodes) NAME(id, ""))
