@@ -201,12 +201,27 @@ bool HasUnsettledRing(const ClusterTrace& trace) {
          });
 }
 
-// Whether the run leaves something that lasts until somebody steps in.
-bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states) {
-  const auto lasts = [](const ClusterEvent& event) {
-    // pacemaker recovers nothing else while it waits for a fencing.
+// Null: the event tells of no cleanup that counts.
+const ev::NeedsCleanup* CleanupIn(const ClusterEvent& event, const RowRules& rules) {
+  const auto* const left = event.If<ev::NeedsCleanup>();
+  return left != nullptr && left->is_ban && left->id == rules.own_ban ? nullptr : left;
+}
+
+bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
+  return std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
     const auto* const allowed = event.If<ev::Allowed>();
-    return allowed ? allowed->id == "fencing.fails" : event.kind == EventKind::kNeedsCleanup;
+    return allowed != nullptr && ClauseOfId(allowed->id) == clause;
+  });
+}
+
+// Whether the run leaves something that lasts until somebody steps in.
+bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const RowRules& rules) {
+  // pacemaker recovers nothing else while it waits for a fencing.
+  if (HasAllowed(trace, "fencing.fails")) return true;
+  const auto lasts = [&](const ClusterEvent& event) {
+    const auto* const end = event.If<ev::Rest>();
+    return end ? end->rest == Rest::kResetLoop && rules.kind != RowRules::kUsual
+               : CleanupIn(event, rules) != nullptr;
   };
   // No monitor has noticed such an instance, so the scheduler cannot tell of it.
   const auto has_dead_instance = [](const auto& resource) {
@@ -222,7 +237,7 @@ bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states) {
 }  // namespace
 
 FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
-                        const std::string& glob, bool must_serve) {
+                        const std::string& glob, const RowRules& rules) {
   std::vector<std::string> sentences = PowerEventsOf(trace);
   const ResourceStates states(trace);
   const ObservedCluster& cluster = states.cluster();
@@ -268,7 +283,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (cluster.InSplitBrain() != 0)
     sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
   for (const ClusterEvent& event : trace.events) {
-    if (const auto* const left = event.If<ev::NeedsCleanup>())
+    if (const auto* const left = CleanupIn(event, rules))
       sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
   }
   const bool has_quorum = quorate != 0;
@@ -287,7 +302,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
   // The commands of such a row cause its failure, and undo it.
-  const bool lacks_failure = must_serve && clauses.empty() && HasFailedCommand(trace);
+  const bool lacks_failure = rules.must_serve && clauses.empty() && HasFailedCommand(trace);
   if (lacks_failure) sentences.emplace_back("the command of the row fails");
   const bool is_judged =
       !lacks_failure && VerdictOfRun(ResultsOfClauses(trace, glob)) != Verdict::kSkipped;
@@ -295,15 +310,20 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool is_unstable =
       rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
   if (is_unstable) sentences.emplace_back("the membership does not settle");
+  const bool is_disturbed = rules.kind == RowRules::kBadLink && IsDisturbed(trace);
+  if (is_disturbed && !is_unstable)
+    sentences.emplace_back("the membership does not hold meanwhile");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.
-  const bool is_down = worst.lasts || (!has_quorum && states.all().empty());
-  const Severity severity = !is_judged                  ? Severity::kNotJudged
-                            : !clauses.empty()          ? Severity::kFinding
-                            : is_down                   ? Severity::kDown
-                            : IsDegraded(trace, states) ? Severity::kDegraded
-                            : is_unstable               ? Severity::kUnstable
-                                                        : Severity::kOk;
+  const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
+  const bool is_harsh = rules.kind != RowRules::kUsual;
+  const bool is_down = stays_down || (is_harsh && HasAllowed(trace, "fencing.all-off"));
+  const Severity severity = !is_judged                         ? Severity::kNotJudged
+                            : !clauses.empty()                 ? Severity::kFinding
+                            : is_down                          ? Severity::kDown
+                            : IsDegraded(trace, states, rules) ? Severity::kDegraded
+                            : is_unstable || is_disturbed      ? Severity::kUnstable
+                                                               : Severity::kOk;
   const int64_t longest = (worst.longest + kMillisecond - 1) / kMillisecond;
   FailureRow row = {
       .kind = failure,
@@ -313,12 +333,43 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       .clauses = std::move(clauses),
       .longest_outage_ms = longest,
       .outage_lasts = worst.lasts};
-  if (!must_serve || row.severity >= Severity::kDown) return row;
+  row.is_advisory = is_harsh && row.warns() && !stays_down;
+  if (!rules.must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);
   if (!waiting.outage_lasts) return row;
   waiting.course += ", until that is undone";
   waiting.severity = Severity::kDown;
+  waiting.is_advisory = is_harsh;
   return waiting;
+}
+
+bool IsDisturbed(const ClusterTrace& trace) {
+  // A node that returns forms one membership alone, and a few more as it meets the others.
+  constexpr int kMostMemberships = 4;
+  const auto steps = std::ranges::count(trace.events, EventKind::kStep, &ClusterEvent::kind);
+  ObservedCluster cluster;
+  std::map<int, int> memberships;
+  int64_t taken = 0;
+  for (const ClusterEvent& event : trace.events) {
+    if (event.kind == EventKind::kStep && ++taken == steps) break;
+    cluster.Take(event);
+    if (taken + 1 < steps) continue;
+    const auto* const quorum = event.If<ev::Quorum>();
+    const auto* const phase = event.If<ev::Phase>();
+    if (event.kind == EventKind::kPower ||
+        (quorum != nullptr &&
+         (cluster.previous().quorum().members & ~quorum->members & cluster.running()) != 0) ||
+        (phase != nullptr && phase->phase == Phase::kReady &&
+         ++memberships[event.node] > kMostMemberships))
+      return true;
+  }
+  for (NodeSet left = cluster.running(); left != 0; left &= left - 1) {
+    const NodeSet node = left & -left;
+    if (AreForming(cluster, node) ||
+        cluster[std::countr_zero(node)].quorum().members != cluster.running())
+      return true;
+  }
+  return false;
 }
 
 std::string FormatOutage(int64_t milliseconds, bool lasts) {

@@ -253,13 +253,14 @@ std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operati
   return {};
 }
 
-std::string SchedulerAnswer::WhyCleanup(const std::string& id, const std::string& node) const {
+SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanup(const std::string& id,
+                                                     const std::string& node) const {
   Path path;
   if (!online_.contains(node) || !FindPrimitive(configuration_, id, path)) return {};
   for (const XmlElement* const one : status_.All("resource", "failed", "true")) {
     if (ResourceOfInstance(one->Get("id")) == id && one->Get("managed") == "false" &&
         !one->All("node", "name", node).empty())
-      return "pacemaker does not recover it";
+      return {"pacemaker does not recover it"};
   }
   for (const XmlElement* const pair : MetaAttributesOf(path)) {
     if (pair->Get("name") == "failure-timeout" && ParseInterval(pair->Get("value")) != 0) return {};
@@ -272,12 +273,13 @@ std::string SchedulerAnswer::WhyCleanup(const std::string& id, const std::string
         OnFail(path, operation, ParseInterval(failure->Get("interval") + "ms"));
     if (response == "stop" ||
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
-      return "it has failed with on-fail=" + response;
+      return {"it has failed with on-fail=" + response};
     if (IsHardError(failure->Get("exitcode"), failure->Get("interval")) && !Excludes(id, node))
-      return "its " + operation + " gives: " + failure->Get("exitstatus");
+      return {"its " + operation + " gives: " + failure->Get("exitstatus"), true};
   }
   const std::string setting = ReachedThreshold(path, node);
-  return setting.empty() || Excludes(id, node) ? "" : WithId("its fail count bans it", setting);
+  if (setting.empty() || Excludes(id, node)) return {};
+  return {WithId("its fail count bans it", setting), true};
 }
 
 SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
@@ -285,8 +287,15 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
                                                             bool promoted) const {
   for (const XmlElement* const member : path.back()->All("primitive")) {
     if (member == path[0]) break;
-    if (!NodesOf(member->Get("id")).contains(node))
-      return {"it lacks " + member->Get("id"), path[1]->Get("id")};
+    if (NodesOf(member->Get("id")).contains(node)) continue;
+    const std::string lacks = "it lacks " + member->Get("id");
+    for (const XmlElement* const one :
+         constraints_.All("rsc_colocation", "rsc", path[1]->Get("id"))) {
+      if (ScoreIn(one->Get("score")) < 0 &&
+          NodesOf(one->Get("with-rsc"), IsPromotedRole(one->Get("with-rsc-role"))).contains(node))
+        return {lacks + ", which avoids " + one->Get("with-rsc"), one->Get("id")};
+    }
+    return {lacks, path[1]->Get("id")};
   }
   bool may_have_location = false;
   for (const XmlElement& one : constraints_.children) {

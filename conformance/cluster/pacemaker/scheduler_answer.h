@@ -57,8 +57,13 @@ class SchedulerAnswer {
   [[nodiscard]] std::string WhyAllStopped() const;
   // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.
   [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;
-  // What a failure of the primitive on the node does until a cleanup. Empty: nothing lasts.
-  [[nodiscard]] std::string WhyCleanup(const std::string& id, const std::string& node) const;
+  // What a failure of the primitive on the node does until a cleanup.
+  struct Lasting {
+    std::string why = {};  // empty: nothing lasts
+    bool is_ban = false;   // from that node, and nothing more
+    bool operator==(const Lasting&) const = default;
+  };
+  [[nodiscard]] Lasting WhyCleanup(const std::string& id, const std::string& node) const;
 
  private:
   using Path = std::vector<const XmlElement*>;  // from a primitive to its outermost clone or group

@@ -26,6 +26,7 @@ struct Subject {
   int node = 0;           // or where that resource is
   const PlannedResource* resource = nullptr;
   NodeSet unpromoted = 0;
+  int link = 0;
 
   [[nodiscard]] const ClusterPlan& plan() const { return files.plan; }
   [[nodiscard]] ClusterStep Step(Verb verb, Nanos duration = 0) const {
@@ -59,13 +60,17 @@ void AddBoards(const Subject& one, PlannedRow& row) {
   if (!row.boards.empty() && HasPeers(one)) row.steps = {one.Step(Verb::kKill)};
 }
 
+ClusterStep CutOfAll(const ClusterPlan& plan) {
+  ClusterStep cut = {.verb = Verb::kCut, .nodes = plan.all()};
+  for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
+  return cut;
+}
+
 void FailSwitch(const Subject& one, PlannedRow& row) {
   const ClusterPlan& plan = one.plan();
   if (!HasPeers(one)) return;
-  ClusterStep cut = {.verb = Verb::kCut, .nodes = plan.all()};
-  for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
   row.duration = std::max(30 * kSecond, 2 * one.files.timing.detect);
-  row.steps = {cut, HealAfter(row.duration)};
+  row.steps = {CutOfAll(plan), HealAfter(row.duration)};
   // Watchdogs are meant to reset each node without quorum.
   if (one.files.Setting("quorum.two_node") == "1") return;
   if (plan.watchdog != 0 || !plan.sbd.empty() ||
@@ -82,24 +87,93 @@ void Move(const Subject& one, PlannedRow& row) {
                Settled(one.Run("crm_resource --clear" + words))};
 }
 
+ClusterStep OnOperation(const Subject& one, Verb verb, const std::string& operation) {
+  return {.verb = verb, .nodes = Only(one.node), .part = one.resource->id, .operation = operation};
+}
+
 void FailStop(const Subject& one, PlannedRow& row) {
   // Without a monitor, pacemaker never notices the crash, and so never tries the stop.
   if (one.resource->monitor == 0) return;
-  ClusterStep crash = one.Step(Verb::kFail);
-  crash.part = one.resource->id;
-  row.steps = {crash, crash};
-  row.steps[0].operation = "stop";
+  row.steps = {OnOperation(one, Verb::kFail, "stop"), OnOperation(one, Verb::kFail, "")};
+}
+
+// A transfer fills the queues of the link, so datagrams wait in them, and some are dropped.
+void Congest(const Subject& one, PlannedRow& row) {
+  constexpr int64_t kLossPpm = 200'000;
+  constexpr Nanos kDelay = 300 * kMillisecond;
+  if (!HasPeers(one)) return;
+  row.kind = fmt::format("link {} of {{}} is congested", one.link);
+  row.duration = 300 * kSecond;
+  row.steps = {one.Step(Verb::kLoss), one.Step(Verb::kLatency, kDelay), HealAfter(row.duration)};
+  row.steps[0].share_ppm = kLossPpm;
+  row.steps[0].ring = row.steps[1].ring = one.link;
+}
+
+void ReturnWithSmallerMtu(const Subject& one, PlannedRow& row) {
+  constexpr int64_t kOfTunnel = 1280;
+  if (!HasPeers(one)) return;
+  ClusterStep mtu = one.Step(Verb::kMtu);
+  mtu.mtu_bytes = kOfTunnel;
+  // Under a watchdog the node returns before its absence alone resets the others.
+  mtu.settled = one.plan().watchdog == 0;
+  mtu.wait = one.plan().watchdog / 6;
+  row.duration = 120 * kSecond;
+  row.steps = {one.Step(mtu.settled ? Verb::kStop : Verb::kKill), mtu, one.Step(Verb::kStart),
+               HealAfter(row.duration)};
+}
+
+// Further links are taken to have switches of their own.
+void FailSwitchForLong(const Subject& one, PlannedRow& row) {
+  const ClusterPlan& plan = one.plan();
+  const Nanos timeout = std::max({plan.watchdog, ParseInterval(plan.OfSbd("SBD_WATCHDOG_TIMEOUT")),
+                                  ParseInterval(plan.OfSbd(kSbdDiskWatchdog))});
+  if (timeout == 0 || !HasPeers(one)) return;
+  ClusterStep cut = CutOfAll(plan);
+  cut.ring = plan.links().front();
+  if (plan.links().size() > 1)
+    row.kind = fmt::format("the switch of link {} fails beyond the watchdog's timeout", cut.ring);
+  row.duration = timeout + one.files.timing.detect + 30 * kSecond;
+  row.steps = {cut, HealAfter(row.duration)};
+}
+
+// By then a monitor has ended, whenever it began.
+void RepairAfterMonitor(const Subject& one, PlannedRow& row) {
+  row.duration = one.resource->monitor + kSecond;
+  row.steps.push_back({.verb = Verb::kRepair, .wait = row.duration, .part = one.resource->id});
+}
+
+// The resource crashes. Its next node is usually the same one; otherwise OnNextNode corrects it.
+void FailStart(const Subject& one, PlannedRow& row) {
+  if (one.resource->monitor == 0 || one.resource->is_real) return;
+  row.steps = {OnOperation(one, Verb::kFail, "start"), OnOperation(one, Verb::kFail, "")};
+  row.rules.own_ban = one.resource->id;
+  // With these settings pacemaker may try again and again, so the cluster never comes to rest.
+  const std::string is_fatal = one.files.Property("start-failure-is-fatal");
+  row.rules.must_serve = !is_fatal.empty() && !IsTrueInCib(is_fatal);
+  if (row.rules.must_serve || one.resource->forgets_failures) RepairAfterMonitor(one, row);
+}
+
+void HangMonitor(const Subject& one, PlannedRow& row) {
+  if (one.resource->monitor == 0 || one.resource->is_real) return;
+  row.steps = {OnOperation(one, Verb::kHang, "monitor")};
+  row.rules.own_ban = one.resource->id;
+  RepairAfterMonitor(one, row);
 }
 
 struct RowKind {
-  enum For : uint8_t { kCluster, kTypicalNodes, kResources };
+  enum For : uint8_t { kCluster, kTypicalNodes, kResources, kBusiestNode, kLinksOfBusiestNode };
 
   For subjects;
   std::string_view name;
   // It leaves the steps empty if the cluster has no such row.
   void (*fill)(const Subject& one, PlannedRow& row);
   std::string_view allow = {};  // with spaces between them
+  RowRules::Kind rules = RowRules::kUsual;
 };
+
+// A node may be fenced each time that it comes back, and may hear of that when it is back.
+constexpr std::string_view kOnBadLink =
+    "fencing.all-off fencing.loop program.exit/pacemakerd resource.outage";
 
 // They follow the single failures of pacemaker/failures.h.
 constexpr RowKind kRowKinds[] = {
@@ -159,6 +233,16 @@ constexpr RowKind kRowKinds[] = {
                      .nodes = one.unpromoted & -one.unpromoted,
                      .part = one.resource->id}};
      }},
+    {RowKind::kLinksOfBusiestNode, "a link of {} is congested", Congest, kOnBadLink,
+     RowRules::kBadLink},
+    {RowKind::kBusiestNode, "{} returns behind a smaller MTU", ReturnWithSmallerMtu, kOnBadLink,
+     RowRules::kBadLink},
+    {RowKind::kCluster, "the switch fails beyond the watchdog's timeout", FailSwitchForLong,
+     "fencing.all-off resource.outage", RowRules::kHarsh},
+    {RowKind::kResources, "the next start of {} fails", FailStart,
+     "fencing.loop resource.nowhere/failed-start resource.outage resource.place", RowRules::kHarsh},
+    {RowKind::kResources, "the monitor of {} hangs", HangMonitor, "resource.outage resource.place",
+     RowRules::kHarsh},
 };
 
 // For each group or clone its last primitive that runs, and each other primitive that runs.
@@ -221,17 +305,24 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   for (const int node : TypicalNodes(plan, at_rest))
     subjects[RowKind::kTypicalNodes].push_back({files, plan.NameOf(node), node});
   subjects.emplace(RowKind::kResources, ResourceSubjects(files, placed));
+  const int busiest = BusiestNode(at_rest, plan.members());
+  subjects[RowKind::kBusiestNode].push_back({.files = files, .node = busiest});
+  for (const int link : plan.links())
+    subjects[RowKind::kLinksOfBusiestNode].push_back(
+        {.files = files, .node = busiest, .link = link});
   for (const RowKind& kind : kRowKinds) {
+    const bool is_of_node =
+        kind.subjects != RowKind::kCluster && kind.subjects != RowKind::kResources;
     for (const Subject& one : subjects[kind.subjects]) {
-      PlannedRow row = kind.subjects == RowKind::kTypicalNodes
-                           ? PlannedRow{std::string(kind.name), one.node}
-                           : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
+      PlannedRow row = is_of_node ? PlannedRow{std::string(kind.name), one.node}
+                                  : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
       for (std::string_view rest = kind.allow; !rest.empty();)
         row.allow.emplace_back(TakeTo(rest, " "));
       kind.fill(one, row);
       if (row.steps.empty()) continue;
       if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");
-      row.must_serve = row.steps.back().settled && kind.subjects != RowKind::kCluster;
+      row.rules.kind = kind.rules;
+      row.rules.must_serve |= row.steps.back().settled && kind.subjects != RowKind::kCluster;
       rows.push_back(std::move(row));
     }
   }
@@ -247,16 +338,38 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
   int64_t left = runs == 0 ? kMostRepeats : 0;
   const auto deal = [&](int64_t share, const auto& gets) {
     for (size_t i = 0; i < rows.size(); ++i) {
-      const int64_t given = gets(rows[i]) ? std::min(share, left) : 0;
+      const int64_t given =
+          rows[i].rules.kind == RowRules::kUsual && gets(rows[i]) ? std::min(share, left) : 0;
       repeats[i] += given;
       left -= given;
     }
   };
+  // The runs of harsh rows are long. Those with random loss get the fewest that show a spread.
+  for (size_t i = 0; i < rows.size() && left > 0; ++i) {
+    if (rows[i].loses_packets()) left -= repeats[i] = 2;
+  }
   for (int round = 0; round < kRounds; ++round) {
     deal(kForCut, [](const PlannedRow& row) { return row.cuts_links(); });
     deal(1, [](const PlannedRow& row) { return !row.cuts_links(); });
   }
   return repeats;
+}
+
+std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) {
+  if (row.steps.empty() || row.steps[0].operation != "start") return std::nullopt;
+  ClusterStep& fault = row.steps[0];
+  const Nanos formed = first.formed();
+  for (const ClusterEvent& event : first.events) {
+    if (event.at <= formed) continue;
+    const auto* const failed = event.If<ev::OperationFails>();
+    if (failed != nullptr && failed->operation == "start" && failed->id == fault.part) break;
+    const auto* const told = event.If<ev::Resource>();
+    if (told == nullptr || told->change != ResourceChange::kStarted || told->id != fault.part)
+      continue;
+    fault.nodes = Only(event.node);
+    return row;
+  }
+  return std::nullopt;
 }
 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
@@ -272,7 +385,7 @@ bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
     const bool is_dead = node.has_lost_power && !node.has_power;
     if (!is_dead && node.held_until < event.at + kSoon) return true;
   }
-  return row.cuts_links();
+  return row.cuts_links() || row.loses_packets();
 }
 
 std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first) {

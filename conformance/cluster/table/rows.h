@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/table/user_files.h"
 
 namespace cmapsim {
@@ -20,11 +21,14 @@ struct PlannedRow {
   std::vector<ClusterStep> steps = {};
   std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks
   std::vector<std::string> boards = {};  // fence devices that lose their power with the node
-  bool must_serve = false;               // also while the cluster waits for the last step
-  Nanos duration = 0;                    // as in FailureRow
+  RowRules rules = {};
+  Nanos duration = 0;  // as in FailureRow
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);
+  }
+  [[nodiscard]] bool loses_packets() const {
+    return !steps.empty() && steps.front().verb == Verb::kLoss;
   }
   [[nodiscard]] ClusterPlan PlanOf(ClusterPlan plan) const;
 };
@@ -40,6 +44,9 @@ struct PlannedRow {
 // shards agree. `runs`: of --runs, or 0.
 inline constexpr int64_t kMostRepeats = 100;
 [[nodiscard]] std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs);
+
+// If the row lets a start fail, but pacemaker has chosen another node: the row for that one.
+[[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
 // Whether the outcome may depend on the moment. `first`: the row's first run.
 [[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);

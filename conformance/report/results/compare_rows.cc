@@ -53,8 +53,11 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     if (now.severity == Severity::kNotJudged) {
       add(kNotReached, "");
       out.problem = "the new table has a row that is not judged";
-    } else if (now.severity > was || (old != nullptr && HasNewClause(now, *old))) {
-      add(now.is_allowed ? kOutcomeChanged : kNewlyFailing, "the row became worse");
+    } else if (now.severity > was ||
+               (old != nullptr &&
+                (HasNewClause(now, *old) || (old->is_advisory && now.fails_if_strict())))) {
+      add(now.is_allowed || now.is_advisory ? kOutcomeChanged : kNewlyFailing,
+          "the row became worse");
     } else if (now.severity < was) {
       // Fewer runs may only have missed a race.
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");

@@ -212,6 +212,7 @@ void Fields(auto& field, FailureRow& row) {
   field("ok", row.severity == Severity::kOk);
   field("has_finding", row.severity == Severity::kFinding);
   field("allowed", row.is_allowed, Key::kIfSet);
+  field("advisory", row.is_advisory, Key::kIfSet);
   field("runs", row.runs, Key::kLater);
   field("worst_runs", row.worst_runs, Key::kLater);
   field("remedies", row.remedies, Key::kIfSet);

@@ -32,6 +32,7 @@ struct FailureRow {
   std::vector<std::string> clauses = {};  // of its findings
   int64_t longest_outage_ms = 0;
   bool outage_lasts = false;
+  bool is_advisory = false;  // its verdict warns, and does not count for --strict
   // Only in a table.
   int64_t number = 0;       // 0: the row without a failure
   int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
@@ -59,9 +60,11 @@ struct FailureRow {
     for (const std::string& clause : clauses) AddListed(words, clause, " ");
     return words;
   }
-  [[nodiscard]] bool fails_if_strict() const {
-    return !is_allowed && severity > Severity::kOk && severity <= Severity::kDown;
+  // Whether it is down, degraded or unstable.
+  [[nodiscard]] bool warns() const {
+    return severity > Severity::kOk && severity <= Severity::kDown;
   }
+  [[nodiscard]] bool fails_if_strict() const { return warns() && !is_allowed && !is_advisory; }
   // "down, 4 of 10"
   [[nodiscard]] std::string CountedVerdict() const {
     const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);

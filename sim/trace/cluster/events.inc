@@ -146,4 +146,4 @@ EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(wh
 EVENT(Stopped, "stopped", NUMBER(bool, is_fence_device) NUMBER(bool, has_failed) NAME(id, ""))
 // In the end a failure bans the resource from these nodes, or has another effect there, until
 // somebody cleans up.
-EVENT(NeedsCleanup, "needs-cleanup", NUMBER(NodeSet, nodes) NAME(id, ""))
+EVENT(NeedsCleanup, "needs-cleanup", NUMBER(NodeSet, nodes) EXTRA(bool, is_ban) NAME(id, ""))

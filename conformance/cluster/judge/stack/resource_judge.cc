@@ -295,12 +295,13 @@ class ResourceJudge : public EventJudge {
   }
 
   void TellOfCleanup(TimeAndNode at, const std::string& id) {
-    InOrder<std::string, NodeSet> causes;
+    InOrder<SchedulerAnswer::Lasting, NodeSet> causes;
     for (int node = 0; node < plan_.size(); ++node)
       causes[Answer().WhyCleanup(id, trace_.NameOf(node))] |= Only(node);
-    for (const auto& [why, nodes] : causes) {
+    for (const auto& [cause, nodes] : causes) {
+      const auto& [why, is_ban] = cause;
       if (why.empty()) continue;
-      verdicts_.Note({at, ev::NeedsCleanup{nodes, id}});
+      verdicts_.Note({at, ev::NeedsCleanup{nodes, is_ban, id}});
       verdicts_.Remark(at, fmt::format("{} needs `crm_resource --cleanup --resource={}`: on {}, {}",
                                        id, ShellWord(id), trace_.NamesOf(nodes), why));
     }

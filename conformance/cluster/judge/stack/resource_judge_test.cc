@@ -158,7 +158,8 @@ TEST(FailureTable, CallsARowDownThatServesOnlyAfterItsRepair) {
   cluster.Kill(1, "a").Step(20, "start: a");
   cluster.Vip(30, "a", kStarted);
   EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*").verdict(), "ok");
-  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", true).verdict(), "down");
+  EXPECT_EQ(RowOfFailure("x", cluster.Judged(90), "resource.*", {.must_serve = true}).verdict(),
+            "down");
 }
 
 TEST(FailureTable, CountsAResourceAgainWhenItsNodeIsUnfenced) {

@@ -36,17 +36,18 @@ struct RemedyTrial {
   // `applied`: the ids of the remedies that `files` have.
   void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
             const std::vector<std::string>& applied) {
-    const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.must_serve);
+    const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.rules);
     // A remedy need not end each lasting harm of its own rows, but must cause none in a sound one.
     const bool was_sound = run.control != nullptr && run.control->severity == Severity::kOk;
-    const bool fails = row.severity >= (was_sound ? Severity::kDegraded : Severity::kDown);
+    const bool fails = row.severity >= (was_sound ? Severity::kDegraded : Severity::kDown) ||
+                       (run.rules.kind == RowRules::kBadLink && IsDisturbed(trace));
     if (run.control != nullptr && !fails) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return;
     }
     ++runs;
     bool persists = false;
-    for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.must_serve,
+    for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.rules.must_serve,
                                       next ? next->subjects : std::set<std::string>())) {
       persists |= IsListed(cause.id, applied);
       const bool covers_more = !next || (cause.id == next->id && !cause.subjects.empty());

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/table/remedies.h"
 #include "conformance/search/limits.h"
@@ -13,7 +14,7 @@ inline namespace cluster {
 
 struct TrialRun {
   ClusterPlan plan;  // without the change
-  bool must_serve = false;
+  RowRules rules = {};
   // Null: the run has shown the cause. Otherwise it shows what the change costs, beside this row.
   const FailureRow* control = nullptr;
 };

@@ -28,7 +28,7 @@ inline namespace cluster {
 namespace {
 
 auto RankOf(const FailureRow& row) {
-  return std::tuple(row.severity, row.outage_lasts, row.longest_outage_ms);
+  return std::tuple(row.severity, !row.is_advisory, row.outage_lasts, row.longest_outage_ms);
 }
 
 struct RowRun {
@@ -103,7 +103,8 @@ class TableRun {
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();
-      if (results_.problem.empty()) Repeat(RepeatsOfRows(planned, settings_.runs));
+      FollowStarts();
+      Repeat(RepeatsOfRows(planned, settings_.runs));
     }
     for (const RowRuns& row : rows_) {
       if (!row.kept.empty()) Conclude(row);
@@ -165,19 +166,43 @@ class TableRun {
     return run ? FormatTraceAndLogs(run->trace) : run.error();
   }
 
+  // These runs are of this shard's rows, so they are not dealt out again.
+  void RunOwn(const std::string& what, int64_t count, const auto& work, const auto& take) {
+    if (count == 0 || !results_.problem.empty()) return;
+    SearchLimits limits = settings_.limits;
+    limits.shard = {};
+    progress_.Begin(what);
+    Stop(RunShard(limits, count, /*is_open_ended=*/false, progress_, work, take));
+  }
+
   void RunFirstPass() {
     progress_.Begin("failures");
     const auto row_of = [&](int64_t i) -> RowRuns& { return rows_[static_cast<size_t>(i) + 1]; };
     const auto take = [&](int64_t i, const std::string& result) {
-      if (!Take(row_of(i), PlanOf(row_of(i)), result)) return false;
-      const FailureRow& row = row_of(i).all.back();
-      progress_.Say(fmt::format("{}: {}; outage: {}; {}", row.title(), row.course, row.outage,
-                                row.verdict()));
-      return true;
+      return Take(row_of(i), PlanOf(row_of(i)), result);
     };
     const auto work = [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); };
     Stop(RunShard(settings_.limits, std::ssize(rows_) - 1, /*is_open_ended=*/false, progress_, work,
                   take));
+  }
+
+  // A row whose start has not failed begins anew, on the node that pacemaker has chosen.
+  void FollowStarts() {
+    std::vector<RowRuns*> moved;
+    for (RowRuns& row : rows_) {
+      const auto next =
+          row.kept.empty() ? std::nullopt : OnNextNode(row.planned, row.kept[0].trace);
+      if (!next) continue;
+      row = {*next, row.node, row.name, row.file};
+      moved.push_back(&row);
+    }
+    const auto row_of = [&](int64_t i) -> RowRuns& { return *moved[static_cast<size_t>(i)]; };
+    RunOwn(
+        "starts on other nodes", std::ssize(moved),
+        [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); },
+        [&](int64_t i, const std::string& result) {
+          return Take(row_of(i), PlanOf(row_of(i)), result);
+        });
   }
 
   // The runs with one variation follow each other, because they share their checkpoint.
@@ -208,11 +233,7 @@ class TableRun {
     const auto take = [&](int64_t i, const std::string& result) {
       return Take(*repeats[static_cast<size_t>(i)].row, plan_of(i), result);
     };
-    SearchLimits limits = settings_.limits;
-    limits.shard = {};
-    if (repeats.empty()) return;
-    progress_.Begin("other moments");
-    Stop(RunShard(limits, std::ssize(repeats), /*is_open_ended=*/false, progress_, work, take));
+    RunOwn("other moments", std::ssize(repeats), work, take);
   }
 
   void Stop(const std::string& why) {
@@ -227,7 +248,7 @@ class TableRun {
       return false;
     }
     FailureRow& row = runs.all.emplace_back(
-        RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.must_serve));
+        RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.rules));
     row.node = runs.node;
     row.duration_ms = runs.planned.duration / kMillisecond;
     bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
@@ -255,9 +276,9 @@ class TableRun {
   void Conclude(const RowRuns& runs) {
     FailureRow row = runs.Summary();
     row.number = &runs - rows_.data();
-    row.is_allowed =
-        row.fails_if_strict() &&
-        std::ranges::any_of(files_.plan.allow, [&](auto& glob) { return Allows(glob, runs); });
+    row.is_allowed = row.warns() && std::ranges::any_of(files_.plan.allow, [&](auto& glob) {
+                       return Allows(glob, runs);
+                     });
     std::vector<std::string> told;  // ids
     Save(runs, runs.worst(), row, told);
     for (const RowRun& run : runs.kept) {
@@ -297,7 +318,7 @@ class TableRun {
     }
     if (row.is_allowed) return;
     for (Changes& changes :
-         DiagnoseRun(files_, run.plan, trace, runs.planned.must_serve, subjects_)) {
+         DiagnoseRun(files_, run.plan, trace, runs.planned.rules.must_serve, subjects_)) {
       if (!AddIfNew(changes.id, row.remedies)) continue;
       Diagnosed& found = diagnosed_[changes.id];
       const size_t known = subjects_.size();
@@ -317,13 +338,13 @@ class TableRun {
     std::vector<const RowRuns*> racing;
     for (const auto& [row, run] : found.runs) {
       if (trial.size() == kMostRuns / 2) break;
-      trial.push_back({run->plan, row->planned.must_serve});
+      trial.push_back({run->plan, row->planned.rules});
       if (row->may_race) racing.push_back(row);
     }
     for (size_t i = 0; !racing.empty() && trial.size() < kMostRuns; ++i) {
       const RowRuns& row = *racing[i % racing.size()];
       const auto variation = static_cast<int64_t>(kMostRepeats + i / racing.size());
-      trial.push_back({Varied(row, variation), row.planned.must_serve});
+      trial.push_back({Varied(row, variation), row.planned.rules});
     }
     std::vector<const RowRuns*> controls;
     for (const RowRuns& row : rows_) {
@@ -336,8 +357,7 @@ class TableRun {
     std::stable_partition(controls.begin(), controls.end(),
                           [](auto* row) { return row->all[0].longest_outage_ms > 0; });
     controls.resize(std::min(controls.size(), kMostControls));
-    for (const RowRuns* const row : controls)
-      trial.push_back({PlanOf(*row), false, row->all.data()});
+    for (const RowRuns* const row : controls) trial.push_back({PlanOf(*row), {}, row->all.data()});
     progress_.Say(found.changes.id + " ...");
     results_.clusters.table.remedies.push_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
