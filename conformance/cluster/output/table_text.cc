@@ -180,6 +180,10 @@ std::string LastLineOfTable(const FailureTable& table) {
                          ? fmt::format("findings in {} of {}", count(Severity::kFinding), failures)
                      : count(Severity::kDown) > 0 ? "no finding in " + failures
                                                   : "nothing found in " + failures;
+  if (const auto guessed = std::ranges::count(rows, true, &FailureRow::needs_guess); guessed > 0) {
+    line += fmt::format(", in {} only by the guess of HA", guessed);
+    if (!table.is_strict) line += ", which counts only with --strict";
+  }
   for (const Severity severity :
        {Severity::kDown, Severity::kDegraded, Severity::kUnstable, Severity::kNotJudged}) {
     if (count(severity) == 0) continue;

@@ -59,15 +59,6 @@ std::vector<Need> NeedsOf(const ClusterPlan& plan) {
   return needs;
 }
 
-ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
-  for (const Need& need : NeedsOf(plan)) {
-    if (FindInPath(need.program, kSystemPath)) continue;
-    return Error(fmt::format("{} needs {}, which is not found; install the package {}", need.field,
-                             need.program, need.package));
-  }
-  return {};
-}
-
 ErrorOr<void> CheckRealAgents(const ClusterPlan& plan) {
   for (const PlannedResource& resource : plan.resources) {
     std::string_view agent = resource.agent;
@@ -181,6 +172,15 @@ std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan) {
     if (const auto path = FindInPath(need.program, kSystemPath)) paths.push_back(*path);
   }
   return paths;
+}
+
+ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
+  for (const Need& need : NeedsOf(plan)) {
+    if (FindInPath(need.program, kSystemPath)) continue;
+    return Error(fmt::format("{} needs {}, which is not found; install the package {}", need.field,
+                             need.program, need.package));
+  }
+  return {};
 }
 
 ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {

@@ -28,6 +28,9 @@ struct StackSetup {
 // The paths of those that the plan needs.
 [[nodiscard]] std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan);
 
+// Fails if one of them is missing.
+[[nodiscard]] ErrorOr<void> CheckPackages(const ClusterPlan& plan);
+
 // Fails if a package is missing, or if this pacemaker cannot read the CIB. Returns notes.
 [[nodiscard]] ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan);
 

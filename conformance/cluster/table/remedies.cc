@@ -156,6 +156,63 @@ std::string FenceLoop(const RunEvidence& run, Changes& changes) {
          "--all needs crmsh 4.4";
 }
 
+// Addresses from the ranges for documentation stand for those of the site.
+std::string ExampleAddress(const UserFiles& files, int number) {
+  const bool is_v6 =
+      files.Setting("totem.ip_version") == "ipv6" ||
+      files.Setting(fmt::format("nodelist.node.0.ring{}_addr", files.plan.links().front()))
+              .find(':') != std::string::npos;
+  return (is_v6 ? "2001:db8:51::" : "198.51.100.") + std::to_string(number);
+}
+
+// With the settings that pvecm writes.
+std::string AddQdevice(const RunEvidence& run, Changes& changes) {
+  for (const std::string option : {"two_node", "auto_tie_breaker"}) {
+    if (run.files.Setting("quorum." + option) != "1") continue;
+    changes.settings.push_back({"quorum." + option, "0"});
+    changes.lines.push_back("in /etc/pve/corosync.conf, with a higher config_version: " + option +
+                            ": 0");
+  }
+  changes.settings.insert(changes.settings.end(),
+                          {{"quorum.device.model", "net"},
+                           {"quorum.device.votes", "1"},
+                           {"quorum.device.net.algorithm", "ffsplit"},
+                           {"quorum.device.net.tls", "on"},
+                           {"quorum.device.net.host", ExampleAddress(run.files, 254)}});
+  changes.lines.insert(changes.lines.end(),
+                       {"install corosync-qnetd on that machine, and corosync-qdevice on each node",
+                        "pvecm qdevice setup ADDRESS"});
+  return run.configuration() + ": two nodes of Proxmox VE need a QDevice on a third machine";
+}
+
+std::string SecondLink(const RunEvidence& run, Changes& changes) {
+  const ClusterPlan& plan = run.plan;
+  const bool has_knet = IsListed(run.files.Setting("totem.transport"), std::array{"", "knet"});
+  if (!run.files.is_proxmox || !has_knet || plan.links().size() != 1 || plan.steps.size() < 2 ||
+      plan.steps[0].ring < 0 || !IsDisturbed(run.trace))
+    return {};
+  const int old = plan.links().front();
+  const int added = old == 0 ? 1 : 0;
+  const auto priority_of = [](int link) {
+    return fmt::format("totem.interface.{}.knet_link_priority", link);
+  };
+  const int priority =
+      std::min(ParseNumber<uint8_t>(run.files.Setting(priority_of(old))).value_or(0) + 10, 255);
+  for (int node = 0; node < run.members(); ++node) {
+    changes.settings.push_back({fmt::format("nodelist.node.{}.ring{}_addr", node, added),
+                                ExampleAddress(run.files, node + 1)});
+  }
+  changes.settings.push_back({priority_of(added), std::to_string(priority)});
+  changes.lines = {
+      "in /etc/pve/corosync.conf, with a higher config_version:",
+      fmt::format("in each node {{ }}: ring{}_addr: ADDRESS", added),
+      fmt::format(
+          "in totem {{ }}, an interface {{ }} with linknumber: {} and knet_link_priority: {}",
+          added, priority)};
+  return run.configuration() +
+         ": corosync has one link; add one with its own switch and no other traffic";
+}
+
 std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
   const bool is_all_off = run.is_diskless() && run.Finds("fencing.all-off");
@@ -164,6 +221,7 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
                             (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
   if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
+  if (run.files.is_proxmox) return AddQdevice(run, changes);
   const bool has_tie_breaker = run.files.Setting("quorum.auto_tie_breaker") == "1";
   const bool has_watchdog = run.is_diskless() || run.plan.watchdog != 0;
   const bool has_fencing =
@@ -467,8 +525,14 @@ constexpr RemedyRow kRemedyRows[] = {
      FenceLoop},
     {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
      "One of two nodes has no majority. With fence devices they need two_node. With only "
-     "watchdogs, or without fencing, that gives a split brain, so they need a quorum device.",
+     "watchdogs, or without fencing, that gives a split brain, so they need a quorum device, which "
+     "Proxmox VE calls a QDevice.",
      TwoNodes},
+    {"remedy.second-link", "fencing.all-off", "a lost node",
+     "A cluster of Proxmox VE has one link, so a backup that congests it, or the failure of its "
+     "switch, costs the quorum, and HA resets the nodes. A second link on its own network should "
+     "have the higher priority.",
+     SecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
      "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
      "not "

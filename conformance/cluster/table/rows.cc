@@ -50,8 +50,11 @@ ClusterStep HealAfter(Nanos wait) { return {.verb = Verb::kHeal, .wait = wait}; 
 
 bool HasPeers(const Subject& one) { return std::popcount(one.plan().members()) > 1; }
 bool HasCib(const Subject& one) { return !one.plan().cib.empty(); }
-// With `watchdog`, the step `stop` is that of corosync alone, which ends with a reset.
-bool CanShutDown(const Subject& one) { return one.plan().watchdog == 0; }
+// With `watchdog`, the step `stop` is that of corosync alone, which ends with a reset. So these rows
+// run without a watchdog that is guessed.
+bool CanShutDown(const Subject& one) {
+  return one.plan().watchdog == 0 || one.files.guesses_watchdog;
+}
 
 void AddBoards(const Subject& one, PlannedRow& row) {
   for (const FenceDevice& device : one.files.devices) {
@@ -271,6 +274,7 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   plan.until = steps.empty() ? kSecond : 0;
   if (!steps.empty()) {
     plan.steps[0].after = kSecond;
+    if (steps[0].verb == Verb::kStop) plan.watchdog = 0;
     // Without a CIB, time 0 does not wait for the start of sbd.
     plan.steps[0].settled = plan.cib.empty() && !plan.sbd.empty();
   }

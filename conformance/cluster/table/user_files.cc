@@ -32,6 +32,18 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
   return device;
 }
 
+// Proxmox VE sorts the sections by name, and always writes these settings, which pcs and crm leave out.
+bool IsOfProxmox(const ConfigurationFile& file) {
+  auto keys = file.Keys();
+  const auto& sections = file.top().sections;
+  const auto place = [&](const char* name) {
+    return std::ranges::find(sections, name, &ConfigurationFile::Section::name);
+  };
+  return place("nodelist") < place("totem") && keys.contains("totem.config_version") &&
+         keys.contains("totem.secauth") && keys.contains("nodelist.node.0.quorum_votes") &&
+         keys.contains("nodelist.node.0.name");
+}
+
 }  // namespace
 
 std::string UserFiles::Property(std::string_view name) const {
@@ -52,6 +64,8 @@ std::string OptionsForSbdDisks(const ClusterPlan& plan) {
 ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& configuration) {
   UserFiles files = {plan, RulesOf(plan, configuration).timing,
                      ConfigurationFile(configuration).Keys()};
+  files.is_proxmox =
+      plan.cib.empty() && plan.sbd.empty() && IsOfProxmox(ConfigurationFile(configuration));
   if (plan.cib.empty()) return files;
   const auto text = ReadClusterFile(plan.cib, ClusterFileKind::kCib);
   auto cib = text.and_then([&](const std::string& all) { return ParseCib(all, plan.cib); });

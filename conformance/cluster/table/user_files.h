@@ -32,6 +32,8 @@ struct UserFiles {
   XmlElement cib = {};                               // without a name if the plan has none
   XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
+  bool is_proxmox = false;        // a guess
+  bool guesses_watchdog = false;  // `plan` has it only because of that
 
   // Empty: it is not set.
   [[nodiscard]] std::string Setting(const std::string& key) const {

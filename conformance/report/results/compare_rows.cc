@@ -56,7 +56,8 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     } else if (now.severity > was ||
                (old != nullptr &&
                 (HasNewClause(now, *old) || (old->is_advisory && now.fails_if_strict())))) {
-      add(now.is_allowed || now.is_advisory ? kOutcomeChanged : kNewlyFailing,
+      const bool is_guessed = now.needs_guess && !after.clusters.table.is_strict;
+      add(now.is_allowed || now.is_advisory || is_guessed ? kOutcomeChanged : kNewlyFailing,
           "the row became worse");
     } else if (now.severity < was) {
       // Fewer runs may only have missed a race.

@@ -191,6 +191,7 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("repeats", finding.repeats.on_build);
   field("on_baseline", finding.repeats.on_reference);
   field("by_chance", finding.is_by_chance, Key::kLater);
+  field("guessed", finding.is_guessed, Key::kIfSet);
   field("runs", finding.numbers, Key::kLater);
   field("example", finding.example, Key::kLater);
   field("rank", finding.rank, Key::kLater);
@@ -213,6 +214,7 @@ void Fields(auto& field, FailureRow& row) {
   field("has_finding", row.severity == Severity::kFinding);
   field("allowed", row.is_allowed, Key::kIfSet);
   field("advisory", row.is_advisory, Key::kIfSet);
+  field("needs_guess", row.needs_guess, Key::kIfSet);
   field("runs", row.runs, Key::kLater);
   field("worst_runs", row.worst_runs, Key::kLater);
   field("remedies", row.remedies, Key::kIfSet);

@@ -37,7 +37,7 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   ClusterFinding& sum = *at;
   ClusterFinding other = more;
   const auto order = [](const ClusterFinding& one) {
-    return std::tuple(one.is_excused_by_reference(), one.rank, one.example);
+    return std::tuple(one.is_excused_by_reference() || one.is_guessed, one.rank, one.example);
   };
   if (order(other) < order(sum)) {
     std::swap(other, sum);

@@ -59,10 +59,11 @@ struct ClusterFinding : Finding {
   std::string promise = {};                   // of that plan
   RunsOnBoth repeats = {};
   bool is_by_chance = false;  // its repeats do not blame this build, so it does not count
+  bool is_guessed = false;    // it needs a guess about the cluster, so it does not count
 
   // Without a reference, only such a finding can be a matter of chance.
   [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && fixed_plans.empty(); }
-  [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
+  [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance && !is_guessed; }
   [[nodiscard]] bool is_excused_by_reference() const {
     return is_by_chance && repeats.are_compared();
   }

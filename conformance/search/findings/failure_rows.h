@@ -37,8 +37,9 @@ struct FailureRow {
   int64_t number = 0;       // 0: the row without a failure
   int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
   int64_t runs = 1;
-  int64_t worst_runs = 1;                  // those with its severity
-  bool is_allowed = false;                 // to be down, degraded or unstable
+  int64_t worst_runs = 1;    // those with its severity
+  bool is_allowed = false;   // to be down, degraded or unstable
+  bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
   std::vector<std::string> remedies = {};  // ids
   // Of its worst run.
   std::string path = {};
@@ -68,7 +69,8 @@ struct FailureRow {
   // "down, 4 of 10"
   [[nodiscard]] std::string CountedVerdict() const {
     const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);
-    return verdict() + (runs > 1 ? count : "") + (is_allowed ? ", allowed" : "");
+    return verdict() + (needs_guess ? " with HA" : "") + (runs > 1 ? count : "") +
+           (is_allowed ? ", allowed" : "");
   }
 };
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <cstdio>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
+#include "sim/core/shell.h"
 #include "sim/plan/cluster/services.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/output.h"
@@ -69,6 +71,17 @@ std::string AssumedTimes(const ClusterPlanFile& file) {
   return text;
 }
 
+std::string NoteOnProxmox(const ClusterPlan& plan) {
+  std::error_code error;
+  const std::string path = std::filesystem::path(plan.configuration)
+                               .lexically_proximate(std::filesystem::current_path(error));
+  return fmt::format(
+      "this looks like Proxmox VE, which is a guess, so the nodes have the watchdog that its HA "
+      "arms; without: printf %s {} | {} cluster --each-failure -",
+      ShellWord("{cmapsim: 1, talk: none, configuration: " + FormatScalar(path) + "}"),
+      OwnCommand());
+}
+
 // Whoever signs the page wants the version of each program, and each of the user's files.
 Identity IdentityOfTable(const SearchOptions& options, const Builds& builds,
                          const ClusterPlanFile& file) {
@@ -97,14 +110,19 @@ std::string RemediesOf(const FailureTable& table) {
 ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options) {
   const ClusterPlan& plan = file.plan;
-  if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && plan.watchdog == 0)
-    return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
   if (!plan.steps.empty()) Inform("cmapsim: note: the table leaves the plan's own steps out");
   const std::string directory =
       options.findings + "/failures-" + Sha256Hex(FormatClusterPlan(plan)).substr(0, 8);
-  auto end = RunTable(
-      {options.clause, options.limits, options.runs, table_options.margins, directory, file.source},
-      plan, builds);
+  const auto files = FilesOfTable(plan, file.is_of_files, builds);
+  if (!files) return Error(files.error());
+  if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
+    return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
+  const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
+  // A wrapped command could not be pasted.
+  if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);
+  auto end = RunTable({options.clause, options.limits, options.runs, table_options.margins,
+                       directory, file.source, table_options.strict},
+                      *files, builds);
   if (!end) return Error(end.error());
   RecordedTarget& results = end->results;
   FailureTable& table = results.clusters.table;
@@ -119,7 +137,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   }
   table.is_strict = table_options.strict;
   table.lacks_cib = plan.cib.empty();
-  table.notes = file.notes;
+  table.notes.insert(table.notes.begin(), file.notes.begin(), file.notes.end());
+  if (!guess.empty()) table.notes.push_back(guess);
   std::string details;
   const std::string version = VersionOf(builds);
   for (const SavedRun& run : end->saved) details += DetailsOf(run, builds, version);

@@ -10,6 +10,7 @@
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"
+#include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/search/lists.h"
 #include "sim/world/files/writable.h"
 
@@ -148,6 +149,8 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
       if (!plan) return untried(plan.error());
       run.plan = std::move(*plan);
     }
+    if (const auto installed = CheckPackages(changed.front().plan); !installed)
+      return untried(installed.error());
     const auto trial = RunTrial(changed, runs.front().plan, applied, builds, limits);
     if (!trial) return untried(trial.error());
     if (trial->failing_runs == 0 || !trial->next) return WithOutcome(remedy, *trial);

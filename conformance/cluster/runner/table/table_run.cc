@@ -27,6 +27,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
+constexpr char kNeedsGuess[] = "this needs the guess that Proxmox HA has armed the watchdog";
+
 auto RankOf(const FailureRow& row) {
   return std::tuple(row.severity, !row.is_advisory, row.outage_lasts, row.longest_outage_ms);
 }
@@ -279,6 +281,7 @@ class TableRun {
     row.is_allowed = row.warns() && std::ranges::any_of(files_.plan.allow, [&](auto& glob) {
                        return Allows(glob, runs);
                      });
+    row.needs_guess = files_.guesses_watchdog && !runs.ids.empty();
     std::vector<std::string> told;  // ids
     Save(runs, runs.worst(), row, told);
     for (const RowRun& run : runs.kept) {
@@ -287,6 +290,14 @@ class TableRun {
         Save(runs, run, row, told);
     }
     results_.clusters.table.rows.push_back(std::move(row));
+  }
+
+  // Whether the finding is gone without the guessed watchdog, which is all that fences there.
+  [[nodiscard]] bool NeedsGuess(const std::string& id, ClusterPlan plan) {
+    if (!files_.guesses_watchdog || std::exchange(plan.watchdog, 0) == 0) return false;
+    if (MatchesId("fencing.*", id)) return true;
+    const auto trace = ParseClusterTrace(TraceIn(ResultOf(plan)));
+    return trace && trace->findings(id).empty();
   }
 
   void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
@@ -314,6 +325,10 @@ class TableRun {
       found.example = row.number + 1;
       found.numbers = {found.example};
       found.detail = row.failure() + ": " + found.detail;
+      const bool needs_guess = NeedsGuess(found.id, run.plan);
+      if (needs_guess) found.detail += std::string("; ") + kNeedsGuess;
+      found.is_guessed = needs_guess && !settings_.is_strict;
+      row.needs_guess &= needs_guess;
       results_.clusters.Add(found);
     }
     if (row.is_allowed) return;
@@ -378,12 +393,19 @@ class TableRun {
 
 }  // namespace
 
-ErrorOr<TableEnd> RunTable(const TableSettings& settings, const ClusterPlan& plan,
-                           const Builds& builds) {
-  return UserFilesOf(PlannedRow{}.PlanOf(plan), builds).and_then([&](UserFiles files) {
+ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool is_of_files, const Builds& builds) {
+  constexpr Nanos kWatchdogOfProxmox = 60 * kSecond;
+  return UserFilesOf(PlannedRow{}.PlanOf(plan), builds).map([&](UserFiles files) {
     files.plan.allow = plan.allow;
-    return TableRun(settings, files, builds).Run();
+    files.guesses_watchdog = is_of_files && files.is_proxmox;
+    if (files.guesses_watchdog) files.plan.watchdog = kWatchdogOfProxmox;
+    return files;
   });
+}
+
+ErrorOr<TableEnd> RunTable(const TableSettings& settings, const UserFiles& files,
+                           const Builds& builds) {
+  return TableRun(settings, files, builds).Run();
 }
 
 }  // namespace cluster

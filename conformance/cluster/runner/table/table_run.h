@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/cluster/table/user_files.h"
 #include "conformance/report/clusters/cluster_results.h"
 #include "conformance/search/limits.h"
 
@@ -19,6 +20,7 @@ struct TableSettings {
   bool finds_margins = false;
   std::string directory = {};  // for the plans and the traces
   PlanSource source = {};
+  bool is_strict = false;
 };
 
 // A run of a row whose verdict is not `ok`: its worst, or one with another finding.
@@ -36,8 +38,13 @@ struct TableEnd {
   std::optional<ClusterProblem> problem = {};
 };
 
-// The plan's own steps are left out. Tells its progress on standard error.
-[[nodiscard]] ErrorOr<TableEnd> RunTable(const TableSettings& settings, const ClusterPlan& plan,
+// The plan's own steps are left out. `is_of_files`: the user has given no plan, so a cluster that
+// seems to be of Proxmox VE gets its watchdog.
+[[nodiscard]] ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool is_of_files,
+                                              const Builds& builds);
+
+// Tells its progress on standard error.
+[[nodiscard]] ErrorOr<TableEnd> RunTable(const TableSettings& settings, const UserFiles& files,
                                          const Builds& builds);
 
 }  // namespace cluster
