@@ -123,6 +123,49 @@ bool SchedulerAnswer::Excludes(const std::string& id, const std::string& node) c
          (online_.contains(node) && !ReasonInSettings(path, node, false).first.empty());
 }
 
+std::string SchedulerAnswer::LacksLocation(const Path& path, const std::string& node) const {
+  std::string opt_in = IdOfProperty("symmetric-cluster", "false");
+  const auto may_allow = [&](const XmlElement& one) {
+    const std::string id = one.Get("rsc");
+    return one.name == "rsc_location" && (one.Get("node").empty() || one.Get("node") == node) &&
+           (id.empty() || IsInPath(path, id) || !path.back()->All("primitive", "id", id).empty());
+  };
+  return opt_in.empty() || std::ranges::any_of(constraints_.children, may_allow) ? "" : opt_in;
+}
+
+std::set<std::string> SchedulerAnswer::PossibleNodes(const std::string& id, bool promoted) const {
+  std::set<std::string> nodes;
+  for (const auto& [name, node] : online_) nodes.insert(name);
+  // It grows by what each must run with.
+  std::vector<std::pair<std::string, bool>> needed = {{id, promoted}};
+  for (size_t i = 0; i < needed.size(); ++i) {
+    const std::string next = needed[i].first;
+    const bool as_promoted = needed[i].second;
+    Path path;
+    if (!FindPrimitive(configuration_, next, path)) {
+      for (const char* const kind : {"group", "clone", "master"}) {
+        for (const XmlElement* const outer : configuration_.All(kind, "id", next)) {
+          for (const XmlElement* const member : outer->All("primitive"))
+            AddIfNew(std::pair(member->Get("id"), as_promoted), needed);
+        }
+      }
+      continue;
+    }
+    std::erase_if(nodes, [&](const std::string& node) {
+      return !(ReasonInSettings(path, node, as_promoted).first + ReachedThreshold(path, node) +
+               LacksLocation(path, node))
+                  .empty();
+    });
+    for (const XmlElement* const one : constraints_.All("rsc_colocation", "node-attribute", "")) {
+      if (IsInPath(path, one->Get("rsc")) && ScoreIn(one->Get("score")) == kInfiniteScore &&
+          (as_promoted || !IsPromotedRole(one->Get("rsc-role"))))
+        AddIfNew(std::pair(one->Get("with-rsc"), IsPromotedRole(one->Get("with-rsc-role"))),
+                 needed);
+    }
+  }
+  return nodes;
+}
+
 // Empty: the property has another value.
 std::string SchedulerAnswer::IdOfProperty(const std::string& name, const std::string& value) const {
   if (status_.All("cluster_options", name, value).empty()) return {};
@@ -297,7 +340,6 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
     }
     return {lacks, path[1]->Get("id")};
   }
-  bool may_have_location = false;
   for (const XmlElement& one : constraints_.children) {
     const std::string action = one.Get("first-action");
     const std::string then = one.Get("then-action").empty() ? action : one.Get("then-action");
@@ -308,10 +350,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
     if (is_order && promoted == (then == "promote") &&
         NodesOf(one.Get("first"), action == "promote").empty())
       return {"it waits for " + one.Get("first"), one.Get("id")};
-    const bool is_own = IsInPath(path, one.Get("rsc"));
-    may_have_location |= one.name == "rsc_location" && (is_own || one.Get("rsc").empty()) &&
-                         (one.Get("node").empty() || one.Get("node") == node);
-    if (one.name != "rsc_colocation" || !is_own ||
+    if (one.name != "rsc_colocation" || !IsInPath(path, one.Get("rsc")) ||
         promoted != IsPromotedRole(one.Get("rsc-role")) || !one.Get("node-attribute").empty())
       continue;
     const bool with_promoted = IsPromotedRole(one.Get("with-rsc-role"));
@@ -321,8 +360,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
                 std::string(with_promoted ? "the promoted " : "") + one.Get("with-rsc"),
             one.Get("id")};
   }
-  const std::string opt_in = IdOfProperty("symmetric-cluster", "false");
-  if (!opt_in.empty() && !may_have_location && !promoted)
+  if (const std::string opt_in = LacksLocation(path, node); !opt_in.empty() && !promoted)
     return {"no constraint allows it", opt_in};
   return {"the cause is unknown", {}};
 }

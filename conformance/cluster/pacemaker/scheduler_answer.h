@@ -45,6 +45,9 @@ class SchedulerAnswer {
                                               const std::string& operation = {}) const;
   // Whether the CIB keeps the primitive from the node, even after a cleanup.
   [[nodiscard]] bool Excludes(const std::string& id, const std::string& node) const;
+  // The nodes from which no setting, fail count or mandatory colocation keeps a primitive, a group
+  // or a clone. Resource sets and utilization may leave fewer.
+  [[nodiscard]] std::set<std::string> PossibleNodes(const std::string& id, bool promoted) const;
   // Whether the CIB has the primitive, and its meta attributes let it start.
   [[nodiscard]] bool IsEnabled(const std::string& id) const;
   [[nodiscard]] bool IgnoresQuorum() const {
@@ -71,6 +74,8 @@ class SchedulerAnswer {
 
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
+  // In a cluster that is not symmetric: the id of that property, if no location names the node.
+  [[nodiscard]] std::string LacksLocation(const Path& path, const std::string& node) const;
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
   // The setting by which failures ban it from the node. Empty: they do not.
   [[nodiscard]] std::string ReachedThreshold(const Path& path, const std::string& node) const;

@@ -64,6 +64,7 @@ std::string OptionsForSbdDisks(const ClusterPlan& plan) {
 ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& configuration) {
   UserFiles files = {plan, RulesOf(plan, configuration).timing,
                      ConfigurationFile(configuration).Keys()};
+  files.voting = VotingIn(configuration, std::popcount(plan.members()));
   files.is_proxmox =
       plan.cib.empty() && plan.sbd.empty() && IsOfProxmox(ConfigurationFile(configuration));
   if (plan.cib.empty()) return files;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/judge/votequorum/voting.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/settings.h"
 
@@ -32,6 +33,7 @@ struct UserFiles {
   XmlElement cib = {};                               // without a name if the plan has none
   XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
+  std::optional<Voting> voting = {};
   bool is_proxmox = false;        // a guess
   bool guesses_watchdog = false;  // `plan` has it only because of that
 

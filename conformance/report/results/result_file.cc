@@ -316,6 +316,8 @@ void Fields(auto& field, RecordedTarget& report) {
   field("remedies", clusters.table.remedies, Key::kIfSet);
   field("margins", clusters.table.margins, Key::kIfSet);
   field("notes", clusters.table.notes, Key::kIfSet);
+  field("cluster_name", clusters.table.cluster, Key::kIfSet);
+  field("spares", clusters.table.spares, Key::kIfSet);
   field("lacks_cib", clusters.table.lacks_cib, Key::kIfSet);
   field("strict", clusters.table.is_strict, Key::kIfSet);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);

@@ -13,6 +13,8 @@ void AddTable(const FailureTable& more, FailureTable& sum) {
   sum.rows.insert(sum.rows.end(), more.rows.begin(), more.rows.end());
   sum.margins.insert(sum.margins.end(), more.margins.begin(), more.margins.end());
   sum.notes = more.notes;
+  sum.cluster = more.cluster;
+  sum.spares = more.spares;
   sum.is_strict = more.is_strict;
   sum.lacks_cib |= more.lacks_cib;
   // Each shard has tried a remedy with its own rows. The one that helped least stands for all.

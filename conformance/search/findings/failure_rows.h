@@ -102,6 +102,8 @@ struct FailureTable {
   std::vector<std::string> notes = {};  // what was replaced, and what the times assume
   bool is_strict = false;
   bool lacks_cib = false;
+  std::string cluster = {};              // its name
+  std::vector<std::string> spares = {};  // lines on what it has left to spare
 };
 
 }  // namespace search

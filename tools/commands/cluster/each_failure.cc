@@ -157,6 +157,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
            AbsoluteWord(recorded.json));
   }
   // What to do, and the verdict, come last, so that they stay on the screen.
+  for (const std::string& line : table.spares) print(Fitted(line + "\n"));
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));
   print(RemediesOf(table));
   auto status = TellClusters(options, results, "");

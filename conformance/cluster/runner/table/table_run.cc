@@ -17,6 +17,7 @@
 #include "conformance/cluster/runner/table/margins.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
 #include "conformance/cluster/table/rows.h"
+#include "conformance/cluster/table/spares.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
@@ -100,7 +101,9 @@ class TableRun {
     // Each shard needs the run without a failure, but only the first reports it if it is sound.
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
+    results_.clusters.table.cluster = files_.Setting("totem.cluster_name");
     if (is_sound) {
+      results_.clusters.table.spares = SparesOf(files_, first->trace);
       const std::vector<PlannedRow> planned = RowsOfTable(files_, first->trace);
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());

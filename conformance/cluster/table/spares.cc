@@ -1,0 +1,137 @@
+#include "conformance/cluster/table/spares.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <numeric>
+
+#include "conformance/cluster/judge/votequorum/demand.h"
+#include "conformance/cluster/pacemaker/scheduler_answer.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr size_t kMostSpareNames = 4;
+
+// How many nodes may go at once, whichever they are: those with the most votes go first, and of
+// those the tie breaker. A quorum device votes for the rest.
+int NodesToSpare(const Voting& voting, NodeSet all) {
+  std::vector<int> order(static_cast<size_t>(std::popcount(all)));
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_sort(order, std::greater(), [&](int node) {
+    return std::pair(voting.VotesOf(Only(node)), voting.TieBreakerOf(all) == node);
+  });
+  const int64_t expected =
+      std::max(voting.expected(), voting.listed() + voting.features.device_votes);
+  Standing rest = {.members = all,
+                   .least = expected,
+                   .most = expected,
+                   .before = all,
+                   .was_quorate = true,
+                   .has_device = true};
+  int gone = 0;
+  for (const int node : order) {
+    rest.members &= ~Only(node);
+    const std::optional<Demand> demand = DemandOn(voting, rest);
+    if (rest.members == 0 || !demand || !demand->quorate) break;
+    ++gone;
+  }
+  return gone;
+}
+
+std::string_view WithoutQuorum(const UserFiles& files) {
+  const ClusterPlan& plan = files.plan;
+  const std::string policy = LowerCase(files.Property("no-quorum-policy"));
+  if (files.guesses_watchdog) return "lose quorum, and with HA their watchdogs reset them";
+  if (plan.watchdog != 0) return "are reset by their watchdogs";
+  if (plan.cib.empty()) return "lose quorum";
+  if (!plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty()) return "are reset by sbd";
+  constexpr std::pair<std::string_view, std::string_view> kPolicies[] = {
+      {"ignore", "go on without quorum"},
+      {"freeze", "keep their resources, but take over none"},
+      {"demote", "demote or stop their resources"},
+      {"suicide", "fence themselves"},
+      {"fence", "fence themselves"}};
+  for (const auto& [name, words] : kPolicies) {
+    if (name == policy) return words;
+  }
+  return "stop their resources";
+}
+
+std::string SpareVotes(const UserFiles& files, const Voting& voting) {
+  const int all = std::popcount(files.plan.members());
+  const int spare = NodesToSpare(voting, files.plan.members());
+  std::string text = fmt::format("to spare: {} of {}", spare, Count(all, "node"));
+  if (voting.features.device) text += " while the quorum device votes";
+  if (spare + 1 == all)
+    return text + (spare > 0 && voting.waits_for_all()
+                       ? "; if the last one reboots, it has no quorum until all are back"
+                       : "");
+  if (voting.features.last_man_standing && all > 3) text += ", and more one by one";
+  const bool are_equal = voting.has_one_vote_each() && !voting.features.tie_breaker;
+  return text + fmt::format("; {}if {} node goes, the rest {}", are_equal ? "" : "at worst, ",
+                            spare == 0 ? "a" : "another", WithoutQuorum(files));
+}
+
+void AddSingleNodes(const ClusterPlan& plan, const ClusterTrace& at_rest, std::string& text) {
+  std::string output;
+  for (const ClusterEvent& event : at_rest.events) {
+    if (IsOfScheduler(event.If<ev::Output>())) output += event.As<ev::Output>().line;
+  }
+  const SchedulerAnswer answer(output);
+  InOrder<std::string, std::vector<std::string>> by_place;
+  for (const PlannedResource& resource : plan.resources) {
+    if (resource.is_fence_device() || answer.NodesOf(resource.id).empty()) continue;
+    const std::set<std::string> nodes = answer.PossibleNodes(resource.id, resource.is_promotable);
+    if (nodes.size() != 1) continue;
+    by_place[(resource.is_promotable ? " can be promoted only on " : " can run only on ") +
+             *nodes.begin()]
+        .push_back(resource.id);
+  }
+  for (const auto& [place, ids] : by_place)
+    AddListed(text, Few(ids, kMostSpareNames) + place, "; ");
+}
+
+// A watchdog is a second way to fence. A device that cuts off the storage counts for each node.
+void AddSingleDevices(const UserFiles& files, std::string& text) {
+  const ClusterPlan& plan = files.plan;
+  const std::string enabled = files.Property("stonith-enabled");
+  const auto cuts_storage = [](const PlannedResource& one) {
+    return MethodOfFenceAgent(one.agent) == "storage";
+  };
+  if ((!enabled.empty() && !IsTrueInCib(enabled)) ||
+      ParseInterval(files.Property("stonith-watchdog-timeout")) != 0)
+    return;
+  const auto of_storage = std::ranges::count_if(plan.resources, cuts_storage);
+  std::vector<std::string> names;
+  for (int node = 0; node < std::popcount(plan.members()); ++node) {
+    const auto fences = [&](const FenceDevice& device) { return Has(device.targets, node); };
+    if (std::ranges::count_if(files.devices, fences) + of_storage == 1)
+      names.push_back(plan.NameOf(node));
+  }
+  if (names.empty()) return;
+  const bool are_all = std::ssize(names) == std::popcount(plan.members());
+  AddListed(text,
+            "only one fence device for " + (are_all ? "each node" : Few(names, kMostSpareNames)),
+            "; ");
+}
+
+}  // namespace
+
+std::vector<std::string> SparesOf(const UserFiles& files, const ClusterTrace& at_rest) {
+  const ClusterPlan& plan = files.plan;
+  std::vector<std::string> lines;
+  if (files.voting) lines.push_back(SpareVotes(files, *files.voting));
+  if (std::has_single_bit(plan.members())) return lines;
+  std::string single = plan.links().size() == 1 ? "corosync has only one link" : "";
+  AddSingleDevices(files, single);
+  AddSingleNodes(plan, at_rest, single);
+  if (!single.empty()) lines.push_back("no spare: " + single);
+  return lines;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

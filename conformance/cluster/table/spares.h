@@ -1,0 +1,20 @@
+// What a cluster has left to spare, by its votes and by the scheduler's answer.
+//
+//   SparesOf(files, at_rest)[1] == "no spare: corosync has only one link; vip can run only on alpha"
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/table/user_files.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// At most two lines. `at_rest`: a run without any failure.
+[[nodiscard]] std::vector<std::string> SparesOf(const UserFiles& files,
+                                                const ClusterTrace& at_rest);
+
+}  // namespace cluster
+}  // namespace cmapsim
