@@ -163,8 +163,12 @@ std::string FormatRepeats(const FailureTable& table) {
   for (const FailureRow& row : table.rows) runs += row.runs - 1;
   if (runs == 0) return "each row has run once, at one moment";
   const auto rows = std::ranges::count_if(table.rows, [](auto& row) { return row.runs > 1; });
-  return fmt::format("{} of {} at other moments; a row shows its worst run",
-                     Count(runs, "more run"), Count(rows, "row"));
+  const bool has_short =
+      std::ranges::any_of(table.rows, [](auto& row) { return row.short_runs > 0; });
+  return fmt::format(
+      "{} of {} at other moments; a row shows its worst run{}", Count(runs, "more run"),
+      Count(rows, "row"),
+      has_short ? "; in rows that are ok, a fenced node's return was tried once" : "");
 }
 
 std::string LastLineOfTable(const FailureTable& table) {

@@ -392,6 +392,16 @@ bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
   return row.cuts_links() || row.loses_packets();
 }
 
+bool ReturnsAfterRace(const ClusterTrace& first) {
+  constexpr Nanos kLongAfter = 30 * kSecond;
+  const ClusterEvent* const boot = first.First(EventKind::kBoot);
+  return boot != nullptr && std::ranges::none_of(first.events, [&](const ClusterEvent& event) {
+           return event.at > boot->at - kLongAfter &&
+                  IsListed(event.kind, std::array{EventKind::kFence, EventKind::kFenceResult,
+                                                  EventKind::kPower});
+         });
+}
+
 std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first) {
   if (plan.steps.size() != 1 || !CrashesResource(plan, plan.steps[0], plan.steps[0].part))
     return std::nullopt;

@@ -50,6 +50,9 @@ inline constexpr int64_t kMostRepeats = 100;
 
 // Whether the outcome may depend on the moment. `first`: the row's first run.
 [[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);
+// Whether a node has booted in the run, and only long after all fencing had ended. The race of such
+// a row is decided before the node returns.
+[[nodiscard]] bool ReturnsAfterRace(const ClusterTrace& first);
 // If the plan's only step lets a resource fail: the same just after its monitor.
 [[nodiscard]] std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first);
 

@@ -217,6 +217,7 @@ void Fields(auto& field, FailureRow& row) {
   field("needs_guess", row.needs_guess, Key::kIfSet);
   field("runs", row.runs, Key::kLater);
   field("worst_runs", row.worst_runs, Key::kLater);
+  field("short_runs", row.short_runs, Key::kIfSet);
   field("remedies", row.remedies, Key::kIfSet);
   field("plan", row.path);
   field("text", row.plan);

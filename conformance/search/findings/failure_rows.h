@@ -38,6 +38,7 @@ struct FailureRow {
   int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
   int64_t runs = 1;
   int64_t worst_runs = 1;    // those with its severity
+  int64_t short_runs = 0;    // those in which a fenced node does not return
   bool is_allowed = false;   // to be down, degraded or unstable
   bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
   std::vector<std::string> remedies = {};  // ids

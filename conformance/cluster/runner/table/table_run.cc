@@ -52,6 +52,7 @@ struct RowRuns {
   std::vector<RowRun> kept = {};
   std::vector<std::string> ids = {};
   bool may_race = false;
+  int64_t short_runs = 0;
 
   [[nodiscard]] const RowRun& worst() const {
     return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
@@ -60,6 +61,7 @@ struct RowRuns {
   [[nodiscard]] FailureRow Summary() const {
     FailureRow row = worst().row;
     row.runs = std::ssize(all);
+    row.short_runs = short_runs;
     row.worst_runs = std::ranges::count(all, row.severity, &FailureRow::severity);
     const auto [least, most] = std::ranges::minmax(all, {}, [](const FailureRow& one) {
       return std::pair(one.outage_lasts, one.longest_outage_ms);
@@ -77,6 +79,12 @@ struct RowRuns {
     if (!ids.empty()) row.severity = Severity::kFinding;
     return row;
   }
+};
+
+struct RepeatedRun {
+  int64_t variation;  // 0: just after the monitor
+  RowRuns* row;
+  bool is_short = false;  // a node that is fenced does not return
 };
 
 class TableRun {
@@ -142,11 +150,20 @@ class TableRun {
     return row.planned.PlanOf(files_.plan);
   }
 
-  // All rows with one variation form their cluster alike, and so share its checkpoint. But each has
-  // its own moment, or rows that cut the same link would all be the same sample of a race.
+  // The cluster forms once for each DC, and the runs share its checkpoint. But pacemaker's random
+  // delays follow from how it has formed, so with those each variation has its own.
+  [[nodiscard]] int64_t FormingOf(int64_t variation) const {
+    const bool has_random_delay = !files_.cib.All("nvpair", "name", "pcmk_delay_max").empty();
+    return has_random_delay || variation == 0
+               ? variation
+               : (variation - 1) % std::popcount(files_.plan.members()) + 1;
+  }
+
+  // Each run has its own moment, or rows that cut the same link would be the same sample of a race.
   [[nodiscard]] ClusterPlan Varied(const RowRuns& row, int64_t variation) const {
     const int64_t own = variation * std::ssize(rows_) + (&row - rows_.data());
-    ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, variation);
+    ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, FormingOf(variation));
+    plan.seed += static_cast<uint64_t>(variation) * kFormingSeeds;
     plan.steps = VariedPlan(PlanOf(row), files_.timing, own).steps;
     return plan;
   }
@@ -210,13 +227,10 @@ class TableRun {
         });
   }
 
-  // The runs with one variation follow each other, because they share their checkpoint.
+  // The runs that share a checkpoint follow each other. If the first run of a row was `ok`, and its
+  // node has returned after the race, the others leave that out.
   void Repeat(const std::vector<int64_t>& most) {
-    struct Repeat {
-      int64_t variation;  // 0: just after the monitor
-      RowRuns* row;
-    };
-    std::vector<Repeat> repeats;
+    std::vector<RepeatedRun> repeats;
     for (size_t i = 0; i < most.size(); ++i) {
       RowRuns& row = rows_[i + 1];
       if (row.kept.empty() || most[i] == 0) continue;
@@ -224,21 +238,47 @@ class TableRun {
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({0, &row});
       row.may_race = MayRace(row.planned, first);
+      const bool is_short = row.all[0].severity == Severity::kOk && ReturnsAfterRace(first);
       for (int64_t variation = 1; row.may_race && variation <= most[i] - (has_monitor ? 1 : 0);
            ++variation)
-        repeats.push_back({variation, &row});
+        repeats.push_back({variation, &row, is_short});
     }
-    std::ranges::stable_sort(repeats, {}, &Repeat::variation);
+    std::ranges::stable_sort(repeats, {}, [&](auto& one) { return FormingOf(one.variation); });
+    while (!repeats.empty()) repeats = RunRepeats(repeats);
+  }
+
+  // A short run that is not `ok` may only lack its node. Returns those, to be made in full.
+  std::vector<RepeatedRun> RunRepeats(const std::vector<RepeatedRun>& repeats) {
     const auto plan_of = [&](int64_t i) {
-      const auto [variation, row] = repeats[static_cast<size_t>(i)];
-      return variation == 0 ? AfterMonitor(PlanOf(*row), row->kept[0].trace).value_or(PlanOf(*row))
-                            : Varied(*row, variation);
+      const auto [variation, row, is_short] = repeats[static_cast<size_t>(i)];
+      if (variation == 0)
+        return AfterMonitor(PlanOf(*row), row->kept[0].trace).value_or(PlanOf(*row));
+      ClusterPlan plan = Varied(*row, variation);
+      if (is_short) plan.boot = kNeverBoots;
+      return plan;
     };
-    const auto work = [&](int64_t i) { return ResultOf(plan_of(i)); };
+    std::vector<RepeatedRun> again;
     const auto take = [&](int64_t i, const std::string& result) {
-      return Take(*repeats[static_cast<size_t>(i)].row, plan_of(i), result);
+      const auto [variation, row, is_short] = repeats[static_cast<size_t>(i)];
+      const auto trace = is_short ? ParseClusterTrace(TraceIn(result)) : std::nullopt;
+      if (trace && RowOf(*row, *trace).severity != Severity::kOk) {
+        again.push_back({variation, row});
+        return true;
+      }
+      row->short_runs += is_short ? 1 : 0;
+      return Take(*row, plan_of(i), result);
     };
-    RunOwn("other moments", std::ssize(repeats), work, take);
+    RunOwn(
+        "other moments", std::ssize(repeats), [&](int64_t i) { return ResultOf(plan_of(i)); },
+        take);
+    return again;
+  }
+
+  [[nodiscard]] FailureRow RowOf(const RowRuns& runs, const ClusterTrace& trace) const {
+    FailureRow row = RowOfFailure(runs.planned.kind, trace, settings_.clause, runs.planned.rules);
+    row.node = runs.node;
+    row.duration_ms = runs.planned.duration / kMillisecond;
+    return row;
   }
 
   void Stop(const std::string& why) {
@@ -252,10 +292,7 @@ class TableRun {
       Stop(runs.name + ": " + result);
       return false;
     }
-    FailureRow& row = runs.all.emplace_back(
-        RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.rules));
-    row.node = runs.node;
-    row.duration_ms = runs.planned.duration / kMillisecond;
+    const FailureRow& row = runs.all.emplace_back(RowOf(runs, *trace));
     bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : trace->findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
