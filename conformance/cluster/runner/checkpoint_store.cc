@@ -32,6 +32,7 @@ struct CheckpointStore::Table {
   uint64_t uses;
   size_t rejections;
   std::array<size_t, 256> rejected;  // the last keys
+  std::array<char, 256> why_rejected;
 
   // The one that was used longest ago comes first.
   [[nodiscard]] std::array<size_t, kFiles> ByAge() const {
@@ -117,6 +118,12 @@ std::unique_ptr<CheckpointStore::Lease> CheckpointStore::Reserve(std::string_vie
   return nullptr;
 }
 
+std::string CheckpointStore::WhyRejected() const {
+  if (table_ == nullptr) return "there is no memory file for it";
+  const Table::Guard guard(*this);
+  return table_->why_rejected.data();
+}
+
 CheckpointStore::Lease::~Lease() {
   store_.leased_[index_] = false;
   store_.Lock(index_, F_UNLCK, F_SETLK);
@@ -129,9 +136,10 @@ void CheckpointStore::Lease::Keep() {
   store_.Shed();
 }
 
-void CheckpointStore::Lease::Reject() {
+void CheckpointStore::Lease::Reject(std::string_view why) {
   const Table::Guard guard(store_);
   Table& table = *store_.table_;
+  if (table.rejections == 0) why.copy(table.why_rejected.data(), table.why_rejected.size() - 1);
   table.rejected[table.rejections++ % table.rejected.size()] = table.rows[index_].key;
   table.rows[index_] = {};
 }

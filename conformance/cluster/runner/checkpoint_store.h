@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <string>
 #include <string_view>
 
 #include "sim/core/machine/memory_file.h"
@@ -30,7 +31,7 @@ class CheckpointStore {
     // Others can find it from now on.
     void Keep();
     // It does not work. Nobody finds it, and nobody tries to make it again.
-    void Reject();
+    void Reject(std::string_view why);
 
    private:
     CheckpointStore& store_;
@@ -44,6 +45,8 @@ class CheckpointStore {
   // An empty file. Null: there is such a checkpoint, another process is making it, it has been
   // rejected, or all files are in use.
   [[nodiscard]] std::unique_ptr<Lease> Reserve(std::string_view key);
+  // Why the first checkpoint was rejected, by any process. Empty: none was.
+  [[nodiscard]] std::string WhyRejected() const;
 
  private:
   static constexpr size_t kFiles = 8;

@@ -44,7 +44,7 @@ TEST(CheckpointStoreTest, DropsTheOldestThatIsNotInUse) {
 TEST(CheckpointStoreTest, NeverOffersAgainWhatWasRejected) {
   CheckpointStore store;
   Store(store, "bad");
-  store.Find("bad")->Reject();
+  store.Find("bad")->Reject("so");
   EXPECT_EQ(store.Find("bad"), nullptr);
   EXPECT_EQ(store.Reserve("bad"), nullptr);
 }

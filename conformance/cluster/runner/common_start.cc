@@ -55,6 +55,8 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
                                       WorldSpec spec, const ClusterScenario& scenario,
                                       const World::Follower& follows, StartTaken& taken) {
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
+    if (start.store != nullptr)
+      taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";
     return RunWorld(spec, std::cref(scenario), follows);
   }
   // The timing follows from all steps: a later one may change a timeout.
@@ -75,16 +77,16 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
       from = std::move(into);
       taken.place = start.place;
     } else {
-      into->Reject();
       taken.obstacle = saving ? saving->checkpoint_obstacle : saving.error();
+      into->Reject(taken.obstacle);
     }
   }
   if (from != nullptr) {
     spec.checkpoint = {.from = from->fd()};
     auto run = RunWorld(spec, std::cref(scenario), follows);
     if (run && run->checkpoint_obstacle.empty()) return run;
-    from->Reject();
     taken = {.obstacle = run ? run->checkpoint_obstacle : run.error()};
+    from->Reject(taken.obstacle);
   }
   spec.checkpoint = {};
   return RunWorld(spec, std::cref(scenario), follows);

@@ -25,9 +25,10 @@ void NoteInheritedDescriptors() {
     if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
     const struct stat status = StatusOfDescriptor(fd);
     // Files without a type, such as epoll instances, share one inode and cannot be told apart.
-    if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
-      return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
-    }
+    // No process of a world with checkpoints uses one that cmapsim has inherited.
+    if ((status.st_mode & S_IFMT) == 0) return void(Syscall(SYS_close, fd));
+    if (state.inherited_count == state.inherited.size())
+      return NoteLastingObstacle("cmapsim has inherited too many descriptors");
     state.inherited[state.inherited_count++] = {fd, IdentityOf(status.st_dev, status.st_ino)};
   });
 }

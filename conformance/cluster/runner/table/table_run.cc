@@ -106,6 +106,7 @@ class TableRun {
             TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
     }
+    NoteRefusal(first->start.obstacle);
     // Each shard needs the run without a failure, but only the first reports it if it is sound.
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
@@ -119,6 +120,7 @@ class TableRun {
       FollowStarts();
       Repeat(RepeatsOfRows(planned, settings_.runs));
     }
+    if (first->start.obstacle.empty()) NoteRefusal(store_.WhyRejected());
     for (const RowRuns& row : rows_) {
       if (!row.kept.empty()) Conclude(row);
     }
@@ -279,6 +281,14 @@ class TableRun {
     row.node = runs.node;
     row.duration_ms = runs.planned.duration / kMillisecond;
     return row;
+  }
+
+  void NoteRefusal(const std::string& why) {
+    if (why.empty() || WasInterrupted()) return;
+    progress_.Say(
+        "cmapsim: note: a checkpoint is refused, so runs form their cluster anew, which takes "
+        "longer: " +
+        why);
   }
 
   void Stop(const std::string& why) {
