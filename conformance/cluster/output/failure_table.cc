@@ -68,6 +68,13 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   return sentences;
 }
 
+bool HasFencing(const ClusterTrace& trace) {
+  return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
+    const auto* const fence = event.If<ev::Fence>();
+    return fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
+  });
+}
+
 bool HasFailedCommand(const ClusterTrace& trace) {
   return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
     const auto* const end = event.If<ev::Status>();
@@ -282,9 +289,12 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   }
   if (cluster.InSplitBrain() != 0)
     sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
+  std::vector<std::string> cleanups;
   for (const ClusterEvent& event : trace.events) {
-    if (const auto* const left = CleanupIn(event, rules))
-      sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
+    const auto* const left = CleanupIn(event, rules);
+    if (left == nullptr) continue;
+    sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
+    AddIfNew(left->id, cleanups);
   }
   const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
@@ -332,7 +342,9 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       .severity = severity,
       .clauses = std::move(clauses),
       .longest_outage_ms = longest,
-      .outage_lasts = worst.lasts};
+      .outage_lasts = worst.lasts,
+      .has_fencing = HasFencing(trace),
+      .cleanups = std::move(cleanups)};
   row.is_advisory = is_harsh && row.warns() && !stays_down;
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);

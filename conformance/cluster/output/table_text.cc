@@ -6,6 +6,7 @@
 #include <array>
 
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/output/failure_table.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
@@ -49,7 +50,7 @@ struct RowGroup {
     const bool about_node = is_about_node && CourseWithoutNode(row) == CourseWithoutNode(*first);
     if (row.node.empty() || first->node.empty() || !(literal || about_node) ||
         row.outage != first->outage || row.CountedVerdict() != first->CountedVerdict() ||
-        row.kind != first->kind)
+        row.kind != first->kind || row.advice != first->advice)
       return false;
     is_literal = literal;
     is_about_node = about_node;
@@ -64,6 +65,40 @@ std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& i
   std::vector<std::string> names;
   for (const FailureRow& row : MergedRows(rows)) names.push_back(row.failure());
   return names;
+}
+
+// The remarks that are not `told` yet, and the advice.
+std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told) {
+  std::string text;
+  for (const std::string& remark : row.remarks) {
+    if (AddIfNew(remark, told)) text += "  " + remark + "\n";
+  }
+  return row.advice.empty() ? text : text + "  " + row.advice + "\n";
+}
+
+// Each kind of failure once, with its longest outage.
+std::string OkRowsInBrief(const std::vector<FailureRow>& rows) {
+  std::string text;
+  for (const bool has_fencing : {false, true}) {
+    InOrder<std::string, std::vector<FailureRow>> kinds;
+    for (const FailureRow& row : rows) {
+      if (row.severity == Severity::kOk && row.number != 0 && row.has_fencing == has_fencing)
+        kinds[row.kind].push_back(
+            {.kind = row.kind, .node = row.node, .longest_outage_ms = row.longest_outage_ms});
+    }
+    std::string list;
+    for (const auto& [kind, alike] : kinds) {
+      const int64_t longest =
+          std::ranges::max(alike, {}, &FailureRow::longest_outage_ms).longest_outage_ms;
+      AddListed(
+          list,
+          fmt::format("{} ({})", MergedRows(alike)[0].failure(), FormatOutage(longest, false)),
+          "; ");
+    }
+    if (!list.empty())
+      text += fmt::format("ok{} (longest outage): {}\n", has_fencing ? ", with fencing" : "", list);
+  }
+  return text;
 }
 
 }  // namespace
@@ -87,9 +122,10 @@ std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows) {
 }
 
 std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width) {
+  const std::vector<FailureRow> merged = MergedRows(rows);
   std::vector<std::array<std::string, 4>> cells = {
       {"failure", "what happened", "outage", "verdict"}};
-  for (const FailureRow& row : MergedRows(rows))
+  for (const FailureRow& row : merged)
     cells.push_back({row.title(), row.course, row.outage, row.CountedVerdict()});
   std::array<size_t, 4> widths = {};
   for (const auto& row : cells) {
@@ -102,6 +138,7 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
   const size_t others = widths[0] + widths[2] + widths[3] + 6;
   widths[1] = std::min(widths[1], std::max(width, others + kNarrowest) - others);
   std::string text;
+  std::vector<std::string> told;
   for (const auto& row : cells) {
     std::array<std::vector<std::string>, 4> lines;
     size_t height = 0;
@@ -116,6 +153,22 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
       text.erase(text.find_last_not_of(' ') + 1);
       text += '\n';
     }
+    if (const auto index = static_cast<size_t>(&row - cells.data()); index > 0)
+      text += LinesBelow(merged[index - 1], told);
+  }
+  return text;
+}
+
+std::string FormatBriefTable(const std::vector<FailureRow>& rows) {
+  std::string text = OkRowsInBrief(rows);
+  std::vector<std::string> told;
+  for (FailureRow& row : MergedRows(rows)) {
+    if (row.severity == Severity::kOk) continue;
+    text += fmt::format("{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
+    // A finding, and the cause of a remedy, are explained below the rows.
+    if (row.severity == Severity::kFinding) continue;
+    if (!row.remedies.empty() && row.warns()) row.remarks.clear();
+    text += "  " + row.course + "\n" + LinesBelow(row, told);
   }
   return text;
 }

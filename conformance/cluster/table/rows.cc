@@ -172,6 +172,7 @@ struct RowKind {
   void (*fill)(const Subject& one, PlannedRow& row);
   std::string_view allow = {};  // with spaces between them
   RowRules::Kind rules = RowRules::kUsual;
+  std::string_view advice = {};
 };
 
 // A node may be fenced each time that it comes back, and may hear of that when it is back.
@@ -237,11 +238,13 @@ constexpr RowKind kRowKinds[] = {
                      .part = one.resource->id}};
      }},
     {RowKind::kLinksOfBusiestNode, "a link of {} is congested", Congest, kOnBadLink,
-     RowRules::kBadLink},
+     RowRules::kBadLink, "act only if backups or other bulk traffic share this link: move them"},
     {RowKind::kBusiestNode, "{} returns behind a smaller MTU", ReturnWithSmallerMtu, kOnBadLink,
-     RowRules::kBadLink},
+     RowRules::kBadLink,
+     "act only if the MTUs of the nodes may differ: set totem.netmtu to the least"},
     {RowKind::kCluster, "the switch fails beyond the watchdog's timeout", FailSwitchForLong,
-     "fencing.all-off resource.outage", RowRules::kHarsh},
+     "fencing.all-off resource.outage", RowRules::kHarsh,
+     "act unless the switch is redundant: add a link through another switch"},
     {RowKind::kResources, "the next start of {} fails", FailStart,
      "fencing.loop resource.nowhere/failed-start resource.outage resource.place", RowRules::kHarsh},
     {RowKind::kResources, "the monitor of {} hangs", HangMonitor, "resource.outage resource.place",
@@ -286,6 +289,24 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   return plan;
 }
 
+std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
+  std::string advice(planned.advice);
+  if (row.is_allowed) {
+    advice = "no need to act: the plan allows this";
+  } else if (!row.remedies.empty()) {
+    advice = fmt::format("act: see {}", fmt::join(row.remedies, ", "));
+  } else if (planned.steps.empty()) {
+    advice = "act unless this is intended: it needs no failure";
+  } else if (advice.empty()) {
+    advice = row.severity == Severity::kDegraded
+                 ? "act after such a failure: the cluster does not recover fully by itself"
+                 : "act if the services must survive this failure: these files do not let them";
+  }
+  if (row.cleanups.empty()) return advice;
+  return advice + "; to clean up: crm_resource --cleanup" +
+         (row.cleanups.size() == 1 ? " --resource=" + ShellWord(row.cleanups[0]) : "");
+}
+
 std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest) {
   int coordinator = 0;
   for (const ClusterEvent& event : at_rest.events) {
@@ -302,8 +323,12 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   const ClusterPlan& plan = files.plan;
   const ResourceStates placed(at_rest);
   std::vector<PlannedRow> rows;
-  for (const auto& [kind, step, node] : SingleFailures(plan, placed))
+  for (const auto& [kind, step, node] : SingleFailures(plan, placed)) {
     rows.push_back({.kind = kind, .node = node, .steps = {step}, .duration = step.duration});
+    if ((step.others & plan.members()) != 0)
+      rows.back().advice =
+          "act only if one path can fail alone, as in a mesh: give it a second link";
+  }
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});
   for (const int node : TypicalNodes(plan, at_rest))
@@ -326,6 +351,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
       if (row.steps.empty()) continue;
       if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");
       row.rules.kind = kind.rules;
+      row.advice = kind.advice;
       row.rules.must_serve |= row.steps.back().settled && kind.subjects != RowKind::kCluster;
       rows.push_back(std::move(row));
     }

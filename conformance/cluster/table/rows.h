@@ -22,7 +22,8 @@ struct PlannedRow {
   std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks
   std::vector<std::string> boards = {};  // fence devices that lose their power with the node
   RowRules rules = {};
-  Nanos duration = 0;  // as in FailureRow
+  Nanos duration = 0;            // as in FailureRow
+  std::string_view advice = {};  // if it warns, and no remedy is known
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);
@@ -36,6 +37,9 @@ struct PlannedRow {
 // `at_rest`: a run without any failure, which says where the DC and the resources are.
 [[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files,
                                                   const ClusterTrace& at_rest);
+
+// Whether to act on a row that is down, degraded or unstable.
+[[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned);
 
 // The DC and one other node, if possible one with resources.
 [[nodiscard]] std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest);

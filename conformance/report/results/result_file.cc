@@ -219,6 +219,7 @@ void Fields(auto& field, FailureRow& row) {
   field("worst_runs", row.worst_runs, Key::kLater);
   field("short_runs", row.short_runs, Key::kIfSet);
   field("remedies", row.remedies, Key::kIfSet);
+  field("advice", row.advice, Key::kIfSet);
   field("plan", row.path);
   field("text", row.plan);
   field("replay", row.replay);

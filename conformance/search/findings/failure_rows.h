@@ -32,7 +32,9 @@ struct FailureRow {
   std::vector<std::string> clauses = {};  // of its findings
   int64_t longest_outage_ms = 0;
   bool outage_lasts = false;
-  bool is_advisory = false;  // its verdict warns, and does not count for --strict
+  bool has_fencing = false;                // a node is fenced or reset
+  std::vector<std::string> cleanups = {};  // the resources that need one
+  bool is_advisory = false;                // its verdict warns, and does not count for --strict
   // Only in a table.
   int64_t number = 0;       // 0: the row without a failure
   int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
@@ -42,7 +44,9 @@ struct FailureRow {
   bool is_allowed = false;   // to be down, degraded or unstable
   bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
   std::vector<std::string> remedies = {};  // ids
+  std::string advice = {};                 // whether to act, if it warns
   // Of its worst run.
+  std::vector<std::string> remarks = {};
   std::string path = {};
   std::string plan = {};
   std::string replay = {};

@@ -404,9 +404,8 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
                           (search.runs == 1 || search.limits.duration == 0);
   const bool is_table = file->is_of_files || options.table.each_failure;
-  if (is_table && (options.search.verbose || !(options.trace + options.log).empty()))
-    return Error(
-        "--trace, --world-log and -v are for one plan; each row of the table gets its own");
+  if (is_table && !(options.trace + options.log).empty())
+    return Error("--trace and --world-log are for one plan; each row of the table gets its own");
   if (!is_table && (options.table.strict || options.table.margins)) {
     return Error(
         "--strict and --margins are for the table of failures; expected --each-failure, too");
@@ -474,7 +473,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       .NotRepeated();
   cluster
       .AddFlag("-v", options->search.verbose,
-               "Also show the daemons' logs, and who is in the CPG group")
+               "Also show the daemons' logs, and who is in the CPG group; with the table, all rows "
+               "in full, and how to replay them")
       .NotRepeated();
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(

@@ -1,6 +1,7 @@
 #include "tools/commands/cluster/each_failure.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <filesystem>
@@ -29,7 +30,18 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-std::string DetailsOf(const SavedRun& run, const Builds& builds, const std::string& version) {
+// Each id once, by the first row that shows it.
+std::string ExplanationsOf(const ClusterTally& tally, const std::string& version) {
+  std::string text;
+  for (const ClusterFinding& finding : tally.findings) {
+    text += fmt::format("{} ({}): {}\n", finding.id, Count(finding.runs, "row"), finding.detail);
+    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
+      text += "  a known defect of corosync: " + known->reason + "\n";
+  }
+  return text;
+}
+
+std::string DetailsOf(const SavedRun& run, const Builds& builds) {
   const ClusterTrace& trace = run.trace;
   std::string text = "\n" + run.failure + "\n";
   for (const ClusterEvent& event : trace.events) {
@@ -39,8 +51,6 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds, const std::stri
     if (event.kind != EventKind::kFinding) continue;
     const auto& finding = event.As<ev::Finding>();
     text += "  " + finding.id + ": " + node + finding.text + "\n";
-    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
-      text += "  a known defect of corosync: " + known->reason + "\n";
   }
   if (run.path.empty()) return text;
   text += "  replay: " + run.replay + "\n";
@@ -139,11 +149,14 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   table.lacks_cib = plan.cib.empty();
   table.notes.insert(table.notes.begin(), file.notes.begin(), file.notes.end());
   if (!guess.empty()) table.notes.push_back(guess);
-  std::string details;
-  const std::string version = VersionOf(builds);
-  for (const SavedRun& run : end->saved) details += DetailsOf(run, builds, version);
-  print(FormatFailureTable(table.rows, OutputWidth() == 0 ? 120 : OutputWidth()) + Fitted(details) +
-        "\n");
+  const size_t width = OutputWidth();
+  const bool is_brief = isatty(STDOUT_FILENO) == 1 && !options.verbose;
+  print(is_brief ? Fitted(FormatBriefTable(table.rows))
+                 : FormatFailureTable(table.rows, width == 0 ? 120 : width));
+  for (const SavedRun& run : end->saved) {
+    if (options.verbose) print(Fitted(DetailsOf(run, builds)));
+  }
+  print("\n" + Fitted(ExplanationsOf(results.clusters, VersionOf(builds))));
   Inform("cmapsim: " + FormatRepeats(table));
   if (const std::string assumed = AssumedTimes(file); !assumed.empty())
     Inform("cmapsim: " + table.notes.emplace_back(assumed));
@@ -152,9 +165,10 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   recorded.json = directory + "/table" + options.ShardSuffix() + ".json";
   results.identity = IdentityOfTable(recorded, builds, file);
   if (WriteFindingFile(recorded.json, FormatJson({Concluded(results)}))) {
-    Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
-    Inform("cmapsim: for a page: " + OwnCommand() + " report --output=table.html " +
-           AbsoluteWord(recorded.json));
+    if (options.verbose)
+      Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
+    fmt::print(stderr, "cmapsim: for a page with each run: {} report --output=table.html {}\n",
+               OwnCommand(), ShellWord(recorded.json));
   }
   // What to do, and the verdict, come last, so that they stay on the screen.
   for (const std::string& line : table.spares) print(Fitted(line + "\n"));

@@ -34,6 +34,16 @@ auto RankOf(const FailureRow& row) {
   return std::tuple(row.severity, !row.is_advisory, row.outage_lasts, row.longest_outage_ms);
 }
 
+// The subject of the finding's sentence, with a space. Empty: the sentence has its own.
+std::string NodeOfFinding(const ClusterTrace& trace, const std::string& id) {
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const finding = event.If<ev::Finding>();
+    if (finding != nullptr && finding->id == id && event.node != kNoNode)
+      return trace.NameOf(event.node) + " ";
+  }
+  return {};
+}
+
 struct RowRun {
   int64_t number;  // from 1
   ClusterPlan plan;
@@ -62,6 +72,7 @@ struct RowRuns {
     FailureRow row = worst().row;
     row.runs = std::ssize(all);
     row.short_runs = short_runs;
+    row.has_fencing = std::ranges::any_of(all, &FailureRow::has_fencing);
     row.worst_runs = std::ranges::count(all, row.severity, &FailureRow::severity);
     const auto [least, most] = std::ranges::minmax(all, {}, [](const FailureRow& one) {
       return std::pair(one.outage_lasts, one.longest_outage_ms);
@@ -126,7 +137,8 @@ class TableRun {
     }
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
     if (is_sound && is_first_shard && settings_.finds_margins && results_.problem.empty()) {
-      progress_.Say("margins ...");
+      progress_.Begin("margins");
+      progress_.Update(0, 1);
       auto margins =
           FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
       if (!margins) Stop(margins.error());
@@ -306,6 +318,7 @@ class TableRun {
     bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : trace->findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
+    if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
     if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, *trace, row});
     // The plan of a row can be used while the table goes on. Save writes it again, and says if that
     // fails.
@@ -338,6 +351,15 @@ class TableRun {
       const auto is_new = [&](const ev::Finding& one) { return !IsListed(one.id, told); };
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
+    }
+    if (row.warns()) row.advice = AdviceOn(row, runs.planned);
+    for (const ClusterEvent& event : runs.worst().trace.events) {
+      // The row's own sentences have what is allowed, and what is left out matters only if it is the verdict.
+      const EventKind told =
+          row.severity == Severity::kNotJudged ? EventKind::kLeftOut : EventKind::kRemark;
+      if (row.severity == Severity::kOk || event.kind != told || RemarkIn(event).empty()) continue;
+      row.remarks.push_back((event.node == kNoNode ? "" : files_.plan.NameOf(event.node) + " ") +
+                            RemarkIn(event));
     }
     results_.clusters.table.rows.push_back(std::move(row));
   }
@@ -374,7 +396,7 @@ class TableRun {
       found.path = path + ".yaml";
       found.example = row.number + 1;
       found.numbers = {found.example};
-      found.detail = row.failure() + ": " + found.detail;
+      found.detail = row.failure() + ": " + NodeOfFinding(trace, found.id) + found.detail;
       const bool needs_guess = NeedsGuess(found.id, run.plan);
       if (needs_guess) found.detail += std::string("; ") + kNeedsGuess;
       found.is_guessed = needs_guess && !settings_.is_strict;
@@ -423,7 +445,8 @@ class TableRun {
                           [](auto* row) { return row->all[0].longest_outage_ms > 0; });
     controls.resize(std::min(controls.size(), kMostControls));
     for (const RowRuns* const row : controls) trial.push_back({PlanOf(*row), {}, row->all.data()});
-    progress_.Say(found.changes.id + " ...");
+    progress_.Begin(found.changes.id);
+    progress_.Update(0, std::ssize(trial));
     results_.clusters.table.remedies.push_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
   }
