@@ -6,6 +6,7 @@
 #include <array>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/picture.h"
 #include "conformance/cluster/output/table_text.h"
 #include "conformance/search/lists.h"
@@ -43,14 +44,44 @@ std::string_view LookOf(const FailureRow& row) {
   return row.severity == Severity::kOk || row.is_allowed ? "" : "finding";
 }
 
+// "resource.once, 2 of 2 (a resource runs twice)"
+std::string VerdictInWords(const FailureRow& row) {
+  // The first that names a clause counts.
+  constexpr std::pair<std::string_view, std::string_view> kWords[] = {
+      {"resource.once", "a resource runs twice"},
+      {"resource.nowhere", "a resource runs nowhere"},
+      {"resource.place", "a resource is on the wrong node"},
+      {"resource.outage", "the outage is too long"},
+      {"fencing.all-off", "all nodes are off"},
+      {"fencing.loop", "a node is fenced again and again"},
+      {"fencing.healthy", "a healthy node is fenced"},
+      {"fencing.fails", "fencing fails"},
+      {"quorum.split", "split brain"},
+      {"quorum.*", "quorum is wrong"},
+      {"members.*", "the membership is wrong or late"},
+      {"group.*", "group messaging is wrong"},
+      {"daemon.*,links.*,reload.*", "corosync fails"},
+      {"program.*", "a program fails"},
+      {"command.*", "a command or an invariant fails"},
+      {"run.*", "the run does not end"}};
+  std::vector<std::string_view> words;
+  for (const std::string& clause : row.clauses) {
+    const auto* const found =
+        std::ranges::find_if(kWords, [&](auto& one) { return NamesClause(one.first, clause); });
+    if (found != std::end(kWords)) AddIfNew(found->second, words);
+  }
+  return row.CountedVerdict() + (words.empty() ? "" : fmt::format(" ({})", fmt::join(words, "; ")));
+}
+
 std::string Rows(const FailureTable& table) {
   std::string html =
       R"(<div class="wide"><table class="rows"><thead><tr><th>failure<th>what happened)"
       "<th>outage<th>verdict<tbody>\n";
   for (const FailureRow& row : MergedRows(table.rows)) {
-    html += fmt::format("<tr><td><a href=\"#row-{}\">{}</a></td>{}{}{}", row.number,
-                        Html(row.title()), Element("td", row.course), Element("td", row.outage),
-                        Element("td", row.CountedVerdict(), LookOf(row)));
+    html += fmt::format(
+        "<tr><td><a href=\"#row-{}\">{}</a></td>{}{}{}", row.number, Html(row.title()),
+        "<td>" + Html(row.course) + (row.advice.empty() ? "" : Element("div", row.advice, "muted")),
+        Element("td", row.outage), Element("td", VerdictInWords(row), LookOf(row)));
   }
   return html + "</table></div>\n" + Element("p", FormatRepeats(table), "muted");
 }
@@ -91,7 +122,8 @@ std::string Tested(const Identity& identity) {
          "<p>" + Element("code", identity.command) + "</p>\n";
 }
 
-// From just before the first step until the cluster has been quiet for a while.
+// From just before the first step until the cluster has been quiet for a while. If there is a
+// finding, it ends with the first one instead, and begins at most two minutes before.
 PictureView ViewOfFailure(const ClusterTrace& trace) {
   constexpr Nanos kQuiet = 25 * kSecond;
   const ClusterEvent* const step = trace.First(EventKind::kStep);
@@ -107,17 +139,22 @@ PictureView ViewOfFailure(const ClusterTrace& trace) {
     has_reacted = event.at > step->at + kSecond;
     last = event.at;
   }
-  return {step->at - kSecond, last + std::max(3 * kSecond, (last - step->at) / 8)};
+  Nanos first = step->at - kSecond;
+  if (const ClusterEvent* const finding = trace.First(EventKind::kFinding)) {
+    last = finding->at;
+    first = std::clamp(first, last - 120 * kSecond, last - kSecond);
+  }
+  return {first, last + std::max(3 * kSecond, (last - first) / 8)};
 }
 
 std::string Timeline(const FailureRow& row) {
   std::string html = fmt::format("<section id=\"row-{}\">", row.number) +
-                     Element("h3", row.title() + ": " + row.CountedVerdict(), LookOf(row)) +
+                     Element("h3", row.title() + ": " + VerdictInWords(row), LookOf(row)) +
                      Element("p", row.course + "; outage: " + row.outage);
   if (const auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(row.trace, "\n")))) {
     const PictureView failure = ViewOfFailure(*trace);
     const std::pair<std::string_view, PictureView> views[] = {
-        {"the failure", failure},
+        {row.clauses.empty() ? "the failure" : "the finding", failure},
         {"zoom in", {failure.from, failure.to, 4}},
         {"the whole run", {}}};
     html += FormatRemarks(*trace) + R"(<div class="timeline">)";
@@ -143,20 +180,22 @@ std::string Timeline(const FailureRow& row) {
 std::string FormatTablePage(const RecordedTarget& results) {
   const FailureTable& table = results.clusters.table;
   const bool is_good =
-      results.outcome.status == 0 && std::ranges::none_of(table.rows, &FailureRow::fails_if_strict);
-  std::string page = PageHead("cmapsim: failover test") + std::string(kStyle) +
-                     Element("h1", "Failover test") +
-                     Element("p", results.outcome.line, is_good ? "verdict" : "verdict finding") +
-                     Remedies(table) + Element("h2", "Failures") + Rows(table);
+      results.outcome.status == 0 &&
+      std::ranges::all_of(table.rows, [](auto& row) { return LookOf(row).empty(); });
+  const std::string of = table.cluster.empty() ? "" : " of " + table.cluster;
+  std::string page = PageHead("cmapsim: failover test" + of) + std::string(kStyle) +
+                     Element("h1", "Failover test" + of) +
+                     Element("p", results.outcome.line, is_good ? "verdict" : "verdict finding");
+  for (const std::string& line : table.spares) page += Element("p", line);
+  page += Remedies(table) + Element("h2", "Failures") + Rows(table);
   if (!table.margins.empty()) page += Element("h2", "Margins");
   for (const Margin& margin : table.margins) page += Element("p", FormatMargin(margin));
-  page += Element("h2", "What was tested") + Tested(results.identity) +
-          Element("h2", "What was replaced, and so not tested") +
+  page += Element("h2", "What was replaced, and so not tested") +
           Element("p", "The machines, their network, disks and watchdogs are simulated.");
   for (const std::string& note : table.notes) page += Element("p", note);
   page += Element("h2", "The worst run of each row") + std::string(PictureKey());
   for (const FailureRow& row : table.rows) page += Timeline(row);
-  return page + "</html>\n";
+  return page + Element("h2", "What was tested") + Tested(results.identity) + "</html>\n";
 }
 
 }  // namespace tools
