@@ -17,6 +17,11 @@ TEST(ProgressLine, HasCasesRateTimeLeftAndFindings) {
       "1200 of 3000 cases, 600 a second, 3 s left, 1 finding");
 }
 
+TEST(ProgressLine, HasNoRateBelowOne) {
+  EXPECT_EQ(ProgressLine({.done = 1, .total = 3, .passed = milliseconds(4000)}),
+            "1 of 3 cases, 8 s left");
+}
+
 TEST(ProgressLine, HasNoRateAtFirst) {
   EXPECT_EQ(ProgressLine({.done = 0, .total = 10, .passed = milliseconds(5)}), "0 of 10 cases");
   EXPECT_EQ(ProgressLine({.done = 1, .total = 10}), "1 of 10 cases");

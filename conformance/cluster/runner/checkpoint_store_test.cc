@@ -45,6 +45,7 @@ TEST(CheckpointStoreTest, NeverOffersAgainWhatWasRejected) {
   CheckpointStore store;
   Store(store, "bad");
   store.Find("bad")->Reject("so");
+  EXPECT_EQ(store.WhyRejected(), "so");
   EXPECT_EQ(store.Find("bad"), nullptr);
   EXPECT_EQ(store.Reserve("bad"), nullptr);
 }

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/eventfd.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -137,6 +138,17 @@ TEST_F(CommonStartTest, DescriptorsOfTheUserStayAsTheyAre) {
   const ClusterPlan plan = PlanOf(std::string(kPair) + "steps: [{after: 1s, say: 1}]");
   for (const int place : {0, 1}) EXPECT_EQ(Run(plan, {&store_, place}).start.place, place);
   EXPECT_EQ(lseek(log.fd(), 0, SEEK_CUR), 4);
+}
+
+TEST_F(CommonStartTest, AnInheritedEventfdIsNoObstacleAndReachesNoNode) {
+  const int counter = eventfd(0, 0);
+  const Outcome outcome = ExpectTheSame(
+      PlanOf(std::string(kPair) +
+             "steps: [{after: 1s, run: 'echo has $(ls -l /proc/self/fd | grep -c eventfd)'}]"),
+      0);
+  close(counter);
+  EXPECT_EQ(outcome.start.place, 0) << outcome.start.obstacle;
+  EXPECT_THAT(outcome.trace, HasSubstr("has 0"));
 }
 
 TEST_F(CommonStartTest, ALaterChangeOfTheTokenHasItsOwnCheckpoint) {

@@ -87,6 +87,43 @@ TEST(TableRows, MayRaceIfANodeIsFencedWhileItCanAct) {
   EXPECT_TRUE(after(At(1, 1, ev::End())));
 }
 
+TEST(TableRows, FailAStartOnTheNodeThatPacemakerChooses) {
+  const Shop shop;
+  const PlannedRow row =
+      *std::ranges::find(shop.rows, "the next start of g fails", &PlannedRow::kind);
+  EXPECT_EQ(row.steps[0].nodes, Only(1));
+  const ClusterEvent moves = At(9, 2, ev::Resource{ResourceChange::kStarted, 0, 1, 0, "vip"});
+  const ClusterEvent fails = At(5, 1, ev::OperationFails{"start", "vip", "error", "vip"});
+  EXPECT_FALSE(OnNextNode(row, TraceOf(shop.files, {}, {fails, moves})));
+  EXPECT_EQ(OnNextNode(row, TraceOf(shop.files, {}, {moves})).value_or(row).steps[0].nodes,
+            Only(2));
+  EXPECT_TRUE(shop.PlanOfRow("the monitor of g hangs")
+                  .ends_with("operation: monitor}\n  - {wait: 31s, repair: vip}\n"));
+}
+
+TEST(TableRows, OutlastAWatchdogAndCongestEachLink) {
+  const auto rows_with = [](const std::string& fields, const std::string& word) {
+    const UserFiles files = FilesWith("nodes: [a, b]\n" + fields, CibWith(Monitored("vip")));
+    std::vector<PlannedRow> rows = RowsOfTable(files, TraceOf(files, {}));
+    std::erase_if(rows, [&](auto& row) { return row.kind.find(word) == std::string::npos; });
+    return rows;
+  };
+  EXPECT_TRUE(rows_with("", "watchdog").empty());
+  EXPECT_GT(rows_with("watchdog: 200s", "watchdog").at(0).duration, 220 * kSecond);
+  EXPECT_GT(rows_with("sbd: {SBD_WATCHDOG_TIMEOUT: 90}", "watchdog").at(0).duration, 110 * kSecond);
+  EXPECT_EQ(rows_with("rings: 2", "congested").at(1).steps[0].ring, 1);
+}
+
+TEST(TableRows, KeepTheReturnOfANodeThatMayRaceWithItsFencing) {
+  const Shop shop;
+  const auto if_fenced_at = [&](int seconds) {
+    return ReturnsAfterRace(
+        TraceOf(shop.files, {}, {At(seconds, 0, ev::FenceResult{1, true}), At(70, 1, ev::Boot())}));
+  };
+  EXPECT_TRUE(if_fenced_at(10));
+  EXPECT_FALSE(if_fenced_at(60));
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim

@@ -27,6 +27,9 @@ for (const width of [360, 1200]) {
     assert.ok(await page.run(() => document.documentElement.scrollWidth <= innerWidth));
     assert.match(await page.run(() => document.querySelector('.files').textContent),
       /pacemakerd\s+\S+\s+\d+\.\d+\S*\s+[0-9a-f]{64}/);
+    assert.match(await page.run(() => document.querySelector('h1').textContent), / of \w+$/);
+    assert.match(await page.run(() => document.querySelector('.rows').textContent), /\(all nodes are off/);
+    assert.equal(await page.run(() => document.querySelector('h2:last-of-type').textContent), 'What was tested');
     assert.deepEqual(page.messages, []);
   });
 }

@@ -43,6 +43,17 @@ TEST(CompareRows, TellsWhichBecameWorse) {
   EXPECT_EQ(ChangeOfRow(of_a, of_b), std::nullopt);
 }
 
+TEST(CompareRows, FailsNoRowThatOnlyWarns) {
+  using enum Change::Kind;
+  FailureRow advisory = RowWith(kDown);
+  advisory.is_advisory = true;
+  EXPECT_EQ(ChangeOfRow(RowWith(kOk), advisory), kOutcomeChanged);
+  EXPECT_EQ(ChangeOfRow(advisory, RowWith(kDown)), kNewlyFailing);
+  FailureRow guessed = RowBreaking({"fencing.all-off"});
+  guessed.needs_guess = true;
+  EXPECT_EQ(ChangeOfRow(RowWith(kDown), guessed), kOutcomeChanged);
+}
+
 }  // namespace
 }  // namespace report
 }  // namespace cmapsim

@@ -17,7 +17,8 @@ sed 's/provider: corosync_votequorum/&\n    two_node: 1/' "$work/plain.conf" >"$
 # --- with a CIB: rows, remedies and the page
 
 with_cib 0 "$examples/fence-race.xml" 'hosts: [clients]
-resources: {vip: {reached_from: clients}}' --each-failure --runs=1 --shard=9/99 --findings="$work/clients"
+resources: {vip: {reached_from: clients}}' --each-failure --runs=1 --shard=9/99 --findings="$work/clients" -v
+prints 'replay: '
 has_row 'alpha loses clients +vip is out of reach on alpha +lasts +down'
 prints 'no remedy is known for: alpha loses clients'
 
@@ -32,7 +33,13 @@ has_row 'the stop of vip fails +beta fences alpha; vip moves to beta .* ok, 2 of
 in_order 'remedy.fence-race' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s' \
   'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' 'alpha dies: 10.' \
   'remedy.only-ipmi' 'it helps'
-[[ $out != *debug:* ]] || fail "$last" 'has a command for gdb' "$out"
+has_row 'the next start of vip fails +vip moves to beta .* ok'
+has_row 'the monitor of vip hangs \(31 s\) +vip comes back on alpha .* ok'
+has_row 'alpha returns behind a smaller MTU .* unstable.*' # udpu does not find the MTU of a path
+has_row '  act: see remedy.only-ipmi.*'
+has_row 'no spare: corosync has only one link; only one fence device for each node'
+[[ $out != *replay:* && $err != *'alpha dies'* ]] || fail "$last" 'tells of a row twice' "$out$err"
+(($(grep -c '^fencing.all-off/race' <<<"$out") == 1)) || fail "$last" 'expected one explanation' "$out"
 says 'the times assume 0.1 s'
 says_last 'alpha loses power and IPMI)'
 ! grep -rl example-secret "$work/rows" "$work/table.json" || fail "$last" 'saves a password'
@@ -83,6 +90,29 @@ says 'has no fencing'
 table 0 'watchdog: 6s' --margins --shard=1/99 --clause='quorum.*'
 has_row 'the longest pause of a node without fencing: [2-5].[0-9] s; [2-6].[0-9] s ends with fencing'
 has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s ends with fencing'
+
+# --- Proxmox VE
+
+{
+  echo 'nodelist {'
+  printf 'node {\nname: pve%s\nnodeid: %s\nquorum_votes: 1\nring0_addr: 10.0.0.%s\n}\n' 1 1 1 2 2 2
+  printf '%s\n' '}' 'quorum {' 'provider: corosync_votequorum' '}' \
+    'totem {' 'cluster_name: lab' 'config_version: 2' 'secauth: on' 'version: 2' '}'
+} >"$work/pve.conf"
+proxmox() { call "$1" cluster "$work/pve.conf" --runs=1 --findings="$work/pve" "${@:2}"; }
+proxmox 0 --shard=1/99 --junit="$work/pve.xml"
+says 'looks like Proxmox VE, which is a guess'
+has_row 'pve1 dies +pve2 is reset by its watchdog.* fencing.all-off with HA'
+in_order 'pvecm qdevice setup' 'it helps'
+! grep '<failure' "$work/pve.xml" || fail "$last" 'JUnit counts a guess'
+ends 0 sh -c "$(sed -n 's/.*; without: //p' <<<"$err") --runs=1 --shard=1/99 --findings=$work/pve"
+has_row 'pve1 dies +no quorum +lasts +down'
+proxmox 1 --shard=1/99 --strict
+proxmox 0 --shard=23/99 --strict
+in_order "the switch fails beyond" down 'remedy.second-link' 'it helps'
+
+table 0 '' --shard=1/99 --writable="$work/pve"
+says 'a checkpoint is refused'
 
 # --- what is refused
 

@@ -298,6 +298,36 @@ TEST(FailureTable, CallsNoLastingSplitBrainOk) {
   EXPECT_EQ(verdict("watchdog: 60s", FenceEffect::kStorageOff), "ok");
 }
 
+TEST(FailureTable, CountsAHarshRowOnlyIfAResourceStaysDown) {
+  const auto verdict = [](const MadeUpCluster& cluster, const ClusterEvent& last) {
+    ClusterTrace trace = cluster.Judged(90);
+    trace.events.push_back(last);
+    const FailureRow row =
+        RowOfFailure("x", trace, "resource.*", {.kind = RowRules::kHarsh, .own_ban = "vip"});
+    return row.verdict() + (row.fails_if_strict() ? ", counts" : "");
+  };
+  const TimeAndNode end = {100 * kSecond};
+  const ClusterEvent own_ban(end, ev::NeedsCleanup{1, true, "vip"});
+  EXPECT_EQ(verdict(ClusterWithVip(2), own_ban), "ok");
+  EXPECT_EQ(verdict(ClusterWithVip(2), {end, ev::NeedsCleanup{1, false, "vip"}}), "degraded");
+  EXPECT_EQ(verdict(ClusterWithVip(2), {end, ev::NeedsCleanup{1, true, "db"}}), "degraded");
+  EXPECT_EQ(verdict(ClusterWithVip(2), {end, ev::Allowed{"fencing.all-off", ""}}), "down");
+  EXPECT_EQ(verdict(ClusterWithVip(2).Vip(5, "a", kStopped), own_ban), "down, counts");
+}
+
+TEST(FailureTable, AsksTheMembershipToHoldOnABadLink) {
+  const auto lossy = [] { return MadeUpCluster(3, "").Step(1, "loss: 9%"); };
+  const auto is_disturbed = [](MadeUpCluster cluster) {
+    return IsDisturbed(cluster.Step(60, "heal: all").Judged(90));
+  };
+  EXPECT_FALSE(is_disturbed(lossy().Ring(5, "abc", true)));
+  EXPECT_TRUE(is_disturbed(lossy().Ring(5, "ab", true).Ring(9, "abc", true)));
+  EXPECT_TRUE(is_disturbed(lossy().Enter(5, "abc", Phase::kGather)));
+  MadeUpCluster restless = lossy();
+  for (int second = 5; second < 10; ++second) restless.Ring(second, "abc", true);
+  EXPECT_TRUE(is_disturbed(restless));
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
