@@ -351,7 +351,6 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (!waiting.outage_lasts) return row;
   waiting.course += ", until that is undone";
   waiting.severity = Severity::kDown;
-  waiting.is_advisory = is_harsh;
   return waiting;
 }
 

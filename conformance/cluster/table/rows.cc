@@ -19,6 +19,9 @@ namespace {
 
 using Steps = std::vector<ClusterStep>;
 
+// For how long pacemaker may try a failing start again, before the resource counts as down.
+constexpr Nanos kTimeForRetries = 10 * kSecond;
+
 // What a row is about.
 struct Subject {
   const UserFiles& files;
@@ -125,11 +128,16 @@ void ReturnWithSmallerMtu(const Subject& one, PlannedRow& row) {
                HealAfter(row.duration)};
 }
 
+// 0: the nodes have no watchdog.
+Nanos WatchdogTimeout(const ClusterPlan& plan) {
+  return std::max({plan.watchdog, ParseInterval(plan.OfSbd("SBD_WATCHDOG_TIMEOUT")),
+                   ParseInterval(plan.OfSbd(kSbdDiskWatchdog))});
+}
+
 // Further links are taken to have switches of their own.
 void FailSwitchForLong(const Subject& one, PlannedRow& row) {
   const ClusterPlan& plan = one.plan();
-  const Nanos timeout = std::max({plan.watchdog, ParseInterval(plan.OfSbd("SBD_WATCHDOG_TIMEOUT")),
-                                  ParseInterval(plan.OfSbd(kSbdDiskWatchdog))});
+  const Nanos timeout = WatchdogTimeout(plan);
   if (timeout == 0 || !HasPeers(one)) return;
   ClusterStep cut = CutOfAll(plan);
   cut.ring = plan.links().front();
@@ -139,32 +147,63 @@ void FailSwitchForLong(const Subject& one, PlannedRow& row) {
   row.steps = {cut, HealAfter(row.duration)};
 }
 
-// By then a monitor has ended, whenever it began.
-void RepairAfterMonitor(const Subject& one, PlannedRow& row) {
-  row.duration = one.resource->monitor + kSecond;
-  row.steps.push_back({.verb = Verb::kRepair, .wait = row.duration, .part = one.resource->id});
+// The last primitive of the group or clone that has a monitor and a stand-in. Null: there is none.
+const PlannedResource* LastMonitored(const Subject& one) {
+  const PlannedResource* last = nullptr;
+  for (const PlannedResource& resource : one.plan().resources) {
+    if (resource.IsNamedBy(one.name) && resource.monitor != 0 && !resource.is_real &&
+        resource.is_enabled)
+      last = &resource;
+  }
+  return last;
+}
+
+// Whether pacemaker may try a failing start so often that the cluster never comes to rest.
+bool RetriesStart(const Subject& one) {
+  const std::string is_fatal = one.files.Property("start-failure-is-fatal");
+  const auto is_short = [&](const XmlElement* pair) {
+    const Nanos timeout = ParseInterval(pair->Get("value"));
+    return timeout != 0 && timeout < 20 * kSecond + WatchdogTimeout(one.plan());
+  };
+  return (!is_fatal.empty() && !IsTrueInCib(is_fatal)) ||
+         (one.resource->forgets_failures &&
+          std::ranges::any_of(one.files.cib.All("nvpair", "name", "failure-timeout"), is_short));
+}
+
+void RepairAfter(Nanos duration, PlannedRow& row) {
+  row.duration = duration;
+  row.steps.push_back({.verb = Verb::kRepair, .wait = duration, .part = row.steps[0].part});
 }
 
 // The resource crashes. Its next node is usually the same one; otherwise OnNextNode corrects it.
 void FailStart(const Subject& one, PlannedRow& row) {
-  if (one.resource->monitor == 0 || one.resource->is_real) return;
   row.steps = {OnOperation(one, Verb::kFail, "start"), OnOperation(one, Verb::kFail, "")};
   row.rules.own_ban = one.resource->id;
-  // With these settings pacemaker may try again and again, so the cluster never comes to rest.
-  const std::string is_fatal = one.files.Property("start-failure-is-fatal");
-  row.rules.must_serve = !is_fatal.empty() && !IsTrueInCib(is_fatal);
-  if (row.rules.must_serve || one.resource->forgets_failures) RepairAfterMonitor(one, row);
+  if (!RetriesStart(one)) return;
+  Nanos interval = 0;
+  for (const XmlElement* const operation :
+       one.files.cib.All("primitive", "id", one.resource->id).at(0)->All("op", "name", "monitor"))
+    interval = std::max(interval, ParseInterval(operation->Get("interval")));
+  RepairAfter(interval + kTimeForRetries, row);
+  row.rules.must_serve = true;
 }
 
 void HangMonitor(const Subject& one, PlannedRow& row) {
-  if (one.resource->monitor == 0 || one.resource->is_real) return;
   row.steps = {OnOperation(one, Verb::kHang, "monitor")};
   row.rules.own_ban = one.resource->id;
-  RepairAfterMonitor(one, row);
+  // By then a monitor has timed out, whenever it began.
+  RepairAfter(one.resource->monitor + kSecond, row);
 }
 
 struct RowKind {
-  enum For : uint8_t { kCluster, kTypicalNodes, kResources, kBusiestNode, kLinksOfBusiestNode };
+  enum For : uint8_t {
+    kCluster,
+    kTypicalNodes,
+    kResources,
+    kMonitored,
+    kBusiestNode,
+    kLinksOfBusiestNode
+  };
 
   For subjects;
   std::string_view name;
@@ -176,8 +215,7 @@ struct RowKind {
 };
 
 // A node may be fenced each time that it comes back, and may hear of that when it is back.
-constexpr std::string_view kOnBadLink =
-    "fencing.all-off fencing.loop program.exit/pacemakerd resource.outage";
+constexpr std::string_view kOnBadLink = "fencing.all-off fencing.loop program.exit/pacemakerd";
 
 // They follow the single failures of pacemaker/failures.h.
 constexpr RowKind kRowKinds[] = {
@@ -243,12 +281,11 @@ constexpr RowKind kRowKinds[] = {
      RowRules::kBadLink,
      "act only if the MTUs of the nodes may differ: set totem.netmtu to the least"},
     {RowKind::kCluster, "the switch fails beyond the watchdog's timeout", FailSwitchForLong,
-     "fencing.all-off resource.outage", RowRules::kHarsh,
+     "fencing.all-off", RowRules::kHarsh,
      "act unless the switch is redundant: add a link through another switch"},
-    {RowKind::kResources, "the next start of {} fails", FailStart,
-     "fencing.loop resource.nowhere/failed-start resource.outage resource.place", RowRules::kHarsh},
-    {RowKind::kResources, "the monitor of {} hangs", HangMonitor, "resource.outage resource.place",
-     RowRules::kHarsh},
+    {RowKind::kMonitored, "the next start of {} fails", FailStart,
+     "fencing.loop resource.nowhere/failed-start", RowRules::kHarsh},
+    {RowKind::kMonitored, "the monitor of {} hangs", HangMonitor, "", RowRules::kHarsh},
 };
 
 // For each group or clone its last primitive that runs, and each other primitive that runs.
@@ -285,6 +322,9 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   for (const std::string& id : allow) AddIfNew(ClusterGlob{id}, plan.allow);
   for (PlannedResource& resource : plan.resources) {
     if (resource.host < 0 && IsListed(resource.id, boards)) resource.host = node;
+    if (rules.kind == RowRules::kUsual) continue;
+    resource.runs_on = resource.promoted_on = std::nullopt;
+    resource.longest_outage = std::nullopt;
   }
   return plan;
 }
@@ -334,17 +374,20 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   for (const int node : TypicalNodes(plan, at_rest))
     subjects[RowKind::kTypicalNodes].push_back({files, plan.NameOf(node), node});
   subjects.emplace(RowKind::kResources, ResourceSubjects(files, placed));
+  for (Subject one : subjects[RowKind::kResources]) {
+    one.resource = LastMonitored(one);
+    if (one.resource != nullptr) subjects[RowKind::kMonitored].push_back(one);
+  }
   const int busiest = BusiestNode(at_rest, plan.members());
   subjects[RowKind::kBusiestNode].push_back({.files = files, .node = busiest});
   for (const int link : plan.links())
     subjects[RowKind::kLinksOfBusiestNode].push_back(
         {.files = files, .node = busiest, .link = link});
   for (const RowKind& kind : kRowKinds) {
-    const bool is_of_node =
-        kind.subjects != RowKind::kCluster && kind.subjects != RowKind::kResources;
     for (const Subject& one : subjects[kind.subjects]) {
-      PlannedRow row = is_of_node ? PlannedRow{std::string(kind.name), one.node}
-                                  : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
+      PlannedRow row = kind.subjects != RowKind::kCluster && one.resource == nullptr
+                           ? PlannedRow{std::string(kind.name), one.node}
+                           : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
       for (std::string_view rest = kind.allow; !rest.empty();)
         row.allow.emplace_back(TakeTo(rest, " "));
       kind.fill(one, row);
@@ -385,21 +428,30 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
   return repeats;
 }
 
+bool MissesOperation(const PlannedRow& row, const ClusterTrace& first) {
+  return !row.rules.own_ban.empty() &&
+         std::ranges::none_of(first.events, [&](const ClusterEvent& event) {
+           const auto* const failed = event.If<ev::OperationFails>();
+           return failed != nullptr && failed->operation == row.steps[0].operation &&
+                  failed->id == row.steps[0].part;
+         });
+}
+
 std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) {
-  if (row.steps.empty() || row.steps[0].operation != "start") return std::nullopt;
+  if (!MissesOperation(row, first) || row.steps[0].operation != "start") return std::nullopt;
   ClusterStep& fault = row.steps[0];
   const Nanos formed = first.formed();
-  for (const ClusterEvent& event : first.events) {
-    if (event.at <= formed) continue;
-    const auto* const failed = event.If<ev::OperationFails>();
-    if (failed != nullptr && failed->operation == "start" && failed->id == fault.part) break;
+  const auto start = std::ranges::find_if(first.events, [&](const ClusterEvent& event) {
     const auto* const told = event.If<ev::Resource>();
-    if (told == nullptr || told->change != ResourceChange::kStarted || told->id != fault.part)
-      continue;
-    fault.nodes = Only(event.node);
-    return row;
-  }
-  return std::nullopt;
+    return event.at > formed && told != nullptr && told->change == ResourceChange::kStarted &&
+           told->id == fault.part;
+  });
+  if (start == first.events.end()) return std::nullopt;
+  fault.nodes = Only(start->node);
+  if (row.duration != 0)
+    row.duration = row.steps.back().wait =
+        ((start->at - formed) / kSecond) * kSecond + kTimeForRetries;
+  return row;
 }
 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {

@@ -49,7 +49,9 @@ struct PlannedRow {
 inline constexpr int64_t kMostRepeats = 100;
 [[nodiscard]] std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs);
 
-// If the row lets a start fail, but pacemaker has chosen another node: the row for that one.
+// Whether the row lets a start fail or a monitor hang that pacemaker has not run there and then.
+[[nodiscard]] bool MissesOperation(const PlannedRow& row, const ClusterTrace& first);
+// If pacemaker has made that start on another node, or later: the row that hits it.
 [[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
 // Whether the outcome may depend on the moment. `first`: the row's first run.

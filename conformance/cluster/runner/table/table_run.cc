@@ -129,6 +129,7 @@ class TableRun {
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();
       FollowStarts();
+      DropMissed();
       Repeat(RepeatsOfRows(planned, settings_.runs));
     }
     if (first->start.obstacle.empty()) NoteRefusal(store_.WhyRejected());
@@ -239,6 +240,18 @@ class TableRun {
         [&](int64_t i, const std::string& result) {
           return Take(row_of(i), PlanOf(row_of(i)), result);
         });
+  }
+
+  // Such a row would have a verdict on a failure that has not happened.
+  void DropMissed() {
+    for (RowRuns& row : rows_) {
+      if (row.kept.empty() || row.all[0].severity == Severity::kNotJudged ||
+          !MissesOperation(row.planned, row.kept[0].trace))
+        continue;
+      progress_.Say("cmapsim: note: there is no row " + Quoted(row.name) +
+                    ", since pacemaker does not run that operation");
+      row.kept.clear();
+    }
   }
 
   // The runs that share a checkpoint follow each other. If the first run of a row was `ok`, and its
