@@ -49,6 +49,14 @@ std::string FailedOperationOf(const XmlElement& failure, const std::string& id) 
   return task == "asyncmon" ? "monitor" : task;
 }
 
+// Whether the location or rule depends on a node attribute, which a failover may change.
+bool ReadsAttribute(const XmlElement& constraints, const std::string& id) {
+  return std::ranges::any_of(constraints.children, [&](const XmlElement& one) {
+    return (one.Get("id") == id || !one.All("rule", "id", id).empty()) &&
+           one.All("expression").size() > one.All("expression", "attribute", "#uname").size();
+  });
+}
+
 std::string WithId(const std::string& sentence, const std::string& id) {
   return id.empty() ? sentence : sentence + " (" + id + ")";
 }
@@ -152,9 +160,9 @@ std::set<std::string> SchedulerAnswer::PossibleNodes(const std::string& id, bool
       continue;
     }
     std::erase_if(nodes, [&](const std::string& node) {
-      return !(ReasonInSettings(path, node, as_promoted).first + ReachedThreshold(path, node) +
-               LacksLocation(path, node))
-                  .empty();
+      const auto [reason, of] = ReasonInSettings(path, node, as_promoted);
+      return (!reason.empty() && !ReadsAttribute(constraints_, of)) ||
+             !(ReachedThreshold(path, node) + LacksLocation(path, node)).empty();
     });
     for (const XmlElement* const one : constraints_.All("rsc_colocation", "node-attribute", "")) {
       if (IsInPath(path, one->Get("rsc")) && ScoreIn(one->Get("score")) == kInfiniteScore &&
