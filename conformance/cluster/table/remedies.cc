@@ -215,7 +215,8 @@ std::string SecondLink(const RunEvidence& run, Changes& changes) {
 
 std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
-  const bool is_all_off = run.is_diskless() && run.Finds("fencing.all-off");
+  const bool is_all_off =
+      (run.is_diskless() || run.plan.watchdog != 0) && run.Finds("fencing.all-off");
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
   const bool lacks_quorum = run.quorate == 0 && run.racing == 0 &&
                             (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;

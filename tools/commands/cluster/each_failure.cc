@@ -121,12 +121,13 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options) {
   const ClusterPlan& plan = file.plan;
   if (!plan.steps.empty()) Inform("cmapsim: note: the table leaves the plan's own steps out");
-  const std::string directory =
-      options.findings + "/failures-" + Sha256Hex(FormatClusterPlan(plan)).substr(0, 8);
   const auto files = FilesOfTable(plan, file.is_of_files, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
     return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
+  const std::string directory =
+      options.findings + "/failures-" +
+      Sha256Hex(FormatClusterPlan(files->guesses_watchdog ? files->plan : plan)).substr(0, 8);
   const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
   // A wrapped command could not be pasted.
   if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);
