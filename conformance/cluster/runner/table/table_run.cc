@@ -265,6 +265,10 @@ class TableRun {
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({0, &row});
       row.may_race = MayRace(row.planned, first);
+      // A congested link takes long, and a warning needs no second sample.
+      if (settings_.runs == 0 && row.planned.loses_packets() &&
+          row.all[0].severity != Severity::kOk)
+        continue;
       const bool is_short = row.all[0].severity == Severity::kOk && ReturnsAfterRace(first);
       for (int64_t variation = 1; row.may_race && variation <= most[i] - (has_monitor ? 1 : 0);
            ++variation)
