@@ -321,7 +321,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
   if (is_unstable) sentences.emplace_back("the membership does not settle");
   const bool is_disturbed = rules.kind == RowRules::kBadLink && IsDisturbed(trace);
-  if (is_disturbed && !is_unstable)
+  if (is_disturbed && !is_unstable && !HasFencing(trace))
     sentences.emplace_back("the membership does not hold meanwhile");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.

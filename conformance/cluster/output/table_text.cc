@@ -159,16 +159,22 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
   return text;
 }
 
-std::string FormatBriefTable(const std::vector<FailureRow>& rows) {
+std::string FormatBriefTable(std::vector<FailureRow> rows) {
   std::string text = OkRowsInBrief(rows);
-  std::vector<std::string> told;
-  for (FailureRow& row : MergedRows(rows)) {
-    if (row.severity == Severity::kOk) continue;
-    text += fmt::format("{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
+  std::erase_if(rows, [](const FailureRow& row) { return row.severity == Severity::kOk; });
+  for (FailureRow& row : rows) {
+    row.outage = FormatOutage(row.longest_outage_ms, row.outage_lasts);
     // A finding, and the cause of a remedy, are explained below the rows.
-    if (row.severity == Severity::kFinding) continue;
-    if (!row.remedies.empty() && row.warns()) row.remarks.clear();
-    text += "  " + row.course + "\n" + LinesBelow(row, told);
+    if (row.severity == Severity::kFinding || (row.warns() && !row.remedies.empty())) {
+      row.course.clear();
+      row.remarks.clear();
+    }
+  }
+  std::vector<std::string> told;
+  for (const FailureRow& row : MergedRows(rows)) {
+    text += fmt::format("{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
+    if (!row.course.empty()) text += "  " + row.course + "\n";
+    text += LinesBelow(row, told);
   }
   return text;
 }
@@ -177,7 +183,7 @@ std::string RowsOfRemedy(const FailureTable& table, const std::string& id) {
   const auto has_it = [&](const FailureRow& row) {
     if (!id.empty()) return IsListed(id, row.remedies);
     return row.remedies.empty() && (row.severity == Severity::kFinding ||
-                                    (row.severity == Severity::kDown && !row.is_allowed));
+                                    (row.severity == Severity::kDown && row.fails_if_strict()));
   };
   return Few(NamesOfRows(table.rows, has_it), id.empty() ? kMostNamedRows : 2);
 }

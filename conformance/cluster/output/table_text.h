@@ -13,7 +13,7 @@ inline namespace cluster {
 [[nodiscard]] std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows);
 [[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
 // For a screen: the rows that are `ok` in brief, and then the others. The lines are not wrapped.
-[[nodiscard]] std::string FormatBriefTable(const std::vector<FailureRow>& rows);
+[[nodiscard]] std::string FormatBriefTable(std::vector<FailureRow> rows);
 
 // The merged names of the rows with this remedy. An empty id: those that need one and have none.
 [[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);

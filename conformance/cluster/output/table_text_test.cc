@@ -30,7 +30,7 @@ TEST(TableText, NeverCallsDownNothingFound) {
 TEST(TableText, HasTheRowsThatAreOkInBrief) {
   std::vector rows = {Dies("a", "x"), Dies("b", "y"), Dies("c", "z", Severity::kDown)};
   rows[1].longest_outage_ms = 2000;
-  rows[2].outage = "lasts";
+  rows[2].outage_lasts = true;
   rows[2].advice = "act";
   EXPECT_EQ(FormatBriefTable(rows),
             "ok (longest outage): a or b dies (2.0 s)\nc dies: down; outage: lasts\n  z\n  act\n");

@@ -258,7 +258,7 @@ SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& s
   return {FormatXml(cib.root), std::move(secrets)};
 }
 
-std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan) {
+std::vector<std::string> NotesOnReplacing(const ClusterPlan& plan) {
   std::vector<std::string> notes;
   for (const bool of_fencing : {true, false}) {
     std::vector<std::string> replaced;
@@ -275,6 +275,22 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                                 of_fencing ? "fence_cmapsim replaces" : "stand-ins replace",
                                 fmt::join(replaced, ", ")));
   }
+  const auto is_in_its_node = [](const PlannedResource& device) {
+    return IsAgentOfBoard(device.agent) && device.host < 0 && !device.is_real;
+  };
+  if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
+      device != plan.resources.end()) {
+    notes.push_back(
+        fmt::format("fence devices without `host` answer here even if their node is dead; for one "
+                    "that loses its "
+                    "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
+                    device->id));
+  }
+  return notes;
+}
+
+std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan) {
+  std::vector<std::string> notes;
   XmlElement root = cib.root;
   root.ForEach([&](const XmlElement& element) {
     const PlannedResource* const device =
@@ -291,17 +307,6 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                     "device for one machine would fence that one in place of any other",
                     plan.cib, element.line, device->id));
   });
-  const auto is_in_its_node = [](const PlannedResource& device) {
-    return IsAgentOfBoard(device.agent) && device.host < 0 && !device.is_real;
-  };
-  if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
-      device != plan.resources.end()) {
-    notes.push_back(
-        fmt::format("fence devices without `host` answer here even if their node is dead; for one "
-                    "that loses its "
-                    "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
-                    device->id));
-  }
   std::vector<std::string> assumed;
   for (const PlannedResource& resource : plan.resources) {
     if (HasAssumedScores(resource)) assumed.push_back(resource.id);

@@ -20,7 +20,9 @@ struct SimulatedCib {
 // `schema`: for `validate-with`. `ids`: those of corosync, by the names of the nodes.
 [[nodiscard]] SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& schema,
                                         const std::map<std::string, uint32_t>& ids);
-// Sentences that say what is replaced, and what is left out.
+// Which agents are replaced. Nearly each CIB gets these notes.
+[[nodiscard]] std::vector<std::string> NotesOnReplacing(const ClusterPlan& plan);
+// What the stand-ins assume of this CIB, or leave out of it.
 [[nodiscard]] std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan);
 
 // Replaces each secret that stands as a word.

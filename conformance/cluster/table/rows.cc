@@ -278,8 +278,7 @@ constexpr RowKind kRowKinds[] = {
     {RowKind::kLinksOfBusiestNode, "a link of {} is congested", Congest, kOnBadLink,
      RowRules::kBadLink, "act only if backups or other bulk traffic share this link: move them"},
     {RowKind::kBusiestNode, "{} returns behind a smaller MTU", ReturnWithSmallerMtu, kOnBadLink,
-     RowRules::kBadLink,
-     "act only if the MTUs of the nodes may differ: set totem.netmtu to the least"},
+     RowRules::kBadLink, "act only if the MTUs of the nodes may differ: make them equal"},
     {RowKind::kCluster, "the switch fails beyond the watchdog's timeout", FailSwitchForLong,
      "fencing.all-off", RowRules::kHarsh,
      "act unless the switch is redundant: add a link through another switch"},
@@ -331,10 +330,11 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
 
 std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
   std::string advice(planned.advice);
+  if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? advice : "";
   if (row.is_allowed) {
     advice = "no need to act: the plan allows this";
   } else if (!row.remedies.empty()) {
-    advice = fmt::format("act: see {}", fmt::join(row.remedies, ", "));
+    advice = fmt::format("act: {}", fmt::join(row.remedies, ", "));
   } else if (planned.steps.empty()) {
     advice = "act unless this is intended: it needs no failure";
   } else if (advice.empty()) {
@@ -343,7 +343,7 @@ std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
                  : "act if the services must survive this failure: these files do not let them";
   }
   if (row.cleanups.empty()) return advice;
-  return advice + "; to clean up: crm_resource --cleanup" +
+  return advice + "; clean up: crm_resource --cleanup" +
          (row.cleanups.size() == 1 ? " --resource=" + ShellWord(row.cleanups[0]) : "");
 }
 
@@ -367,7 +367,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
     rows.push_back({.kind = kind, .node = node, .steps = {step}, .duration = step.duration});
     if ((step.others & plan.members()) != 0)
       rows.back().advice =
-          "act only if one path can fail alone, as in a mesh: give it a second link";
+          "act only if one path can fail alone, as in a mesh or by a firewall rule";
   }
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});

@@ -68,7 +68,7 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
   if (voting.features.device) text += " while the quorum device votes";
   if (spare + 1 == all)
     return text + (spare > 0 && voting.waits_for_all()
-                       ? "; if the last one reboots, it has no quorum until all are back"
+                       ? "; if the last one reboots, it waits for all"
                        : "");
   if (voting.features.last_man_standing && all > 3) text += ", and more one by one";
   const bool are_equal = voting.has_one_vote_each() && !voting.features.tie_breaker;

@@ -431,7 +431,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   if (!builds) return Error(builds.error());
   if (auto named = CheckOracleGlob(ReadClusterGlob(search.clause), plan); !named)
     return Error(named.error());
-  SayNotes(*file, *builds);
+  SayNotes(*file, *builds, is_table && IsTableBrief(search));
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();
   if (is_table) return TryEachFailure(*file, *builds, search, options.table);

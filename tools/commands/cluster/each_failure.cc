@@ -11,6 +11,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/table_run.h"
@@ -67,7 +68,8 @@ std::string AssumedTimes(const ClusterPlanFile& file) {
   std::string text;
   if (!plan.cib.empty()) {
     text = fmt::format(
-        "the times assume {} for each start, stop and promotion, {} for fencing by power, and {}",
+        "agents are replaced, and the times assume {} for each start, stop and promotion, {} for "
+        "fencing by power, and {}",
         FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
         plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
   }
@@ -117,6 +119,10 @@ std::string RemediesOf(const FailureTable& table) {
 
 }  // namespace
 
+bool IsTableBrief(const SearchOptions& options) {
+  return isatty(STDOUT_FILENO) == 1 && !options.verbose;
+}
+
 ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options) {
   const ClusterPlan& plan = file.plan;
@@ -148,16 +154,17 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   }
   table.is_strict = table_options.strict;
   table.lacks_cib = plan.cib.empty();
-  table.notes.insert(table.notes.begin(), file.notes.begin(), file.notes.end());
+  table.notes = NotesOnReplacing(plan);
+  table.notes.insert(table.notes.end(), file.notes.begin(), file.notes.end());
   if (!guess.empty()) table.notes.push_back(guess);
   const size_t width = OutputWidth();
-  const bool is_brief = isatty(STDOUT_FILENO) == 1 && !options.verbose;
+  const bool is_brief = IsTableBrief(options);
   print(is_brief ? Fitted(FormatBriefTable(table.rows))
                  : FormatFailureTable(table.rows, width == 0 ? 120 : width));
   for (const SavedRun& run : end->saved) {
     if (options.verbose) print(Fitted(DetailsOf(run, builds)));
   }
-  print("\n" + Fitted(ExplanationsOf(results.clusters, VersionOf(builds))));
+  print((is_brief ? "" : "\n") + Fitted(ExplanationsOf(results.clusters, VersionOf(builds))));
   Inform("cmapsim: " + FormatRepeats(table));
   if (const std::string assumed = AssumedTimes(file); !assumed.empty())
     Inform("cmapsim: " + table.notes.emplace_back(assumed));

@@ -13,6 +13,9 @@ struct TableOptions {
   bool margins = false;
 };
 
+// Whether the table is for a screen.
+[[nodiscard]] bool IsTableBrief(const SearchOptions& options);
+
 // Returns the exit status.
 [[nodiscard]] ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                                           const SearchOptions& options, const TableOptions& table);

@@ -11,6 +11,7 @@
 
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_setup.h"
@@ -164,7 +165,7 @@ ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory
   return WriteFindingFile(paths.front(), text);
 }
 
-void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
+void SayNotes(const ClusterPlanFile& file, const Builds& builds, bool is_brief) {
   const ClusterPlan& plan = file.plan;
   const auto say = [](const std::vector<std::string>& notes) {
     for (const std::string& note : notes) Inform("cmapsim: note: " + note);
@@ -185,6 +186,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   const std::string configuration = ConfigurationFor(plan, builds).value_or("");
   if (const auto setup = SetupFor(plan, builds, configuration))
     say(NotesOnOverridden(configuration, setup->configuration));
+  if (!is_brief) say(NotesOnReplacing(plan));
   say(file.notes);
   say(NotesOnCuts(plan, file.source));
   say(NotesOnNodelist(plan, file.source, configuration));

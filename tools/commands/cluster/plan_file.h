@@ -32,7 +32,8 @@ struct ClusterPlanFile {
                                          std::vector<std::string>& paths);
 
 // Prints a note for each part of the plan that will not have its likely intended effect.
-void SayNotes(const ClusterPlanFile& file, const Builds& builds);
+// `is_brief`: without the list of replaced agents.
+void SayNotes(const ClusterPlanFile& file, const Builds& builds, bool is_brief = false);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -36,7 +36,7 @@ in_order 'remedy.fence-race' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s'
 has_row 'the next start of vip fails +vip moves to beta .* ok'
 has_row 'the monitor of vip hangs \(31 s\) +vip comes back on alpha .* ok'
 has_row 'alpha returns behind a smaller MTU .* unstable.*' # udpu does not find the MTU of a path
-has_row '  act: see remedy.only-ipmi.*'
+has_row '  act: remedy.only-ipmi.*'
 has_row 'no spare: corosync has only one link; only one fence device for each node'
 [[ $out != *replay:* && $err != *'alpha dies'* ]] || fail "$last" 'tells of a row twice' "$out$err"
 (($(grep -c '^fencing.all-off/race' <<<"$out") == 1)) || fail "$last" 'expected one explanation' "$out"

@@ -44,6 +44,18 @@ std::string NodeOfFinding(const ClusterTrace& trace, const std::string& id) {
   return {};
 }
 
+// Why the row is not judged, or else what the judges say of the whole cluster.
+std::vector<std::string> RemarksOn(const FailureRow& row, const ClusterTrace& trace) {
+  std::vector<std::string> remarks;
+  for (const ClusterEvent& event : trace.events) {
+    const bool tells = row.severity == Severity::kNotJudged
+                           ? event.kind == EventKind::kLeftOut
+                           : event.kind == EventKind::kRemark && event.node == kNoNode;
+    if (tells && !RemarkIn(event).empty()) remarks.push_back(RemarkIn(event));
+  }
+  return remarks;
+}
+
 struct RowRun {
   int64_t number;  // from 1
   ClusterPlan plan;
@@ -369,15 +381,8 @@ class TableRun {
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
     }
-    if (row.warns()) row.advice = AdviceOn(row, runs.planned);
-    for (const ClusterEvent& event : runs.worst().trace.events) {
-      // The row's own sentences have what is allowed, and what is left out matters only if it is the verdict.
-      const EventKind told =
-          row.severity == Severity::kNotJudged ? EventKind::kLeftOut : EventKind::kRemark;
-      if (row.severity == Severity::kOk || event.kind != told || RemarkIn(event).empty()) continue;
-      row.remarks.push_back((event.node == kNoNode ? "" : files_.plan.NameOf(event.node) + " ") +
-                            RemarkIn(event));
-    }
+    row.advice = AdviceOn(row, runs.planned);
+    if (row.severity != Severity::kOk) row.remarks = RemarksOn(row, runs.worst().trace);
     results_.clusters.table.rows.push_back(std::move(row));
   }
 
