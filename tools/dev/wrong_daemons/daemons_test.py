@@ -49,6 +49,14 @@ class ChangeTest(unittest.TestCase):
         self.assertEqual(changed(SOURCE, 'count', 'no comment', 'text'),
                          SOURCE.replace('no comment', 'text'))
 
+    def test_indents_further_lines(self) -> None:
+        self.assertEqual(changed(SOURCE, 'count', '++;\nreturn', '--;\n\nreturn'),
+                         SOURCE.replace('++;\n\treturn', '--;\n\n\treturn'))
+
+    def test_changes_a_place_outside_functions(self) -> None:
+        self.assertEqual(changed(SOURCE, '', 'int last', 'long last'),
+                         SOURCE.replace('int last', 'long last'))
+
     def test_refuses_what_is_not_there_exactly_once(self) -> None:
         for function, find, said in [('count', 'limit++', '2 times'),
                                      ('count', 'return 2', '0 times'),

@@ -61,19 +61,26 @@ def without_comments(source: str) -> str:
         lambda found: ' ' * len(found[0]) if found[0].startswith('/') else found[0], source)
 
 
-def changed(source: str, function: str, find: str, replace: str) -> str:
-    """Replaces a text that the body of the function has exactly once, comments aside.
-
-    A body ends with the first brace that begins a line. To count braces would fail at #ifdef.
-    """
-    code = without_comments(source)
+def body_of(code: str, function: str) -> tuple[int, int]:
+    """A body ends with the first brace that begins a line. To count braces would fail at #ifdef."""
     definition = rf'^(?:\w[\w \t*]*)?\b{re.escape(function)}\s*\([^;{{}}]*\)\s*(\{{.*?^\}})'
     bodies = list(re.finditer(definition, code, re.DOTALL | re.MULTILINE))
     if len(bodies) != 1:
         raise Problem(f'{function} is defined {len(bodies)} times; expected once')
-    begin, end = bodies[0].span(1)
-    count = code.count(find, begin, end)
-    if count != 1:
-        raise Problem(f'{function} has `{find}` {count} times; expected once')
-    place = code.index(find, begin, end)
-    return source[:place] + replace + source[place + len(find):]
+    return bodies[0].span(1)
+
+
+def changed(source: str, function: str, find: str, replace: str) -> str:
+    """Replaces a text that the function, or else the file, has exactly once, comments aside.
+
+    Further lines of `find` may have any indentation. Those of `replace` get that of the place.
+    """
+    code = without_comments(source)
+    pattern = re.compile(r'\n\t*'.join(map(re.escape, find.split('\n'))))
+    places = list(pattern.finditer(code, *(body_of(code, function) if function else ())))
+    if len(places) != 1:
+        raise Problem(f'{function or "the file"} has `{find}` {len(places)} times; expected once')
+    begin, end = places[0].span()
+    line = source[source.rfind('\n', 0, begin) + 1:begin]
+    indentation = line.removesuffix(line.lstrip())
+    return source[:begin] + re.sub(r'\n(?=.)', '\n' + indentation, replace) + source[end:]

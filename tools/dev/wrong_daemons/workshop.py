@@ -3,10 +3,13 @@
     workshop = Workshop(directory)
     workshop.prepare()
     options = workshop.make(daemon)       # for cmapsim
+    tree = workshop.make_tree(name, {'lib/cmap.c': text})
 
 It needs no root, and writes only into the directory. It runs one compiler at a time.
 """
 
+import argparse
+import hashlib
 import json
 import pathlib
 import platform
@@ -18,9 +21,13 @@ import sys
 from samples import Mutant
 from table import Daemon, Problem
 
+ROOT = pathlib.Path(__file__).absolute().parents[3]
 PACKAGES = ['dpkg-dev', 'gcc', 'libknet-dev', 'libqb-dev', 'make', 'pkg-config', 'zlib1g-dev']
 # The daemon has these only with options of configure.
 OPTIONAL = {'mon.c', 'wd.c'}
+# With their further sources. They use the machine's other libraries of corosync.
+TOOLS = {'corosync-cmapctl': [], 'corosync-notifyd': [], 'corosync-quorumtool': ['tools/util.c']}
+OTHER_LIBRARIES = ['-l:libcfg.so.7', '-l:libquorum.so.5', '-l:libvotequorum.so.8']
 # By source package: the directory of the library, its target for make, and options of configure.
 LIBRARIES = {
     'libqb': ('lib', 'libqb.la', ['--disable-tests', '--localstatedir=/var']),
@@ -38,6 +45,20 @@ def run(directory: pathlib.Path, *command: str | pathlib.Path) -> str:
         said = '\n'.join((done.stdout + done.stderr).splitlines()[-20:])
         raise Problem(f'{command[0]} has failed in {directory}:\n{said}')
     return done.stdout
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument('--work', type=pathlib.Path, metavar='DIR',
+                        default=ROOT / 'cmapsim-findings/daemons',
+                        help='where to build, or to go on (default: cmapsim-findings/daemons)')
+    parser.add_argument('--cmapsim', type=pathlib.Path, metavar='PATH',
+                        default=ROOT / 'bazel-bin/tools/cmapsim',
+                        help='default: bazel-bin/tools/cmapsim')
+
+
+def demand_cmapsim(path: pathlib.Path) -> None:
+    if not path.is_file():
+        raise Problem(f'{path} is missing; run: bazel build //tools:cmapsim')
 
 
 def demand_packages() -> None:
@@ -76,7 +97,7 @@ class Workshop:
         demand_packages()
         if not self.source.exists():
             print(f'getting the source package into {self.directory}', file=sys.stderr)
-            for old in (self.objects, self.directory / 'built'):
+            for old in (self.objects, self.directory / 'built', self.directory / 'cache'):
                 shutil.rmtree(old, ignore_errors=True)
             self._fetch('corosync', self.source)
         if not self.objects.exists():
@@ -88,6 +109,39 @@ class Workshop:
         if daemon.package == 'corosync':
             return [f'--corosync={self._make_daemon(daemon)}']
         return [f'--corosync-library-dir={self._make_library(daemon)}']
+
+    def make_tree(self, name: str, texts: dict[str, str]) -> pathlib.Path:
+        """The daemon, libcmap and TOOLS, with these texts in place of the source's files."""
+        tree = self._empty(f'trees/{name}')
+        for part in ('exec', 'lib', 'tools', 'include/corosync'):
+            (tree / part).mkdir(parents=True)
+        for file, text in texts.items():
+            (tree / file).write_text(text)
+        headers = [text for file, text in texts.items() if file.endswith('.h')]
+
+        def compiled(file: str) -> pathlib.Path:
+            path = (tree if file in texts else self.source) / file
+            key = hashlib.sha256(repr([file, path.read_text(), headers]).encode()).hexdigest()
+            directory = self.directory / 'cache' / key
+            if not directory.exists():
+                partial = self._empty('cache/partial')
+                self._compile(path, partial, '-fPIC' if file.startswith('lib/') else '-fPIE',
+                              f'-I{tree}/include', f'-iquote{(self.source / file).parent}')
+                partial.rename(directory)
+            return directory / f'{path.stem}.o'
+
+        for path in self.source.glob('exec/*.c'):
+            if path.name not in OPTIONAL and (headers or f'exec/{path.name}' in texts):
+                shutil.copy(compiled(f'exec/{path.name}'), tree / 'exec')
+        self._link(tree / 'exec')
+        common = ['-pthread', '-l:libcorosync_common.so.4', '-lqb']
+        run(tree, 'gcc', '-shared', '-o', 'lib/libcmap.so.4', '-Wl,-soname,libcmap.so.4',
+            f'-Wl,--version-script={self.source}/lib/libcmap.versions', compiled('lib/cmap.c'),
+            *common)
+        for tool, more in TOOLS.items():
+            run(tree, 'gcc', '-o', f'tools/{tool}', *map(compiled, [f'tools/{tool}.c', *more]),
+                f'-Wl,--as-needed,-rpath,{tree}/lib', 'lib/libcmap.so.4', *OTHER_LIBRARIES, *common)
+        return tree
 
     def compiler_options(self) -> list[str]:
         includes = [f'-I{self.source / part}' for part in ('exec', 'include', 'include/corosync')]
