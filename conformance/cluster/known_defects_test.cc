@@ -26,6 +26,13 @@ TEST(KnownDefects, AreFoundByTheirWholeIdUntilTheyAreMended) {
   EXPECT_EQ(FindKnownDefect(defects, "group.leave/settled", "3.1.5"), nullptr);
 }
 
+TEST(KnownDefects, CountAgainOnceCorosyncHasFixedThem) {
+  for (const char* const id : {"group.ghost/of-no-member", "members.stable/late-pings"}) {
+    EXPECT_NE(FindKnownDefect(CorosyncDefects(), id, "3.1.10"), nullptr) << id;
+    EXPECT_EQ(FindKnownDefect(CorosyncDefects(), id, "3.1.10.24-6523"), nullptr) << id;
+  }
+}
+
 TEST(KnownDefects, HaveIdsAndVersions) {
   EXPECT_FALSE(Loaded("id: 'group.*', versions: 3.1.7"));
   EXPECT_FALSE(Loaded("id: group.leave, versions: new"));
