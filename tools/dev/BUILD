@@ -38,6 +38,22 @@ sh_test(
     ]),
 )
 
+sh_test(
+    name = "corrections_test",
+    size = "small",
+    srcs = ["corrected/corrections_test.sh"],
+    data = glob([
+        "corrected/*.py",
+        "corrected/**/*.yaml",
+    ]) + [
+        "wrong_daemons/table.py",
+        "//docs:corosync/findings.md",
+        "//fixtures/clusters",
+        "//fixtures/expectations:corosync_cluster.yaml",
+        "//fixtures/plans",
+    ],
+)
+
 cc_binary(
     name = "write_baseline",
     srcs = ["baseline.cc"],
