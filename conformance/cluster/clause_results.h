@@ -15,10 +15,10 @@ inline namespace cluster {
 
 struct ClauseResult {
   std::string_view clause;
-  // kPass, kFail, or kExpectedFail if that is allowed. An Omission gives kNotReached, kInconclusive
-  // or kSkipped, in the order of its values.
+  // kPass, kFail, or kExpectedFail if the plan allows the finding. An Omission gives kNotReached
+  // (kInapplicable), kInconclusive (kPartial) or kSkipped (kAsked).
   Verdict verdict = Verdict::kPass;
-  Nanos judged_until = 0;  // after an omission: in the plan's time
+  Nanos judged_until = 0;  // when an omission began, in the plan's time
   std::string why = {};
 
   [[nodiscard]] bool is_judged() const {
@@ -27,15 +27,16 @@ struct ClauseResult {
   }
 };
 
-// `glob`: of the ids that count.
+// `glob` selects the ids that count.
 [[nodiscard]] std::vector<ClauseResult> ResultsOfClauses(const ClusterTrace& trace,
                                                          const std::string& glob);
-// kFail; kSkipped if an expectation of the plan, or each clause, was not judged; or kPass.
+// Returns kFail if a clause is broken. Otherwise kSkipped if an expectation of the plan was not
+// judged, or no clause was. Otherwise kPass.
 [[nodiscard]] Verdict VerdictOfRun(const std::vector<ClauseResult>& results);
 // One line for all clauses with the same result: "members.prompt, members.stable: held".
 [[nodiscard]] std::vector<std::string> FormatClauseResults(const std::vector<ClauseResult>& results,
                                                            std::string_view glob = "*");
-// What was left out, for a last line: "the end is not judged: ...". `results`: of the trace.
+// Says what was not judged, for the run's last line: "the end is not judged: ...".
 [[nodiscard]] std::string FormatOmissions(const ClusterTrace& trace,
                                           const std::vector<ClauseResult>& results);
 

@@ -156,7 +156,7 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
 }
 
 ClusterGlob ReadClusterGlob(const std::string& text) {
-  // No other id of this clause has three parts, and no id has a space.
+  // In kOracleId's clause, only the ids of oracles have three parts. No id has a space.
   const bool has_name =
       ClauseOfId(text) == ClauseOfId(kOracleId) && std::ranges::count(text, '/') > 1;
   return {.text = text,

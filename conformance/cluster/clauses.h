@@ -36,21 +36,21 @@ struct ClusterClause {
 // The sentences of votequorum(5). They have a register of their own, because no check of CMAP
 // judges them.
 [[nodiscard]] const ClauseRegister& VotequorumClauses();
-// What a manual page says of an id such as "quorum.votes/two_node". Null: it has no such sentence.
+// The sentence of votequorum(5) for an id such as "quorum.votes/two_node", or null.
 [[nodiscard]] const Clause* SentenceOfId(std::string_view id);
 // Whether the glob matches the id, its clause, or the id without the function that a crash has
 // after a second slash.
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
-// The clauses whose findings a right glob can match.
+// The clauses whose findings a valid glob can match.
 [[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);
 // `list`: ids of clauses with commas between them. Each may end with a star, as "group.*" does.
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
-// Decides what a pattern of the user is about. Nothing else looks into its text for that.
+// Classifies a user's glob as one of rows or of oracles. No other code inspects its text for that.
 [[nodiscard]] ClusterGlob ReadClusterGlob(const std::string& text);
 
-// The text as a part of an id, which also names files.
+// Makes the text safe as a part of an id. Ids are also used as file names.
 [[nodiscard]] inline std::string WordForId(std::string_view text) {
   std::string word(text);
   std::ranges::replace_if(
@@ -59,12 +59,12 @@ struct ClusterClause {
 }
 
 inline constexpr char kOracleId[] = "command.expected/oracle";
-// That id, with the oracle's name or number. A plan's only oracle without a name has none.
+// kOracleId plus the oracle's name or number. A plan's only oracle, if unnamed, gets no suffix.
 [[nodiscard]] std::string IdOfOracle(const ClusterPlan& plan, size_t index);
 // Fails if the glob is about oracles with certain names, and the plan has none of them.
 [[nodiscard]] ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan);
 
-// A crash or a sanitizer's report, which needs no repetition to be believed.
+// Whether the id is of a daemon's crash or sanitizer report, which counts without being repeated.
 [[nodiscard]] inline bool IsIdOfCrash(std::string_view id) {
   return ClauseOfId(id) == "daemon.crash" || ClauseOfId(id) == "daemon.sanitizer";
 }

@@ -18,12 +18,12 @@ struct ClusterTrace {
   std::vector<std::string> names;
   std::vector<ClusterEvent> events;  // by time
 
-  // nullptr: there is none.
+  // The first event of this kind, or null.
   [[nodiscard]] const ClusterEvent* First(EventKind kind) const;
   // The instant at which the plan's time begins.
   [[nodiscard]] Nanos formed() const;
   [[nodiscard]] bool is_real() const { return First(EventKind::kRealTime) != nullptr; }
-  // Those whose ids match the glob (clauses.h).
+  // The findings whose ids match the glob (clauses.h).
   [[nodiscard]] std::vector<ev::Finding> findings(const std::string& glob = "*") const;
   [[nodiscard]] std::string NameOf(int node) const;
   [[nodiscard]] std::string NamesOf(NodeSet nodes) const;  // "alpha beta"
@@ -32,12 +32,12 @@ struct ClusterTrace {
 // The sentence of an event that is no finding, but worth a line. Empty: it is not such an event.
 [[nodiscard]] std::string RemarkIn(const ClusterEvent& event);
 
-// From the trace of the world. The steps get their words and nodes.
+// Parses a line of the world's trace. A step's event gets its text and nodes from the plan.
 [[nodiscard]] std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line);
 
-// Has no lines of the daemons' logs, and at most ten messages a second for each node.
+// The text omits the daemons' logs, and has at most ten CPG messages a second for each node.
 [[nodiscard]] std::string FormatClusterTrace(const ClusterTrace& trace);
-// Nothing: the text is something else.
+// Returns nothing if the text is not a cluster's trace.
 [[nodiscard]] std::optional<ClusterTrace> ParseClusterTrace(std::string_view text);
 
 // "12.750905"

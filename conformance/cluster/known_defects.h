@@ -22,7 +22,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 struct KnownDefect {
-  std::vector<std::string> ids;  // the evidence shows the first
+  std::vector<std::string> ids;  // the evidence shows the first id
   std::vector<std::string> versions;
   std::string mended;
   std::string reason;

@@ -73,7 +73,7 @@ constexpr KnownNames kKnownNames[] = {
     {"nozzle", kNoTruth, "name ipaddr ipprefix macaddr"},
     {"uidgid", kNoTruth, "uid gid"}};
 
-// Users choose the names that follow these.
+// Users choose the names that follow these prefixes.
 constexpr std::string_view kOpenPrefixes[] = {"quorum.device.heuristics.exec_", "resources.system.",
                                               "resources.process.", "logging.logging_daemon."};
 

@@ -11,7 +11,7 @@ inline namespace cluster {
 // The known key that is most likely meant: the same name in its section, or a similar name. Empty:
 // there is none.
 [[nodiscard]] std::string SettingMeantBy(std::string_view key);
-// How corosync.conf says true or false for this key. Empty: it is no such setting.
+// How corosync.conf says true or false for this key. Empty: the key is not a boolean.
 [[nodiscard]] std::string_view TruthOfSetting(std::string_view key, bool truth);
 
 }  // namespace cluster

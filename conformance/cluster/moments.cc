@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Each once, without its moment.
+// The plan's distinct fault steps, without their timing.
 std::vector<ClusterStep> FaultStepsOf(const ClusterPlan& plan) {
   std::vector<ClusterStep> faults;
   for (ClusterStep step : plan.steps) {
@@ -37,7 +37,7 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   const std::vector<ClusterStep> faults = FaultStepsOf(plan);
   std::vector<ClusterPlan> plans;
   int64_t last_step = -1;
-  std::map<std::pair<int, Phase>, int> seen;  // since that step
+  std::map<std::pair<int, Phase>, int> seen;  // counts by node and phase, since `last_step`
   for (const ClusterEvent& event : baseline.events) {
     if (event.kind == EventKind::kStep) {
       last_step = static_cast<int64_t>(event.As<ev::Step>().index);

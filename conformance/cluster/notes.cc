@@ -18,7 +18,7 @@ class CutFollower {
  public:
   explicit CutFollower(const ClusterPlan& plan) : plan_(plan) {}
 
-  // By the index of the step.
+  // Returns the notes by the index of their step.
   std::map<size_t, std::string> Notes() {
     Nanos earliest = 0;
     for (size_t i = 0; i < plan_.steps.size(); ++i) {

@@ -1,6 +1,6 @@
 // What a cluster's plan says that will not have the effect that its author likely meant.
 //
-//   NotesOnCuts(plan, source, 1)      // "a.yaml:7: this cut lasts no time, because ..."
+//   NotesOnCuts(plan, source)      // "a.yaml:7: this cut lasts no time, because ..."
 #pragma once
 
 #include <functional>
@@ -17,14 +17,13 @@ inline namespace cluster {
 // `build_knows`: whether the daemon reads a key, which may be newer than cmapsim.
 [[nodiscard]] std::vector<std::string> NotesOnSettings(
     const PlanSource& source, const std::function<bool(const std::string&)>& build_knows);
-// On the settings of `given` that have another value in the file that the daemons read.
+// Notes on the settings of `given` that have another value in the file that the daemons read.
 [[nodiscard]] std::vector<std::string> NotesOnOverridden(std::string_view given,
                                                          std::string_view read);
-// `rings`: how many the nodes have.
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
                                                    const PlanSource& source);
-// On steps that take a node for listed that is not, or the other way round.
-// `configuration`: what all nodes begin with.
+// Notes on steps that treat an unlisted node as listed, or the reverse. `configuration`: the
+// corosync.conf with which all nodes begin.
 [[nodiscard]] std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan,
                                                        const PlanSource& source,
                                                        std::string_view configuration);

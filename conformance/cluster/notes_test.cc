@@ -21,7 +21,7 @@ ClusterPlan PlanOf(const std::string& text, PlanSource* source = nullptr) {
   return plan.value_or(ClusterPlan());
 }
 
-// All of them, with a line end behind each.
+// All notes on the plan, one on each line.
 std::string NotesOn(const std::string& text) {
   PlanSource source;
   const ClusterPlan plan = PlanOf(text, &source);

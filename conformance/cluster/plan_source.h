@@ -16,12 +16,12 @@ inline namespace cluster {
 struct PlanSource {
   std::string file = {};               // empty: the plan is generated
   std::vector<Setting> settings = {};  // of all sections in the plan
-  std::vector<int> keys = {};          // lines
+  std::vector<int> keys = {};          // the line of each key
   std::vector<int> steps = {};
-  std::string sbd_file = {};  // that it names
+  std::string sbd_file = {};  // the file with sbd's settings
   std::string sbd_dump = {};  // the report that has the timeouts of the disks
   bool assumes_msgwait = false;
-  std::vector<std::string> notes = {};  // on the files that it names
+  std::vector<std::string> notes = {};  // notes on the files that the plan names
   // Who starts the daemons of a quorum device. The parser takes kCommands if a command seems to,
   // unless it is given kCmapsim.
   enum : uint8_t { kUnknown, kCommands, kCmapsim } device_starter = kUnknown;

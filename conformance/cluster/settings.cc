@@ -20,7 +20,7 @@ void AddValues(std::string_view text, AllValues& values) {
     values.emplace(setting.key, setting.value);
 }
 
-// Those that calls set.
+// Adds the totem settings that calls of cmap_set change.
 void AddTimeouts(std::string_view calls, AllValues& values) {
   for (const ClientCall& call : CallsIn(calls)) {
     if (call.function != "cmap_set" || !call.changed_key().starts_with("totem.")) continue;
@@ -35,7 +35,7 @@ int64_t Greatest(const AllValues& values, const std::string& key, int64_t least)
   return least;
 }
 
-// By the longest timeouts that a daemon ever has. `first`: what all nodes begin with.
+// The timing follows the longest timeouts that a daemon ever has. `first`: the initial values.
 Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   const auto longest = [&](const std::string& key, int64_t usual) {
     // A `token` of 0 means the default.
@@ -65,7 +65,7 @@ std::vector<std::string> MemberNames(const ClusterPlan& plan) {
 
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
-  AllValues uneven;  // those that only some nodes have
+  AllValues uneven;  // values that only some nodes have
   bool by_hand = plan.unlisted() != 0;
   AddValues(configuration, values);
   const AllValues first = values;

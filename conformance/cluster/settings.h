@@ -30,7 +30,7 @@ struct ClusterRules {
 // The names of the nodes that have a corosync.
 [[nodiscard]] std::vector<std::string> MemberNames(const ClusterPlan& plan);
 
-// `configuration`: what all nodes begin with, the plan's `corosync` included.
+// `configuration`: the nodes' initial corosync.conf, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 
 }  // namespace cluster

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The steps behind them keep their times, as far as these are known.
+// The later steps keep their times, as far as these are known.
 void RemoveSteps(ClusterPlan& plan, size_t first, size_t count) {
   const auto begin = plan.steps.begin() + static_cast<ptrdiff_t>(first);
   const auto end = begin + static_cast<ptrdiff_t>(count);
@@ -48,8 +48,8 @@ void RemoveLastNode(ClusterPlan& plan) {
   plan = std::move(fewer);
 }
 
-// Without the nth line that sets something, and without a section that is empty then. Nothing:
-// there is no such line.
+// Removes the nth line that sets something, and a section that is empty then. Nothing: there is no
+// such line.
 std::optional<std::string> WithoutSetting(std::string_view settings, size_t nth) {
   std::vector<std::string_view> lines;
   size_t seen = 0;
@@ -74,7 +74,7 @@ void RoundTimes(ClusterStep& step) {
   if (step.has(StepRow::kSuspends) && step.duration > kSecond) step.duration = whole(step.duration);
 }
 
-// From the end: that leaves all before it as it was.
+// Drops steps from the end first, because the run before a dropped step stays the same.
 void DropSteps(Shrinker<ClusterPlan>& shrinker, size_t kept) {
   const std::vector<ClusterStep>& steps = shrinker.best().steps;
   for (size_t count = std::max<size_t>((steps.size() - kept) / 3, 1); count > 0; count /= 2) {
@@ -84,7 +84,7 @@ void DropSteps(Shrinker<ClusterPlan>& shrinker, size_t kept) {
   }
 }
 
-// The transport stays: with the other one, all happens at other times.
+// The transport stays: with another transport, everything happens at other times.
 void DropSettings(Shrinker<ClusterPlan>& shrinker) {
   const auto has_transport = [](const std::string& text) {
     return text.find("transport:") != std::string::npos;

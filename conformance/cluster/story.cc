@@ -27,7 +27,7 @@ std::string ProcessesText(const ClusterTrace& trace, std::span<const int64_t> pr
   return text;
 }
 
-// Empty: people need not read it.
+// The event's text for people. Empty: the event is not shown.
 std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool verbose) {
   switch (event.kind) {
     case EventKind::kQuorum:

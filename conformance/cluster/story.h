@@ -26,17 +26,17 @@ class ClusterStory {
   // The lines of the events that the trace has got since the last call. Times count from the
   // forming of the cluster, so there are none before that, unless it takes long.
   [[nodiscard]] std::string Continue(const ClusterTrace& trace);
-  // The rest, also of a cluster that has not formed.
+  // The remaining lines, even of a cluster that has not formed.
   [[nodiscard]] std::string Finish(const ClusterTrace& trace);
 
  private:
   bool verbose_;
   std::string (*fit_)(const std::string&);
   StackStory stack_;
-  size_t told_ = 0;  // events
+  size_t told_ = 0;  // the number of events told so far
   std::optional<Nanos> formed_;
   bool begun_ = false;                 // the forming is told
-  std::map<int, std::string> quorum_;  // the last line of each node about it
+  std::map<int, std::string> quorum_;  // the last line of each node about quorum
 };
 
 }  // namespace cluster

@@ -22,14 +22,14 @@ extern const EmbeddedTexts kCheckedClusters;
 inline constexpr int64_t kRunsOfOneStart = 8;
 
 struct GeneratorOptions {
-  bool has_udpu = true;       // the builds have that transport
+  bool has_udpu = true;       // the builds have the udpu transport
   bool has_other = false;     // there is a second build
   bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
   // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated,
   // too.
   std::optional<ClusterPlan> base = {};
   Timing timing = {};      // of `base`
-  uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
+  uint64_t base_seed = 0;  // plans with equal values are the same through the steps of `base`
   std::vector<Verb> left_out = {};  // of kGeneratedFaults, with `base`
 };
 
@@ -43,8 +43,8 @@ inline constexpr Verb kGeneratedFaults[] = {
 // The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options);
 
-// The last part of that for a generated cluster: calls of cfg, cpg and votequorum among its steps,
-// and perhaps a quorum device.
+// The last part of GenerateClusterPlan for a generated cluster: calls of cfg, cpg and votequorum
+// among its steps, and perhaps a quorum device.
 void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 
 // The same steps in another cluster of this kind: they come at another moment against the token and
