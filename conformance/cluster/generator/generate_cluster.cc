@@ -296,7 +296,7 @@ class Generator {
          .duration = duration});
   }
 
-  // Call it after a step that changes the membership. With a chance of `percent`, it injects
+  // Call this after a step that changes the membership. With a chance of `percent`, it injects
   // another fault at a phase of that change, mostly on a node of `near`. Returns whether it did.
   bool MaybeInject(NodeSet near, uint64_t percent) {
     using enum Phase;

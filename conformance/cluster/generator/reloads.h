@@ -40,7 +40,7 @@ inline constexpr ReloadedSetting kSettingsWithFault[] = {
     {"nodelist.node.0.quorum_votes", {"3", "2"}, Needs::kPlainQuorum, ShownBy::kPartition},
 };
 
-// Only `reload.keys` judges these. A cluster goes on if only some of its nodes have reloaded them.
+// Settings that only `reload.keys` judges. A cluster works even if only some nodes reload them.
 inline constexpr ReloadedSetting kOtherSettings[] = {
     {"totem.block_unlisted_ips", {"no", "yes"}},
     {"totem.cancel_token_hold_on_retransmit", {"yes", "no"}},
