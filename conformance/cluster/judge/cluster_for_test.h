@@ -61,7 +61,7 @@ class MadeUpCluster {
     return Step(at, "kill: " + node).Event(at, node, ev::Kill());
   }
 
-  // If the run ends at this time.
+  // The judged trace of a run that ends at `end`.
   ClusterTrace Judged(double end) const {
     const auto plan = ParseClusterPlan(plan_ + "  - {heal: all}\n", "a.yaml", {});
     EXPECT_TRUE(plan) << plan.error();
@@ -74,7 +74,7 @@ class MadeUpCluster {
     std::ranges::stable_sort(trace.events, {}, &ClusterEvent::at);
     return trace;
   }
-  // Of the findings that begin so, with spaces between them.
+  // The ids of the findings that start with `begin`, separated by spaces.
   std::string Ids(std::string_view begin, double end = 1000) const {
     std::string ids;
     for (const ev::Finding& finding : Judged(end).findings()) {
@@ -82,7 +82,7 @@ class MadeUpCluster {
     }
     return ids;
   }
-  // As `cluster --clause=CLAUSE` prints it, without the clause.
+  // The result as `cluster --clause=CLAUSE` prints it, without the clause's id.
   std::string ResultOf(const std::string& clause) const {
     ClusterTrace trace = Judged(1000);
     // Judged ends each run without a last look.

@@ -30,11 +30,11 @@ class ClusterJudge {
   void Read(std::string_view lines);
   // The run ends for a reason that is not among its events. The first problem counts.
   void GiveUp(const std::string& why) { verdicts_.GiveUp({why}); }
-  // As in Verdicts. It is read before the event that it belongs to.
+  // See Verdicts::KeepStack. A stack arrives before the event that it belongs to.
   void KeepStack(int node, const StackOwner& owner, KeptStack stack) {
     verdicts_.KeepStack(node, owner, std::move(stack));
   }
-  // `ending`: of the world.
+  // `ending` says how the world ended.
   void Finish(const RunEnding& ending);
 
   // The events so far, with findings and remarks in the order in which they were made. It only

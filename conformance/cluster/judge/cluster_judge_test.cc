@@ -120,7 +120,7 @@ TEST(ClusterJudge, KnowsWhichSettingsLetAClusterSplit) {
   EXPECT_EQ(Found("1 0 phase 3;1 1 phase 3;" + split + ";9 0 phase 3",
                   "corosync: {quorum.auto_tie_breaker: 1}"),
             Ids{"quorum.split/tie-breaker"});
-  EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split"});  // there are three
+  EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split"});  // there are three nodes
   EXPECT_EQ(Found(split, "allow: quorum.*"), Ids{});
 }
 

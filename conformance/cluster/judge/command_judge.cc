@@ -31,13 +31,13 @@ std::string ProgramIn(std::string_view command) {
   return "sh";
 }
 
-// A command of several lines has only its first one in a remark, which the last line repeats.
+// Quotes only the first line of a command, because the run's last line repeats the remark.
 std::string PartOf(std::string_view command) {
   const std::string_view first = TakeTo(command, "\n");
   return "a part of " + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
 }
 
-// Debian's package of a program that clusters often run. Empty: it is none of these.
+// Debian's package of a program that clusters often run. Empty: the program is not listed.
 std::string_view PackageOf(std::string_view program) {
   constexpr std::pair<std::string_view, std::string_view> kPackages[] = {
       {"pacemaker", "pacemakerd"},

@@ -66,7 +66,7 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
     best = likeness;
     place = judged.source.Place(planned.line);
   }
-  // The user's own file comes first in the daemon's.
+  // The daemon's file begins with the lines of the user's own file.
   if (place.empty() && line != 0 && line <= judged.own_lines) {
     return judged.plan.configuration + ":" + std::to_string(line) + ": ";
   }
@@ -82,7 +82,7 @@ struct DaemonLife {
   bool was_asked = false;        // a step has asked for a reload during its life
   bool was_down = false;         // its interface has been down during its life
   bool was_told_to_end = false;  // a command has asked it to end
-  std::set<int> signals = {};    // those that commands or steps have sent it
+  std::set<int> signals = {};    // signals that commands or steps have sent it
   std::optional<ev::Says> assertion = {};
   SanitizerLines sanitizer = {};
   std::optional<Nanos> reported = {};  // when a sanitizer's last report ended

@@ -51,7 +51,7 @@ struct GroupMember {
   std::set<Process> view = {};
   std::set<Process> arriving = {};      // processes that join in the callback that is being read
   std::map<Process, Nanos> added = {};  // when each last came into the view
-  Nanos synchronised_at = 0;            // when cpg last reported a ring to it
+  Nanos synchronised_at = 0;            // when cpg last reported a ring to the process
   // For each member: the number of its last message, and when that was first delivered anywhere.
   // The number is 0 if the member has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
@@ -457,7 +457,7 @@ class GroupJudge {
   const ClusterTrace& trace_;
   const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
-  ObservedCluster cluster_;  // its own, because it reads the trace again after the run
+  ObservedCluster cluster_;  // not shared, because this judge rereads the trace after the run
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // when each daemon has logged each ring
   std::map<Process, Nanos> ended_;

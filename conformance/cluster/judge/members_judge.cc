@@ -16,7 +16,7 @@ namespace {
 // What this judge keeps about one daemon, beside the observed state.
 struct MemberNotes {
   bool has_old_nodelist = false;
-  // Its interface is down, and the daemon has not checked it since.
+  // The node's interface is down, and the daemon has not checked it since.
   bool is_down_unchecked = false;
   Nanos since = 0;            // when the quorum that it reports last changed
   bool is_moved_out = false;  // it has lost its quorum in a change that brought other nodes
@@ -364,7 +364,7 @@ class MembersJudge : public EventJudge {
   static constexpr char kOtherVotes[] = "a quorum device or the plan's votes decide";
 
   ClusterRules rules_ = case_.rules;
-  std::optional<Nanos> votes_changed_at_;  // by a command, for the first time
+  std::optional<Nanos> votes_changed_at_;  // when a command first changed the votes
   std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
   std::optional<Nanos> ended_at_;  // when a daemon last ended
 };

@@ -77,8 +77,8 @@ class CodeReader {
     bool in_parentheses = false;
     bool tested = false;
     bool negated = false;
-    size_t list = 0;      // the first of the present list of `&&` and `||`
-    size_t previous = 0;  // the first of the list before it
+    size_t list = 0;      // the first command of the present list of `&&` and `||`
+    size_t previous = 0;  // the first command of the previous list
     std::string function = {};
   };
 
@@ -114,7 +114,7 @@ class CodeReader {
     } else if (Take("$(") || Take("(")) {
       Open(/*in_parentheses=*/true);
     } else if (Take(")")) {
-      // Without a "(", it ends a pattern of `case`.
+      // Without a "(", a ")" ends a pattern of `case`.
       blocks_.back().in_parentheses ? Close() : EndList();
     } else {
       return false;
@@ -258,7 +258,7 @@ class Code {
     return best;
   }
 
-  // The directories of its `cd` commands.
+  // The directories of the code's `cd` commands.
   [[nodiscard]] std::vector<std::string> Directories() const {
     std::vector<std::string> directories;
     for (const SimpleCommand& command : commands_) {
@@ -269,7 +269,7 @@ class Code {
     return directories;
   }
 
-  // The files that it may start as scripts.
+  // The files that the code may start as scripts.
   [[nodiscard]] std::vector<std::string> Scripts() const {
     std::vector<std::string> scripts;
     for (const SimpleCommand& command : commands_) {

@@ -15,9 +15,9 @@ inline namespace cluster {
 
 struct MissingProgram {
   std::string name;
-  bool exists = false;      // but it cannot start
-  std::string script = {};  // whose shell says so; empty: a shell with -c, or a tool such as nohup
-  int line = 0;             // of that shell's code; 0: not known
+  bool exists = false;      // the file exists, but cannot be executed
+  std::string script = {};  // the script that failed; empty: `sh -c`, or a tool such as nohup
+  int line = 0;             // the line in the shell's code; 0: unknown
   bool surely = false;      // the message cannot be about a file to read or write
 };
 
@@ -26,15 +26,15 @@ struct MissingProgram {
 
 enum class Handling {
   kUnrelated,  // neither the command nor one of its scripts starts this program
-  kTested,     // by `if`, `!`, `||` or `$?`
-  kUnclear,    // it stands before `&&`, or in code that cannot be read
+  kTested,     // its status is tested by `if`, `!`, `||` or `$?`
+  kUnclear,    // the program stands before `&&`, or in code that cannot be read
   kNone,
 };
 
 // Returns the text of a script. Nothing: it cannot be read.
 using ScriptReader = std::function<std::optional<std::string>(const std::string& path)>;
 
-// `command`: the plan's, from which the shell descends.
+// `command`: the plan's command, from which the shell descends.
 [[nodiscard]] Handling HandlingOf(const MissingProgram& missing, std::string_view command,
                                   const ScriptReader& read);
 

@@ -26,12 +26,12 @@ struct ObservedDaemon {
   bool stops = false;       // a step has asked it to end
   Phase phase = Phase::kNone;
   Nanos phase_at = 0;
-  // How far it has come in its last membership, even if it already forms the next one.
+  // The daemon's phase in its last membership, even if it already forms the next one.
   Phase synchronised = Phase::kReady;
-  ev::Quorum last_quorum = {};  // as it has last told a probe
-  bool has_probe = false;       // that probe still listens
+  ev::Quorum last_quorum = {};  // what the daemon last told a probe
+  bool has_probe = false;       // a probe still listens to the daemon
 
-  // What its clients know now. `members` is 0 if they know nothing.
+  // What the daemon's clients know now. `members` is 0 if they know nothing.
   [[nodiscard]] ev::Quorum quorum() const { return has_probe ? last_quorum : ev::Quorum(); }
 };
 

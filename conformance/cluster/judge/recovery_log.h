@@ -48,8 +48,8 @@ class RecoveryLog {
   static constexpr int kManyJoins = 200;
 
   struct OldRing {
-    uint32_t received = UINT32_MAX;  // all its nodes have the messages up to this one
-    uint32_t delivered = 0;          // one of them has delivered those up to this one
+    uint32_t received = UINT32_MAX;  // all nodes of the ring have the messages up to this number
+    uint32_t delivered = 0;          // some node has delivered the messages up to this number
   };
   struct Recovery {
     std::map<std::string, OldRing> rings = {};
@@ -59,7 +59,7 @@ class RecoveryLog {
 
   struct Forming {
     int joins = 0;                // join messages merged since the last timeout or commit
-    bool has_broken_off = false;  // it has aborted a recovery, and has completed none since
+    bool has_broken_off = false;  // the node has aborted a recovery, and has completed none since
     std::string_view cause = {};  // the known defect that explains its last stall
     Nanos stalls_until = 0;
   };

@@ -46,7 +46,7 @@ std::optional<SanitizerFinding> SanitizerLines::Take(TimeAndNode where, const st
     open_->summary = text.substr(kSummaryHead.size());
     return Finish();
   }
-  // "exec/cpg.c:7:3: runtime error: ..." stands alone. Builds differ in the line.
+  // UBSan reports in one line: "exec/cpg.c:7:3: runtime error: ...". Builds differ in the numbers.
   if (const size_t at = text.find(kUndefined);
       at != text.npos && at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9') {
     const std::string file = text.substr(0, text.find(':'));

@@ -23,7 +23,7 @@ class SanitizerLines {
  public:
   // Returns the report that ends with this line.
   [[nodiscard]] std::optional<SanitizerFinding> Take(TimeAndNode where, const std::string& text);
-  // No more lines come. Returns a report that has begun.
+  // Call this after the last line. Returns an unfinished report, if there is one.
   [[nodiscard]] std::optional<SanitizerFinding> Finish();
 
  private:

@@ -43,7 +43,7 @@ using StackOwner = std::variant<std::string, FailedCommand, AnyNode>;
 struct KeptStack {
   CallStack stack;
   bool is_cause = false;  // its function has caused a crash, and no other process sent the signal
-  int process = 0;        // 0: the finding says which it is
+  int process = 0;        // 0: the finding identifies the process
   std::string who = {};   // "client on alpha"
 };
 
@@ -53,7 +53,7 @@ class Verdicts {
   // `allowed`: globs of the ids that are no findings.
   explicit Verdicts(std::vector<ClusterGlob> allowed) : allowed_(std::move(allowed)) {}
 
-  // `report`: lines of the daemon that belong to it.
+  // `report`: lines of the daemon that belong to the finding.
   void Find(TimeAndNode at, const std::string& id, const std::string& text, NodeSet nodes = 0,
             const std::vector<std::string>& report = {});
   // The next FindIn for this owner and node is about this stack.
@@ -61,10 +61,10 @@ class Verdicts {
     stacks_[{node, owner}] = std::move(stack);
   }
   void DropStack(int node, const StackOwner& owner) { stacks_.erase({node, owner}); }
-  // As Find, with the place in the program's source. `names_function`: the id gets that of a crash.
+  // As Find, with the place in the source. `names_function`: a crash's id gets the function's name.
   void FindIn(const StackOwner& owner, TimeAndNode at, std::string id, std::string text,
               bool names_function = false, const std::vector<std::string>& report = {});
-  // Adds an event, unless it has one with these fields.
+  // Adds an event, unless one that differs at most in time and node was noted before.
   void Note(const ClusterEvent& event);
   void Remark(TimeAndNode at, const std::string& text) { Note({at, ev::Remark{text}}); }
 
@@ -185,7 +185,7 @@ JudgeMaker MakeMembersJudge;   // quorum and members
 JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)
 JudgeMaker MakeTimeJudge;      // when memberships change, and how soon
 JudgeMaker MakeDaemonJudge;    // what the daemons log and refuse, and how they end
-JudgeMaker MakeGrowthJudge;    // whether they leak
+JudgeMaker MakeGrowthJudge;    // whether the daemons leak
 JudgeMaker MakeCommandJudge;   // programs, oracles and `run`
 JudgeMaker MakeCallJudge;      // the answers that a step `call` expects
 JudgeMaker MakeReloadJudge;    // the keys after a reload
@@ -198,12 +198,12 @@ void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdic
 
 // Whether the effect can change which partitions are quorate.
 [[nodiscard]] bool AffectsVotes(const ev::Effect& done);
-// Whether it is an edit whose value an ev::QuorumOption has told.
+// Whether the effect is an edit whose value an ev::QuorumOption has told.
 [[nodiscard]] bool EditsQuorumOption(const ev::Effect& done);
-// Whether it can keep lines from the log that the judges read.
+// Whether the effect can keep lines from the log that the judges read.
 [[nodiscard]] bool AffectsLog(const ev::Effect& done);
 [[nodiscard]] bool AsksDaemonToEnd(const ev::Effect& done);
-// As the reason of a suspension: "the plan has changed totem.token".
+// The effect as a reason for Suspend: "the plan has changed totem.token".
 [[nodiscard]] std::string SentenceOfEffect(const ev::Effect& done);
 
 // A client can notice what a daemon does before the first process has read it in the log. So the

@@ -19,14 +19,14 @@ constexpr size_t kFewestRounds = 8;
 struct Quantity {
   std::string_view name;
   int64_t ev::Size::*value;
-  int64_t noise;  // from one quarter of a series to the next
+  int64_t noise;  // the tolerated growth from one quarter of a series to the next
   std::string_view unit;
 };
 constexpr Quantity kQuantities[] = {
     {"descriptors", &ev::Size::descriptors, 0, "open descriptors"},
     {"mappings", &ev::Size::shared, 0, "bytes of shared mappings"},
-    // Chunks in the caches of malloc look as if they were in use, and libqb loses a few KiB at
-    // each reload. One buffer of totem has 64 KiB.
+    // Chunks in the caches of malloc look as if they were in use, and libqb loses a few KiB at each
+    // reload, because qb_map_destroy does not free all of a trie. One buffer of totem has 64 KiB.
     {"memory", &ev::Size::memory, 48 << 10, "bytes of memory"}};
 
 // Whether each quarter's smallest value exceeds that of the quarter before. So a passing peak is no
@@ -108,7 +108,7 @@ class GrowthJudge : public EventJudge {
   std::vector<ClusterStep> round_;  // the steps since the last `measure`
   Series series_;
   std::map<int, std::vector<ev::Size>> sizes_;  // of each node's daemon in this series
-  bool has_series_ = false;                     // with enough rounds
+  bool has_series_ = false;                     // some series has had enough rounds
 };
 
 }  // namespace

@@ -6,7 +6,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// `by`: the index of the node that has fenced it; otherwise its watchdog has.
+// `by`: the index of the node that fences `node`. By default its watchdog resets it.
 MadeUpCluster Off(MadeUpCluster cluster, double at, const char* node, int by = kNoNode,
                   bool is_asked = false) {
   const PowerCause cause = by == kNoNode ? PowerCause::kWatchdog : PowerCause::kFenced;

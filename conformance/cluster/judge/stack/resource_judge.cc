@@ -429,7 +429,7 @@ class ResourceJudge : public EventJudge {
   NodeSet quorate_ = 0;  // at the last look; all members if pacemaker ignores quorum
   bool has_had_coordinator_ = false;
   bool lacks_answer_ = false;    // crm_simulate has failed
-  bool lacks_failures_ = false;  // that, or one of the tools that tell of bans
+  bool lacks_failures_ = false;  // crm_simulate, crm_mon or cibadmin has failed
   bool is_at_rest_ = false;
   bool is_unstable_ = false;
 };

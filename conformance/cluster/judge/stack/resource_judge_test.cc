@@ -29,7 +29,7 @@ class ClusterWithVip : public MadeUpCluster {
     Event(at, nodes, ev::Resource{change, 0, 3, 1, "db"});
     return *this;
   }
-  // `proposal`: of crm_simulate on b.
+  // `proposal`: the actions that crm_simulate proposes on b.
   std::string AtRest(const std::string& proposal = "", Rest rest = Rest::kAtRest,
                      const std::string& status = "") {
     constexpr int kIndex = static_cast<int>(Service::kSimulation);

@@ -8,11 +8,12 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// These have bounds of a few tenths of a second, or rest on the order in which events are recorded.
+// Clauses with bounds of a few tenths of a second, or that depend on the order of recorded events.
 constexpr char kOfTime[] =
     "quorum.stale,members.prompt,members.stable,daemon.spin,daemon.storm,program.exit,"
     "command.expected";
-// A lost token is a failure that the plan does not have. Only a crash is a defect even then.
+// Clauses that a lost token can break, since it is a failure that the plan does not have. A crash
+// is a defect even then.
 constexpr char kOfFailures[] =
     "quorum.*,members.*,reload.*,group.*,daemon.exit,daemon.hang,resource.*,fencing.*";
 

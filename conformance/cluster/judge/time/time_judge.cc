@@ -19,7 +19,7 @@ constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 constexpr int kManyRings = 8;
 
 struct TimedNode {
-  std::optional<Nanos> stalled_at = {};  // when it lost its working membership
+  std::optional<Nanos> stalled_at = {};  // when the node lost its working membership
   int rings = 0;                         // its memberships since the last disturbance
 };
 
@@ -29,7 +29,7 @@ struct Notice {
   enum Kind : uint8_t { kDeath, kLeave, kMerge };
 
   Kind kind;
-  // The bounds, by the timeouts that were in force when it happened.
+  // The bounds, by the timeouts that were in force when the change happened.
   Nanos earliest = 0;  // the first instant at which the new membership may form
   Nanos longest = 0;
   NodeSet lost = 0;

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// So a death is noticed within 2.2 s, and the cluster has a minute to come back.
+// With these settings a death is noticed within 2.2 s, and the cluster has a minute to recover.
 const std::string kQuick = "totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 1";
 
 MadeUpCluster Three(const std::string& more = "") { return {3, kQuick, more}; }

@@ -29,7 +29,7 @@ struct Standing {
 
 struct Demand {
   bool quorate = false;
-  // Its clause in conformance/spec/votequorum.yaml is "votequorum." and this, up to a "-".
+  // The clause in conformance/spec/votequorum.yaml is "votequorum." plus `rule` up to a "-".
   std::string rule;
   std::string why;
 };

@@ -154,8 +154,8 @@ class VotesJudge : public EventJudge {
   const int nodes_ = std::popcount(plan_.members());
   NodeSet unlisted_ = plan_.unlisted();
   NodeSet unread_ = 0;                  // daemons that have not taken the last request to reload
-  std::optional<Nanos> differs_since_;  // the files of the running daemons
-  Nanos changed_at_ = 0;                // the settings that the model is to adopt
+  std::optional<Nanos> differs_since_;  // since when the daemons' files have differed
+  Nanos changed_at_ = 0;                // when the settings that await a reload changed
   std::optional<Voting> voting_;
   std::optional<QuorumModel> model_;
 };

@@ -1,6 +1,6 @@
 // What a corosync.conf says about votes, as votequorum(5) explains it.
 //
-//   VotingIn(text_of_corosync_conf)->expected()
+//   VotingIn(text_of_corosync_conf, machines)->expected()
 #pragma once
 
 #include <cstdint>
