@@ -78,7 +78,7 @@ class CibReader {
   [[nodiscard]] std::string Property(std::string_view name) const {
     return InSection("crm_config", "cluster_property_set", name);
   }
-  // Of the primitive that is being read.
+  // A meta attribute of the primitive that is being read, which may be inherited.
   [[nodiscard]] std::string Meta(std::string_view name) const {
     for (auto element = path_.rbegin(); element != path_.rend(); ++element) {
       if (auto value = ValueInSets(**element, "meta_attributes", name); !value.empty())
@@ -194,7 +194,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   if (!ResolveReferences(cib.root.children[0]))
     return Error(file +
                  ": its references and templates expand to more than 16 MiB, which is the limit");
-  // Each of them is written out for the stand-in of each agent that it selects.
+  // Each <rsc_expression> is written out for the stand-in of each agent that it selects.
   if (cib.root.All("rsc_expression").size() * cib.root.All("primitive").size() > 100'000)
     return Error(
         file +

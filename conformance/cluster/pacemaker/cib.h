@@ -23,7 +23,7 @@ struct CibNode {
 struct Cib {
   XmlElement root;             // as `as_written`, but with its references resolved
   XmlElement as_written = {};  // without its status, and with the older names of its properties
-  XmlElement status = {};      // of the operations, only those with a hard error
+  XmlElement status = {};      // keeps only the operations with a hard error
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
   bool needs_sbd = false;
@@ -35,9 +35,9 @@ struct Cib {
 [[nodiscard]] ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file);
 [[nodiscard]] ErrorOr<Cib> ReadCib(const std::string& path);
 
-// Of a property that pacemaker 3 has renamed. For any other it is the same.
+// The property's name in pacemaker 3, which has renamed some.
 [[nodiscard]] std::string NewerNameOf(const std::string& property);
-// Sets each of those under both names, so that each version of pacemaker reads it.
+// Sets each renamed property under both names, so that each version of pacemaker reads it.
 void AddNewerNames(XmlElement& root);
 
 // The value of an nvpair in one of the element's sets of this kind, such as "meta_attributes".
@@ -47,10 +47,10 @@ void AddNewerNames(XmlElement& root);
 [[nodiscard]] std::string_view MethodOfFenceAgent(std::string_view agent);
 // Whether the agent is that of a board within a machine, such as IPMI or iLO.
 [[nodiscard]] bool IsAgentOfBoard(std::string_view agent);
-// By which a fence device names its nodes. The last two are those of Linux-HA's agents.
+// The parameters that list a fence device's nodes. Linux-HA's agents use the last two.
 inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pcmk_host_map",
                                                            "hostname", "hostlist"};
-// Whether fence_cmapsim does not take its place: the plan says so, or it is no real agent anyway.
+// Whether fence_cmapsim does not replace the agent: the plan says so, or it is no real agent.
 [[nodiscard]] bool KeepsItsFenceAgent(const PlannedResource& resource);
 [[nodiscard]] std::string LowerCase(std::string_view text);
 [[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
@@ -64,7 +64,7 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
 }
 // Removes the results of operations, except those with a hard error.
 void DropHistory(XmlElement& element);
-// As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
+// Parses a duration of pacemaker: "10", "10s", "2min", "PT1M30S". 0: there is no leading number.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
 
 }  // namespace cluster

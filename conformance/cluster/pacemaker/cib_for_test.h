@@ -27,7 +27,7 @@ inline std::string Primitive(const std::string& id, const std::string& inside = 
   return "<primitive id='" + id + "' " + agent + ">" + inside + "</primitive>";
 }
 
-// Returns its path.
+// Writes a file and returns its path.
 inline std::string FileWith(const std::string& name, const std::string& text) {
   std::string path = ::testing::TempDir() + name;
   std::ofstream(path) << text;

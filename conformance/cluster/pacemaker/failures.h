@@ -11,16 +11,16 @@ namespace cmapsim {
 inline namespace cluster {
 
 struct ClusterFailure {
-  std::string kind;  // of its row: "{} dies"
+  std::string kind;  // the kind of the failure's row: "{} dies"
   ClusterStep step;
-  int node = kNoNode;  // whose name replaces the braces
+  int node = kNoNode;  // the node whose name replaces the braces
 };
 
-// `placed`: where the resources run before. One that is not there fails wherever it runs.
+// `placed`: where the resources run beforehand. A resource not in it fails wherever it runs.
 [[nodiscard]] std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan,
                                                          const ResourceStates& placed);
-// Adds two to four of them to the plan's steps, or kills of corosync and of the plan's programs,
-// and repairs some.
+// Adds two to four failures to the plan's steps, and repairs some. Each is one of SingleFailures,
+// or kills corosync or one of the plan's programs.
 [[nodiscard]] ClusterPlan WithGeneratedFailures(ClusterPlan plan, uint64_t seed,
                                                 const std::vector<Verb>& left_out = {});
 

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::string_view kFailCount = "fail-count-";
 
-// With the line of the first element that reads each.
+// The node attributes that the CIB reads, each with the line of its first use.
 std::map<std::string, int> AttributesInRules(XmlElement& root) {
   constexpr std::string_view kBuiltIn[] = {"#uname",        "#id",        "#kind",      "#is_dc",
                                            "#cluster-name", "#site-name", "#ra-version"};

@@ -21,11 +21,11 @@ struct FailCount {
   std::string name;  // of the attribute, without "fail-count-": "vip#monitor_10000"
   std::string count;
 };
-// Those of the status that are above 0, for the plan's nodes and resources.
+// The fail counts in the status that are above 0, for the plan's nodes and resources.
 [[nodiscard]] std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib);
 
-// One for each attribute that rules read, and that nothing sets, and one for those of the status
-// that are left out and may matter.
+// Notes on attributes that rules read and nothing sets, and on the status: its fail counts, and its
+// attributes that are left out and may matter.
 [[nodiscard]] std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib);
 
 }  // namespace cluster

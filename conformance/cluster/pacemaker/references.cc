@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The bytes of all copies, with about those of the markup.
+// The limit on the bytes of all copies, including an estimate for the markup.
 constexpr size_t kMostCopied = 16 << 20;
 constexpr size_t kOfMarkup = 64;
 

@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// An instance counts again, unless another one has taken its place.
+// The node's fenced instances count again, unless others have taken their place.
 void Unfence(int node, ResourceState& state) {
   for (auto& [key, instance] : state.instances) {
     const auto counts = [](const auto& one) { return !one.second.is_fenced; };

@@ -15,18 +15,18 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// From this instant until the next one.
+// Where a resource runs, from `since` until the next placement.
 struct Placement {
   Nanos since = 0;
-  NodeSet serving = 0;  // it has started and has not begun to stop, and the node is not frozen
+  NodeSet serving = 0;  // nodes, not frozen, where it has started and has not begun to stop
   NodeSet promoted = 0;
-  NodeSet unreached = 0;  // of those, the nodes from which its clients are cut off
+  NodeSet unreached = 0;  // serving nodes from which the clients are cut off
 };
 
 struct Outages {
   Nanos total = 0;
   Nanos longest = 0;
-  bool lasts = false;  // to the end
+  bool lasts = false;  // the resource is still down at the end
 };
 
 struct ResourceState {
@@ -35,21 +35,21 @@ struct ResourceState {
     bool is_promoted = false;
     bool leads = false;  // it is promoted, and has not begun to be demoted
     bool has_crashed = false;
-    bool is_fenced = false;  // from the storage, while it ran
+    bool is_fenced = false;  // its node was cut off from the storage while it ran
     Nanos since = 0;         // its last start or promotion
   };
-  // By node and number, until their stop has succeeded.
+  // The instances by node and number. Each stays until it has stopped or its node is killed.
   std::map<std::pair<int, int64_t>, Instance> instances = {};
   int64_t most = 1;
-  int64_t most_promoted = 0;  // 0: it is not promotable
+  int64_t most_promoted = 0;  // 0: the resource is not promotable
   std::vector<Placement> placements = {Placement()};
 
   [[nodiscard]] const Placement& now() const { return placements.back(); }
-  // The nodes on which clients find it.
+  // The nodes on which clients find the resource.
   [[nodiscard]] NodeSet Wanted(const Placement& placement) const {
     return (most_promoted > 0 ? placement.promoted : placement.serving) & ~placement.unreached;
   }
-  // The time before its first start does not count.
+  // The time before the resource's first start does not count.
   [[nodiscard]] Outages OutagesIn(Nanos begin, Nanos end) const;
 };
 
@@ -58,14 +58,14 @@ class ResourceStates {
   ResourceStates() = default;
   explicit ResourceStates(const ClusterTrace& trace);
 
-  // Returns whether it changes an instance.
+  // Returns whether the event changes an instance.
   bool Take(const ClusterEvent& event);
 
-  // By id. One that has never started is not among them.
+  // The resources by id, without those that have never started.
   [[nodiscard]] const std::map<std::string, ResourceState>& all() const { return all_; }
-  // What runs there has no effect.
+  // The frozen nodes. Their instances do not count as serving.
   [[nodiscard]] NodeSet frozen() const;
-  // The nodes after the same events.
+  // The state of the nodes after the events taken so far.
   [[nodiscard]] const ObservedCluster& cluster() const { return cluster_; }
 
  private:
@@ -78,7 +78,7 @@ class ResourceStates {
   ObservedCluster cluster_;
 };
 
-// Of these nodes, the first of those that serve the most resources at time 0.
+// The node of `among` that serves the most resources at time 0. The first one wins a tie.
 [[nodiscard]] int BusiestNode(const ClusterTrace& trace, NodeSet among);
 
 // "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.

@@ -41,7 +41,7 @@ bool PreventsStart(const XmlElement& pair, bool promoted) {
   return name == (IsTrueInCib(value) ? "maintenance" : "is-managed") && value != "default";
 }
 
-// Empty: the <failure> is that of another resource.
+// The operation that a <failure> names. Empty: the failure is of another resource.
 std::string FailedOperationOf(const XmlElement& failure, const std::string& id) {
   const std::string task = failure.Get("task");
   const std::string key = failure.Get("op_key");
@@ -144,7 +144,7 @@ std::string SchedulerAnswer::LacksLocation(const Path& path, const std::string& 
 std::set<std::string> SchedulerAnswer::PossibleNodes(const std::string& id, bool promoted) const {
   std::set<std::string> nodes;
   for (const auto& [name, node] : online_) nodes.insert(name);
-  // It grows by what each must run with.
+  // The list grows by the members and the mandatory colocations of each entry.
   std::vector<std::pair<std::string, bool>> needed = {{id, promoted}};
   for (size_t i = 0; i < needed.size(); ++i) {
     const std::string next = needed[i].first;
@@ -174,7 +174,7 @@ std::set<std::string> SchedulerAnswer::PossibleNodes(const std::string& id, bool
   return nodes;
 }
 
-// Empty: the property has another value.
+// The id of the nvpair that sets the property, or else its name. Empty: it has another value.
 std::string SchedulerAnswer::IdOfProperty(const std::string& name, const std::string& value) const {
   if (status_.All("cluster_options", name, value).empty()) return {};
   const auto pairs = configuration_.All("nvpair", "name", name);

@@ -18,7 +18,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Of an ev::Output or an ev::Status, or of null.
+// Whether an ev::Output or ev::Status comes from the query of the scheduler. `event` may be null.
 [[nodiscard]] bool IsOfScheduler(const auto* event) {
   return event != nullptr && event->source == Source::kService &&
          static_cast<Service>(event->index) == Service::kSimulation;
@@ -35,12 +35,12 @@ class SchedulerAnswer {
   [[nodiscard]] bool is_whole() const {
     return exists() && status_.Child("nodes") != nullptr && !configuration_.children.empty();
   }
-  // Or promotes.
+  // Whether the scheduler proposes to start, move, recover or promote the resource.
   [[nodiscard]] bool Starts(const std::string& id) const { return starts_.contains(id); }
   [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }
   // The nodes on which a primitive, a group or a clone runs.
   [[nodiscard]] std::set<std::string> NodesOf(const std::string& id, bool promoted = false) const;
-  // By default in any operation. Nothing: crm_mon has not answered.
+  // Whether the resource has failed, by default in any operation. Nothing: no answer of crm_mon.
   [[nodiscard]] std::optional<bool> HasFailed(const std::string& id,
                                               const std::string& operation = {}) const;
   // Whether the CIB keeps the primitive from the node, even after a cleanup.
@@ -58,12 +58,13 @@ class SchedulerAnswer {
   }
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
-  // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.
+  // Why the primitive is stopped, with the ids of the constraints and settings. With `promoted`:
+  // why it runs but is not promoted.
   [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;
   // What a failure of the primitive on the node does until a cleanup.
   struct Lasting {
     std::string why = {};  // empty: nothing lasts
-    bool is_ban = false;   // from that node, and nothing more
+    bool is_ban = false;   // the only effect is a ban from the node
     bool operator==(const Lasting&) const = default;
   };
   [[nodiscard]] Lasting WhyCleanup(const std::string& id, const std::string& node) const;
@@ -74,10 +75,10 @@ class SchedulerAnswer {
 
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
-  // In a cluster that is not symmetric: the id of that property, if no location names the node.
+  // The id of symmetric-cluster=false, if that is set and no location allows the node.
   [[nodiscard]] std::string LacksLocation(const Path& path, const std::string& node) const;
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
-  // The setting by which failures ban it from the node. Empty: they do not.
+  // The setting by which failures ban the primitive from the node. Empty: they do not.
   [[nodiscard]] std::string ReachedThreshold(const Path& path, const std::string& node) const;
   [[nodiscard]] std::string OnFail(const Path& path, const std::string& operation,
                                    Nanos interval) const;
@@ -93,10 +94,10 @@ class SchedulerAnswer {
   XmlElement status_;
   XmlElement configuration_;
   XmlElement constraints_;
-  std::map<std::string, XmlElement> online_;  // nodes
+  std::map<std::string, XmlElement> online_;  // the online nodes, by name
   std::set<std::string> starts_;
   std::set<std::string> fences_;
-  std::map<std::pair<std::string, bool>, std::set<std::string>> places_;  // of NodesOf
+  std::map<std::pair<std::string, bool>, std::set<std::string>> places_;  // the results of NodesOf
 };
 
 }  // namespace cluster

@@ -29,7 +29,7 @@ namespace {
 constexpr size_t kMostPlannedDisks = 8;
 constexpr size_t kLargestSbdEnvironment = 32 << 10;
 
-// Those of Debian's /etc/default/sbd.
+// The settings of Debian's /etc/default/sbd.
 std::map<std::string, std::string> UsualSbd() {
   return {{"SBD_PACEMAKER", "yes"},
           {"SBD_STARTMODE", "always"},
@@ -65,7 +65,7 @@ std::string WithoutOptionsOfNode(std::string_view options) {
   for (bool is_argument = false; !options.empty();) {
     const std::string_view word = TakeTo(options, " \t");
     if (word.empty() || std::exchange(is_argument, false)) continue;
-    // Flags without an argument may come before it, as in `-Wn alpha`.
+    // Flags without an argument may come before -n or -w, as in `-Wn alpha`.
     const size_t at = word.starts_with('-') ? word.find_first_not_of("-DPRTWZcv") : word.npos;
     const bool is_of_node = at != word.npos && (word[at] == 'n' || word[at] == 'w');
     is_argument = is_of_node && at + 1 == word.size();
@@ -221,7 +221,7 @@ class StackReader {
     }
   }
 
-  // For a CIB that needs sbd, in a plan that says nothing of it.
+  // Looks for sbd's settings in a backup or report, if the CIB needs sbd and the plan omits it.
   void FindSbdFile(std::map<std::string, std::string>& variables) const {
     for (const auto& [field, path] :
          {std::pair("cib", plan_.cib), {"configuration", plan_.configuration}}) {
@@ -362,7 +362,7 @@ class StackReader {
     plan_.qnetd = static_cast<int>(found - plan_.nodes.begin());
   }
 
-  // An empty list says that it must run nowhere.
+  // An empty list says that the resource must run nowhere.
   [[nodiscard]] NodeSet ReadPlaces(const YamlNode& node) const {
     if (node.kind == YamlNode::Kind::kList && node.children.empty()) return 0;
     return ReadNodeSet(plan_, node, plan_.members());

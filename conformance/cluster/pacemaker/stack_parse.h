@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The plan has its nodes, hosts and settings of corosync.
+// `plan` must already have its nodes, hosts and settings of corosync.
 void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan);
 // The name of a resource, a fence device or a disk.
 [[nodiscard]] std::string ReadPart(const YamlNode& node, const ClusterPlan& plan);

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::string_view kHidden = "hidden";
 
-// Those of "pass=secret", "Password=secret;" and "user:secret@host".
+// Finds the secrets in "pass=secret", "Password=secret;" and "user:secret@host".
 std::vector<std::string> SecretsWithin(std::string_view value) {
   constexpr std::string_view kEnds = " \t\n,;&'\"";
   std::vector<std::string> secrets;
@@ -55,7 +55,7 @@ bool LooksSecret(std::string_view name, std::string_view value) {
          !SecretsWithin(value).empty();
 }
 
-// As pacemaker's tools print it. Its versions differ in the apostrophe.
+// Escapes the text as pacemaker's tools do. Only some versions escape the apostrophe.
 std::string EscapedForXml(std::string_view text, bool with_apostrophe) {
   std::string escaped;
   for (const char c : text) {
@@ -73,7 +73,7 @@ bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
   constexpr std::string_view kOfFencing[] = {"delay",           "action",   "provides",
                                              "stonith-timeout", "devices",  "ping_targets",
                                              "timeout",         "priority", "ping_maxfail"};
-  // CIBs of pacemaker 1 have these among the parameters.
+  // CIBs of pacemaker 1 have these meta attributes among the parameters.
   constexpr std::string_view kOfPacemaker[] = {"target-role", "is-managed", "resource-stickiness"};
   if (resource.agent == "stonith:fence_cmapsim") return !LooksSecret(name, {});
   if (resource.is_fence_device()) return name.starts_with("pcmk_") || IsListed(name, kOfFencing);
@@ -224,7 +224,7 @@ class CibRewriter {
     const bool has_hosts = !(given("pcmk_host_list") + given("pcmk_host_map")).empty();
     if (has_hosts && given("pcmk_host_check") != "none")
       added.emplace_back("pcmk_host_check", "static-list");
-    // The agents of Linux-HA know their nodes by these.
+    // The agents of Linux-HA know their nodes by these parameters.
     const std::string hosts = given("hostname") + given("hostlist");
     if (!has_hosts && !hosts.empty() && !resource.agent.starts_with("stonith:fence_"))
       added.emplace_back("pcmk_host_list", hosts);
@@ -243,7 +243,7 @@ class CibRewriter {
 
 SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& schema,
                           const std::map<std::string, uint32_t>& ids) {
-  // pacemaker writes the others itself. With the feature set of a newer one it would not start.
+  // pacemaker writes the other attributes itself, and would not start with a newer feature set.
   cib.root.attributes = {
       {"validate-with", schema}, {"admin_epoch", "0"}, {"epoch", "1"}, {"num_updates", "0"}};
   cib.root.children.push_back({"status"});

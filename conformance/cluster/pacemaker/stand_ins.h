@@ -14,10 +14,10 @@ inline namespace cluster {
 
 struct SimulatedCib {
   std::string text;
-  std::vector<std::string> secrets = {};  // that the text still has
+  std::vector<std::string> secrets = {};  // the secrets that the text still contains
 };
 
-// `schema`: for `validate-with`. `ids`: those of corosync, by the names of the nodes.
+// `schema`: for `validate-with`. `ids`: corosync's nodeids, by node name.
 [[nodiscard]] SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& schema,
                                         const std::map<std::string, uint32_t>& ids);
 // Which agents are replaced. Nearly each CIB gets these notes.

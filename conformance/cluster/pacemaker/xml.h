@@ -19,24 +19,24 @@ struct XmlElement {
   std::vector<XmlElement> children = {};
   int line = 0;
 
-  // Empty: it has no such attribute.
+  // Empty: the element has no such attribute.
   [[nodiscard]] std::string Get(std::string_view attribute) const;
   void Set(std::string_view attribute, std::string value);
   void Remove(std::string_view attribute);
-  // The first one. Null: there is none.
+  // The first child with this name, or null.
   [[nodiscard]] const XmlElement* Child(std::string_view child) const;
-  // It is added if it is missing.
+  // The first child with this name, which is added if it is missing.
   XmlElement& NeededChild(const std::string& child);
-  // Replaces the nvpair in its sets of this kind by one in a new set. An empty value only removes.
+  // Replaces the nvpair in the sets of this kind by one in a new set. An empty value only removes.
   void SetPair(const std::string& kind, const std::string& id, const std::string& key,
                const std::string& value);
 
-  // The elements below it with this name, and with this value of the attribute if one is given.
+  // The descendants with this name, and with this value of the attribute if one is given.
   [[nodiscard]] std::vector<const XmlElement*> All(std::string_view wanted,
                                                    std::string_view attribute = {},
                                                    std::string_view value = {}) const;
 
-  // This one and all below it, in the order of the file.
+  // Visits this element and its descendants, in the order of the file.
   template <typename Visit>
   void ForEach(const Visit& visit) {
     visit(*this);
@@ -46,7 +46,7 @@ struct XmlElement {
 
 // The error has the line, and nothing of the text.
 [[nodiscard]] ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file);
-// Each element begins on its line, so that the messages of other programs fit the user's file.
+// Each element keeps its line number, so that the messages of other programs fit the user's file.
 [[nodiscard]] std::string FormatXml(const XmlElement& root);
 
 }  // namespace cluster
