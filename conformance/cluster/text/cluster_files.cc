@@ -36,7 +36,7 @@ constexpr char kIsLink[] = "is a link, which is not followed";
 struct MemberRow {
   std::string_view name;
   ClusterFileKind kind;
-  std::string_view sign = {};  // a member without it is another file, such as the program sbd
+  std::string_view sign = {};  // without this text a member is another file, such as sbd itself
 };
 constexpr MemberRow kMemberRows[] = {
     {"corosync.conf", ClusterFileKind::kConfiguration, "totem"},
@@ -241,7 +241,7 @@ bool IsPacked(const std::string& path) {
   constexpr size_t kMarkOfTar = 257;
   std::string head(kMarkOfTar + 5, '\0');
   std::ifstream(path).read(head.data(), std::ssize(head));
-  // Those of bzip2, gzip, xz, zstd and zip.
+  // The magic numbers of bzip2, gzip, xz, zstd and zip.
   constexpr std::string_view kMarks[] = {"BZh", "\x1f\x8b", "\3757zXZ", "\x28\xb5\x2f\xfd",
                                          "PK\3\4"};
   return head.ends_with("ustar") ||
@@ -249,7 +249,7 @@ bool IsPacked(const std::string& path) {
 }
 
 ErrorOr<ClusterFiles> ReadPacked(const std::string& path) {
-  // Each run asks again, and a report takes seconds.
+  // The results are cached, because each run asks again and a report takes seconds to read.
   static std::map<std::string, ErrorOr<ClusterFiles>> known;
   if (!known.contains(path)) {
     std::error_code error;
@@ -270,7 +270,7 @@ ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
 }
 
 ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind) {
-  // Such a plan has all its settings in `corosync`.
+  // A plan with `configuration: /dev/null` has all its settings in `corosync`.
   if (kind == ClusterFileKind::kConfiguration && path == "/dev/null") return std::string();
   if (!IsPacked(path)) return ReadSettingsFile(path);
   auto files = ReadPacked(path);

@@ -23,21 +23,21 @@ struct ClusterFile {
 };
 using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 
-// In quotes, and of a long path its end.
+// Quotes a member's path. A long path keeps only its end.
 [[nodiscard]] std::string QuotedMember(std::string_view member);
 
-// Nothing: it is none of them.
+// Guesses a file's kind from its text. Nothing: no kind fits.
 [[nodiscard]] std::optional<ClusterFileKind> KindOfText(std::string_view text);
 // If the text shows a CIB as crm or pcs print it for people: which command gives XML. Or empty.
 [[nodiscard]] std::string AdviceOnShownCib(std::string_view text);
 
-// Whether it is a directory, an archive or a compressed file.
+// Whether the path is a directory, an archive or a compressed file.
 [[nodiscard]] bool IsPacked(const std::string& path);
-// The best file of each kind that it has. The errors have the path.
+// Reads the best file of each kind from a path that IsPacked. The errors name the path.
 [[nodiscard]] ErrorOr<ClusterFiles> ReadPacked(const std::string& path);
-// A regular file of at most 16 MiB, whatever it has.
+// Reads a regular file of at most 16 MiB, whatever its content.
 [[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
-// Either of the two.
+// Reads the file of this kind, from a plain or a packed path.
 [[nodiscard]] ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind);
 
 }  // namespace cluster

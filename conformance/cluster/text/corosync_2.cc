@@ -108,7 +108,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
     file.Delete(key);
   file.Set("totem.transport", "knet");
   if (mode == "active") file.Set("totem.link_mode", mode);
-  if (keys["totem.token"].empty()) file.Set("totem.token", "1000");  // its default
+  if (keys["totem.token"].empty()) file.Set("totem.token", "1000");  // corosync 2's default
   if (keys["totem.cluster_name"].empty()) file.Set("totem.cluster_name", "cmapsim");
   if (!cipher.empty() && is_on(cipher) && hash.empty()) file.Set("totem.crypto_hash", "sha1");
   if (cipher == "3des") file.Set("totem.crypto_cipher", "aes256");

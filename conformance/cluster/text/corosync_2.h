@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Nothing: it needs no change, or has no equivalent. `names`: of the nodes; without them, the
+// Nothing: the file needs no change, or has no equivalent. `names`: of the nodes; without them, the
 // nodes keep the names and ids that they have or lack.
 [[nodiscard]] std::optional<std::string> AsCorosync3(const std::string& text,
                                                      const std::vector<std::string>& names = {});

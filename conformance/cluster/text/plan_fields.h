@@ -51,7 +51,7 @@ int ReadChoice(const YamlNode& node, std::string_view what,
 [[nodiscard]] Nanos ReadTime(const YamlNode& node);
 // One name, a list of them, or `all`. `among`: those that the field can name.
 [[nodiscard]] NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among);
-// Of a file or a directory of the nodes.
+// Checks the path of a file or a directory on the nodes.
 void CheckPath(const YamlNode& node, const std::string& path);
 // The absolute path of a file that the plan in `plan_file` names.
 [[nodiscard]] std::string BesidePlan(const std::string& plan_file, const std::string& name);

@@ -22,7 +22,7 @@ std::string BootText(Nanos boot) {
   return boot == kUsualBoot ? "" : boot == kNeverBoots ? "never" : FormatDuration(boot);
 }
 
-// Those of single nodes have `on`.
+// The files of single nodes have `on`.
 std::string FilesText(const ClusterPlan& plan) {
   std::map<std::string, std::vector<std::string>> entries;
   const auto add = [&](const PlannedFile& file, const std::string& more) {
@@ -133,14 +133,14 @@ std::string OraclesText(const ClusterPlan& plan) {
   return texts.empty() ? "" : Flow(texts);
 }
 
-// A search may have added steps beyond it. Then it says nothing, and the parser refuses it.
+// Omits an `until` that precedes the last step, as after a search, since the parser refuses it.
 std::string UntilText(const ClusterPlan& plan) {
   Nanos earliest = 0;
   for (const ClusterStep& step : plan.steps) earliest = std::max(earliest, step.after) + step.wait;
   return plan.until == 0 || plan.until < earliest ? "" : FormatDuration(plan.until);
 }
 
-// Adds those that the step needs or has.
+// Adds the fields that the step needs or has.
 void AddStepFields(const ClusterPlan& plan, const ClusterStep& step,
                    std::span<const NamedField> fields, std::string& text) {
   for (const NamedField& one : fields) {

@@ -323,7 +323,7 @@ class ClusterReader {
     if (step.rounds > 1) WriteOutRounds(*map["rounds"]);
   }
 
-  // Of the last step.
+  // Repeats the steps since the previous `measure`, as the last step's `rounds` asks.
   void WriteOutRounds(const YamlNode& place) {
     std::vector<ClusterStep>& steps = plan_.steps;
     const auto rounds = static_cast<size_t>(std::exchange(steps.back().rounds, 1));

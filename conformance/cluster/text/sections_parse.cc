@@ -26,7 +26,7 @@ SectionPath Extended(SectionPath path, std::string_view dotted) {
   return path;
 }
 
-// The lines inside their sections.
+// Wraps the lines in the sections of `path`.
 std::string InSections(std::span<const std::string> path, const std::string& lines) {
   if (path.empty()) return lines;
   const std::string& name = path[0];

@@ -13,8 +13,9 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Returns them as corosync reads them, or throws a Mistake. `plan`: the text that the node is from.
-// `settings` gets what they set, with the lines of the plan. Only a step can remove a setting.
+// Returns the sections as corosync reads them, or throws a Mistake. `plan`: the text that the node
+// is from. `settings` gets what they set, with the lines of the plan. Only a step can remove a
+// setting.
 [[nodiscard]] std::string ReadSections(const YamlNode& node, std::string_view plan, bool is_of_step,
                                        std::vector<Setting>& settings);
 

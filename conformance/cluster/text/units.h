@@ -26,7 +26,7 @@ struct PlanReading {
 };
 
 [[nodiscard]] std::string FormatScalars(std::vector<std::string> texts);
-// Always a list.
+// Formats the nodes as a list, even if there is only one.
 [[nodiscard]] std::string FormatNodeList(const ClusterPlan& plan, NodeSet nodes);
 
 namespace units {
@@ -56,14 +56,14 @@ enum class Among : uint8_t {
   kAll,
   kMembers,
   kTargets
-};  // the last: those that the step can act on
+};  // kTargets: the nodes that the step can act on
 using TextCheck = void(const YamlNode&, const std::string&);
 TextCheck CheckOwnPath;
 
 Unit<int64_t> Number(const std::string& form, int least, int most);
 Unit<int64_t> Choice(std::string_view what, std::span<const std::string_view> words);
 Unit<int64_t> Ring();
-Unit<int64_t> Share();  // of a million
+Unit<int64_t> Share();  // in parts per million
 Unit<int64_t> Rate();
 Unit<Nanos> Duration();
 Unit<Nanos> Instant();  // since the cluster formed
