@@ -13,28 +13,28 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Of all files. Beyond it the oldest ones are emptied.
+// The limit for all files together. Beyond it, the least recently used ones are emptied.
 constexpr int64_t kMostStoredBytes = int64_t{1} << 30;
 
-// 0 is no key.
+// The hash is never 0, which marks an unused row.
 size_t HashOfKey(std::string_view key) { return std::hash<std::string_view>()(key) | 1; }
 
 }  // namespace
 
-// The byte of its file with a checkpoint's index is the lock of that one, and the next is its own.
+// A lock on byte i of the table's file guards checkpoint i. One on byte kFiles guards the table.
 struct CheckpointStore::Table {
   struct Row {
     size_t key;
     bool is_whole;
-    uint64_t used;  // when
+    uint64_t used;  // the value of `uses` at the last use
   };
   std::array<Row, kFiles> rows;
   uint64_t uses;
   size_t rejections;
-  std::array<size_t, 256> rejected;  // the last keys
+  std::array<size_t, 256> rejected;  // the hashes of the last rejected keys
   std::array<char, 256> why_rejected;
 
-  // The one that was used longest ago comes first.
+  // The indices of the rows, the least recently used first.
   [[nodiscard]] std::array<size_t, kFiles> ByAge() const {
     std::array<size_t, kFiles> order = {};
     std::iota(order.begin(), order.end(), 0);

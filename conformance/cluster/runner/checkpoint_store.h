@@ -19,7 +19,7 @@ inline namespace cluster {
 
 class CheckpointStore {
  public:
-  // While this lives, the file is not given to another checkpoint.
+  // While a lease lives, its file is not given to another checkpoint.
   class Lease {
    public:
     Lease(CheckpointStore& store, size_t index) : store_(store), index_(index) {}
@@ -28,9 +28,9 @@ class CheckpointStore {
     Lease& operator=(const Lease&) = delete;
 
     [[nodiscard]] int fd() const { return store_.files_[index_].fd(); }
-    // Others can find it from now on.
+    // Marks the checkpoint as complete, so that Find returns it.
     void Keep();
-    // It does not work. Nobody finds it, and nobody tries to make it again.
+    // Marks the checkpoint as unusable, so that Find and Reserve refuse its key.
     void Reject(std::string_view why);
 
    private:
@@ -40,10 +40,10 @@ class CheckpointStore {
 
   CheckpointStore();
 
-  // Null: there is none.
+  // Null: the store has no complete checkpoint with this key.
   [[nodiscard]] std::unique_ptr<Lease> Find(std::string_view key);
-  // An empty file. Null: there is such a checkpoint, another process is making it, it has been
-  // rejected, or all files are in use.
+  // Leases an empty file. Null: there is such a checkpoint, another process is making it, it has
+  // been rejected, or all files are in use.
   [[nodiscard]] std::unique_ptr<Lease> Reserve(std::string_view key);
   // Why the first checkpoint was rejected, by any process. Empty: none was.
   [[nodiscard]] std::string WhyRejected() const;
@@ -60,7 +60,7 @@ class CheckpointStore {
   MemoryFile table_file_{"cmapsim-checkpoints"};
   Table* table_;  // null: the store keeps nothing
   std::deque<MemoryFile> files_;
-  std::array<bool, kFiles> leased_ = {};  // by this process
+  std::array<bool, kFiles> leased_ = {};  // the files that this process has leased
 };
 
 }  // namespace cluster

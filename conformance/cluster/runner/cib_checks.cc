@@ -33,7 +33,7 @@ XmlElement KnownProperties() {
   return all;
 }
 
-// Empty: it takes this value.
+// The values that the property accepts, for a message. Empty: it accepts `value`.
 std::string ExpectedValues(const XmlElement& parameter, const std::string& value) {
   std::vector<std::string> values;
   for (const XmlElement* const option : parameter.All("option"))
@@ -58,7 +58,7 @@ std::string ExpectedValues(const XmlElement& parameter, const std::string& value
 // By resource: its actions, with their nodes and timeouts.
 using Actions = std::map<std::string, std::set<std::string>>;
 
-// Nothing: crm_simulate refuses it.
+// The actions that crm_simulate proposes on fresh nodes. Nothing: it refuses the CIB.
 std::optional<Actions> FirstTransition(XmlElement root, const ClusterPlan& plan,
                                        const XmlElement& status) {
   XmlElement fresh = {"status"};
@@ -88,7 +88,7 @@ std::optional<Actions> FirstTransition(XmlElement root, const ClusterPlan& plan,
   const MemoryFile copy("cmapsim-copy");
   const MemoryFile graph("cmapsim-graph");
   if (!input.Fill(FormatXml(root))) return std::nullopt;
-  // Without --save-output, it would put a copy among the machine's shadow CIBs.
+  // Without --save-output, the tool would put a copy among the machine's shadow CIBs.
   const auto child = Spawn(
       {.words = {FindInPath("crm_simulate", ":/usr/sbin:/sbin").value_or("crm_simulate"), "--quiet",
                  "--run", "--xml-pipe", "--save-output=/dev/fd/2", "--save-graph=/dev/fd/1"},
@@ -127,7 +127,7 @@ std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& fi
     if (parameters.empty()) parameters = known.All("parameter", "name", NewerNameOf(name));
     const std::string place = fmt::format("{}:{}: this pacemaker ignores ", file, pair->line);
     if (parameters.empty()) {
-      // Agents keep values of their own there, whose names have underscores.
+      // Agents keep values of their own among the properties, with underscores in their names.
       std::string dashed = name;
       std::ranges::replace(dashed, '_', '-');
       if (dashed == name || !known.All("parameter", "name", dashed).empty())

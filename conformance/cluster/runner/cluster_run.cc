@@ -50,7 +50,7 @@ std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
   return variables;
 }
 
-// Root can, unless its user namespace has no others.
+// Root can become other users, unless its user namespace maps no others.
 bool CanBecomeOtherUsers() {
   const MemoryFile file("cmapsim-owner");
   return geteuid() == 0 && fchown(file.fd(), 1, 1) == 0;
@@ -111,7 +111,7 @@ ErrorOr<CorosyncBuild> WithLibraries(CorosyncBuild build, const std::string& opt
   return build;
 }
 
-// For ClusterCase::simulated_effects. Fails if that run cannot be judged, as without a program.
+// Simulates the plan for ClusterCase::simulated_effects. Fails if that run cannot be judged.
 ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan& plan,
                                                               Builds builds,
                                                               const PlanSource& source) {

@@ -20,10 +20,10 @@ inline namespace cluster {
 
 struct BuildOptions {
   std::string corosync = kMachinesCorosync;
-  std::string other = {};  // empty: the same
+  std::string other = {};  // empty: the same as `corosync`
   // Directories for LD_LIBRARY_PATH, such as that of a build of libknet or libqb.
   std::string libraries = {};
-  std::string other_libraries = {};  // with `other` empty, too: the same
+  std::string other_libraries = {};  // if this and `other` are empty, both builds are the same
   bool real_time = false;
 };
 
@@ -31,23 +31,23 @@ struct Builds {
   CorosyncBuild first;
   CorosyncBuild other;
   bool has_other = false;
-  // corosync can be built without these.
+  // corosync can be built without udpu.
   bool has_udpu = true;
-  bool has_coverage = false;  // one is built with --coverage
-  bool real_time = false;     // they run without the simulator
+  bool has_coverage = false;  // a daemon is built with --coverage
+  bool real_time = false;     // the daemons run without the simulator
   std::string sha256 = {};    // of the first daemon
-  std::string words = {};     // the options that name them, each after a space
+  std::string words = {};     // the options that name the builds, each after a space
 };
-// As StoppedThread::program.
+// The name of the daemon's process, as in StoppedThread::program.
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
-// `option`: the one that has named the first build, for messages.
+// `option`: the command-line option that has named the first build, for messages.
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options,
                                          const std::string& option = "--corosync");
 
 struct ClusterRunOptions {
   PlanSource source = {};
-  bool logs = false;       // each system call
-  bool is_single = false;  // and not of a search: /tmp and the working directory are the machine's
+  bool logs = false;       // whether to log each system call
+  bool is_single = false;  // not part of a search: /tmp and the working directory are the machine's
   // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
   std::function<void(const ClusterTrace&)> follows = {};
   CommonStart start = {};
@@ -61,7 +61,7 @@ struct ClusterRun {
   StartTaken start = {};
 };
 
-// After Ctrl-C, the run has what is known.
+// After Ctrl-C, the result has the events up to then.
 [[nodiscard]] ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                              const ClusterRunOptions& options = {});
 

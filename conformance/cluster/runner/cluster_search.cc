@@ -53,7 +53,7 @@ class Searcher {
  private:
   struct ExampleRun {
     ClusterPlan plan;    // the smallest of the runs that have shown the finding
-    std::string result;  // FormatTraceAndLogs, in the end of the shrunk plan
+    std::string result;  // from FormatTraceAndLogs; after shrinking, that of the shrunk plan
   };
 
   static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
@@ -66,7 +66,7 @@ class Searcher {
            });
   }
 
-  // Whether the run may become the example of a finding. In a check that need not be the smallest.
+  // Whether the run may become a finding's example, which in a check need not be the smallest run.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
       const auto known = examples_.find(finding.id);
@@ -76,7 +76,7 @@ class Searcher {
     return run.problem || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
 
-  // A trace, or why there is none.
+  // Runs the plan. Returns its trace as text, or why there is none.
   [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan,
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
@@ -233,7 +233,7 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
                       int runs, const std::optional<ClusterPlan>& given) {
   CheckpointStore store;
   ClusterPlan best = plan;
-  ClusterPlan sure = plan;  // the last that has shown it from nothing, as people will run it
+  ClusterPlan sure = plan;  // the last plan that has shown the id without a checkpoint
   const auto still_shows = [&](const ClusterPlan& smaller) {
     if (WasInterrupted()) return false;
     const auto run =

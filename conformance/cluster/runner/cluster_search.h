@@ -21,7 +21,7 @@ inline namespace cluster {
 struct FixedPlan {
   std::string name;
   std::string promise = {};  // the comment at its head
-  bool is_evidence = false;  // of a known defect, so a genuine build fails it
+  bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
 };
 
 struct ClusterSearch {
@@ -42,19 +42,19 @@ struct ClusterSearchSettings {
   SearchLimits limits = {};
   int shrink_runs = 0;
   std::string directory = {};  // for the findings
-  // Only such a finding is shrunk, and stops a search.
+  // Only a finding for which this returns true is shrunk, or stops the search.
   std::function<bool(const ClusterFinding&)> is_new = [](const ClusterFinding&) { return true; };
-  // And it stops it only if this holds, too.
+  // A new finding stops the search only if this returns true too.
   std::function<bool(const ClusterFinding&)> is_sure = is_new;
   // May excuse a finding, before it is shrunk or stops the search.
   std::function<void(ClusterFinding&)> compare = [](ClusterFinding&) {};
-  std::optional<Builds> reference = {};  // no plan is shrunk into one that fails there
-  bool names_old_findings = true;        // in its progress
+  std::optional<Builds> reference = {};  // no plan is shrunk into one that fails on this build
+  bool names_old_findings = true;        // whether the progress names findings that are not new
 };
 
 struct ClusterSearchEnd {
-  RecordedTarget results;  // its counts, findings and a problem
-  int64_t begun = 0;       // a search of so many runs has all of these
+  RecordedTarget results;  // the counts, findings and a problem
+  int64_t begun = 0;       // a search of this many runs includes all that were made
 };
 
 // Makes the shard's runs among `runs`, each in a process, and gives `take` their results in order,

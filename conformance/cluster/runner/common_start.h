@@ -27,9 +27,9 @@ struct CommonStart {
   std::optional<int> place = {};     // later runs can use a checkpoint from here
 };
 
-// What became of that in one run.
+// How one run has used the checkpoints.
 struct StartTaken {
-  std::optional<int> place = {};  // from which it went on
+  std::optional<int> place = {};  // the place from which the run resumed
   std::string obstacle = {};      // why a checkpoint could not be saved or restored
 };
 

@@ -25,7 +25,7 @@ class CoverageOfRun {
   CoverageOfRun(const CoverageOfRun&) = delete;
   CoverageOfRun& operator=(const CoverageOfRun&) = delete;
 
-  // For GCOV_PREFIX. Empty: it could not be made.
+  // The directory for GCOV_PREFIX. Empty: it could not be created.
   [[nodiscard]] const std::string& directory() const { return directory_; }
   // Adds each file to the one that the compiler has named, below the caller's GCOV_PREFIX.
   [[nodiscard]] ErrorOr<void> Save() const;

@@ -20,10 +20,10 @@ inline namespace cluster {
 
 // The value of --gdb that stops at the finding, which is an event of the trace.
 [[nodiscard]] std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding);
-// Tries the plan in that file in real time. Empty: it cannot run so, or already has.
+// The command that runs the plan in real time. Empty: it cannot run so, or already has.
 [[nodiscard]] std::string RealTimeCommandOf(const ClusterPlan& plan, const Builds& builds,
                                             const std::string& path);
-// Empty: it is a fault of the configuration, or the run cannot be repeated.
+// The command that debugs the finding. Empty: the configuration is at fault, or the run was real.
 [[nodiscard]] std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
                                          const std::string& options, const std::string& plan);
 

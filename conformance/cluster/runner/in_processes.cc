@@ -21,7 +21,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// A world stays on the processor on which it begins. Where each is needed, two must not meet.
+// A world stays on its first processor. So if the jobs need all processors, each is pinned to one.
 void TakeProcessor(int job, int jobs) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 || jobs < CPU_COUNT(&allowed)) return;

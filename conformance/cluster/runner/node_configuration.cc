@@ -21,7 +21,8 @@ constexpr std::string_view kLogging =
 constexpr std::string_view kWithoutPrivileges =
     "system {\n  sched_rr: no\n  allow_knet_handle_fallback: yes\n}\n";
 
-// cmapsim turns these off only for speed, so the user's value comes once more, at the end.
+// cmapsim turns the log file and the black box off only for speed, so the user's values are
+// repeated at the end.
 std::string UsersLogging(const std::string& configuration) {
   const auto given = ConfigurationFile(configuration).Keys();
   ConfigurationFile again("");
@@ -96,7 +97,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
 std::vector<PlannedFile> LogFilesOf(const std::string& configuration) {
   std::vector<PlannedFile> files;
   for (const auto& [key, path] : ConfigurationFile(configuration).Keys()) {
-    // These are no files, or would be gone after a reboot.
+    // Paths below these directories are no regular files, or would be gone after a reboot.
     constexpr std::string_view kSpecial[] = {"/dev/", "/proc/", "/run/", "/var/run/"};
     const bool is_special = std::ranges::any_of(
         kSpecial, [&file = path](auto begin) { return file.starts_with(begin); });

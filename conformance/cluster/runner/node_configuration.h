@@ -13,7 +13,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// What all nodes begin with, without cmapsim's additions.
+// The corosync.conf with which all nodes begin, without cmapsim's additions.
 [[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
 [[nodiscard]] ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                               const std::string& configuration);

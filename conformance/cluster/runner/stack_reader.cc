@@ -17,7 +17,7 @@ namespace {
 constexpr StopReason kReasonsForStack[] = {StopReason::kCrash, StopReason::kFailure,
                                            StopReason::kSpin, StopReason::kHang, StopReason::kEnd};
 
-// Their own call stacks say nothing about the commands that they run.
+// Whether the program is a shell or wrapper, whose call stack says nothing about its command.
 bool PassesStatusOn(std::string_view file) {
   constexpr std::string_view kNames[] = {"sh", "dash", "bash", "timeout", "flock", "su", "runuser"};
   return std::ranges::count(kNames, file.substr(file.rfind('/') + 1)) != 0;

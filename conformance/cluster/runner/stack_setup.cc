@@ -25,7 +25,7 @@ namespace {
 constexpr std::string_view kSchemas = "/usr/share/pacemaker/";
 constexpr std::string_view kSystemPath = ":/usr/sbin:/sbin";
 
-// The CIB's own, or else the newest that this pacemaker has.
+// The CIB's own schema, or else the newest that this pacemaker has.
 std::string SchemaFor(const Cib& cib) {
   std::string own = cib.root.Get("validate-with");
   if (own.starts_with("pacemaker-") && IsFile(fmt::format("{}{}.rng", kSchemas, own))) return own;
@@ -79,7 +79,7 @@ ErrorOr<void> CheckRealAgents(const ClusterPlan& plan) {
   return {};
 }
 
-// Without xmllint, pacemaker itself says it later, but names no line.
+// Without xmllint, pacemaker itself reports an invalid CIB later, but names no line.
 ErrorOr<void> CheckSchema(const std::string& text, const std::string& schema,
                           const std::string& file) {
   const MemoryFile input("cmapsim-cib");
@@ -91,8 +91,8 @@ ErrorOr<void> CheckSchema(const std::string& text, const std::string& schema,
            {input.fd(), STDIN_FILENO}, {kDevNull, STDOUT_FILENO}, {errors.fd(), STDERR_FILENO}}});
   constexpr int kInvalid = 3;
   if (!child || ShellStatus(AwaitEnd(*child)) != kInvalid) return {};
-  // "-:12: element op: Relax-NG validity error : Invalid attribute x for element op". The last line
-  // of the file that they name is the nearest to the cause.
+  // xmllint prints "-:12: element op: Relax-NG validity error : Invalid attribute x for element
+  // op". The message with the highest line number is the nearest to the cause.
   int place = 0;
   std::string cause;
   const std::string said = errors.Read();

@@ -25,10 +25,10 @@ struct StackSetup {
                                              const std::vector<Setting>& settings,
                                              const std::vector<ListedNode>& nodes);
 
-// The paths of those that the plan needs.
+// The paths of the stack's programs that the plan needs.
 [[nodiscard]] std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan);
 
-// Fails if one of them is missing.
+// Fails if a program that the plan needs is missing.
 [[nodiscard]] ErrorOr<void> CheckPackages(const ClusterPlan& plan);
 
 // Fails if a package is missing, or if this pacemaker cannot read the CIB. Returns notes.

@@ -17,7 +17,7 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
   const auto is_evidence = [&](const std::string& name) {
     return std::ranges::find(search_.fixed_plans, name, &FixedPlan::name)->is_evidence;
   };
-  // The other fixed plans meet no known defect, so what they show only looks like one.
+  // A fixed plan that is no evidence meets no known defect, so its finding only looks like one.
   if (defect == nullptr || !std::ranges::all_of(finding.fixed_plans, is_evidence)) return;
   finding.known = defect->reason;
   finding.is_expected = search_.expects_known && finding.id != sought_;

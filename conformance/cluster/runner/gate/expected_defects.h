@@ -26,8 +26,8 @@ class ExpectedDefects {
   [[nodiscard]] bool IsKnown(const std::string& id) const;
   // Whether a finding that is not expected counts, whatever a reference does.
   [[nodiscard]] bool AlwaysCounts(const ClusterFinding& finding) const;
-  // Whether it counts without a reference, and without coming again. Otherwise the timing of this
-  // build may have met a rare defect that every build has.
+  // Whether a finding counts without a reference, and without coming again. Otherwise the timing of
+  // this build may have met a rare defect that every build has.
   [[nodiscard]] bool IsSure(const ClusterFinding& finding) const;
   // Sets `is_by_chance` by the finding's repeats.
   void MarkChance(ClusterFinding& finding) const;

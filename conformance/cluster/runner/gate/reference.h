@@ -17,8 +17,8 @@ struct Reference {
 
 // The value of --reference, for the plans that `tested` runs.
 [[nodiscard]] ErrorOr<Builds> FindReference(const std::string& name, const Builds& tested);
-// The named one, or else the daemon of the old results, or else the installed corosync if it is not
-// the tested one.
+// Chooses the named build, or else the daemon of the old results, or else the installed corosync if
+// it is not the tested one.
 [[nodiscard]] ErrorOr<std::optional<Reference>> ChooseReference(const std::string& name,
                                                                 const Builds& tested,
                                                                 const RecordedTarget* old);

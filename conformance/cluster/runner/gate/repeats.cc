@@ -30,7 +30,7 @@ ClusterPlan WithOtherDelays(ClusterPlan plan, int64_t variation) {
   return plan;
 }
 
-// None, if the text of old results cannot be read.
+// The plan saved with a finding of old results. Empty: its text cannot be parsed.
 std::vector<ClusterPlan> SavedPlanOf(const ClusterFinding& finding) {
   const auto plan = ParseClusterPlan(
       finding.plan, finding.id,
@@ -154,7 +154,7 @@ void Repeater::RepeatPresent(ClusterFinding& finding) {
                                   Variations(SavedPlanOf(finding), finding, *old_builds()));
     return;
   }
-  // Those of a fixed plan tell a later comparison whether one clean run proves a fix.
+  // The repeats of a fixed plan tell a later comparison whether one clean run proves a fix.
   if (is_fixed || finding.is_rare()) finding.repeats.on_build = WithDelays(finding, 1, builds_);
   if (old_builds() != nullptr) finding.repeats.on_reference = WithDelays(finding, 0, *old_builds());
   expected_.MarkChance(finding);
@@ -198,7 +198,7 @@ void Repeater::AddCrashes(ClusterSearchSettings settings, RecordedTarget& result
     if (again.clusters.findings.empty()) results.problem = crash.first + " is flaky";
     if (!again.problem.empty()) results.problem = again.problem;
     for (ClusterFinding& finding : again.clusters.findings) {
-      finding.numbers.clear();  // it is none of the search's runs
+      finding.numbers.clear();  // the variation is none of the search's runs
       finding.example = 0;
       results.clusters.Add(finding);
       results.clusters.Add(std::string(ClauseOfId(finding.id)), {.failing = 1});

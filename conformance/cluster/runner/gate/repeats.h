@@ -33,7 +33,7 @@ class Repeater {
 
   // Decides by the reference whether a finding of generated plans counts.
   void Compare(ClusterFinding& finding);
-  // Decides the others, and makes the runs that a comparison of results needs.
+  // Decides the remaining findings, and makes the runs that a comparison of results needs.
   void Finish(RecordedTarget& results, const RecordedTarget* old);
   // Adds a finding for each new crash of the tested build that only a variation has shown.
   void AddCrashes(ClusterSearchSettings settings, RecordedTarget& results) const;
@@ -45,7 +45,7 @@ class Repeater {
   RepeatedRuns CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
                          const ClusterFinding& finding, const IdFilter& counts,
                          const Builds& builds);
-  // The plans take turns.
+  // The variations use `plans` in turn.
   VariationCounter Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
                               const Builds& builds);
   // Changes only the delays of the finding's own plan, from this variation on.
