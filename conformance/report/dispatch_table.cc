@@ -198,7 +198,7 @@ std::string FormatDispatchCauses(std::span<const TargetReport> reports) {
   for (const ErrorPair& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     const std::string code = pair.code.substr(kCodePrefix.size());
-    // The usual way first. A code that it does not give gets a second one.
+    // The usual injection comes first. A code that it does not give gets a second injection.
     std::vector<const ErrorWitness*> ways;
     for (const ErrorWitness& one : pair.witnesses)
       ways.insert(one.way.empty() ? ways.begin() : ways.end(), &one);

@@ -18,7 +18,7 @@ struct FileIdentity {
   std::string role;  // "libcmap", "libqb", "libcorosync_common", "corosync", "libqb of corosync"
   std::string path;
   std::string version = {};  // empty: unknown
-  std::string sha256 = {};   // empty: it could not be read
+  std::string sha256 = {};   // empty: the file could not be read
 };
 
 // Which part of which search a result is. Shards belong together if their searches, their counts
@@ -41,7 +41,7 @@ struct Identity {
   std::vector<FileIdentity> files = {};
   std::string kernel;   // "Linux 6.1.0-18-amd64 x86_64"
   std::string version;  // of cmapsim
-  std::string commit;   // of its sources; empty: unknown
+  std::string commit;   // of cmapsim's sources; empty: unknown
   std::string command;  // repeats the check; users can paste it into a shell
   ShardIdentity shard = {};
 

@@ -33,12 +33,12 @@ inline namespace report {
 
 [[nodiscard]] std::string SuitesOfCheck(const RecordedTarget& report);
 
-// The rest is for other results in this format too.
+// The helpers below also serve the JUnit reports of other searches.
 
 // Escapes a text for an element, or for an attribute between quotation marks.
 [[nodiscard]] std::string XmlText(std::string_view text);
 
-// Returns an element inside a test case, as a line.
+// JunitElement returns an element inside a test case, as a line.
 using XmlAttributes = std::initializer_list<std::pair<std::string_view, std::string>>;
 [[nodiscard]] std::string JunitElement(std::string_view tag, XmlAttributes attributes,
                                        const std::optional<std::string>& text = {});
@@ -56,7 +56,7 @@ class JunitSuite {
   void AddCase(const std::string& name, const std::string& elements);
   // Adds the case "complete", which is an error if there is a reason why the search is not.
   void AddCompleteness(const std::string& why_not);
-  // Empty: it has neither a case nor a property.
+  // Empty: the suite has neither a case nor a property.
   [[nodiscard]] std::string Text(std::optional<double> seconds = {});
 
  private:

@@ -79,7 +79,7 @@ struct Outcome {
 // left out, because a correct library never meets them. A situation with a parameter counts as met
 // if one of its parameters was.
 struct SituationCoverage {
-  size_t all = 0;                            // that the check can meet
+  size_t all = 0;                            // the number of situations that the check can meet
   std::vector<std::string_view> unmet = {};  // ids of situations.inc, in its order
 };
 [[nodiscard]] SituationCoverage CoverageOf(const std::vector<TargetReport>& reports);

@@ -30,7 +30,7 @@ constexpr size_t kPartsNamed = 4;
 struct Row {
   Result sum;
   std::vector<const Result*> results;  // in the report
-  bool counted = false;                // the counts of derived clauses have it
+  bool counted = false;                // the counts of derived clauses include this row
   std::vector<std::string> also = {};  // clauses that are judged as this one, and have its verdict
 };
 
@@ -109,7 +109,7 @@ class Table {
            !LackingFunction(report_.target.lacking_functions, result.clause).empty();
   }
 
-  // The columns that a line has beside others with this width.
+  // The room that a line has left after `columns`. SIZE_MAX: no limit is set, or nothing is left.
   [[nodiscard]] size_t RoomBeside(size_t columns) const {
     return options_.width > columns ? options_.width - columns : SIZE_MAX;
   }

@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-// Runs that have not judged its clause are no evidence.
+// Runs that have not judged the id's clause are no evidence.
 RepeatedRuns RunsWithId(const RecordedTarget& results, const std::string& id) {
   const auto found = std::ranges::find(results.clusters.findings, id, &Finding::id);
   return {RunsOfClause(results, ClauseOfId(id)).judged,

@@ -14,7 +14,7 @@ inline namespace report {
 void FillClusterLayout(RecordedTarget& record);
 // The findings, and then the ids that only the old results have.
 [[nodiscard]] std::vector<ClusterFinding> ListOfIds(const ClusterTally& tally);
-// The reverse of both. Files of earlier versions have no `ids`.
+// The reverse of FillClusterLayout and ListOfIds. Files of earlier versions have no `ids`.
 void ReadClusterLayout(const std::vector<ClusterFinding>& ids, RecordedTarget& record);
 
 }  // namespace report

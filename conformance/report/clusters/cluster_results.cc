@@ -127,7 +127,7 @@ ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause) 
 std::string WhyNotComplete(const RecordedTarget& results) {
   const ClusterTally& tally = results.clusters;
   if (!results.problem.empty() || tally.skipped == 0) return results.problem;
-  // Such a run may have had a finding, and no other run repeats it.
+  // A skipped run in real time may have had a finding, and no other run repeats it.
   if (tally.is_real) return "in " + Count(tally.skipped, "run") + ", " + tally.omitted;
   return tally.skipped < results.cases || !tally.table.rows.empty()
              ? ""

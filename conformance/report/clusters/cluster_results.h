@@ -18,14 +18,14 @@
 namespace cmapsim {
 inline namespace report {
 
-// `glob`: of the ids that count.
+// `glob` selects the ids that count.
 [[nodiscard]] RecordedTarget NewClusterRecord(uint64_t seed, const std::string& glob);
 // Counts the run and the results of its clauses, but not its findings.
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
 // No other run replaces a shipped plan, so the last line says what it has left unjudged.
 void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                              RecordedTarget& results);
-// One for each id of a run that the glob matches.
+// Returns a finding for each id of a run that the glob matches.
 [[nodiscard]] std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace,
                                                         const std::string& glob,
                                                         const std::string& plan,

@@ -23,7 +23,7 @@ std::vector<std::string> FixedPlansShowing(const RecordedTarget& report, const s
   return found == all.end() ? std::vector<std::string>() : found->fixed_plans;
 }
 
-// One of the fixed plans that showed an id, which the other search has run without it.
+// Whether the other search has run one of the finding's fixed plans without showing its id.
 bool IsCleanIn(const RecordedTarget& other, const ClusterFinding& finding) {
   const std::vector<std::string> theirs = FixedPlansShowing(other, finding.id);
   return std::ranges::any_of(finding.fixed_plans, [&](const std::string& plan) {

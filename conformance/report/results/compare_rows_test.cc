@@ -15,7 +15,7 @@ FailureRow RowBreaking(const std::vector<std::string>& clauses) {
   return {.kind = "{} dies", .node = "a", .severity = kFinding, .clauses = clauses};
 }
 
-// Nothing: it is the same.
+// Nothing: the comparison reports no change.
 std::optional<Change::Kind> ChangeOfRow(const FailureRow& before, const FailureRow& after) {
   RecordedTarget old;
   RecordedTarget now;

@@ -13,7 +13,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// Adds all that follows from the counts, the findings and the problem. It is done once.
+// Adds all that follows from the counts, the findings and the problem. Call it once per record.
 [[nodiscard]] RecordedTarget Concluded(RecordedTarget record);
 [[nodiscard]] RecordedSearch Concluded(RecordedSearch record);
 

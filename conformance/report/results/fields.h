@@ -29,10 +29,10 @@ namespace cmapsim {
 inline namespace report {
 
 enum class Key : uint8_t {
-  kNeeded,  // the reader refuses a file without it
-  kSpare,   // the schema promises it, but the reader does without it
-  kLater,   // it is always written, but the schema also accepts files from before it came
-  kIfSet,   // it is written unless it is empty, 0 or false
+  kNeeded,  // the reader refuses a file without the key
+  kSpare,   // the schema promises the key, but the reader does without it
+  kLater,   // always written, but optional in the schema, because older files lack the key
+  kIfSet,   // written unless the value is empty, 0 or false
 };
 
 // A text that is null if it is empty.
@@ -40,7 +40,7 @@ struct OrNull {
   std::string& text;
 };
 
-// A constant that stands as its name.
+// An enumerator that is written as its name.
 template <typename Enum>
 struct Word {
   Enum& value;
@@ -183,7 +183,7 @@ class JsonReader {
     }
   }
 
-  // `place` names the value within what has it.
+  // `place` names the value within its parent.
   static void ReadAt(const nlohmann::json& json, auto& value, const auto& place) {
     try {
       Read(json, value);

@@ -24,7 +24,7 @@ inline namespace report {
 void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
                   RecordedSearch& search);
 void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search);
-// Of a library: its findings, and its share.
+// Records the findings and the share of a library's sweep.
 void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search);
 [[nodiscard]] NamedCounts CountsOfSweep(const Swept& swept, int64_t not_in_sample);
 

@@ -26,16 +26,16 @@
 namespace cmapsim {
 inline namespace report {
 
-// It grows only for changes that would mislead a reader of the earlier format. New keys do not
-// change it.
+// The format number grows only for changes that would mislead a reader of the earlier format. New
+// keys do not change it.
 inline constexpr int64_t kResultFormat = 1;
 
 // A check of one target, or a search of clusters, whose cases are runs.
 struct RecordedTarget : TargetReport {
-  // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
+  // 0: the file is of an earlier version. Only its target, results, situations and traces are read.
   int64_t format = kResultFormat;
   bool has_situations = true;  // files of still earlier versions have none
-  bool has_ids = true;         // nor have the first ones of clusters
+  bool has_ids = true;         // the earliest files of clusters have no "ids"
   Identity identity = {};
   Outcome outcome = {};
   std::vector<ExamplePlan> plans = {};
@@ -77,8 +77,9 @@ struct RecordedSearch {
       {};  // defects of the client libraries, which do not count
   int64_t search_ms = 0;
   bool is_of_library = false;  // `program` is the library then
-  bool lacks_faults = false;   // some could not be injected, or were left out because of hangs
-  RecordedShare share = {};    // only of a shard
+  // Some faults could not be injected, or were left out because of hangs.
+  bool lacks_faults = false;
+  RecordedShare share = {};  // only of a shard
 };
 
 struct ResultFile {

@@ -109,7 +109,7 @@ TEST(ReadResults, ReadsWhatWasWritten) {
   EXPECT_EQ(FormatJson(*targets), text);
 }
 
-// As an earlier version wrote it.
+// A result file as an earlier version wrote it.
 constexpr std::string_view kFile = R"([{
   "target": {"name": "t", "library": "/l", "sha256": "ab", "version": ""},
   "seed": 3, "cases": 10, "trouble": null,

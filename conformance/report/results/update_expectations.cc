@@ -23,14 +23,14 @@ constexpr std::string_view kLacks = "lacks:";
 // The outcomes of all targets for one situation of one clause.
 struct SeenOutcomes {
   std::vector<std::string> outcomes;  // all that were seen
-  std::vector<std::string> failures;  // those that break the clause, or are unlike corosync
-  std::vector<std::string> passes;    // those that keep it, against an expectation
-  bool mended = false;                // it was kept often enough
+  std::vector<std::string> failures;  // outcomes that break the clause, or are unlike corosync
+  std::vector<std::string> passes;    // outcomes that keep the clause, against an expectation
+  bool mended = false;                // the clause was kept often enough
   std::string detail;                 // of the first finding
   std::string plan;
 };
 
-using ClauseInSituation = std::pair<std::string, std::string>;  // a clause and a situation
+using ClauseInSituation = std::pair<std::string, std::string>;
 using ByClauseInSituation = std::map<ClauseInSituation, SeenOutcomes>;
 
 void Enter(const TargetReport& report, const SituationMet& met, SeenOutcomes& shown) {
@@ -86,7 +86,7 @@ std::string PlaceWords(const ClauseInSituation& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
-// It names no `versions`, which would require the departure of each case.
+// A new entry names no `versions`, which would require the departure of each case.
 std::string EntryOf(const std::string& indent, const ClauseInSituation& place,
                     const SeenOutcomes& shown, const std::string& command) {
   const auto& [clause, situation] = place;

@@ -25,7 +25,7 @@ std::multiset<std::pair<std::string, std::string>> HashesOf(const Identity& iden
   return hashes;
 }
 
-// Of a repeated shard, the result counts that has found something, or else has come furthest.
+// Ranks the results of a repeated shard: by being finished, then by having a finding, then by runs.
 auto WeightOf(const GivenResult& result) {
   return std::tuple(result.identity->shard.unfinished.empty(), result.status == 1, result.runs);
 }

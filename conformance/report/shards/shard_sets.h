@@ -30,10 +30,10 @@ struct ShardSet {
   std::string repeated = {};    // names each shard that was given more than once
 };
 
-// In the order of their first results. A whole search is a set of its own.
+// The sets come in the order of their first results. A whole search is a set of its own.
 [[nodiscard]] std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results);
 
-// "its libknet differs". Empty: they are shards of one search.
+// How two identities differ: "its libknet differs". Empty: they are shards of one search.
 [[nodiscard]] std::string DifferenceOf(const Identity& shard, const Identity& other);
 
 }  // namespace report

@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// 0: no limit.
+// A `width` of 0 means no limit.
 [[nodiscard]] std::string WrapLines(const std::string& text, size_t width);
 
 // The columns of the terminal behind a descriptor. 0: it is no terminal.
