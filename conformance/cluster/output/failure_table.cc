@@ -30,12 +30,12 @@ bool SucceedsAnyway(const ClusterTrace& trace, const ClusterEvent& failure) {
   return succeeds;
 }
 
-// In the order in which they first happen, and how often.
+// Sentences on fencing and resets, in the order of their first occurrence, with their counts.
 std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
   std::map<std::string, int> counts;
   const Nanos formed = trace.formed();
-  NodeSet fenced = 0;  // right now, perhaps by several nodes and devices
+  NodeSet fenced = 0;  // nodes being fenced now, perhaps by several nodes and devices
   StackStory story;
   for (const ClusterEvent& event : trace.events) {
     const std::string told = story.Take(trace, event);
@@ -104,7 +104,7 @@ Course Nowhere(bool runs) {
 
 Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, NodeSet quorate) {
   std::vector<NodeSet> places;
-  NodeSet served = 0;  // at time 0
+  NodeSet served = 0;  // the nodes that served at time 0
   for (const Placement& placement : state.placements) {
     if (placement.since <= trace.formed()) {
       places.clear();
@@ -139,7 +139,7 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   if (others != 0) return {"moves", "move", "to " + to};
   const std::string where =
       "on " + trace.NamesOf(last) + (stopped == 0 ? "" : ", but not on " + trace.NamesOf(stopped));
-  // Otherwise its node was only frozen, or cut off from its clients or its storage.
+  // Without a restart, the node was only frozen, or cut off from its clients or its storage.
   const bool has_restarted = std::ranges::any_of(state.instances, [&](const auto& one) {
     return Has(last, one.first.first) && one.second.since > trace.formed();
   });
@@ -183,7 +183,7 @@ std::optional<Nanos> WorksFrom(const ObservedCluster& cluster, int node) {
 // The longest time in which no quorate node had a working membership.
 Nanos LongestWithoutService(const ClusterTrace& trace) {
   Nanos longest = 0;
-  Nanos last = trace.formed();  // at which one had
+  Nanos last = trace.formed();  // when a quorate node last had a working membership
   Nanos previous = 0;
   ObservedCluster cluster;
   for (const ClusterEvent& event : trace.events) {

@@ -18,18 +18,17 @@ struct RowRules {
     // The failure is more than most clusters are built for. A lost node or a stopped resource is
     // then what their files ask, and counts only if a resource stays down.
     kHarsh,
-    kBadLink,  // the same, and the membership must hold between the last two steps
+    kBadLink,  // as kHarsh, and the membership must hold between the last two steps
   };
   Kind kind = kUsual;
   bool must_serve = false;   // the row is also down if it is so just before its last step
   std::string own_ban = {};  // the resource whose ban is the row's own doing
 };
 
-// `failure`: the kind of the row; empty if the run is not of a table. `glob`: of the ids that
-// count.
+// `failure`: the row's kind; empty outside of a table. `glob` selects the ids that count.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                                       const std::string& glob, const RowRules& rules = {});
-// Whether, between the last two steps, a node is lost or does not get in, or memberships keep forming.
+// Whether, between the last two steps, a node is lost or stays out, or memberships keep forming.
 [[nodiscard]] bool IsDisturbed(const ClusterTrace& trace);
 // "none", "3.2 s" or "lasts"
 [[nodiscard]] std::string FormatOutage(int64_t milliseconds, bool lasts);

@@ -125,7 +125,7 @@ class Picture {
     Nanos forming_since = -1;
     Nanos coordinator_since = -1;
     Nanos off_since = -1;
-    std::string off = {};  // why
+    std::string off = {};  // why the node is off
     // The band that is not rendered yet.
     Nanos since = 0;
     std::string_view look = {};
@@ -394,9 +394,9 @@ class Picture {
   const ResourceStates resources_;
   const bool has_links_;
   StackStory story_;
-  std::string links_;  // the last step that has changed them, unless all are healed
+  std::string links_;  // the last step that has changed the links, unless all are healed
   Nanos links_since_ = 0;
-  std::map<double, double> label_ends_;  // of fences, by their line
+  std::map<double, double> label_ends_;  // where the labels of fences end, by their line
   std::string fences_;
   std::string course_;
   std::string below_;

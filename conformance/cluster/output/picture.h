@@ -34,7 +34,7 @@ struct RenderedPicture {
 [[nodiscard]] std::string_view PictureKey();
 [[nodiscard]] RenderedPicture RenderPicture(const ClusterTrace& trace,
                                             const PictureView& view = {});
-// With the findings.
+// The remarks include the findings.
 [[nodiscard]] std::string FormatRemarks(const ClusterTrace& trace);
 
 // `remarks` stand above the runs.

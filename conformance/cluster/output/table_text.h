@@ -17,7 +17,7 @@ inline namespace cluster {
 
 // The merged names of the rows with this remedy. An empty id: those that need one and have none.
 [[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);
-// Its commands come in lines that `fit` has not wrapped. `rows`: may be empty.
+// The remedy's commands are not wrapped by `fit`. `rows` may be empty.
 [[nodiscard]] std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
                                        std::string (*fit)(const std::string&));
 // "tried, and it helps: ..."

@@ -27,14 +27,15 @@ struct Changes {
   std::vector<PlannedKey> settings = {};  // of corosync.conf
   std::vector<PlannedKey> sbd = {};
   std::optional<Nanos> boot = {};
-  std::set<std::string> subjects = {};  // the resources or constraints, if it is about single ones
-  bool is_setting = true;               // false: only the commands and lines have it
+  // The resources or constraints that the remedy is about, if any.
+  std::set<std::string> subjects = {};
+  bool is_setting = true;  // false: the change exists only as commands and lines
 
   void SetQuorum(const std::string& name, const std::string& value);
-  // A key of ClusterPlan::sbd, and the line that tells the user how to set it.
+  // Sets a key of ClusterPlan::sbd. `line` tells the user how to set it.
   void SetSbd(const std::string& key, const std::string& value, const std::string& line);
 
-  // Empty: it can be tried.
+  // Empty: the changes can be tried.
   [[nodiscard]] std::string WhyNotTried() const;
   [[nodiscard]] Remedy AsRemedy() const;
 };
@@ -42,7 +43,7 @@ struct Changes {
 // The changed files. They are only in memory, because a CIB has passwords.
 class ChangedFiles {
  public:
-  // `plan`: it names the user's files.
+  // `plan` names the user's files.
   ChangedFiles(Changes changes, const ClusterPlan& plan);
 
   // Reads a plan of the same cluster again, with these files. It is valid as long as this object.

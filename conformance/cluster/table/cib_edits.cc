@@ -32,7 +32,7 @@ bool HasPair(const XmlElement& owner, const std::string& name) {
   return std::ranges::any_of(owner.children, [&](auto& set) { return IsSetWith(set, name); });
 }
 
-// Without its other attributes and its children, as cibadmin finds an element.
+// The element with only its name and id, by which cibadmin finds it.
 XmlElement ByItsId(const XmlElement& element) {
   XmlElement bare = {element.name};
   if (!element.Get("id").empty()) bare.Set("id", element.Get("id"));

@@ -24,12 +24,12 @@ class CibEdits {
 
   // `values`: by the id of a fence device. An empty one removes the parameter, which is a delay.
   void SetParameter(const std::string& name, std::map<std::string, std::string> values);
-  // `name`: the older one, if pacemaker 3 has renamed it.
+  // `name`: the property's older name, if pacemaker 3 has renamed it.
   void SetProperty(const std::string& name, const std::string& value);
   void RemoveConstraint(const std::string& id);
   // `role`: "Promoted", "Unpromoted" or empty.
   void AddMonitor(const std::string& resource, std::string role, int seconds);
-  // Returns its id, which begins with `name`.
+  // Returns the new device's id, which begins with `name`.
   std::string AddDevice(const std::string& name, const std::string& agent,
                         const Parameters& parameters);
   // For a CIB without fencing levels: for each node, the devices of its levels.

@@ -24,12 +24,12 @@ struct RunEvidence {
   const UserFiles& files;
   const ClusterPlan& plan;
   const ClusterTrace& trace;
-  const std::set<std::string>& subjects;  // of other runs
+  const std::set<std::string>& subjects;  // the Changes::subjects of other runs
   NodeSet quorate = QuorateInEnd(trace);
   std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
-  NodeSet unfenced = 0;                           // their fencing has failed, and never succeeded
-  NodeSet racing = 0;                             // each has fenced one that has fenced it
+  NodeSet unfenced = 0;                           // nodes whose last fencing has failed
+  NodeSet racing = 0;                             // nodes that have fenced each other
   bool is_split = false;                          // two partitions are quorate in the end
 
   [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
@@ -80,7 +80,7 @@ std::string VersionForDelayByNode(const RunEvidence& run) {
                    : "");
 }
 
-// It stands for whatever device the site has.
+// Adds a power switch as a placeholder for whatever fence device the site has.
 std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& changes,
                            Parameters more = {}) {
   std::string outlets;
@@ -165,7 +165,7 @@ std::string ExampleAddress(const UserFiles& files, int number) {
   return (is_v6 ? "2001:db8:51::" : "198.51.100.") + std::to_string(number);
 }
 
-// With the settings that pvecm writes.
+// Adds a quorum device with the settings that pvecm writes.
 std::string AddQdevice(const RunEvidence& run, Changes& changes) {
   for (const std::string option : {"two_node", "auto_tie_breaker"}) {
     if (run.files.Setting("quorum." + option) != "1") continue;
@@ -378,7 +378,7 @@ std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
          "second device, such as a power switch or sbd";
 }
 
-// With a fifth to spare.
+// Raises the start timeout of sbd's unit to cover `delay`, with a fifth and 5 s to spare.
 void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
   const int64_t needed = delay * 6 / 5 + 5;
   const int64_t given = NumberOfSbd(run.plan, kSbdStartTimeout);
@@ -406,7 +406,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
   }
   std::map<int, Nanos> off_since;
   NodeSet booted = 0;
-  Nanos fencing = 0;  // the longest that has ended after a boot
+  Nanos fencing = 0;  // the longest fencing that has ended after a boot
   for (const ClusterEvent& event : run.trace.events) {
     if (event.kind == EventKind::kKill) off_since[event.node] = event.at;
     if (event.kind == EventKind::kKill) booted &= ~Only(event.node);
@@ -490,7 +490,7 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
     if (resource == nullptr || resource->is_fence_device()) continue;
     if (!IsListed(resource->id, run.crashed) && !run.subjects.contains(resource->id)) continue;
     changes.subjects.insert(resource->id);
-    std::set<bool> monitored;  // by whether it is promoted
+    std::set<bool> monitored;  // the roles that have a monitor; true: promoted
     std::set<Nanos> intervals;
     for (const XmlElement* const operation : primitive->All("op", "name", "monitor")) {
       const Nanos interval = ParseInterval(operation->Get("interval"));
@@ -503,7 +503,7 @@ std::string NoMonitor(const RunEvidence& run, Changes& changes) {
     for (const bool promoted : {true, false}) {
       if (monitored.contains(promoted) || (promoted && !resource->is_promotable)) continue;
       int seconds = 10;
-      while (!intervals.insert(seconds * kSecond).second) ++seconds;  // each must have its own
+      while (!intervals.insert(seconds * kSecond).second) ++seconds;  // intervals must differ
       const char* const role = promoted ? "Promoted" : "Unpromoted";
       changes.cib.AddMonitor(resource->id, resource->is_promotable ? role : "", seconds);
       ids.push_back(resource->is_promotable ? resource->id + " as " + role : resource->id);

@@ -26,7 +26,7 @@ struct RemedyRow {
 };
 [[nodiscard]] std::span<const RemedyRow> RemedyRows();
 
-// `plan`: that of the run. `subjects`: those of other runs, which the same change covers.
+// `plan` is the run's. `subjects`: the Changes::subjects of other runs, to be covered too.
 [[nodiscard]] std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
                                             const ClusterTrace& trace,
                                             const std::set<std::string>& subjects = {});

@@ -26,7 +26,7 @@ constexpr Nanos kTimeForRetries = 10 * kSecond;
 struct Subject {
   const UserFiles& files;
   std::string name = {};  // of a node, or of a primitive, a group or a clone
-  int node = 0;           // or where that resource is
+  int node = 0;           // the node, or the node on which the resource runs
   const PlannedResource* resource = nullptr;
   NodeSet unpromoted = 0;
   int link = 0;
@@ -53,7 +53,7 @@ ClusterStep HealAfter(Nanos wait) { return {.verb = Verb::kHeal, .wait = wait}; 
 
 bool HasPeers(const Subject& one) { return std::popcount(one.plan().members()) > 1; }
 bool HasCib(const Subject& one) { return !one.plan().cib.empty(); }
-// With `watchdog`, the step `stop` is that of corosync alone, which ends with a reset. So these rows
+// With `watchdog`, the step `stop` stops only corosync, which ends with a reset. So these rows
 // run without a watchdog that is guessed.
 bool CanShutDown(const Subject& one) {
   return one.plan().watchdog == 0 || one.files.guesses_watchdog;
@@ -207,9 +207,9 @@ struct RowKind {
 
   For subjects;
   std::string_view name;
-  // It leaves the steps empty if the cluster has no such row.
+  // Fills in the row. Leaves the steps empty if the cluster has no such row.
   void (*fill)(const Subject& one, PlannedRow& row);
-  std::string_view allow = {};  // with spaces between them
+  std::string_view allow = {};  // the allowed ids, separated by spaces
   RowRules::Kind rules = RowRules::kUsual;
   std::string_view advice = {};
 };
@@ -217,7 +217,7 @@ struct RowKind {
 // A node may be fenced each time that it comes back, and may hear of that when it is back.
 constexpr std::string_view kOnBadLink = "fencing.all-off fencing.loop program.exit/pacemakerd";
 
-// They follow the single failures of pacemaker/failures.h.
+// These rows follow the single failures of pacemaker/failures.h.
 constexpr RowKind kRowKinds[] = {
     {RowKind::kTypicalNodes, "{} goes to standby and back",
      [](const Subject& one, PlannedRow& row) {
@@ -455,7 +455,7 @@ std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) 
 }
 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
-  // A node that goes on so soon after may be quicker than its fencing at another moment.
+  // A node that resumes this soon after its fencing may outrun the fencing at another moment.
   constexpr Nanos kSoon = 30 * kSecond;
   ObservedCluster cluster;
   for (const ClusterEvent& event : first.events) {

@@ -17,13 +17,13 @@ inline namespace cluster {
 
 struct PlannedRow {
   std::string kind;    // as in FailureRow
-  int node = kNoNode;  // that fails, if it is one
+  int node = kNoNode;  // the node that fails, if any
   std::vector<ClusterStep> steps = {};
-  std::vector<std::string> allow = {};   // the cluster then does just what its CIB asks
+  std::vector<std::string> allow = {};   // ids for which the cluster does just what its CIB asks
   std::vector<std::string> boards = {};  // fence devices that lose their power with the node
   RowRules rules = {};
   Nanos duration = 0;            // as in FailureRow
-  std::string_view advice = {};  // if it warns, and no remedy is known
+  std::string_view advice = {};  // shown if the row warns, and no remedy is known
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);
@@ -44,14 +44,14 @@ struct PlannedRow {
 // The DC and one other node, if possible one with resources.
 [[nodiscard]] std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest);
 
+inline constexpr int64_t kMostRepeats = 100;
 // For each row, its most runs after the first pass. They follow from the rows alone, so that all
 // shards agree. `runs`: of --runs, or 0.
-inline constexpr int64_t kMostRepeats = 100;
 [[nodiscard]] std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs);
 
 // Whether the row lets a start fail or a monitor hang that pacemaker has not run there and then.
 [[nodiscard]] bool MissesOperation(const PlannedRow& row, const ClusterTrace& first);
-// If pacemaker has made that start on another node, or later: the row that hits it.
+// If pacemaker has made the start that is to fail on another node, or later: the row that hits it.
 [[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
 // Whether the outcome may depend on the moment. `first`: the row's first run.
@@ -59,7 +59,7 @@ inline constexpr int64_t kMostRepeats = 100;
 // Whether a node has booted in the run, and only long after all fencing had ended. The race of such
 // a row is decided before the node returns.
 [[nodiscard]] bool ReturnsAfterRace(const ClusterTrace& first);
-// If the plan's only step lets a resource fail: the same just after its monitor.
+// If the plan's only step crashes a resource: the plan with that step just after a monitor.
 [[nodiscard]] std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first);
 
 }  // namespace cluster

@@ -1,6 +1,6 @@
 // What a cluster has left to spare, by its votes and by the scheduler's answer.
 //
-//   SparesOf(files, at_rest)[1] == "no spare: corosync has only one link; vip can run only on alpha"
+//   SparesOf(files, at_rest)[1] == "no spare: corosync has only one link; ..."
 #pragma once
 
 #include <string>

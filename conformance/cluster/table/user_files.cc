@@ -32,7 +32,7 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
   return device;
 }
 
-// Proxmox VE sorts the sections by name, and always writes these settings, which pcs and crm leave out.
+// Proxmox VE sorts the sections by name, and always writes these settings, unlike pcs and crm.
 bool IsOfProxmox(const ConfigurationFile& file) {
   auto keys = file.Keys();
   const auto& sections = file.top().sections;

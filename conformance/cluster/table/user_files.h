@@ -13,12 +13,12 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// One that switches power, or writes to sbd's disks.
+// A fence device that switches power, or writes to sbd's disks.
 struct FenceDevice {
   XmlElement primitive;
-  std::vector<std::string> hosts;  // as it lists them; empty: it has no list
+  std::vector<std::string> hosts;  // as the device lists them; empty: it has no list
   NodeSet targets = 0;
-  bool is_board = false;  // it is built into its only target, as IPMI is
+  bool is_board = false;  // the device is built into its only target, as IPMI is
 
   [[nodiscard]] std::string id() const { return primitive.Get("id"); }
   [[nodiscard]] std::string Parameter(std::string_view name) const {
@@ -30,14 +30,14 @@ struct UserFiles {
   ClusterPlan plan;
   Timing timing = {};
   std::map<std::string, std::string> settings = {};  // of corosync.conf
-  XmlElement cib = {};                               // without a name if the plan has none
+  XmlElement cib = {};                               // an unnamed element if the plan has no CIB
   XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
   std::optional<Voting> voting = {};
-  bool is_proxmox = false;        // a guess
-  bool guesses_watchdog = false;  // `plan` has it only because of that
+  bool is_proxmox = false;        // the files look like those of Proxmox VE
+  bool guesses_watchdog = false;  // `plan` has a watchdog only because of `is_proxmox`
 
-  // Empty: it is not set.
+  // The value of a key of corosync.conf. Empty: it is not set.
   [[nodiscard]] std::string Setting(const std::string& key) const {
     return settings.contains(key) ? settings.at(key) : "";
   }

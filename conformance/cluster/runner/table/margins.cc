@@ -66,7 +66,7 @@ class Bisection {
     return last == kFenced;
   }
 
-  // The results of a run. Any other says why it is not judged.
+  // The results of a run. Any other result says why the run is not judged.
   static constexpr char kSafe[] = "0";
   static constexpr char kFenced[] = "1";
 

@@ -18,7 +18,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Empty: it costs nothing here.
+// What the remedy costs in this row: a worse verdict or a longer outage. Empty: nothing.
 std::string CostIn(const FailureRow& now, const FailureRow& before) {
   if (now.severity > before.severity) return before.failure() + ": now " + now.verdict();
   const Nanos more = (now.longest_outage_ms - before.longest_outage_ms) * kMillisecond;
@@ -30,9 +30,9 @@ struct RemedyTrial {
   int64_t runs = 0;
   int64_t failing_runs = 0;
   std::vector<std::string> verdicts = {};  // of the failing runs
-  std::string course = {};                 // of the first of them
+  std::string course = {};                 // of the first failing run
   std::vector<std::string> costs = {};
-  std::optional<Changes> next = {};  // for another cause that a run shows
+  std::optional<Changes> next = {};  // the changes for another cause that a run shows
 
   // `applied`: the ids of the remedies that `files` have.
   void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,

@@ -20,7 +20,7 @@ struct TrialRun {
 };
 
 [[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
-// Of a run. With `must_serve`, also of the time before its last step.
+// Diagnoses the end of a run, and with `must_serve` also the time before its last step.
 [[nodiscard]] std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
                                                const ClusterTrace& trace, bool must_serve,
                                                const std::set<std::string>& subjects = {});

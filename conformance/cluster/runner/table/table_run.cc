@@ -79,7 +79,7 @@ struct RowRuns {
   [[nodiscard]] const RowRun& worst() const {
     return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
   }
-  // That run's row, with the counts, the outages and the clauses of all.
+  // The worst run's row, with the counts, the outages and the clauses of all runs.
   [[nodiscard]] FailureRow Summary() const {
     FailureRow row = worst().row;
     row.runs = std::ssize(all);
@@ -254,7 +254,7 @@ class TableRun {
         });
   }
 
-  // Such a row would have a verdict on a failure that has not happened.
+  // Drops the rows whose operation pacemaker has not run, because their failure has not happened.
   void DropMissed() {
     for (RowRuns& row : rows_) {
       if (row.kept.empty() || row.all[0].severity == Severity::kNotJudged ||
@@ -374,7 +374,7 @@ class TableRun {
                        return Allows(glob, runs);
                      });
     row.needs_guess = files_.guesses_watchdog && !runs.ids.empty();
-    std::vector<std::string> told;  // ids
+    std::vector<std::string> told;  // the ids of the findings saved so far
     Save(runs, runs.worst(), row, told);
     for (const RowRun& run : runs.kept) {
       const auto is_new = [&](const ev::Finding& one) { return !IsListed(one.id, told); };
@@ -438,8 +438,8 @@ class TableRun {
     }
   }
 
-  // With the runs that have shown the cause, at other moments too. Rows in which a node
-  // dies or is cut off show what it costs.
+  // Tries a remedy on the runs that have shown the cause, at other moments too. Rows in which a
+  // node dies or is cut off show what it costs.
   void TryChanges(const Diagnosed& found) {
     constexpr size_t kMostRuns = 8;
     constexpr size_t kMostControls = 3;
@@ -481,7 +481,7 @@ class TableRun {
   Progress progress_{stderr};
   std::vector<RowRuns> rows_;  // by number; those of other shards have no runs
   InOrder<std::string, Diagnosed> diagnosed_;
-  std::set<std::string> subjects_;  // of all their changes
+  std::set<std::string> subjects_;  // the subjects of all changes in `diagnosed_`
   TableEnd end_ = {NewClusterRecord(files_.plan.seed, settings_.clause)};
   RecordedTarget& results_ = end_.results;
 };
