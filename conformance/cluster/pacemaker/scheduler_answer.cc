@@ -67,7 +67,8 @@ SchedulerAnswer::SchedulerAnswer(const std::string& output) {
   const auto all = ParseXml("<all>" + output + "</all>", {});
   if (!all || all->children.empty()) return;
   const XmlElement& simulation = all->children[0];
-  if (all->children.size() > 1) status_ = all->children[1];
+  if (all->children.size() > 1 && all->children[1].name != "configuration")
+    status_ = all->children[1];
   if (const XmlElement* const given = all->Child("configuration"))
     ResolveReferences(configuration_ = *given);
   if (const XmlElement* const given = configuration_.Child("constraints")) constraints_ = *given;

@@ -4,6 +4,7 @@
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
@@ -275,6 +276,9 @@ TEST(FailureTable, JudgesNoRowWithoutTheListOfFailures) {
   EXPECT_EQ(verdict("<nodes/>", Primitive("vip")), "ok");
   EXPECT_EQ(verdict("", Primitive("vip")), "not judged");
   EXPECT_EQ(verdict("<nodes/>", ""), "not judged");
+  EXPECT_FALSE(
+      SchedulerAnswer("<r><node online='true'/></r><configuration><nodes/></configuration>")
+          .is_whole());
 }
 
 TEST(FailureTable, CallsARowDegradedIfAStandbyIsLostUnnoticed) {
