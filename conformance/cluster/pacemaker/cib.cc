@@ -285,12 +285,14 @@ Nanos ParseInterval(std::string_view text) {
     if (!number) return 0;
     std::string unit = lower.substr(digits, end - digits);
     std::erase(unit, ' ');
-    const Nanos size = unit.starts_with("ms")  ? kMillisecond
-                       : unit.starts_with('u') ? kMicrosecond
-                       : unit.starts_with('m') ? kOneMinute
-                       : unit.starts_with('h') ? kHour
-                       : unit.starts_with('d') ? kDay
-                                               : kSecond;
+    // The units before the T of ISO 8601 are a day or longer.
+    const Nanos size = is_iso && at < lower.find('t') ? kDay
+                       : unit.starts_with("ms")       ? kMillisecond
+                       : unit.starts_with('u')        ? kMicrosecond
+                       : unit.starts_with('m')        ? kOneMinute
+                       : unit.starts_with('h')        ? kHour
+                       : unit.starts_with('d')        ? kDay
+                                                      : kSecond;
     sum = std::min(sum + std::min<Nanos>(*number, kDay / size) * size, kDay);
     at = end;
   }

@@ -59,6 +59,7 @@ TEST(Cib, ReadsIntervalsAsPacemakerDoes) {
   EXPECT_EQ(ParseInterval("2min"), 120 * kSecond);
   EXPECT_EQ(ParseInterval("PT1H1M1S"), 3661 * kSecond);
   EXPECT_EQ(ParseInterval("4000000000h"), kDay);
+  EXPECT_EQ(ParseInterval("P1W"), kDay);
   EXPECT_EQ(ParseInterval("soon"), 0);
 }
 
