@@ -20,6 +20,7 @@ table { border-collapse: collapse; width: 100%; font-size: .9rem; } .wide { over
 th, td { text-align: left; vertical-align: top; padding: .2rem .75rem .2rem 0;
   border-bottom: 1px solid var(--line); overflow-wrap: normal; }
 td code { overflow-wrap: anywhere; } .rows td:nth-child(3) { white-space: nowrap; }
+.rows th:first-child, .rows th:last-child { width: 25%; }
 a { color: var(--step); } h3 { font-size: 1rem; margin: 1.5rem 0 0; }
 pre { white-space: pre-wrap; font-size: .85rem; margin: .5rem 0; padding-left: .75rem;
   border-left: 3px solid var(--line); }
