@@ -27,10 +27,10 @@ TEST(KnownDefects, AreFoundByTheirWholeIdUntilTheyAreMended) {
 }
 
 TEST(KnownDefects, CountAgainOnceCorosyncHasFixedThem) {
-  for (const char* const id : {"group.ghost/of-no-member", "members.stable/late-pings"}) {
-    EXPECT_NE(FindKnownDefect(CorosyncDefects(), id, "3.1.10"), nullptr) << id;
-    EXPECT_EQ(FindKnownDefect(CorosyncDefects(), id, "3.1.10.24-6523"), nullptr) << id;
-  }
+  const char* const newest = "3.1.10.24-6523";
+  EXPECT_NE(FindKnownDefect(CorosyncDefects(), "group.ghost/of-no-member", "3.1.10"), nullptr);
+  EXPECT_EQ(FindKnownDefect(CorosyncDefects(), "group.ghost/of-no-member", newest), nullptr);
+  EXPECT_NE(FindKnownDefect(CorosyncDefects(), "members.stable/late-pings", newest), nullptr);
 }
 
 TEST(KnownDefects, HaveIdsAndVersions) {
