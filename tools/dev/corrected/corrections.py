@@ -1,6 +1,6 @@
 """Reads table.yaml and the sections of findings.md, and makes the patch of a correction.
 
-    for correction in read_corrections():
+    for correction in read_corrections().values():
         texts = changed_files(source, correction.changes)
 """
 

@@ -57,10 +57,8 @@ def judge_cluster(proof: ClusterProof, results: dict) -> Verdict:
         return Verdict(Mark.FAILED, words)
     judged = sum(one['cases'] for one in results['situations']
                  if one['clause'] == proof.id.partition('/')[0])
-    if results['trouble']:
-        return Verdict(Mark.NOT_JUDGED, f'{words}; {results["trouble"]}')
-    if judged < proof.runs or results.get('cases_skipped') or results.get('cases_partial'):
-        return Verdict(Mark.NOT_JUDGED, f'{words}; not all runs were judged')
+    if judged < proof.runs or any(map(results.get, ['trouble', 'cases_skipped', 'cases_partial'])):
+        return Verdict(Mark.NOT_JUDGED, f'{words}; {results["trouble"] or "a run was not judged"}')
     if not exceeds(before, 0, proof.runs):
         return Verdict(Mark.NOT_JUDGED, f'{words}; chance may explain that')
     return Verdict(Mark.PASSED, words)

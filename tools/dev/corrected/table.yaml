@@ -215,7 +215,7 @@
       id: daemon.growth/descriptors/down
 
 - name: vote-tracking-overrides
-  subject: 'votequorum: Use the tracked expected votes as a minimum'
+  subject: 'votequorum: Keep expected_votes if the tracked value is lower'
   changes:
     - file: exec/votequorum.c
       function: votequorum_readconfig

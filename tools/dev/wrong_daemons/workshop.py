@@ -97,7 +97,7 @@ class Workshop:
         demand_packages()
         if not self.source.exists():
             print(f'getting the source package into {self.directory}', file=sys.stderr)
-            for old in (self.objects, self.directory / 'built', self.directory / 'cache'):
+            for old in (self.objects, self.directory / 'built'):
                 shutil.rmtree(old, ignore_errors=True)
             self._fetch('corosync', self.source)
         if not self.objects.exists():
@@ -122,9 +122,9 @@ class Workshop:
         def compiled(file: str) -> pathlib.Path:
             path = (tree if file in texts else self.source) / file
             key = hashlib.sha256(repr([file, path.read_text(), headers]).encode()).hexdigest()
-            directory = self.directory / 'cache' / key
+            directory = self.objects / key
             if not directory.exists():
-                partial = self._empty('cache/partial')
+                partial = self._empty('objects/partial')
                 self._compile(path, partial, '-fPIC' if file.startswith('lib/') else '-fPIE',
                               f'-I{tree}/include', f'-iquote{(self.source / file).parent}')
                 partial.rename(directory)
