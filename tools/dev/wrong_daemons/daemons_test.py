@@ -128,6 +128,13 @@ class ResultsTest(unittest.TestCase):
         self.assertIn('detects 0 of 1', page)
         self.assertIn('0 of 1 harmless', page)
 
+    def test_names_the_commit_and_only_the_cause_of_a_problem(self) -> None:
+        result = results.Result(WRONG.name, WRONG.change, None, results.NOT_JUDGED, None, 1, None,
+                                'too small: no memory; the limit is 1: raise it', '0123abcd')
+        page = '\n'.join(results.section([WRONG], {WRONG.name: result}))
+        self.assertIn('| not judged: no memory |', page)
+        self.assertIn('recorded in commit 0123abcd.', page)
+
     def test_the_result_of_another_change_does_not_count(self) -> None:
         self.assertIn('detects 0 of 1', self.page((dataclasses.replace(WRONG, replace=';'), 1)))
 

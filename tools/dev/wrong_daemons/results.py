@@ -3,6 +3,7 @@
 import dataclasses
 import json
 import pathlib
+import re
 from collections.abc import Sequence
 
 from samples import Mutant
@@ -23,6 +24,7 @@ class Result:
     run: int  # how many runs the check took; it stops at that finding
     plan: str | None  # the fixed plan that shows the finding
     problem: str | None  # why the check was not judged
+    commit: str = 'unknown'  # of cmapsim's clone at the time of the check
 
     def is_right(self, daemon: Daemon | Mutant) -> bool:
         return self.status in ([MISSED] if daemon.harmless else [DETECTED, NO_CLUSTER])
@@ -62,6 +64,12 @@ def latest(path: pathlib.Path, daemons: Sequence[Daemon | Mutant]) -> dict[str, 
     return {result.name: result for result in results if changes.get(result.name) == result.change}
 
 
+def recorded(daemons: Sequence[Daemon | Mutant], results: dict[str, Result]) -> str:
+    commits = sorted({results[one.name].commit for one in daemons if one.name in results})
+    return (f'These figures were recorded in {"the commits" if len(commits) > 1 else "commit"} '
+            f'{", ".join(commits)}.')
+
+
 def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
     """The lines for docs/reference/matrix.md. A daemon that was not run or not judged is not detected."""
     def right(some: list[Daemon]) -> int:
@@ -75,10 +83,13 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
              f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
              f'Of the {len(real)} that revert a fix of corosync, it detects '
              f'{right(real)}.',
-             f'{right(harmless)} of {len(harmless)} harmless builds pass.', '',
+             f'{right(harmless)} of {len(harmless)} harmless builds pass.',
+             recorded(daemons, results), '',
              '| daemon | defect | reverts | result |', '|---|---|---|---|']
     for daemon in daemons:
         words = results[daemon.name].words(daemon) if daemon.name in results else 'not run'
+        # The page gets only the cause, without its context and the advice.
+        words = re.sub(r'^(not judged: ).*: ', r'\1', words.partition(';')[0])
         cells = [daemon.name, daemon.effect, daemon.commit, ' '.join(words.split())]
         lines.append('| ' + ' | '.join(cell.replace('|', r'\|') for cell in cells) + ' |')
     return lines
@@ -104,6 +115,7 @@ def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[st
     missed = [one for one in mutants if one.name in results and not one.harmless
               and results[one.name].status in (MISSED, NOT_JUDGED)]
     return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
-            *sample_line(mutants, results).replace('. ', '.\n').splitlines(), '',
+            *sample_line(mutants, results).replace('. ', '.\n').splitlines(),
+            recorded(mutants, results), '',
             *(f'- `{one.name}`: {one.effect or "It is not studied."}'.replace('. ', '.\n  ')
               for one in missed)]
