@@ -273,6 +273,11 @@ void YieldAsProgram() {
   if (call_kernel != nullptr) call_kernel(0, SYS_sched_yield);
 }
 
+void WorkAsProgram(Nanos duration) {
+  Me().work.owed += duration;
+  if (call_kernel != nullptr) call_kernel(kSpins, kOwnCall);
+}
+
 uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   if (vdso == nullptr) return 0;
   const auto* const header = reinterpret_cast<const Elf64_Ehdr*>(vdso);

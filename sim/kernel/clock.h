@@ -74,6 +74,8 @@ void AddOverruns(siginfo_t& information);
 [[nodiscard]] uint64_t CopyVdso(const char* vdso, uint64_t copy);
 // For a function of the kernel that the program has called directly: sched_yield(2) from that copy.
 void YieldAsProgram();
+// For such a function, too: the thread works for so long, while others run.
+void WorkAsProgram(Nanos duration);
 
 }  // namespace kernel
 }  // namespace cmapsim

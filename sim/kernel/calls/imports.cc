@@ -1,6 +1,7 @@
 #include "sim/kernel/calls/imports.h"
 
 #include <elf.h>
+#include <sys/uio.h>
 
 #include <algorithm>
 #include <array>
@@ -33,6 +34,26 @@ int (*try_spin_lock)(void* lock);
 int YieldingSpinLock(void* lock) {
   while (try_spin_lock(lock) != 0) YieldAsProgram();
   return 0;
+}
+
+// Of libqb, whose messages begin with their id.
+long (*send_and_receive)(void* connection, const iovec* request, uint32_t parts, void* response,
+                         size_t size, int32_t timeout);
+
+// libcpg repeats a join or a leave at once while the last one is under way. It and the daemon would
+// only answer each other, so time would never move, and the token never come.
+long PausingRequest(void* connection, const iovec* request, uint32_t parts, void* response,
+                    size_t size, int32_t timeout) {
+  constexpr int32_t kLeave = 1;  // a join is 0
+  constexpr size_t kPlaceOfError = 4;
+  constexpr int32_t kErrBusy = 10;
+  // A tail call leaves the call stacks of all other requests as they are.
+  if (*static_cast<const int32_t*>(request->iov_base) > kLeave)
+    return send_and_receive(connection, request, parts, response, size, timeout);
+  const long result = send_and_receive(connection, request, parts, response, size, timeout);
+  if (result > 0 && static_cast<const int32_t*>(response)[kPlaceOfError] == kErrBusy)
+    WorkAsProgram(10 * kMillisecond);
+  return result;
 }
 
 using DynamicValues = std::array<uint64_t, DT_NUM>;
@@ -73,6 +94,11 @@ void BindObject(const LoadedObject& object) {
     auto& slot = *reinterpret_cast<uint64_t*>(object.begin + call.r_offset);
     if ((*name == 'm' || *name == 'c') && is_bound && libc_object.Has(slot))
       BindLazyZeros(name, slot);
+    if (*name == 'q' && library.starts_with("libcpg.so") &&
+        name == std::string_view("qb_ipcc_sendv_recv")) {
+      send_and_receive = reinterpret_cast<decltype(send_and_receive)>(slot);
+      slot = reinterpret_cast<uint64_t>(&PausingRequest);
+    }
     if (*name != 'p' || !is_libqb) continue;
     // libqb imports both.
     const std::string_view function = name;

@@ -1,4 +1,5 @@
-// Replaces functions that libraries import: memset and calloc (zeros.h), and libqb's spin lock.
+// Replaces functions that libraries import: memset and calloc (zeros.h), libqb's spin lock, and
+// the requests of libcpg.
 //
 // The kernel puts its own functions in the table of each library, when the dynamic linker has
 // filled that and is about to protect it. A preloaded library would cost the program calls, and so

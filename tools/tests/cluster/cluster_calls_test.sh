@@ -81,6 +81,18 @@ chmod +x "$work/other"
 pair 1 'steps: [{reload: {totem.join: 60}}]' --corosync="$work/other"
 in_order 'a ! reload.keys/runtime' 'a ! reload.keys/totem'
 
+# --- libcpg repeats a leave until the token has delivered the join, and time passes meanwhile
+
+cat >"$work/leave.py" <<'END'
+import ctypes
+cpg = ctypes.CDLL("libcpg.so.4")
+handle, name = ctypes.c_uint64(), ctypes.create_string_buffer(b"\1\0\0\0x", 132)
+cpg.cpg_initialize(ctypes.byref(handle), None)
+print(cpg.cpg_join(handle, name), cpg.cpg_leave(handle, name))
+END
+pair 0 'files: {/opt/leave.py: {from: leave.py}}
+steps: [{after: 1s, freeze: b, for: 700ms}, {wait: 300ms, run: python3 /opt/leave.py, prints: 1 1}]'
+
 # --- a build with --coverage: the counters of a killed daemon, and of one that lives to the end
 
 mkdir "$work/build"
