@@ -214,6 +214,17 @@ const ev::NeedsCleanup* CleanupIn(const ClusterEvent& event, const RowRules& rul
   return left != nullptr && left->is_ban && left->id == rules.own_ban ? nullptr : left;
 }
 
+// A member that has restarted, and not joined yet, is no loss. `cluster` has taken the event.
+bool LosesMember(const ObservedCluster& cluster, const ClusterEvent& event) {
+  const auto* const quorum = event.If<ev::Quorum>();
+  if (quorum == nullptr) return false;
+  for (NodeSet lost = cluster.previous().quorum().members & ~quorum->members; lost != 0;
+       lost &= lost - 1) {
+    if (Has(cluster[std::countr_zero(lost)].quorum().members, event.node)) return true;
+  }
+  return false;
+}
+
 bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
   return std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
     const auto* const allowed = event.If<ev::Allowed>();
@@ -365,11 +376,8 @@ bool IsDisturbed(const ClusterTrace& trace) {
     if (event.kind == EventKind::kStep && ++taken == steps) break;
     cluster.Take(event);
     if (taken + 1 < steps) continue;
-    const auto* const quorum = event.If<ev::Quorum>();
     const auto* const phase = event.If<ev::Phase>();
-    if (event.kind == EventKind::kPower ||
-        (quorum != nullptr &&
-         (cluster.previous().quorum().members & ~quorum->members & cluster.running()) != 0) ||
+    if (event.kind == EventKind::kPower || LosesMember(cluster, event) ||
         (phase != nullptr && phase->phase == Phase::kReady &&
          ++memberships[event.node] > kMostMemberships))
       return true;

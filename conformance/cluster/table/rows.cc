@@ -215,7 +215,9 @@ struct RowKind {
 };
 
 // A node may be fenced each time that it comes back, and may hear of that when it is back.
-constexpr std::string_view kOnBadLink = "fencing.all-off fencing.loop program.exit/pacemakerd";
+// corosync polls its clients during each long synchronisation, whatever its files say.
+constexpr std::string_view kOnBadLink =
+    "fencing.all-off fencing.loop program.exit/pacemakerd daemon.spin/client-waits";
 
 // These rows follow the single failures of pacemaker/failures.h.
 constexpr RowKind kRowKinds[] = {

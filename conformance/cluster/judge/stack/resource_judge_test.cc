@@ -327,6 +327,9 @@ TEST(FailureTable, AsksTheMembershipToHoldOnABadLink) {
   EXPECT_FALSE(is_disturbed(lossy().Ring(5, "abc", true)));
   EXPECT_TRUE(is_disturbed(lossy().Ring(5, "ab", true).Ring(9, "abc", true)));
   EXPECT_TRUE(is_disturbed(lossy().Enter(5, "abc", Phase::kGather)));
+  MadeUpCluster returns =
+      MadeUpCluster(3, "").Kill(1, "c").Step(2, "start: c").Event(2, "c", ev::Start());
+  EXPECT_FALSE(is_disturbed(returns.Ring(3, "c", false).Ring(4, "ab", true).Ring(5, "abc", true)));
   MadeUpCluster restless = lossy();
   for (int second = 5; second < 10; ++second) restless.Ring(second, "abc", true);
   EXPECT_TRUE(is_disturbed(restless));
