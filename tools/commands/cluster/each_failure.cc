@@ -90,7 +90,8 @@ std::string NoteOnProxmox(const ClusterPlan& plan) {
   return fmt::format(
       "this looks like Proxmox VE, which is a guess, so the nodes have the watchdog that its HA "
       "arms; without: printf %s {} | {} cluster --each-failure -",
-      ShellWord("{cmapsim: 1, talk: none, configuration: " + FormatScalar(path) + "}"),
+      ShellWord("{cmapsim: 1, talk: none, configuration: " +
+                FormatScalar(path.starts_with("..") ? plan.configuration : path) + "}"),
       OwnCommand());
 }
 

@@ -102,10 +102,11 @@ has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s ends with
 proxmox() { call "$1" cluster "$work/pve.conf" --runs=1 --findings="$work/pve" "${@:2}"; }
 proxmox 0 --shard=1/99 --junit="$work/pve.xml"
 says 'looks like Proxmox VE, which is a guess'
-has_row 'pve1 dies +pve2 is reset by its watchdog.* fencing.all-off with HA'
+has_row 'pve1 dies +pve2 is reset by its watchdog.*'
+prints 'fencing.all-off with HA'
 in_order 'pvecm qdevice setup' 'it helps'
 ! grep '<failure' "$work/pve.xml" || fail "$last" 'JUnit counts a guess'
-ends 0 sh -c "$(sed -n 's/.*; without: //p' <<<"$err") --runs=1 --shard=1/99 --findings=$work/pve"
+PATH=$(dirname "$cmapsim"):$PATH ends 0 sh -c "$(sed -n 's/.*; without: //p' <<<"$err") --runs=1 --shard=1/99 --findings=$work/pve"
 has_row 'pve1 dies +no quorum +lasts +down'
 proxmox 1 --shard=1/99 --strict
 proxmox 0 --shard=23/99 --strict
