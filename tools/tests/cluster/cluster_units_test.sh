@@ -31,6 +31,17 @@ with_device '  - {after: 1s, run: "for i in 1 2 3 4; do pkill -KILL corosync-qne
   - {after: 6s, run: pkill -KILL corosync-qnetd, on: qnetd, status: 0}
   - {after: 8s, run: pgrep corosync-qnetd, on: qnetd, status: 1}'
 
+# A pacemaker that outlasts its stop timeout is not killed, and the shutdown goes on.
+sed '/uname="beta"/d' "$examples/fence-race.xml" >"$work/alone.xml"
+cluster 0 "nodes: [alpha]
+corosync: {totem.transport: udpu, totem.token: 30000}
+cib: alone.xml
+steps:
+  - {after: 1s, run: pkill -STOP pacemakerd}
+  - {wait: 1s, stop: alpha}
+  - {wait: 1805s, run: pgrep -x pacemakerd, status: 0}
+  - {run: pgrep -x corosync, status: 1}"
+
 # A start of sbd that outlasts its timeout keeps the node out.
 cluster 0 "nodes: [alpha, beta]
 corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
