@@ -19,13 +19,14 @@ inline namespace kernel {
 
 void NoteInheritedDescriptors() {
   CheckpointState& state = TheCheckpoint();
-  if (state.wanted == 0) return;
+  // A cluster, the only world with lazy zeros, must run alike with and without a checkpoint.
+  if (state.wanted == 0 && !TheConfig().lazy_zeros) return;
   ForEachEntry("/proc/self/fd", [&state](const dirent64& entry) {
     const int fd = NumberIn(entry.d_name);
     if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
     const struct stat status = StatusOfDescriptor(fd);
     // Files without a type, such as epoll instances, share one inode and cannot be told apart.
-    // No process of a world with checkpoints uses one that cmapsim has inherited.
+    // So the world does not inherit them.
     if ((status.st_mode & S_IFMT) == 0) return void(Syscall(SYS_close, fd));
     if (state.inherited_count == state.inherited.size())
       return NoteLastingObstacle("cmapsim has inherited too many descriptors");
