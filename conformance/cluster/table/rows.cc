@@ -215,9 +215,10 @@ struct RowKind {
 };
 
 // A node may be fenced each time that it comes back, and may hear of that when it is back.
-// corosync polls its clients during each long synchronisation, whatever its files say.
+// In long or interrupted synchronisations, corosync polls its clients and misinforms the group of
+// `talk`, whatever the files say.
 constexpr std::string_view kOnBadLink =
-    "fencing.all-off fencing.loop program.exit/pacemakerd daemon.spin/client-waits";
+    "fencing.all-off fencing.loop program.exit/pacemakerd daemon.spin/client-waits group.*";
 
 // These rows follow the single failures of pacemaker/failures.h.
 constexpr RowKind kRowKinds[] = {
