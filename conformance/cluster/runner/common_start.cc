@@ -1,11 +1,17 @@
 #include "conformance/cluster/runner/common_start.h"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <utility>
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/targets/interruption.h"
+#include "sim/core/text.h"
 #include "sim/world/files/writable.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 
@@ -39,6 +45,18 @@ bool CanHaveCheckpoints(const WorldSpec& spec) {
          !spec.recording.logs;
 }
 
+// A checkpoint cannot tell files without a type apart, such as eventfds and epoll instances. No run
+// inherits one, so that runs with and without a checkpoint are alike.
+void WithholdUntypedDescriptors() {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd", error)) {
+    const int fd = ParseNumber<int>(entry.path().filename().native()).value_or(-1);
+    struct stat status = {};
+    if (fd > STDERR_FILENO && fstat(fd, &status) == 0 && (status.st_mode & S_IFMT) == 0)
+      fcntl(fd, F_SETFD, FD_CLOEXEC);
+  }
+}
+
 }  // namespace
 
 std::optional<int> CommonCheckpoint(const ClusterPlan& plan, const ClusterPlan& other) {
@@ -54,6 +72,7 @@ std::optional<int> CommonCheckpoint(const ClusterPlan& plan, const ClusterPlan& 
 ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPlan& plan,
                                       WorldSpec spec, const ClusterScenario& scenario,
                                       const World::Follower& follows, StartTaken& taken) {
+  WithholdUntypedDescriptors();
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
     if (start.store != nullptr)
       taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";

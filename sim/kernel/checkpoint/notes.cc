@@ -19,17 +19,15 @@ inline namespace kernel {
 
 void NoteInheritedDescriptors() {
   CheckpointState& state = TheCheckpoint();
-  // A cluster, the only world with lazy zeros, must run alike with and without a checkpoint.
-  if (state.wanted == 0 && !TheConfig().lazy_zeros) return;
+  if (state.wanted == 0) return;
   ForEachEntry("/proc/self/fd", [&state](const dirent64& entry) {
     const int fd = NumberIn(entry.d_name);
     if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
     const struct stat status = StatusOfDescriptor(fd);
     // Files without a type, such as epoll instances, share one inode and cannot be told apart.
-    // So the world does not inherit them.
-    if ((status.st_mode & S_IFMT) == 0) return void(Syscall(SYS_close, fd));
-    if (state.inherited_count == state.inherited.size())
-      return NoteLastingObstacle("cmapsim has inherited too many descriptors");
+    if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
+      return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
+    }
     state.inherited[state.inherited_count++] = {fd, IdentityOf(status.st_dev, status.st_ino)};
   });
 }
