@@ -308,8 +308,9 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
   }
   rest += end;
   for (const auto& [events, ids] : cases) {
-    for (const std::string& whole : {events + rest, events + ring(8) + rest,
-                                     ring(8) + events + ring(12) + rest, ring(8) + events + rest}) {
+    const std::string in_ring = ring(8) + events;
+    for (std::string whole : {events, events + ring(8), in_ring + ring(12), in_ring}) {
+      whole += rest;
       EXPECT_EQ(JudgeEvents(Formed(/*ring=*/false) + whole).ids, ids) << whole;
     }
   }
