@@ -33,5 +33,9 @@ struct ClusterRules {
 // `configuration`: the nodes' initial corosync.conf, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 
+[[nodiscard]] inline bool HasDisklessSbd(const ClusterPlan& plan) {
+  return !plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty();
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

@@ -34,13 +34,6 @@ struct RunEvidence {
 
   [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
   [[nodiscard]] int members() const { return std::popcount(plan.members()); }
-  [[nodiscard]] bool is_diskless() const {
-    return !plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty();
-  }
-  [[nodiscard]] bool is_fencing_off() const {
-    const std::string enabled = files.Property("stonith-enabled");
-    return !enabled.empty() && !IsTrueInCib(enabled);
-  }
   [[nodiscard]] std::string Place(const XmlElement& element) const {
     return fmt::format("{}:{}: ", FileName(files.plan.cib, "the CIB"), element.line);
   }
@@ -216,7 +209,7 @@ std::string SecondLink(const RunEvidence& run, Changes& changes) {
 std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
   const bool is_all_off =
-      (run.is_diskless() || run.plan.watchdog != 0) && run.Finds("fencing.all-off");
+      (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) && run.Finds("fencing.all-off");
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
   const bool lacks_quorum = run.quorate == 0 && run.racing == 0 &&
                             (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;
@@ -224,9 +217,9 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
   if (run.files.is_proxmox) return AddQdevice(run, changes);
   const bool has_tie_breaker = run.files.Setting("quorum.auto_tie_breaker") == "1";
-  const bool has_watchdog = run.is_diskless() || run.plan.watchdog != 0;
+  const bool has_watchdog = HasDisklessSbd(run.plan) || run.plan.watchdog != 0;
   const bool has_fencing =
-      !run.is_fencing_off() &&
+      !run.files.TurnsOff("stonith-enabled") &&
       std::ranges::any_of(run.plan.resources, &PlannedResource::is_fence_device);
   if (has_fencing && !has_watchdog && !has_tie_breaker) {
     changes.SetQuorum("two_node", "1");
@@ -264,7 +257,7 @@ std::vector<std::string> StrangersOf(const FenceDevice& device, const ClusterPla
 }
 
 std::string NoFencing(const RunEvidence& run, Changes& changes) {
-  const bool is_off = run.is_fencing_off();
+  const bool is_off = run.files.TurnsOff("stonith-enabled");
   const bool has_other_means =
       !run.plan.sbd.empty() ||
       std::ranges::count_if(run.plan.resources, &PlannedResource::is_fence_device) >
@@ -394,8 +387,9 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
     // By sbd(8), `yes` is msgwait, and without a disk twice the watchdog's timeout.
     const std::string given = run.plan.OfSbd("SBD_DELAY_START");
     const int64_t delay = !IsTrueInCib(given) ? ParseInterval(given) / kSecond
-                          : run.is_diskless() ? 2 * NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT")
-                                              : NumberOfSbd(run.plan, kSbdMsgwait);
+                          : HasDisklessSbd(run.plan)
+                              ? 2 * NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT")
+                              : NumberOfSbd(run.plan, kSbdMsgwait);
     SetStartTimeout(run, delay, changes);
     if (changes.sbd.empty()) return {};
     return fmt::format(

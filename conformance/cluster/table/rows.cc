@@ -160,12 +160,11 @@ const PlannedResource* LastMonitored(const Subject& one) {
 
 // Whether pacemaker may try a failing start so often that the cluster never comes to rest.
 bool RetriesStart(const Subject& one) {
-  const std::string is_fatal = one.files.Property("start-failure-is-fatal");
   const auto is_short = [&](const XmlElement* pair) {
     const Nanos timeout = ParseInterval(pair->Get("value"));
     return timeout != 0 && timeout < 20 * kSecond + WatchdogTimeout(one.plan());
   };
-  return (!is_fatal.empty() && !IsTrueInCib(is_fatal)) ||
+  return one.files.TurnsOff("start-failure-is-fatal") ||
          (one.resource->forgets_failures &&
           std::ranges::any_of(one.files.cib.All("nvpair", "name", "failure-timeout"), is_short));
 }

@@ -48,7 +48,7 @@ std::string_view WithoutQuorum(const UserFiles& files) {
   if (files.guesses_watchdog) return "lose quorum, and with HA their watchdogs reset them";
   if (plan.watchdog != 0) return "are reset by their watchdogs";
   if (plan.cib.empty()) return "lose quorum";
-  if (!plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty()) return "are reset by sbd";
+  if (HasDisklessSbd(plan)) return "are reset by sbd";
   constexpr std::pair<std::string_view, std::string_view> kPolicies[] = {
       {"ignore", "go on without quorum"},
       {"freeze", "keep their resources, but take over none"},
@@ -98,11 +98,10 @@ void AddSingleNodes(const ClusterPlan& plan, const ClusterTrace& at_rest, std::s
 // A watchdog is a second way to fence. A device that cuts off the storage counts for each node.
 void AddSingleDevices(const UserFiles& files, std::string& text) {
   const ClusterPlan& plan = files.plan;
-  const std::string enabled = files.Property("stonith-enabled");
   const auto cuts_storage = [](const PlannedResource& one) {
     return MethodOfFenceAgent(one.agent) == "storage";
   };
-  if ((!enabled.empty() && !IsTrueInCib(enabled)) ||
+  if (files.TurnsOff("stonith-enabled") ||
       ParseInterval(files.Property("stonith-watchdog-timeout")) != 0)
     return;
   const auto of_storage = std::ranges::count_if(plan.resources, cuts_storage);

@@ -51,6 +51,11 @@ std::string UserFiles::Property(std::string_view name) const {
   return sections.empty() ? "" : ValueInSets(*sections[0], "cluster_property_set", name);
 }
 
+bool UserFiles::TurnsOff(std::string_view property) const {
+  const std::string value = Property(property);
+  return !value.empty() && !IsTrueInCib(value);
+}
+
 std::string OptionsForSbdDisks(const ClusterPlan& plan) {
   const std::string devices = plan.OfSbd("SBD_DEVICE");
   std::string words;
@@ -62,11 +67,10 @@ std::string OptionsForSbdDisks(const ClusterPlan& plan) {
 }
 
 ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& configuration) {
-  UserFiles files = {plan, RulesOf(plan, configuration).timing,
-                     ConfigurationFile(configuration).Keys()};
+  const ConfigurationFile file(configuration);
+  UserFiles files = {plan, RulesOf(plan, configuration).timing, file.Keys()};
   files.voting = VotingIn(configuration, std::popcount(plan.members()));
-  files.is_proxmox =
-      plan.cib.empty() && plan.sbd.empty() && IsOfProxmox(ConfigurationFile(configuration));
+  files.is_proxmox = plan.cib.empty() && plan.sbd.empty() && IsOfProxmox(file);
   if (plan.cib.empty()) return files;
   const auto text = ReadClusterFile(plan.cib, ClusterFileKind::kCib);
   auto cib = text.and_then([&](const std::string& all) { return ParseCib(all, plan.cib); });

@@ -42,6 +42,8 @@ struct UserFiles {
     return settings.contains(key) ? settings.at(key) : "";
   }
   [[nodiscard]] std::string Property(std::string_view name) const;
+  // Whether the CIB turns off a property that is on by default.
+  [[nodiscard]] bool TurnsOff(std::string_view property) const;
 };
 
 // " -d /dev/sdb -d /dev/sdc"

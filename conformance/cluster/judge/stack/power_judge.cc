@@ -6,6 +6,7 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/settings.h"
 #include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {
@@ -72,8 +73,7 @@ class PowerJudge : public EventJudge {
 
  private:
   [[nodiscard]] bool has_only_watchdog() const {
-    return plan_.watchdog != 0 ||
-           (plan_.cib.empty() && !plan_.sbd.empty() && plan_.OfSbd("SBD_DEVICE").empty());
+    return plan_.watchdog != 0 || (plan_.cib.empty() && HasDisklessSbd(plan_));
   }
   [[nodiscard]] NodeSet working() const { return cluster_.running() & ~stood_still_; }
 
