@@ -68,13 +68,6 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   return sentences;
 }
 
-bool HasFencing(const ClusterTrace& trace) {
-  return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
-    const auto* const fence = event.If<ev::Fence>();
-    return fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
-  });
-}
-
 bool HasFailedCommand(const ClusterTrace& trace) {
   return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
     const auto* const end = event.If<ev::Status>();
@@ -331,8 +324,9 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool is_unstable =
       rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
   if (is_unstable) sentences.emplace_back("the membership does not settle");
+  const bool has_fencing = std::ranges::any_of(trace.events, IsFencingOrReset);
   const bool is_disturbed = rules.kind == RowRules::kBadLink && IsDisturbed(trace);
-  if (is_disturbed && !is_unstable && !HasFencing(trace))
+  if (is_disturbed && !is_unstable && !has_fencing)
     sentences.emplace_back("the membership does not hold meanwhile");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Resources may run without quorum, as with no-quorum-policy=ignore.
@@ -354,7 +348,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       .clauses = std::move(clauses),
       .longest_outage_ms = longest,
       .outage_lasts = worst.lasts,
-      .has_fencing = HasFencing(trace),
+      .has_fencing = has_fencing,
       .cleanups = std::move(cleanups)};
   row.is_advisory = is_harsh && row.warns() && !stays_down;
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
@@ -363,6 +357,11 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   waiting.course += ", until that is undone";
   waiting.severity = Severity::kDown;
   return waiting;
+}
+
+bool IsFencingOrReset(const ClusterEvent& event) {
+  const auto* const fence = event.If<ev::Fence>();
+  return fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
 }
 
 bool IsDisturbed(const ClusterTrace& trace) {

@@ -28,6 +28,7 @@ struct RowRules {
 // `failure`: the row's kind; empty outside of a table. `glob` selects the ids that count.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                                       const std::string& glob, const RowRules& rules = {});
+[[nodiscard]] bool IsFencingOrReset(const ClusterEvent& event);
 // Whether, between the last two steps, a node is lost or stays out, or memberships keep forming.
 [[nodiscard]] bool IsDisturbed(const ClusterTrace& trace);
 // "none", "3.2 s" or "lasts"

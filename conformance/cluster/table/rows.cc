@@ -462,9 +462,8 @@ bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
   ObservedCluster cluster;
   for (const ClusterEvent& event : first.events) {
     cluster.Take(event);
+    if (!IsFencingOrReset(event)) continue;
     const auto* const fence = event.If<ev::Fence>();
-    const bool is_fenced = fence ? FencesNode(fence->effect) : event.kind == EventKind::kPower;
-    if (!is_fenced) continue;
     const ObservedNode& node = cluster[fence ? fence->target : event.node];
     const bool is_dead = node.has_lost_power && !node.has_power;
     if (!is_dead && node.held_until < event.at + kSoon) return true;
