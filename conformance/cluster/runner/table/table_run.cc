@@ -104,10 +104,11 @@ struct RowRuns {
   }
 };
 
-struct RepeatedRun {
-  int64_t variation;  // 0: just after the monitor
+// A run that is still to be made.
+struct PendingRun {
   RowRuns* row;
-  bool is_short = false;  // a node that is fenced does not return
+  std::optional<int64_t> variation = {};  // none: the row's own plan; 0: just after the monitor
+  bool is_short = false;                  // a node that is fenced does not return
 };
 
 class TableRun {
@@ -132,7 +133,9 @@ class TableRun {
     NoteRefusal(first->start.obstacle);
     // Each shard needs the run without a failure, but only the first reports it if it is sound.
     const bool is_first_shard = settings_.limits.shard.index == 0;
-    if (!is_sound || is_first_shard) Take(rows_[0], plain, FormatTraceAndLogs(first->trace));
+    if (auto run = Read(rows_[0], plain, FormatTraceAndLogs(first->trace));
+        run && (!is_sound || is_first_shard))
+      Take(rows_[0], std::move(*run));
     results_.clusters.table.cluster = files_.Setting("totem.cluster_name");
     if (is_sound) {
       results_.clusters.table.spares = SparesOf(files_, first->trace);
@@ -195,6 +198,16 @@ class TableRun {
     return plan;
   }
 
+  [[nodiscard]] ClusterPlan PlanOf(const PendingRun& run) const {
+    const RowRuns& row = *run.row;
+    if (!run.variation) return PlanOf(row);
+    if (*run.variation == 0)
+      return AfterMonitor(PlanOf(row), row.kept[0].trace).value_or(PlanOf(row));
+    ClusterPlan plan = Varied(row, *run.variation);
+    if (run.is_short) plan.boot = kNeverBoots;
+    return plan;
+  }
+
   [[nodiscard]] static bool Allows(const ClusterGlob& glob, const RowRuns& row) {
     return glob.is_of_rows && Glob::Checked(glob.text).Matches(row.name);
   }
@@ -215,43 +228,50 @@ class TableRun {
     return run ? FormatTraceAndLogs(run->trace) : run.error();
   }
 
-  // These runs are of this shard's rows, so they are not dealt out again.
-  void RunOwn(const std::string& what, int64_t count, const auto& work, const auto& take) {
-    if (count == 0 || !results_.problem.empty()) return;
+  // A short run that is not `ok` may only lack its node. Returns those, to be made in full.
+  std::vector<PendingRun> Make(const std::string& what, const std::vector<PendingRun>& runs,
+                               const Shard& shard = {}) {
+    if (runs.empty() || !results_.problem.empty()) return {};
+    const auto work = [&](int64_t i) { return ResultOf(PlanOf(runs[static_cast<size_t>(i)])); };
+    std::vector<PendingRun> again;
+    const auto take = [&](int64_t i, const std::string& result) {
+      const PendingRun& pending = runs[static_cast<size_t>(i)];
+      const auto [row, variation, is_short] = pending;
+      auto run = Read(*row, PlanOf(pending), result);
+      if (!run) return false;
+      if (is_short && run->row.severity != Severity::kOk) {
+        again.push_back({row, variation});
+      } else {
+        row->short_runs += is_short ? 1 : 0;
+        Take(*row, std::move(*run));
+      }
+      return true;
+    };
     SearchLimits limits = settings_.limits;
-    limits.shard = {};
+    limits.shard = shard;
     progress_.Begin(what);
-    Stop(RunShard(limits, count, /*is_open_ended=*/false, progress_, work, take));
+    Stop(RunShard(limits, std::ssize(runs), /*is_open_ended=*/false, progress_, work, take));
+    return again;
   }
 
+  // Only this pass is divided among the shards. Each shard makes the later runs of its own rows.
   void RunFirstPass() {
-    progress_.Begin("failures");
-    const auto row_of = [&](int64_t i) -> RowRuns& { return rows_[static_cast<size_t>(i) + 1]; };
-    const auto take = [&](int64_t i, const std::string& result) {
-      return Take(row_of(i), PlanOf(row_of(i)), result);
-    };
-    const auto work = [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); };
-    Stop(RunShard(settings_.limits, std::ssize(rows_) - 1, /*is_open_ended=*/false, progress_, work,
-                  take));
+    std::vector<PendingRun> runs;
+    for (size_t i = 1; i < rows_.size(); ++i) runs.push_back({&rows_[i]});
+    Make("failures", runs, settings_.limits.shard);
   }
 
   // A row whose start has not failed begins anew, on the node that pacemaker has chosen.
   void FollowStarts() {
-    std::vector<RowRuns*> moved;
+    std::vector<PendingRun> moved;
     for (RowRuns& row : rows_) {
       const auto next =
           row.kept.empty() ? std::nullopt : OnNextNode(row.planned, row.kept[0].trace);
       if (!next) continue;
       row = {*next, row.node, row.name, row.file};
-      moved.push_back(&row);
+      moved.push_back({&row});
     }
-    const auto row_of = [&](int64_t i) -> RowRuns& { return *moved[static_cast<size_t>(i)]; };
-    RunOwn(
-        "starts on other nodes", std::ssize(moved),
-        [&](int64_t i) { return ResultOf(PlanOf(row_of(i))); },
-        [&](int64_t i, const std::string& result) {
-          return Take(row_of(i), PlanOf(row_of(i)), result);
-        });
+    Make("starts on other nodes", moved);
   }
 
   // Drops the rows whose operation pacemaker has not run, because their failure has not happened.
@@ -269,13 +289,13 @@ class TableRun {
   // The runs that share a checkpoint follow each other. If the first run of a row was `ok`, and its
   // node has returned after the race, the others leave that out.
   void Repeat(const std::vector<int64_t>& most) {
-    std::vector<RepeatedRun> repeats;
+    std::vector<PendingRun> repeats;
     for (size_t i = 0; i < most.size(); ++i) {
       RowRuns& row = rows_[i + 1];
       if (row.kept.empty() || most[i] == 0) continue;
       const ClusterTrace& first = row.kept[0].trace;
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
-      if (has_monitor) repeats.push_back({0, &row});
+      if (has_monitor) repeats.push_back({&row, 0});
       row.may_race = MayRace(row.planned, first);
       // A congested link takes long, and a warning needs no second sample.
       if (settings_.runs == 0 && row.planned.loses_packets() &&
@@ -284,44 +304,11 @@ class TableRun {
       const bool is_short = row.all[0].severity == Severity::kOk && ReturnsAfterRace(first);
       for (int64_t variation = 1; row.may_race && variation <= most[i] - (has_monitor ? 1 : 0);
            ++variation)
-        repeats.push_back({variation, &row, is_short});
+        repeats.push_back({&row, variation, is_short});
     }
-    std::ranges::stable_sort(repeats, {}, [&](auto& one) { return FormingOf(one.variation); });
-    while (!repeats.empty()) repeats = RunRepeats(repeats);
-  }
-
-  // A short run that is not `ok` may only lack its node. Returns those, to be made in full.
-  std::vector<RepeatedRun> RunRepeats(const std::vector<RepeatedRun>& repeats) {
-    const auto plan_of = [&](int64_t i) {
-      const auto [variation, row, is_short] = repeats[static_cast<size_t>(i)];
-      if (variation == 0)
-        return AfterMonitor(PlanOf(*row), row->kept[0].trace).value_or(PlanOf(*row));
-      ClusterPlan plan = Varied(*row, variation);
-      if (is_short) plan.boot = kNeverBoots;
-      return plan;
-    };
-    std::vector<RepeatedRun> again;
-    const auto take = [&](int64_t i, const std::string& result) {
-      const auto [variation, row, is_short] = repeats[static_cast<size_t>(i)];
-      const auto trace = is_short ? ParseClusterTrace(TraceIn(result)) : std::nullopt;
-      if (trace && RowOf(*row, *trace).severity != Severity::kOk) {
-        again.push_back({variation, row});
-        return true;
-      }
-      row->short_runs += is_short ? 1 : 0;
-      return Take(*row, plan_of(i), result);
-    };
-    RunOwn(
-        "other moments", std::ssize(repeats), [&](int64_t i) { return ResultOf(plan_of(i)); },
-        take);
-    return again;
-  }
-
-  [[nodiscard]] FailureRow RowOf(const RowRuns& runs, const ClusterTrace& trace) const {
-    FailureRow row = RowOfFailure(runs.planned.kind, trace, settings_.clause, runs.planned.rules);
-    row.node = runs.node;
-    row.duration_ms = runs.planned.duration / kMillisecond;
-    return row;
+    std::ranges::stable_sort(repeats, {},
+                             [&](auto& one) { return FormingOf(one.variation.value_or(0)); });
+    while (!repeats.empty()) repeats = Make("other moments", repeats);
   }
 
   void NoteRefusal(const std::string& why) {
@@ -336,23 +323,30 @@ class TableRun {
     if (!why.empty()) results_.problem = why;
   }
 
-  // `result`: a trace, or why there is none. Returns whether the table goes on.
-  bool Take(RowRuns& runs, const ClusterPlan& plan, const std::string& result) {
-    const auto trace = ParseClusterTrace(TraceIn(result));
+  // `result`: a trace, or why there is none, which stops the table.
+  std::optional<RowRun> Read(const RowRuns& runs, const ClusterPlan& plan,
+                             const std::string& result) {
+    auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
       Stop(runs.name + ": " + result);
-      return false;
+      return std::nullopt;
     }
-    const FailureRow& row = runs.all.emplace_back(RowOf(runs, *trace));
-    bool is_news = runs.kept.empty() || RankOf(row) > RankOf(runs.worst().row);
-    for (const ev::Finding& finding : trace->findings(settings_.clause))
+    FailureRow row = RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.rules);
+    row.node = runs.node;
+    row.duration_ms = runs.planned.duration / kMillisecond;
+    return RowRun{std::ssize(runs.all) + 1, plan, result, std::move(*trace), std::move(row)};
+  }
+
+  void Take(RowRuns& runs, RowRun run) {
+    runs.all.push_back(run.row);
+    bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
+    for (const ev::Finding& finding : run.trace.findings(settings_.clause))
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
     if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
-    if (is_news) runs.kept.push_back({std::ssize(runs.all), plan, result, *trace, row});
+    if (is_news) runs.kept.push_back(std::move(run));
     // The plan of a row can be used while the table goes on. Save writes it again, and says if that
     // fails.
     if (runs.all.size() == 1) static_cast<void>(WritePlan(PathOf(runs), runs.kept[0]));
-    return true;
   }
 
   [[nodiscard]] std::string PathOf(const RowRuns& runs) const {
