@@ -22,6 +22,12 @@ prints 'replay: '
 has_row 'alpha loses clients +vip is out of reach on alpha +lasts +down'
 prints 'no remedy is known for: alpha loses clients'
 
+# The crash asks for a fencing that no device can do, so the start of this row never comes.
+sed 's/id="vip-monitor-10s"/& on-fail="fence"/; s/list" value="alpha"/list" value="other"/' \
+  "$examples/fence-race.xml" >"$work/unfenced.xml"
+with_cib 1 "$work/unfenced.xml" '' --each-failure --runs=1 --shard=31/99 --findings="$work/unfenced"
+has_row 'the next start of vip fails +fencing of alpha fails.*'
+
 with_cib 1 "$examples/fence-race.xml" '' --each-failure --runs=2 --findings="$work/rows" --json="$work/table.json"
 has_row 'none +nothing +none +ok'
 has_row 'alpha dies +beta fences alpha; vip moves to beta +[0-9.]+ s +ok'

@@ -79,6 +79,8 @@ struct RowRuns {
   [[nodiscard]] const RowRun& worst() const {
     return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
   }
+  // Whether the runs may be forgotten, because they are judged and have no finding.
+  [[nodiscard]] bool is_dispensable() const { return worst().row.severity < Severity::kNotJudged; }
   // The worst run's row, with the counts, the outages and the clauses of all runs.
   [[nodiscard]] FailureRow Summary() const {
     FailureRow row = worst().row;
@@ -268,7 +270,8 @@ class TableRun {
       const auto next =
           row.kept.empty() ? std::nullopt : OnNextNode(row.planned, row.kept[0].trace);
       if (!next) continue;
-      row = {*next, row.node, row.name, row.file};
+      row.planned = *next;
+      if (row.is_dispensable()) row = {row.planned, row.node, row.name, row.file};
       moved.push_back({&row});
     }
     Make("starts on other nodes", moved);
@@ -277,7 +280,7 @@ class TableRun {
   // Drops the rows whose operation pacemaker has not run, because their failure has not happened.
   void DropMissed() {
     for (RowRuns& row : rows_) {
-      if (row.kept.empty() || row.all[0].severity == Severity::kNotJudged ||
+      if (row.kept.empty() || !row.is_dispensable() ||
           !MissesOperation(row.planned, row.kept[0].trace))
         continue;
       progress_.Say("cmapsim: note: there is no row " + Quoted(row.name) +
