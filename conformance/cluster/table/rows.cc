@@ -6,6 +6,7 @@
 #include <bit>
 #include <map>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
@@ -454,6 +455,18 @@ std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) 
     row.duration = row.steps.back().wait =
         ((start->at - formed) / kSecond) * kSecond + kTimeForRetries;
   return row;
+}
+
+NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace) {
+  if (MatchesId("fencing.*", id) || id == "quorum.split/unfenced") return NeedsWatchdog::kYes;
+  if (IsIdOfCrash(id)) return NeedsWatchdog::kNo;
+  for (const ClusterEvent& event : trace.events) {
+    if (const auto* const finding = event.If<ev::Finding>(); finding && finding->id == id) break;
+    if (const auto* const power = event.If<ev::Power>();
+        power && power->cause == PowerCause::kWatchdog)
+      return NeedsWatchdog::kPerhaps;
+  }
+  return NeedsWatchdog::kNo;
 }
 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {

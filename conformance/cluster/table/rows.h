@@ -54,6 +54,11 @@ inline constexpr int64_t kMostRepeats = 100;
 // If pacemaker has made the start that is to fail on another node, or later: the row that hits it.
 [[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
+// Whether a finding of a cluster that only its watchdogs fence needs them. kPerhaps: it follows a
+// reset, so only a run without them can tell. A crash is a defect whatever has led to it.
+enum class NeedsWatchdog : uint8_t { kNo, kPerhaps, kYes };
+[[nodiscard]] NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace);
+
 // Whether the outcome may depend on the moment. `first`: the row's first run.
 [[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);
 // Whether a node has booted in the run, and only long after all fencing had ended. The race of such

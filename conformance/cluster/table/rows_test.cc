@@ -101,6 +101,21 @@ TEST(TableRows, FailAStartOnTheNodeThatPacemakerChooses) {
                   .ends_with("operation: monitor}\n  - {wait: 31s, repair: vip}\n"));
 }
 
+TEST(TableRows, BlameAWatchdogOnlyForFencingAndForWhatFollowsItsReset) {
+  const Shop shop;
+  const ClusterEvent reset = At(60, 1, ev::Power{PowerCause::kWatchdog});
+  const auto need = [&](const std::string& id, bool follows) {
+    const ClusterEvent found = At(60, 0, ev::Finding{0, id, ""});
+    return NeedOfFinding(
+        id, TraceOf(shop.files, {}, {follows ? reset : found, follows ? found : reset}));
+  };
+  EXPECT_EQ(need("fencing.all-off", true), NeedsWatchdog::kYes);
+  EXPECT_EQ(need("quorum.split/unfenced", false), NeedsWatchdog::kYes);
+  EXPECT_EQ(need("quorum.split", true), NeedsWatchdog::kPerhaps);
+  EXPECT_EQ(need("quorum.split", false), NeedsWatchdog::kNo);
+  EXPECT_EQ(need("daemon.crash/SIGSEGV", true), NeedsWatchdog::kNo);
+}
+
 TEST(TableRows, OutlastAWatchdogAndCongestEachLink) {
   const auto rows_with = [](const std::string& fields, const std::string& word) {
     const UserFiles files = FilesWith("nodes: [a, b]\n" + fields, CibWith(Monitored("vip")));

@@ -73,6 +73,7 @@ struct RowRuns {
   // The first run, and each that was the worst so far, or had a new finding.
   std::vector<RowRun> kept = {};
   std::vector<std::string> ids = {};
+  std::set<std::string> certain_ids = {};  // those that needed no watchdog in some run
   bool may_race = false;
   int64_t short_runs = 0;
 
@@ -343,8 +344,11 @@ class TableRun {
   void Take(RowRuns& runs, RowRun run) {
     runs.all.push_back(run.row);
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
-    for (const ev::Finding& finding : run.trace.findings(settings_.clause))
+    for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
+      if (NeedOfFinding(finding.id, run.trace) == NeedsWatchdog::kNo)
+        runs.certain_ids.insert(finding.id);
+    }
     if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
     if (is_news) runs.kept.push_back(std::move(run));
     // The plan of a row can be used while the table goes on. Save writes it again, and says if that
@@ -383,12 +387,22 @@ class TableRun {
     results_.clusters.table.rows.push_back(std::move(row));
   }
 
-  // Whether the finding is gone without the guessed watchdog, which is all that fences there.
-  [[nodiscard]] bool NeedsGuess(const std::string& id, ClusterPlan plan) {
-    if (!files_.guesses_watchdog || std::exchange(plan.watchdog, 0) == 0) return false;
-    if (MatchesId("fencing.*", id)) return true;
-    const auto trace = ParseClusterTrace(TraceIn(ResultOf(plan)));
-    return trace && trace->findings(id).empty();
+  // The ids of the run's findings that need the guessed watchdog.
+  [[nodiscard]] std::set<std::string> GuessedIds(const RowRuns& runs, const RowRun& run) {
+    ClusterPlan plan = run.plan;
+    if (!files_.guesses_watchdog || std::exchange(plan.watchdog, 0) == 0) return {};
+    std::set<std::string> guessed;
+    std::optional<ClusterTrace> without;
+    const auto holds_without = [&](const std::string& id) {
+      if (!without) without = ParseClusterTrace(TraceIn(ResultOf(plan)));
+      return without && VerdictOfRun(ResultsOfClauses(*without, id)) == Verdict::kPass;
+    };
+    for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
+      if (runs.certain_ids.contains(finding.id)) continue;
+      if (NeedOfFinding(finding.id, run.trace) == NeedsWatchdog::kYes || holds_without(finding.id))
+        guessed.insert(finding.id);
+    }
+    return guessed;
   }
 
   void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
@@ -409,6 +423,7 @@ class TableRun {
     }
     if (row.severity != Severity::kOk)
       end_.saved.push_back({row.failure(), trace, written ? path : "", replay});
+    const std::set<std::string> guessed = GuessedIds(runs, run);
     // The first row that shows an id is its example.
     for (ClusterFinding& found : FindingsOfRun(trace, settings_.clause, plan, replay)) {
       if (!AddIfNew(found.id, told)) continue;
@@ -416,7 +431,7 @@ class TableRun {
       found.example = row.number + 1;
       found.numbers = {found.example};
       found.detail = row.failure() + ": " + NodeOfFinding(trace, found.id) + found.detail;
-      const bool needs_guess = NeedsGuess(found.id, run.plan);
+      const bool needs_guess = guessed.contains(found.id);
       if (needs_guess) found.detail += std::string("; ") + kNeedsGuess;
       found.is_guessed = needs_guess && !settings_.is_strict;
       row.needs_guess &= needs_guess;
