@@ -38,10 +38,7 @@ struct RemedyTrial {
   void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
             const std::vector<std::string>& applied) {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.rules);
-    // A remedy need not end each lasting harm of its own rows, but must cause none in a sound one.
-    const bool was_sound = run.control != nullptr && run.control->severity == Severity::kOk;
-    const bool fails = row.severity >= (was_sound ? Severity::kDegraded : Severity::kDown) ||
-                       (run.rules.kind == RowRules::kBadLink && IsDisturbed(trace));
+    const bool fails = run.Fails(row.severity, trace);
     if (run.control != nullptr && !fails) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return;
@@ -114,6 +111,12 @@ Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
 }
 
 }  // namespace
+
+bool TrialRun::Fails(Severity severity, const ClusterTrace& trace) const {
+  const bool was_sound = control != nullptr && control->severity == Severity::kOk;
+  return severity >= (was_sound ? Severity::kDegraded : Severity::kDown) ||
+         (rules.kind == RowRules::kBadLink && IsDisturbed(trace));
+}
 
 ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds) {
   return ConfigurationFor(plan, builds).and_then([&](const std::string& configuration) {

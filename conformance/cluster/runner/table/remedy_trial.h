@@ -17,6 +17,9 @@ struct TrialRun {
   RowRules rules = {};
   // Null: the run has shown the cause. Otherwise it shows what the change costs, beside this row.
   const FailureRow* control = nullptr;
+
+  // A remedy need not end each lasting harm of its own rows, but must cause none in a sound one.
+  [[nodiscard]] bool Fails(Severity severity, const ClusterTrace& trace) const;
 };
 
 [[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
