@@ -95,6 +95,15 @@ TEST(LinkJudge, WantsTheStatusToAgreeWithTheStatistics) {
   }
 }
 
+TEST(LinkJudge, DoubtsTheChoiceOfALinkAfterALongDelayInRealTime) {
+  const auto delayed = [](Nanos delay) {
+    return Judged(MadeUpCluster(2, "").OfAll(0, ev::RealTime()).OfAll(1, ev::Delayed{delay}),
+                  LinkToB(0, 0), LinkToB(1, 6));
+  };
+  EXPECT_EQ(delayed(kNotableDelay), "links.traffic/passive");
+  EXPECT_EQ(delayed(2 * kSecond), "");
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim

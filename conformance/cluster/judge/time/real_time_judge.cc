@@ -15,7 +15,8 @@ constexpr char kOfTime[] =
 // Clauses that a lost token can break, since it is a failure that the plan does not have. A crash
 // is a defect even then.
 constexpr char kOfFailures[] =
-    "quorum.*,members.*,reload.*,group.*,daemon.exit,daemon.hang,resource.*,fencing.*";
+    "quorum.*,members.*,reload.*,group.*,daemon.exit,daemon.hang,resource.*,fencing.*,"
+    "links.traffic,links.status";
 
 class RealTimeJudge : public EventJudge {
  public:
