@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr int kPairs = 3;
+constexpr int kPairs = 9;
 
 // The names of the figures in the library's counters.
 constexpr char kOurs[] = "cmapsim";
