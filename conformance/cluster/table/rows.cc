@@ -459,11 +459,15 @@ std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) 
 
 NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace) {
   if (MatchesId("fencing.*", id) || id == "quorum.split/unfenced") return NeedsWatchdog::kYes;
-  if (IsIdOfCrash(id)) return NeedsWatchdog::kNo;
+  if (IsIdOfCrash(id) || NamesClause("program.crash,program.sanitizer,run.ends", ClauseOfId(id)))
+    return NeedsWatchdog::kNo;
+  // Some findings stand at the end of the trace, with the time of their cause.
+  std::optional<Nanos> reset;
   for (const ClusterEvent& event : trace.events) {
-    if (const auto* const finding = event.If<ev::Finding>(); finding && finding->id == id) break;
-    if (const auto* const power = event.If<ev::Power>();
-        power && power->cause == PowerCause::kWatchdog)
+    const auto* const power = event.If<ev::Power>();
+    if (!reset && power != nullptr && power->cause == PowerCause::kWatchdog) reset = event.at;
+    const auto* const finding = event.If<ev::Finding>();
+    if (finding != nullptr && finding->id == id && reset && *reset <= event.at)
       return NeedsWatchdog::kPerhaps;
   }
   return NeedsWatchdog::kNo;

@@ -105,14 +105,14 @@ TEST(TableRows, BlameAWatchdogOnlyForFencingAndForWhatFollowsItsReset) {
   const Shop shop;
   const ClusterEvent reset = At(60, 1, ev::Power{PowerCause::kWatchdog});
   const auto need = [&](const std::string& id, bool follows) {
-    const ClusterEvent found = At(60, 0, ev::Finding{0, id, ""});
-    return NeedOfFinding(
-        id, TraceOf(shop.files, {}, {follows ? reset : found, follows ? found : reset}));
+    const ClusterEvent found = At(follows ? 60 : 59, 0, ev::Finding{0, id, ""});
+    return NeedOfFinding(id, TraceOf(shop.files, {}, {reset, found}));
   };
   EXPECT_EQ(need("fencing.all-off", true), NeedsWatchdog::kYes);
   EXPECT_EQ(need("quorum.split/unfenced", false), NeedsWatchdog::kYes);
   EXPECT_EQ(need("quorum.split", true), NeedsWatchdog::kPerhaps);
   EXPECT_EQ(need("quorum.split", false), NeedsWatchdog::kNo);
+  EXPECT_EQ(need("run.ends", true), NeedsWatchdog::kNo);
   EXPECT_EQ(need("daemon.crash/SIGSEGV", true), NeedsWatchdog::kNo);
 }
 
