@@ -56,6 +56,12 @@ std::vector<std::string> RemarksOn(const FailureRow& row, const ClusterTrace& tr
   return remarks;
 }
 
+// Whether the run was asked to judge one of these clauses, and could not.
+bool LacksVerdict(const ClusterTrace& trace, const std::string& glob) {
+  return std::ranges::count(ResultsOfClauses(trace, glob), Verdict::kSkipped,
+                            &ClauseResult::verdict) != 0;
+}
+
 struct RowRun {
   int64_t number;  // from 1
   ClusterPlan plan;
@@ -74,6 +80,7 @@ struct RowRuns {
   std::vector<RowRun> kept = {};
   std::vector<std::string> ids = {};
   std::set<std::string> certain_ids = {};  // those that needed no watchdog in some run
+  bool lacks_verdict = false;              // of a clause in some run
   bool may_race = false;
   int64_t short_runs = 0;
 
@@ -343,6 +350,7 @@ class TableRun {
 
   void Take(RowRuns& runs, RowRun run) {
     runs.all.push_back(run.row);
+    runs.lacks_verdict |= LacksVerdict(run.trace, settings_.clause);
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
@@ -382,6 +390,8 @@ class TableRun {
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
     }
+    // A finding outranks a missing verdict in the row, even one that does not count.
+    if (row.needs_guess && runs.lacks_verdict) Stop(runs.name + ": a run is not judged in full");
     row.advice = AdviceOn(row, runs.planned);
     if (row.severity != Severity::kOk) row.remarks = RemarksOn(row, runs.worst().trace);
     results_.clusters.table.rows.push_back(std::move(row));
@@ -395,7 +405,9 @@ class TableRun {
     std::optional<ClusterTrace> without;
     const auto holds_without = [&](const std::string& id) {
       if (!without) without = ParseClusterTrace(TraceIn(ResultOf(plan)));
-      return without && VerdictOfRun(ResultsOfClauses(*without, id)) == Verdict::kPass;
+      if (without && !LacksVerdict(*without, id)) return without->findings(id).empty();
+      Stop(runs.name + ": the run without the guessed watchdog is not judged");
+      return false;
     };
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       if (runs.certain_ids.contains(finding.id)) continue;
