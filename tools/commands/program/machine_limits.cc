@@ -28,7 +28,6 @@ struct Need {
 // Measured with a margin: a worker has 522 descriptors, 4.9 GiB of addresses and 0.8 GiB of data.
 constexpr std::array kNeeds = {
     Need{RLIMIT_STACK, "the stack", "KiB", 8 * kMebi, kKibi, "-s", true},
-    // Virtual descriptors are the numbers 64 to 575 of a worker.
     Need{RLIMIT_NOFILE, "open files", "descriptors", 1024, 1, "-n"},
     // A worker reserves addresses for large blocks (sim/host/memory/arena.h), and uses few of them.
     Need{RLIMIT_AS, "the address space", "KiB", 8'192 * kMebi, kKibi, "-v"},
