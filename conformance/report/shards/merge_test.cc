@@ -205,6 +205,10 @@ TEST(MergeOfClusters, DecidesOverAllShardsWhatIsRare) {
   EXPECT_EQ(often.outcome.line, "1 finding in 20 runs");
   EXPECT_EQ(often.clusters.findings.at(0).numbers, (std::vector<int64_t>{4, 7, 8}));
   EXPECT_EQ(often.plans.at(0).text, "of run 4");
+  RecordedTarget repeated = shard_with({4}, 9);
+  repeated.clusters.findings[0].is_by_chance = false;
+  repeated.clusters.findings[0].repeats.on_build = {.runs = 8, .showing = 1};
+  EXPECT_EQ(Merge(std::vector{Reread(repeated), shard_with({7}, 2)}, "").outcome.status, 1);
 }
 
 }  // namespace
