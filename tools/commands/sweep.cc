@@ -219,9 +219,10 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                 "Also inject two faults in one run, in every ordered pair");
   sweep.AddChoice("--transport", {"shm", "socket", "both"}, options->of_program.transport,
                   "Transport of libqb (default: both; for programs: the plan's, or shm)");
-  sweep.AddFlag("--every-point", options->of_program.every_point,
-                "For programs, and plans with more than 100 steps: include the points that repeat "
-                "others; for daemons: inject all faults, not a sample");
+  sweep.AddFlag(
+      "--every-point", options->of_program.every_point,
+      "For programs, and plans with more than 100 steps: include the points that repeat "
+      "others; for daemons: inject all faults, not a sample, but leave out repeated points");
   sweep.AddOption("--expectations", takes::kFile, options->of_program.program.expectations.file,
                   "Known findings of the target (default: those of corosync 3.1); for programs: "
                   "what is expected of every run, and known findings");
