@@ -69,7 +69,8 @@ class Correction:
 def proof_of(row: dict) -> ClusterProof | CommandProof:
     if 'id' in row:
         return ClusterProof(**row)
-    return CommandProof(**row | {key: Outcome(**row[key]) for key in ('genuine', 'corrected')})
+    fields: dict = row | {key: Outcome(**row[key]) for key in ('genuine', 'corrected')}
+    return CommandProof(**fields)
 
 
 def read_corrections(path: pathlib.Path = TABLE) -> dict[str, Correction]:

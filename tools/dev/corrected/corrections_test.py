@@ -6,7 +6,7 @@ import proofs
 from corrections import (FINDINGS, ROOT, ClusterProof, CommandProof, Correction, Outcome,
                          read_corrections, read_sections)
 
-PASSED, FAILED, NOT_JUDGED = proofs.Mark
+PASSED, FAILED, NOT_JUDGED = list(proofs.Mark)
 ID, ALSO, KNOWN = 'group.ghost/ended', 'group.same/ended', 'group.leave'
 RACE = ClusterProof('', '', ID)
 ROW = Correction('', '', [], [RACE], departures=[['a', 'b']])

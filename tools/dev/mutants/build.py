@@ -8,11 +8,14 @@ Each job needs an overlay of its own, because a mutant replaces the one before i
 """
 
 import os
+import pathlib
 import shutil
 import subprocess
+from collections.abc import Sequence
+from typing import Any
 
 
-def places(text, lines):
+def places(text: str, lines: str) -> list[int]:
     """The offsets at which these whole lines are in the text."""
     found = []
     at = text.find(lines)
@@ -24,7 +27,8 @@ def places(text, lines):
     return found
 
 
-def precompile(root, directory, subject):
+def precompile(root: pathlib.Path, directory: pathlib.Path,
+               subject: 'Subject') -> list[str | pathlib.Path]:
     """Precompiles the standard library's headers, to save time. Returns the compiler options for them."""
     header = directory / 'standard.h'
     directory.mkdir(parents=True, exist_ok=True)
@@ -34,7 +38,7 @@ def precompile(root, directory, subject):
     return ['-include', header]
 
 
-def mutated(text, mutant):
+def mutated(text: str, mutant: dict[str, Any]) -> str | None:
     """The source with the mutant's change, or None if the original lines are gone."""
     found = places(text, mutant['before'])
     if mutant['nth'] >= len(found):
@@ -49,8 +53,10 @@ OPTIONS = ['-std=c++20', '-O1', '-fPIC', '-w']
 class Subject:
     """The sources that are mutated, and how to check a mutant of them."""
 
-    def __init__(self, package, target, options=(), link=(), arguments=(), pages=(), habits=None,
-                 recorded=None):
+    def __init__(self, package: str, target: str, options: Sequence[str] = (),
+                 link: Sequence[str] = (), arguments: Sequence[str] = (), pages: Sequence[str] = (),
+                 habits: Sequence[str] | None = None,
+                 recorded: Sequence[str] | None = None) -> None:
         self.package = package      # the package of the sources
         self.target = target        # Bazel's target that contains them
         self.options = options      # compiler options
@@ -86,7 +92,8 @@ OUTPUT = 'bazel-out/k8-fastbuild/bin/'
 class Overlay:
     """A directory like Bazel's output, but with a mutant in place of one file."""
 
-    def __init__(self, root, bin_directory, directory, subject, headers=()):
+    def __init__(self, root: pathlib.Path, bin_directory: pathlib.Path, directory: pathlib.Path,
+                 subject: Subject, headers: Sequence[str | pathlib.Path] = ()) -> None:
         self.headers = headers  # the result of `precompile`
         self.root, self.bin, self.directory, self.subject = root, bin_directory, directory, subject
         self.target = directory / subject.target
@@ -101,7 +108,7 @@ class Overlay:
             self.take((bin_directory / name).resolve(), directory / name)
 
     @staticmethod
-    def take(source, place):
+    def take(source: pathlib.Path, place: pathlib.Path) -> None:
         """Makes a hard link or a copy. With a symbolic link the command would find Bazel's worker."""
         place.unlink(missing_ok=True)
         try:
@@ -109,7 +116,7 @@ class Overlay:
         except OSError:  # another file system
             shutil.copy(source, place)
 
-    def link_arguments(self, names):
+    def link_arguments(self, names: dict[str, pathlib.Path]) -> list[str]:
         if self.subject.link:
             directory, name = (self.bin / self.subject.target).parent, self.target.name
             objects = sorted((directory / '_objs' / name).glob('*.o'))
@@ -119,7 +126,7 @@ class Overlay:
         return [argument.replace(OUTPUT, f'{self.bin}/')
                 for argument in recorded[:at] + recorded[at + 2:]]
 
-    def build(self, mutant):
+    def build(self, mutant: dict[str, Any]) -> str:
         """Compiles and links the mutant. Returns the compiler's error, if any."""
         source = mutated((self.root / mutant['file']).read_text(), mutant)
         if source is None:

@@ -11,10 +11,12 @@ Only this module needs Debian's package python3-clang-14.
 """
 
 import hashlib
+import pathlib
 import re
+from typing import Any
 
 from build import places
-from clang.cindex import CursorKind, Index
+from clang.cindex import Cursor, CursorKind, Index  # type: ignore[import]
 
 # The replacements of each operator: a likely typing error, and the opposite.
 BINARY = {
@@ -43,16 +45,16 @@ CONDITIONAL = {CursorKind.IF_STMT, CursorKind.WHILE_STMT, CursorKind.CONDITIONAL
 class File:
     """One source file and the changes that were found in it."""
 
-    def __init__(self, root, path):
+    def __init__(self, root: pathlib.Path, path: str) -> None:
         self.path = path
         self.name = str(root / path)
         self.bytes = (root / path).read_bytes()
-        self.found = []
+        self.found: list[dict[str, Any]] = []
 
-    def text(self, begin, end):
+    def text(self, begin: int, end: int) -> str:
         return self.bytes[begin:end].decode()
 
-    def change(self, function, kind, begin, end, replacement):
+    def change(self, function: str, kind: str, begin: int, end: int, replacement: str) -> None:
         first = self.bytes.rfind(b'\n', 0, begin) + 1
         last = self.bytes.find(b'\n', end)
         before = self.text(first, last)
@@ -71,11 +73,11 @@ class File:
         })
 
 
-def extent(cursor):
+def extent(cursor: Cursor) -> tuple[int, int]:
     return cursor.extent.start.offset, cursor.extent.end.offset
 
 
-def visit_expression(source, cursor, children, function):
+def visit_expression(source: File, cursor: Cursor, children: list[Cursor], function: str) -> None:
     begin, end = extent(cursor)
     if cursor.kind in (CursorKind.BINARY_OPERATOR, CursorKind.COMPOUND_ASSIGNMENT_OPERATOR):
         if len(children) == 2:
@@ -92,12 +94,12 @@ def visit_expression(source, cursor, children, function):
         if match:
             source.change(function, 'constant', begin, end, str(int(match[1], 0) + 1) + match[2])
     elif cursor.kind == CursorKind.CXX_BOOL_LITERAL_EXPR:
-        other = {'true': 'false', 'false': 'true'}.get(source.text(begin, end))
-        if other:
-            source.change(function, 'constant', begin, end, other)
+        opposite = {'true': 'false', 'false': 'true'}.get(source.text(begin, end))
+        if opposite:
+            source.change(function, 'constant', begin, end, opposite)
 
 
-def visit(source, cursor, function):
+def visit(source: File, cursor: Cursor, function: str) -> None:
     """Walks the tree below `cursor`, and records all possible changes."""
     if cursor.kind in FUNCTIONS:
         function = cursor.spelling.split('<')[0]
@@ -119,7 +121,7 @@ def visit(source, cursor, function):
         visit(source, child, function)
 
 
-def candidates(root, path, arguments):
+def candidates(root: pathlib.Path, path: str, arguments: list[str]) -> list[dict[str, Any]]:
     """The mutants of one source file, in the order of their places."""
     source = File(root, path)
     language = ['-x', 'c'] if path.endswith('.c') else ['-std=c++20', '-x', 'c++']
@@ -130,7 +132,7 @@ def candidates(root, path, arguments):
     for cursor in unit.cursor.get_children():
         if str(cursor.location.file) == source.name:
             visit(source, cursor, '')
-    unique = {}
+    unique: dict[str, dict[str, Any]] = {}
     for mutant in source.found:
         unique.setdefault(mutant['id'], mutant)
     return list(unique.values())

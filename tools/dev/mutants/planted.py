@@ -11,17 +11,18 @@ import fnmatch
 import pathlib
 import string
 from collections.abc import Iterator
+from typing import Any
 
 import yaml
 
 
-def load(path):
+def load(path: pathlib.Path) -> dict[str, Any]:
     return yaml.safe_load(path.read_text())
 
 
-def wrong_libraries(root):
+def wrong_libraries(root: pathlib.Path) -> list[dict[str, Any]]:
     """The rows of wrong.bzl. Starlark is a subset of Python, so Python can run the file."""
-    names = {'struct': lambda **row: row}
+    names: dict[str, Any] = {'struct': lambda **row: row}
     exec((root / 'fixtures/wrong/wrong.bzl').read_text(), names)  # pylint: disable=exec-used
     return names['WRONG_LIBRARIES']
 
@@ -41,7 +42,7 @@ def judged_clauses(directory: pathlib.Path) -> Iterator[str]:
 class Planted:
     """The clauses of the register: with a wrong library, without one, and those that no run can reach."""
 
-    def __init__(self, root):
+    def __init__(self, root: pathlib.Path) -> None:
         judged = list(judged_clauses(root / 'conformance/spec/clauses'))
         rows = wrong_libraries(root)
         # If a row has a glob, one of its clauses fails, but it is not known which.

@@ -6,6 +6,8 @@
 """
 
 import collections
+import pathlib
+from typing import Any
 
 import yaml
 
@@ -13,25 +15,28 @@ import yaml
 # "not built": it does not compile, or the service does not start.
 # "not run": the campaign ended before it.
 NOT_COUNTED = ('not built', 'not run', 'equivalent')
+# Counts mutants by the number of cases that detected them, which may be 'all'.
+ByCases = collections.Counter[int | str]
 
 
-def survivors(root):
+def survivors(root: pathlib.Path) -> tuple[dict[str, str], dict[str, str]]:
     """The reasons for survivors by mutant id: for equivalent mutants, and for open ones."""
     listed = yaml.safe_load((root / 'tools/dev/mutants/survivors.yaml').read_text())
     return listed['equivalent'], listed['open']
 
 
-def rate(told, of):
+def rate(told: int, of: int) -> str:
     return f'{told} of {of} ({100 * told / of:.1f} %)' if of else 'none'
 
 
 class Tally:
     """Counts by subject and by clause, and the survivors that nobody has read yet."""
 
-    def __init__(self, mutants, results, listed):
+    def __init__(self, mutants: list[dict[str, Any]], results: dict[str, dict[str, Any]],
+                 listed: tuple[dict[str, str], dict[str, str]]) -> None:
         equivalent, self.open = listed
-        self.subjects = {}
-        self.clauses = collections.defaultdict(collections.Counter)
+        self.subjects: dict[str, collections.Counter[str]] = {}
+        self.clauses: dict[str, ByCases] = collections.defaultdict(collections.Counter)
         self.survived = []   # mutant and result, without the equivalent ones
         for mutant in mutants:
             unknown = 'equivalent' if mutant['id'] in equivalent else 'not run'
@@ -46,17 +51,17 @@ class Tally:
             self.subjects.setdefault(mutant['subject'], collections.Counter())[verdict] += 1
         self.unread = [mutant for mutant, _ in self.survived if mutant['id'] not in self.open]
 
-    def rate(self, subject):
+    def rate(self, subject: str) -> str:
         verdicts = self.subjects[subject]
         counted = sum(verdicts.values()) - sum(verdicts[name] for name in NOT_COUNTED)
         return rate(verdicts['told'], counted)
 
-    def by_clause(self):
+    def by_clause(self) -> list[tuple[str, int, ByCases]]:
         """Rows of a clause, its number of mutants, and that number by cases."""
         rows = sorted(self.clauses.items(), key=lambda row: (-sum(row[1].values()), row[0]))
         return [(clause, sum(cases.values()), cases) for clause, cases in rows]
 
-    def text(self):
+    def text(self) -> str:
         lines = [f'{"detected first by":<52} {"mutants":>7} {"100":>6} {"1000":>6} {"all":>6}'
                  '  cases']
         for clause, count, cases in self.by_clause():

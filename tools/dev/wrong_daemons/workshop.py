@@ -26,7 +26,9 @@ PACKAGES = ['dpkg-dev', 'gcc', 'libknet-dev', 'libqb-dev', 'make', 'pkg-config',
 # The daemon has these only with options of configure.
 OPTIONAL = {'mon.c', 'wd.c'}
 # With their further sources. They use the machine's other libraries of corosync.
-TOOLS = {'corosync-cmapctl': [], 'corosync-notifyd': [], 'corosync-quorumtool': ['tools/util.c']}
+TOOLS: dict[str, list[str]] = {
+    'corosync-cmapctl': [], 'corosync-notifyd': [], 'corosync-quorumtool': ['tools/util.c'],
+}
 OTHER_LIBRARIES = ['-l:libcfg.so.7', '-l:libquorum.so.5', '-l:libvotequorum.so.8']
 # By source package: the directory of the library, its target for make, and options of configure.
 LIBRARIES = {
