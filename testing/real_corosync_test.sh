@@ -5,4 +5,9 @@ if ! PATH=$PATH:/usr/sbin command -v corosync >/dev/null; then
   echo 'SKIPPED: there is no corosync; install the package corosync'
   exit 0
 fi
+said=$(tools/cmapsim run --real-limit=1m -- testing/real_corosync_tests --gtest_list_tests 2>&1)
+if [[ $said != *'limits of a single run do not apply'* ]]; then
+  echo "FAILED: a limit is ignored without a note: $said"
+  exit 1
+fi
 exec tools/cmapsim run --corosync -- testing/real_corosync_tests

@@ -165,6 +165,12 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                     " has tests with a world each, and this option is for a single run; leave it "
                     "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
+  if (const BoundOptions& given = options.bounds;
+      options.strict || given.call_limit ||
+      !(given.cpu_limit + given.real_limit + given.output_limit).empty()) {
+    Inform("cmapsim: note: --strict and the limits of a single run do not apply to " + program +
+           ", which has tests with a world each");
+  }
   const auto takes = TakesPreload(program);
   if (!takes) return FailWith(program + " " + takes.error());
   if (!*takes)
