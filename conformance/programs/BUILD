@@ -9,6 +9,7 @@ cc_room(
 )
 
 cc_room_tests(
-    data = ["//docs:reference/words.md"],
+    # A test looks for a case of each rule in the judges' sources.
+    data = ["//docs:reference/words.md"] + glob(["judges/**"]),
     deps = [":programs"],
 )

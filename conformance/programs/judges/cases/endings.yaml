@@ -1,0 +1,127 @@
+# How a program ends, what it leaves behind, and whether the libraries are to blame.
+- finds: crash [] crash SIGSEGV in app:main
+  given: READER; REFUSED; note crashed app:main
+  breaks: [ends crash SIGSEGV, LASTING; LATE; ends crash SIGSEGV]
+  keeps: [ends exit 1, ends limit trace, SIGHUP; ends crash SIGHUP]
+- finds: crash [] crash SIGTERM
+  given: LASTING; 2h ends crash SIGTERM
+  breaks: REFUSED
+  keeps: LATE  # it may set its handler too late
+  unless:
+    it never has a handler: usual 2h ends crash SIGTERM
+- finds: crash [] crash SIGABRT
+  given: READER; ends crash SIGABRT
+  breaks: [NO_MEMORY, REFUSED; COMPLAINS, NO_MEMORY; says corrupted size]
+  keeps: NO_MEMORY; says out of memory
+  unless:
+    its interpreter has no memory: note struck python3+0x10
+- finds: crash [] one of its processes ends by SIGABRT
+  given: READER; NO_MEMORY; ends exit 1
+  breaks: child_crashes SIGABRT
+  keeps: both child_crashes SIGABRT
+  unless:
+    the child gives up: says out of memory
+- finds: crash [] it frees the pointer that a failed cmap_get_string left
+  given: READER; > 9 get_string key=app.mode; | service request=get; REFUSED; < 9 CS_ERR_NO_MEMORY
+  breaks: says free() detected a double free; ends crash SIGABRT
+  keeps: ends exit 1
+- finds: crash [corosync] corosync itself ends with SIGSEGV
+  given: READER; REFUSED; ends exit 1
+  breaks: note corosync-failed SIGSEGV
+  keeps: KILL
+- finds: 'crash [AddressSanitizer: heap-use-after-free a.c:3] a sanitizer reports'
+  given: 'READER; REFUSED; ends exit 1; says ==7==ERROR: AddressSanitizer: see below'
+  breaks: 'says SUMMARY: AddressSanitizer: heap-use-after-free a.c:3'
+  keeps: 'says SUMMARY: AddressSanitizer: 40 byte(s) leaked in 1 allocation(s).'
+- finds: 'crash [a.c:3:7: runtime error: overflow] a sanitizer reports'
+  given: READER; REFUSED; prints limit 3
+  breaks: 'says a.c:3:7: runtime error: overflow'
+  keeps: 'says cannot connect: error 2'
+- finds: hang [] it stops making calls
+  given: READER; ends hang
+  breaks: switch at=5 task=1
+  keeps: switch task=1  # Linux would preempt the new thread
+- finds: livelock [] it makes calls without end in libcmap.so.4:cmap_get, called from app:main
+  given: READER; KILL; note ended libcmap.so.4:cmap_get app:main
+  breaks: ends livelock
+  keeps: 1h ends until
+- finds: output without end [] it ends as limit output
+  given: READER; REFUSED
+  breaks: ends limit output
+  keeps: prints limit 3
+- finds: processes without end [] it ends as limit processes
+  given: READER; REFUSED
+  breaks: ends limit processes
+  keeps: prints limit 3
+- finds: waits for ever [] it never ends
+  given: READER; 1h ends until
+  breaks: [REFUSED, KILL; ends deadlock poll]
+  keeps: [KILL, fault service.process.stop, fault service.connection.close from=1]
+  unless:
+    it always waits: usual ends deadlock poll
+    the value that it waits for may be replaced: LATE; BECOMES_7
+- finds: waits for ever [] it never ends
+  given: RESTART; 1h ends until; usual 5s BECOMES_7; ends exit 0
+  breaks: twin() 1m ends exit 1
+  keeps: twin() 1h ends until  # it waits for a change that corosync has lost
+- finds: no end after signal [] it survives SIGTERM
+  given: LASTING; KILL
+  breaks: 3h ends until
+  keeps: 2h ends exit 1
+- finds: silently stopped [interrupted] when SIGHUP interrupts poll
+  given: LASTING; 1m SIGHUP; ends exit 1
+  breaks: survives SIGHUP
+  keeps: survives SIGUSR1
+  unless:
+    it waits again: 2h ends exit 0
+    a request is interrupted: note struck libcmap.so.4:cmap_get app:main
+- finds: emptied file [] leaves limit.txt empty
+  given: 'REFUSED; ends exit 1; usual file limit.txt: 3'
+  breaks: file limit.txt is empty
+  keeps: file lock is empty
+  unless:
+    a signal ends it: SIGHUP
+- finds: handle used after finalize [cmap_get] it calls cmap_get with a handle
+  given: READER; REFUSED; finalize -> CS_OK; ends exit 1
+  breaks: get key=app.limit -> CS_ERR_BAD_HANDLE
+  keeps: CONNECTS; READS_3
+  unless:
+    it does so without a fault: usual finalize -> CS_OK; finalize -> CS_ERR_BAD_HANDLE
+- finds: left open [] 1 fds
+  given: summary left fds=2; usual summary left fds=1
+  breaks: [REFUSED, NO_MEMORY; summary left fds=2 connections=1]
+  keeps: [REFUSED; summary left fds=1, NO_MEMORY]
+  unless:
+    it ends with an error: ends exit 1
+- finds: memory grows [] it ends with 64 more blocks
+  given: LASTING; 64x1m RESTART; usual note blocks 10
+  breaks: note blocks 74
+  keeps: note blocks 73
+
+# ../library_fault_test.cc has the cases in which the blame stays with the program.
+- finds: library's crash [] it crashes in libqb.so.0:qb_array_index
+  given: READER; NO_MEMORY
+  breaks: note crashed libqb.so.0:qb_array_index app:main; ends crash SIGSEGV
+  keeps: ends exit 1
+- finds: library's waits for ever [] cmap_get does not come back
+  given: READER; > 9 get key=app.limit; NO_MEMORY
+  breaks: note ended libcmap.so.4:cmap_get app:main; ends deadlock poll
+  keeps: 0 < 9 CS_ERR_NO_MEMORY; ends exit 1
+- finds: library's left open [] could not be made, stays open
+  given: 0 > 0 initialize; | socket 1 result=3; REFUSED; both summary left fds=0
+  breaks: 0 < 0 CS_ERR_NO_MEMORY; summary left fds=1
+  keeps: 0 | close 3 result=0; < 0 CS_ERR_NO_MEMORY
+- finds: library's waits for ever [] over sockets the descriptor of a dead connection
+  given: READER; over_sockets; KILL
+  breaks: ends deadlock poll
+  keeps: ends exit 1
+- finds: library's waits for ever [] table of handles is never made
+  given: NO_MEMORY; note struck libqb.so.0:qb_hdb_handle_create app:main
+  breaks: 1h ends until
+  keeps: ends exit 1
+- finds: library's wrong answer [] takes each reply for that of the next request
+  given: |
+    READER; note struck libcmap.so.4:cmap_get app:main
+    > 9 get handle=h1 key=app.mode; fault host.send.errno errno=ENOBUFS; < 9 CS_ERR_LIBRARY
+  breaks: READS_7; prints limit 7
+  keeps: CONNECTS; READS_3; prints limit 3

@@ -1,0 +1,55 @@
+# Groups of statements for the cases of ../rules_test.cc. Their times count from where they stand.
+
+# What a program does.
+CONNECTS: initialize -> CS_OK handle=h1
+TRACKS: track_add key=app.limit track=7 -> CS_OK track=k1
+READS_3: get key=app.limit -> CS_OK value=uint32:3
+READS_7: get key=app.limit -> CS_OK value=uint32:7
+READ_FAILS: REFUSED; get key=app.limit -> CS_ERR_NO_MEMORY
+HEARS_7: 0 ! 1 track=k1 event=MODIFY key=app.limit new=uint32:7
+HEARS_7_AGAIN: 0 ! 1 track=k2 event=MODIFY key=app.limit new=uint32:7
+SETS_MARK: set key=app.mark value=uint8:1 -> CS_OK
+STARTS: CONNECTS; TRACKS; READS_3; prints limit 3
+FOLLOWS: HEARS_7; prints limit 7
+COMPLAINS: says no answer
+
+# What happens to it.
+REFUSED: fault service.reply.error error=CS_ERR_NO_MEMORY
+NO_MEMORY: fault host.malloc.errno errno=ENOMEM
+LATE: fault service.reply.delay delay=10s
+CUT: fault service.connection.close
+SIGHUP: fault host.signal signal=SIGHUP call=poll
+SIGTERM: step signal signal=SIGTERM
+KILL: step service action=kill; | corosync dies
+START: step service action=start; | corosync starts
+RESTART: KILL; 10s START
+BECOMES_7: step set by=peer key=app.limit value=uint32:7
+DELETED: step delete by=peer key=app.limit
+SHORTER: step set by=peer key=app.mode value=string:"on"
+
+# Programs, with their baseline runs.
+READER: both CONNECTS; usual READS_3; prints limit 3; other prints limit 2
+SETTER: both CONNECTS; map totem.version uint32:2; usual SETS_MARK; map app.mark uint8:1
+TEXT_READER: LATE; usual prints mode careful; other prints mode dbsfgvm
+LASTING: usual 2h SIGTERM; both ends exit 0
+WATCHER: |
+  LASTING; usual STARTS; 1h BECOMES_7; FOLLOWS; responds limit 7
+  other prints limit 2; prints limit 6
+RACE: |
+  LASTING; LATE; 5s BECOMES_7; between races
+  twin(signal@2h,set@0) prints limit 7; twin(signal@2h,set@6s) prints limit 7
+POLLER: |
+  both CONNECTS; READS_3; prints limit 3; 20s READS_7; prints limit 7; ends exit 0
+  usual 5s BECOMES_7; responds limit 7; 10s READS_7; prints limit 7; both map app.limit uint32:7
+  other prints limit 2; 2x0 prints limit 6; twin() 3x0 prints limit 3; twin(delete@0) prints limit 0
+
+# Daemons.
+ACCEPTED: 0 | corosync accepts connection=1 of=cpg from=app first=1
+JOINS: ACCEPTED; | service connection=1 request=cpg_join needs=ring
+ASKS: 0 | service connection=1 request=cpg_local_get
+OPENS_MAP: 0 | corosync accepts connection=2 of=cmap from=app first=1
+ALIVE: 0 | processes first=1 alive=app
+EXITS: 0 | processes first=0; ends exit 0
+FAILS: EXITS; ends exit 1
+DAEMON: daemon; both JOINS; usual 10m SIGTERM; ALIVE; EXITS
+STAYS: 10m ALIVE; EXITS
