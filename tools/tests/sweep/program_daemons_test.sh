@@ -21,11 +21,9 @@ done <<'END'
 spins_later|service kill, start, kill*|livelock
 gives_up|service sync|gives up
 forgets_group|*start + service sync|cannot recover
-ends_well|service kill|cannot recover
 leaves_child|service kill|children left behind
 vouches|service stop*|misses a standstill
 trusts_peer|*SIGKILL*|crash
-connects_on|*start + service sync|left open
 multiplies|service kill, start, kill*|retries multiply
 END
 

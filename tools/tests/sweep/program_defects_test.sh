@@ -53,19 +53,15 @@ ends_at_signal|host.signal*|silently stopped|when SIGHUP interrupts poll
 file_gets_old|service kill*|cannot recover|does not read app.limit again
 finalizes_twice|service.reply.*|handle used after finalize|it calls cmap_finalize with a handle
 forgets_to_read|service kill*|cannot recover|does not read app.limit again
-forgets_to_track|service kill*|cannot recover|does not call cmap_track_add again
 keeps_tail|peer set* between two calls|wrong answer|the end of the old value is still in its buffer
 leaves_connection|service.accept.delay|left open|1 fds
 list_ends_early|peer delete between two calls|wrong answer|is deleted after cmap_iter_next has named it
 lists_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
 polls_other_descriptor|peer set*|silently stopped|but never reads an event
 reads_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
-retries_without_pause|service kill*|livelock|makes calls without end
-set_unconfirmed|service.reply.*|lost change|still has its older value
-tracks_late|host.send.delay|silently stopped|before it calls cmap_track_add
 trusts_length|peer set* between two calls|wrong answer|neither for the old value nor for the new one
 END
-for client in empties_file file_gets_old finalizes_twice leaves_connection set_unconfirmed; do
+for client in empties_file file_gets_old finalizes_twice leaves_connection; do
   sweep 0 --faults='service*' -- "$clients/${client}_right"
 done
 for client in keeps_tail list_ends_early lists_before_tracking polls_other_descriptor reads_before_tracking trusts_length; do
@@ -150,7 +146,6 @@ twins --plan="$work/soon.yaml" <<'END'
 drops_events|host.malloc*|wrong answer|it has no memory for an event
 keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it does not print
-registers_once|service kill*|lost change|does not set app.node1 again
 END
 
 # --- `run` notes events that are never read

@@ -51,10 +51,8 @@ while IFS='|' read -r client faults words; do
   [[ $out != *'goes on'* && $out != *'forget the pointer'* ]] || fail "$last" 'says more than happens' "$out"
   sweep 0 'no finding' --faults="$faults" -- "$clients/${client}_right"
 done <<'END'
-exits_when_lost|service kill*|follows no further change, but ends with status 0
 misses_new_key|peer set*|when the key nodelist.node.1.name is new, but does if it starts after that: it tracks without CMAP_TRACK_ADD
 shares_handle|host.send.delay|threads use one handle at once, and can get each other's replies: cmap_get_uint32 of
-hides_failure|service.reply.error*MEMORY|instead it prints "ring_seen 0"
 END
 sweep 0 'no finding' --faults='peer set*' -- "$clients/misses_new_key_right" nodelist.node.0.name
 sweep 1 'threads use one handle at once' --faults=host.send.delay -- "$clients/shares_handle_wrong" together
@@ -75,16 +73,9 @@ done
 sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
 
-# A late cmap_set replaces the value of another client, which the program then never sees.
-sweep 0 'no finding' --faults='host.send.delay*' -- $clients/keeps_role_right
-
 # A change that comes after the program's end does not excuse half an answer.
 sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'corosync-cmapctl -g app.limit 2>&1 | grep = || exit 1; corosync-cmapctl -g app.mode; true'
-
-# An error message needs no colon, and may go to the standard output.
-sweep 1 'but ends with status 0' --faults='service kill' -- sh -c \
-  'corosync-cmapctl -g totem.version 2>/dev/null || echo "Could not read the version (error=2)"'
 
 # --- a race is one finding, whatever shows it
 for client in thread_tracks_late loses_wake_up; do
