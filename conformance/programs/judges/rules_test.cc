@@ -15,6 +15,9 @@
 //   other, early    the run with other values in the map; with the trial's change from the start
 //   twin(set@1s)    the run that a judge gets if it asks for a plan with these steps
 //
+// If that plan has initial keys or is cut off, the name is like twin(uint32:7,set@1s,cut@1m).
+// A case that fails lists the twins that it lacks.
+//
 // "20x1s" before a statement repeats it 20 times, once a second, with a count in place of "{}".
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -117,10 +120,14 @@ class Story : public ProgramRunner {
 
   ErrorOr<ProgramOutcome> Run(const Plan& plan) override {
     std::string name;
+    for (const FirstKey& first : plan.added_keys)
+      AddListed(name, fmt::format("{:.12}", FormatValue(first.value)), ",");
     for (const Step& step : plan.steps) {
       const auto what = step.op == Op::kService ? ServiceActionName(step.action) : OpName(step.op);
       AddListed(name, fmt::format("{}@{}", what, FormatDuration(TimeOf(step))), ",");
     }
+    if (plan.horizon_ns < baseline_.plan.horizon_ns)
+      AddListed(name, fmt::format("cut@{}", FormatDuration(plan.horizon_ns)), ",");
     name = fmt::format("twin({})", name);
     if (runs_.contains(name)) return runs_[name].ToOutcome();
     AddListed(unwritten, name);
@@ -219,6 +226,9 @@ class Story : public ProgramRunner {
       baseline_.expected.keys.push_back({std::string(TakeWord(rest)), std::string(rest)});
     } else if (word == "expect_exit") {
       baseline_.expected.exits.push_back(ParseNumber<int>(rest).value());
+    } else if (word == "first_number_varies") {
+      baseline_.ignored.numbers.Add(ShapeOf(rest).text, 0);
+      baseline_.ignored_in_responses = baseline_.ignored;
     } else if (word == "over_sockets") {
       baseline_.plan.transport = Transport::kSocket;
     } else {
@@ -230,6 +240,7 @@ class Story : public ProgramRunner {
   void CompleteBaseline(const Trial& trial) {
     Baseline& b = baseline_;
     b.plan.steps = runs_["usual"].ToPlan().steps;
+    b.plan.horizon_ns = kDay;
     b.run = runs_["usual"].ToOutcome();
     b.lines = b.OutputLines(b.run);
     b.errors = CountLines(b.run.errors, {});

@@ -53,3 +53,33 @@ EXITS: 0 | processes first=0; ends exit 0
 FAILS: EXITS; ends exit 1
 DAEMON: daemon; both JOINS; usual 10m SIGTERM; ALIVE; EXITS
 STAYS: 10m ALIVE; EXITS
+
+# Situations.
+BECOMES_8: step set by=peer key=app.limit value=uint32:8
+WATCHED: WATCHER; STARTS; 1h FOLLOWS
+CUT_OFF: ends until
+NEW_NODE: |
+  LASTING; both 1s iter_init key=node. -> CS_OK; get key=node.0.id -> CS_OK value=uint32:3
+  both prints node 3; 1h prints node 7; map node.0.id uint32:7
+  usual 1h step set by=peer key=node.0.id value=uint32:7
+  61m step set by=peer key=node.1.id value=uint32:7
+  twin(signal@2h,set@1h) prints node 3; prints node 7; twin(signal@2h,set@1h,set@0) prints 2 nodes
+  twin(signal@2h,set@1h,set@61m) prints node 8
+FURTHER: |
+  WATCHED; 90m REFUSED; 125m BECOMES_7; 130m BECOMES_8; 135m BECOMES_7
+  twin(signal@140m,set@1h,set@125m) STARTS; FOLLOWS
+  twin(signal@140m,set@1h,set@125m,set@130m,set@135m) STARTS; FOLLOWS; prints limit 8
+PAUSES: LASTING; usual CONNECTS; 2h | pause result=-1
+SLEEPS: usual CONNECTS; 1m | sleep 60000000000 result=0
+SLEEP_CUT: fault host.signal signal=SIGHUP call=sleep nth=1
+STREAM: LASTING; both STARTS; 2h 301x1s BECOMES_7
+GONE: |
+  LASTING; both CONNECTS; READS_3
+  twin(signal@2h) READS_3; map app.limit uint32:3; 2h ends exit 0
+MEETS_LOSS: 30m KILL; get key=app.limit -> CS_ERR_LIBRARY
+CLAIMS: get key=app.owner -> CS_ERR_NOT_EXIST; RENEWS
+RENEWS: set key=app.owner value=string:"one" -> CS_OK
+LEADER: GONE; MEETS_LOSS; both CLAIMS; twin(signal@2h) CLAIMS; twin(set@0,cut@35m) prints standby
+ELECTED: both prints elected; twin(signal@2h) prints elected; twin(cut@35m) prints elected
+# The value is that of LongText in final_state.cc.
+LONG_TEXT: step set by=peer key=app.mode value=string:"part\x200\x2c\x20part\x201\x2c\x20part\x202\x2c\x20part\x203\x2c\x20part\x204\x2c\x20part\x205\x2c\x20part\x206\x2c\x20part\x207\x2c\x20part\x208\x2c\x20part\x209\x2c\x20part\x2010\x2c\x20part\x2011\x2c\x20part\x2012\x2c\x20part\x2013\x2c\x20part\x2014\x2c\x20part\x2015\x2c\x20part\x2016\x2c\x20part\x2017\x2c\x20part\x2018\x2c\x20part\x2019\x2c\x20part\x2020\x2c\x20part\x2021\x2c\x20part\x2022\x2c\x20part\x2023\x2c\x20part\x2024\x2c\x20part\x2025\x2c\x20part\x2026\x2c\x20part\x2027\x2c\x20part\x2028\x2c\x20part\x2029\x2c\x20part\x2030\x2c\x20part\x2031\x2c\x20part\x2032\x2c\x20part\x2033\x2c\x20part\x2034\x2c\x20"
