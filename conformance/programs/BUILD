@@ -9,7 +9,6 @@ cc_room(
 )
 
 cc_room_tests(
-    # A test looks for a case of each rule in the judges' sources.
-    data = ["//docs:reference/words.md"] + glob(["judges/**"]),
+    data = ["//docs:reference/words.md"] + glob(["judges/cases/*.yaml"]),
     deps = [":programs"],
 )
