@@ -36,6 +36,18 @@
 - finds: 'crash [a.c:3:7: runtime error: overflow] a sanitizer reports'
   given: READER; REFUSED; prints limit 3
   breaks: 'says a.c:3:7: runtime error: overflow'
+  keeps: ['says app: runtime error: cannot connect', 'says node1: runtime error: cannot connect']
+- finds: 'crash [<unknown>: runtime error: overflow] a sanitizer reports'
+  given: READER; REFUSED; prints limit 3
+  breaks: 'says <unknown>: runtime error: overflow'
+  keeps: 'says <stdin>: runtime error: cannot connect'
+- finds: 'crash [(/bin/app+0x12ab): runtime error: overflow] a sanitizer reports'
+  given: READER; REFUSED; prints limit 3
+  breaks: 'says (/bin/app+0x12ab): runtime error: overflow'
+  keeps: 'says main(): runtime error: cannot connect'
+- finds: 'crash [panic: runtime error: integer divide by zero]'  # of a Go program
+  given: READER; REFUSED; ends exit 2
+  breaks: 'says panic: runtime error: integer divide by zero'
   keeps: 'says cannot connect: error 2'
 - finds: hang [] it stops making calls
   given: READER; ends hang
