@@ -17,11 +17,18 @@ namespace {
 
 bool IsWord(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
 
+// Tells whether the digits of a negative number begin here: in "limit -7", but not in "pool-7".
+bool FollowsMinus(const std::string& line, size_t at) {
+  return std::isdigit(static_cast<unsigned char>(line[at])) != 0 && at > 0 && line[at - 1] == '-' &&
+         (at == 1 || !IsWord(line[at - 2]));
+}
+
 // Tells whether the line has `text` as a separate word, outside of the key's name.
 bool Shows(std::string line, const std::string& key, const std::string& text) {
   if (text.empty()) return false;
   if (const size_t at = line.find(key); !key.empty() && at != line.npos) line.erase(at, key.size());
   for (size_t at = line.find(text); at != line.npos; at = line.find(text, at + 1)) {
+    if (FollowsMinus(line, at)) continue;
     const size_t end = at + text.size();
     if ((at == 0 || !IsWord(line[at - 1])) && (end == line.size() || !IsWord(line[end]))) {
       return true;
@@ -61,9 +68,9 @@ std::string TextOf(const Value& value) {
     default:
       break;
   }
-  uint64_t number = 0;
-  std::memcpy(&number, value.bytes.data(), std::min(sizeof number, value.bytes.size()));
-  return std::to_string(number);
+  const std::string typed = FormatValue(value);
+  const size_t colon = typed.find(':');  // a value of the wrong size has none
+  return colon == typed.npos ? "" : typed.substr(colon + 1);
 }
 
 // Returns the key's value before the change: the last one that the baseline's plan sets.

@@ -66,6 +66,19 @@
   given: WATCHER; STARTS; 1h FOLLOWS; 90m DELETED
   breaks: prints limit 7
   keeps: [prints limit 0, prints limit 7 is deleted]
+- finds: wrong answer [] it prints "limit -7" again when app.limit is deleted
+  given: LASTING; 90m DELETED; both prints limit -7; usual 1h BECOMES_MINUS_7
+  breaks: prints limit -7
+  keeps: prints limit 0
+  unless:
+    the key had another number: usual 61m BECOMES_7
+- finds: wrong answer [shown] changes from -7 to 7
+  given: |
+    LASTING; usual 1m BECOMES_MINUS_7; 1h BECOMES_7; both prints limit -7; other prints limit -8
+  breaks: 1h responds limit -7; both prints limit -7
+  keeps: 1h responds limit 7; both prints limit 7
+  unless:
+    the new value follows a hyphen: 1h responds uses pool-7; both prints uses pool-7
 - finds: wrong answer [] it takes a string for a number
   given: WATCHER; STARTS; 1h FOLLOWS; 90m step set by=peer key=app.limit value=string:"on"
   breaks: prints limit 28271

@@ -24,6 +24,7 @@ KILL: step service action=kill; | corosync dies
 START: step service action=start; | corosync starts
 RESTART: KILL; 10s START
 BECOMES_7: step set by=peer key=app.limit value=uint32:7
+BECOMES_MINUS_7: step set by=peer key=app.limit value=int32:-7
 DELETED: step delete by=peer key=app.limit
 SHORTER: step set by=peer key=app.mode value=string:"on"
 
