@@ -136,11 +136,14 @@ class RemoteCall {
     const cmap_notify_value new_value = Value(said, "new_value", new_bytes);
     const cmap_notify_value old_value = Value(said, "old_value", old_bytes);
     if (g_notify == nullptr) Refuse("a notification, and nothing is tracked");
-    SetClient(before_);  // notify functions are called by client code
+    // Looking up a long name allocates, so it must not count as the client's.
+    const uint64_t handle = Number(said, "cmap_handle");
+    const uint64_t track = Number(said, "cmap_track_handle");
+    const auto event = static_cast<int32_t>(Number(said, "event"));
     // NOLINTNEXTLINE(performance-no-int-to-ptr): it is the pointer that track_add got
-    g_notify(Number(said, "cmap_handle"), Number(said, "cmap_track_handle"),
-             static_cast<int32_t>(Number(said, "event")), key.c_str(), new_value, old_value,
-             reinterpret_cast<void*>(static_cast<uintptr_t>(Number(said, "user_data"))));
+    void* const data = reinterpret_cast<void*>(static_cast<uintptr_t>(Number(said, "user_data")));
+    SetClient(before_);  // notify functions are called by client code
+    g_notify(handle, track, event, key.c_str(), new_value, old_value, data);
     SetClient(Caller::kHarness);
   }
 
