@@ -149,7 +149,12 @@ class SocketChannel final : public Channel {
 }  // namespace
 
 OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names) {
-  const std::string base = options.directory + "/qb-" + options.service;
+  const std::string usual = options.directory + "/qb-" + options.service;
+  // While a virtual clock stands still, a directory can get the name of a closed connection, whose
+  // sockets the client still has.
+  std::string base = usual;
+  for (int n = 2; Datagrams(0).Bind(base + "-response", {}) == EADDRINUSE; ++n)
+    base = usual + std::to_string(n);
   names = {options.directory + "/qb-control-" + options.service, base, {}};
   auto control = SharedFile::Create(names.request, kControlSize, 1, options.owner);
   if (!control) return tl::unexpected(control.error());
