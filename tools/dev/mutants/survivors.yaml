@@ -82,7 +82,9 @@ open:
   ring_transport.NextEvent.operator.92fbf9ac.pages: After a failed recv, the descriptor is readable once without an event.
   handles.Remove.operator.db05250a: Two threads that finalize one handle at one instant both get CS_OK.
   messages.Understand.operator.2a59ce56: A value without bytes has another pointer.
-  ring.TakeBack.operator.1ce9ed8e: A request that fails can take an earlier one out of the ring, too.
+  descriptor.Map.deletion.dad3f39c: A failed open gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
+  socket_transport.Send.condition.62fe0a22: A failed writev gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
+  socket_transport.Send.operator.732e689a: A failed writev gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
   ring.~Ring.constant.2c341d34: The ring says that fewer sides hold it than do.
   ring_transport.TakeReply.constant.52446b8f: A reply just before the end of the service is dropped.
   socket_transport.NextEvent.constant.d36e0459: The control file says that fewer events wait than do.
