@@ -56,10 +56,8 @@ std::vector<std::string> RemarksOn(const FailureRow& row, const ClusterTrace& tr
   return remarks;
 }
 
-// Whether the run was asked to judge one of these clauses, and could not.
-bool LacksVerdict(const ClusterTrace& trace, const std::string& glob) {
-  return std::ranges::count(ResultsOfClauses(trace, glob), Verdict::kSkipped,
-                            &ClauseResult::verdict) != 0;
+bool HasClauseWith(Verdict verdict, const ClusterTrace& trace, const std::string& glob) {
+  return std::ranges::count(ResultsOfClauses(trace, glob), verdict, &ClauseResult::verdict) != 0;
 }
 
 struct RowRun {
@@ -350,7 +348,8 @@ class TableRun {
 
   void Take(RowRuns& runs, RowRun run) {
     runs.all.push_back(run.row);
-    runs.lacks_verdict |= LacksVerdict(run.trace, settings_.clause);
+    runs.lacks_verdict |= run.row.severity == Severity::kNotJudged ||
+                          HasClauseWith(Verdict::kSkipped, run.trace, settings_.clause);
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
@@ -405,7 +404,9 @@ class TableRun {
     std::optional<ClusterTrace> without;
     const auto holds_without = [&](const std::string& id) {
       if (!without) without = ParseClusterTrace(TraceIn(ResultOf(plan)));
-      if (without && !LacksVerdict(*without, id)) return without->findings(id).empty();
+      if (without && !HasClauseWith(Verdict::kSkipped, *without, id))
+        return without->findings(id).empty() &&
+               !HasClauseWith(Verdict::kInconclusive, *without, id);
       Stop(runs.name + ": the run without the guessed watchdog is not judged");
       return false;
     };
