@@ -305,7 +305,8 @@ class TableRun {
       const ClusterTrace& first = row.kept[0].trace;
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({&row, 0});
-      row.may_race = MayRace(row.planned, first);
+      // A row that has two runs already has moved, so its first one says nothing of a race.
+      row.may_race = row.all.size() > 1 || MayRace(row.planned, first);
       // A congested link takes long, and a warning needs no second sample.
       if (settings_.runs == 0 && row.planned.loses_packets() &&
           row.all[0].severity != Severity::kOk)
