@@ -37,7 +37,8 @@ bool OrderCanBeSearched(const RunState& state) {
   return std::all_of(state.steps.begin(), state.steps.end(), [live](const Step* step) {
     const bool own_key =
         step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
-    return step->op != Op::kInput && !step->value_len && (own_key || !live);
+    const bool usual_length = !step->value_len || step->value_len == step->buffer_size;
+    return step->op != Op::kInput && usual_length && (own_key || !live);
   });
 }
 

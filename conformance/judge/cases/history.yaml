@@ -492,3 +492,16 @@ cases:
       < 1 CS_ERR_INVALID_PARAM
       = finished
     unknown: cmap_initialize.returns [fault.in_call] CS_OK
+  - name: a length that is the size of the buffer
+    plan: |
+      keys: [{key: test.a, value: uint32:1}]
+    steps: |
+      {op: initialize}
+      {op: get, key: test.a, buffer: 8, value_len: 8}
+    trace: |
+      > 0 initialize connection=0
+      < 0 CS_OK handle=h1
+      > 1 get connection=0 key=test.a buffer=8 value_len=8
+      < 1 CS_ERR_INVALID_PARAM
+      = finished
+    departs: cmap_get.returns [fault.before] no order explains it
