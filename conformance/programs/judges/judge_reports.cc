@@ -23,8 +23,8 @@ bool IsLost(const std::string& line) {
 
 // UBSan begins with a place, and Go with "panic". A program's own message may have the same words.
 bool IsRuntimeError(const std::string& line) {
-  static const auto* const report =
-      new Pattern(*Pattern::Parse(R"((:[0-9]+|<unknown>|\+0x[0-9a-f]+\)|panic): runtime error: )"));
+  static const auto* const report = new Pattern(*Pattern::Parse(
+      R"(([A-Za-z+](:[0-9]+)+|<unknown>|\+0x[0-9a-f]+\)|panic[^:]*): runtime error: )"));
   return report->IsIn(line);
 }
 

@@ -36,7 +36,7 @@
 - finds: 'crash [a.c:3:7: runtime error: overflow] a sanitizer reports'
   given: READER; REFUSED; prints limit 3
   breaks: 'says a.c:3:7: runtime error: overflow'
-  keeps: ['says app: runtime error: cannot connect', 'says node1: runtime error: cannot connect']
+  keeps: ['says app: runtime error: cannot connect', 'says 12:00:05: runtime error: cannot connect']
 - finds: 'crash [<unknown>: runtime error: overflow] a sanitizer reports'
   given: READER; REFUSED; prints limit 3
   breaks: 'says <unknown>: runtime error: overflow'
