@@ -94,7 +94,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
     options.corosync = tree.daemon;
     if (options.corosync_library_dir.empty()) options.corosync_library_dir = tree.directories;
-    if (options.library.empty() && !tree.library.empty()) {
+    if (options.library.empty() && options.driver.empty() && !tree.library.empty()) {
       options.library = tree.library;
       said += ", library " + tree.library;
     }
