@@ -133,16 +133,19 @@ Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, whic
 | step | meaning |
 |---|---|
 {}
-NODES is a name, a list of names, or `all`; `on` is all by default.
-`and` selects the links between the two sets of nodes, `from` only the direction from the second set to the first, and `ring` a single ring.
+NODES is a name, a list of names, or `all`; `on` is all by default, unless the row says otherwise.
+`and` selects the links between the two sets of nodes, `from` only the direction from the second set to the first, and `ring` a single ring, so that the cuts of other rings stay.
+`start` reconfigures only a node whose corosync is not running, and `reload` cannot remove a `node`.
 A `say` also gives its `size`, or the default, to the messages of an earlier one that are not sent yet.
-NAME is a resource, a fence device, or the path of a disk, and its fault survives a reboot.
+NAME is a group for `join` and `leave`, and otherwise a resource, a fence device, or the path of a disk.
+Its fault survives a reboot, except for a plain `fail` of a resource.
 OPERATION is one of its agent's, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
 [CALLS](clusters.md#calls) and [SECTIONS](clusters.md#settings) have several forms.
 
 ## Clauses
 
 "In the end" means after the cluster has had [time to recover](clusters.md#what-is-judged).
+That section also says when a clause does not apply.
 
 | clause | judged | promise |
 |---|---|---|

@@ -46,7 +46,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "After a reload, a corosync has the keys of one that starts with the new file, and "
        "runtime.config has the numbers of that file's totem section, other than 0 and token."},
       {"group.ghost", kAlways,
-       "The CPG group has no process that has exited, or whose node is not a member."},
+       "The CPG group has no process whose node is not a member, and in the end none that has "
+       "exited."},
       {"group.absent", kAtEnd, "The CPG group has the process of each member node."},
       {"group.whole", kAlways, "Each message arrives as it was sent."},
       {"group.once", kAlways, "Each message arrives once, and after earlier ones of its sender."},
@@ -63,8 +64,8 @@ std::span<const ClusterClause> ClusterClauses() {
       {"group.flow", kAtEnd, "A message of each member reaches each member."},
       {"daemon.crash", kAlways, "No corosync crashes."},
       {"daemon.exit", kAlways,
-       "No corosync exits without a reason in the plan: `stop`, a command, an older "
-       "`config_version`, or a start while its interface is down."},
+       "No corosync exits without a reason in the plan: a step that ends or removes it, a command, "
+       "an older `config_version`, or a start while its interface is down."},
       {"daemon.sanitizer", kAlways,
        "No sanitizer reports an error in a corosync. Every corosync leaks at exit, so leaks count "
        "only with `ASAN_OPTIONS=detect_leaks=1`."},
@@ -78,7 +79,7 @@ std::span<const ClusterClause> ClusterClauses() {
        "of the same steps, each of which ends with `measure`."},
       {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
       {"program.exit", kAlways,
-       "No program of the plan ends with an error, unless its corosync has gone, another command "
+       "No program of the plan ends with an error, unless its corosync has gone, a step "
        "has terminated it, or an earlier instance was still running."},
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
@@ -88,7 +89,8 @@ std::span<const ClusterClause> ClusterClauses() {
       {"resource.nowhere", kAlways,
        "At the end, no resource is stopped that a node could run. The id says why it is: fencing, "
        "no-quorum, unstable, blocked, failed-stop, failed-start or unnoticed."},
-      {"resource.place", kAlways, "Each resource runs, and is promoted, where the plan says."},
+      {"resource.place", kAlways,
+       "In the end each resource runs, and is promoted, where the plan says."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
       {"fencing.all-off", kAlways,
        "Fencing and watchdogs never leave all nodes off. A delay on one fence device "
@@ -101,7 +103,7 @@ std::span<const ClusterClause> ClusterClauses() {
       {"command.expected", kAlways,
        "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
        "initial key. The plan's `oracles` exit with 0 when the cluster has recovered."},
-      {"run.ends", kAlways, "The world reaches none of its bounds."}};
+      {"run.ends", kAlways, "The world reaches none of its bounds, apart from that on real time."}};
   return kClauses;
 }
 

@@ -33,7 +33,7 @@ OWN(disks, , plan.disks.empty() ? "" : FormatScalars(plan.disks), Texts("").sche
 OWN(boot, , BootText(plan.boot), R"({"anyOf": [{"const": "never"}, )" + Duration().schema + "]}",
     "The time from a reset until the node's corosync starts, by default 60s, or `never`.")
 OWN(watchdog, , plan.watchdog == 0 ? "" : FormatDuration(plan.watchdog), Duration().schema,
-    "1s to 1h, for a watchdog as in Proxmox, without sbd.")
+    "Whole seconds up to 1h, for a watchdog as in Proxmox, without sbd.")
 PLAIN(rings, Number("N", 1, kMostPlannedRings), "With `nodes`: the knet links of each, 1 (the default) to 8.")
 PLAIN(latency, Duration(), "The delay of each datagram, by default 200us.")
 PLAIN(jitter, Duration(), "A random time up to this one is added to each delay.")
@@ -41,7 +41,8 @@ PLAIN(ordered, Truth(),
       "With `true`, links keep datagrams in order, as most real ones do. Otherwise `jitter` reorders "
       "them.")
 PLAIN(loss, Share(), "The packet loss, such as `0.5%`.")
-PLAIN(turns, Share(), "The chance of a thread switch after each system call.")
+PLAIN(turns, Share(),
+      "The chance of a thread switch after a program's system call, once the cluster has formed.")
 PLAIN(seed, Seed(),
       "The random seed, which `--seed` overrides. Only its last nine digits affect how the cluster "
       "forms.")
@@ -58,7 +59,7 @@ OWN(files, GIVEN(ReadCommonFiles), FilesText(plan), R"({"$ref": "#/definitions/f
 PLAIN(shared, Texts("a directory", &CheckPath), "Directories that the nodes share.")
 PLAIN(programs, Texts("a command"),
       "Commands that start on each node whenever its corosync has started; "
-      "one that still runs then starts again when it ends.")
+      "one that still runs then starts again when it ends, unless corosync is stopping.")
 OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     R"({"anyOf": [{"$ref": "#/definitions/oracle"},
                   {"type": "array", "items": {"$ref": "#/definitions/oracle"}}]})",
