@@ -162,14 +162,25 @@ ErrorOr<Sides> Batches(Timed timed, Transport transport) {
   if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
   const auto simulate = [target, timed]() -> Rate {
-    const auto seconds = Repeat(*target, Changes(timed == Timed::kEvents), kSimulatedBatches);
-    if (!seconds) return Error(seconds.error());
+    const Plan whole = Changes(timed == Timed::kEvents);
     // On a busy machine the difference can be negative, which must not fail CI.
-    if (timed == Timed::kSets || brief_benchmark)
-      return PerSecond(kBatch * kSimulatedBatches, *seconds);
-    const auto of_sets = Repeat(*target, Changes(false), kSimulatedBatches);
-    if (!of_sets) return Error(of_sets.error());
-    return PerSecond(kBatch * kSimulatedBatches, *seconds - *of_sets);
+    if (timed == Timed::kSets || brief_benchmark) {
+      return Repeat(*target, whole, kSimulatedBatches).and_then([](double seconds) {
+        return PerSecond(kBatch * kSimulatedBatches, seconds);
+      });
+    }
+    // The plans alternate, and the median counts, because the machine's speed drifts.
+    constexpr uint32_t kAtOnce = 20;
+    const Plan sets = Changes(false);
+    std::vector<double> differences;
+    while (std::ssize(differences) < kSimulatedBatches / kAtOnce) {
+      const auto seconds = Repeat(*target, whole, kAtOnce);
+      const auto of_sets = seconds ? Repeat(*target, sets, kAtOnce) : seconds;
+      if (!of_sets) return Error(of_sets.error());
+      differences.push_back(*seconds - *of_sets);
+    }
+    std::ranges::sort(differences);
+    return PerSecond(kBatch * kAtOnce, differences[differences.size() / 2]);
   };
   return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, timed); }};
 }
