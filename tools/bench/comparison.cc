@@ -21,11 +21,6 @@ constexpr char kTimes[] = "times";
 constexpr char kLeast[] = "least";
 constexpr char kMost[] = "most";
 
-double Median(std::vector<double> values) {
-  std::sort(values.begin(), values.end());
-  return values[values.size() / 2];
-}
-
 void MeasurePairs(benchmark::State& state, const Comparison& comparison) {
   const auto sides = comparison.open();
   if (!sides) return state.SkipWithError(sides.error().c_str());
@@ -62,6 +57,11 @@ void Compare(const Comparison& comparison) {
       ->Iterations(brief_benchmark ? 1 : kPairs)
       ->UseRealTime()
       ->Unit(benchmark::kMillisecond);
+}
+
+double Median(std::vector<double> values) {
+  std::sort(values.begin(), values.end());
+  return values[values.size() / 2];
 }
 
 Rate PerSecond(double count, double seconds) {

@@ -47,6 +47,8 @@ struct Comparison {
 // Registers the comparison with the benchmark library, under the name of its figure.
 void Compare(const Comparison& comparison);
 
+[[nodiscard]] double Median(std::vector<double> values);
+
 // `count` things in this many seconds, as a rate.
 [[nodiscard]] Rate PerSecond(double count, double seconds);
 

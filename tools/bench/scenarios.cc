@@ -179,8 +179,7 @@ ErrorOr<Sides> Batches(Timed timed, Transport transport) {
       if (!of_sets) return Error(of_sets.error());
       differences.push_back(*seconds - *of_sets);
     }
-    std::ranges::sort(differences);
-    return PerSecond(kBatch * kAtOnce, differences[differences.size() / 2]);
+    return PerSecond(kBatch * kAtOnce, Median(differences));
   };
   return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, timed); }};
 }
