@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/match/ubsan.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/signals.h"
@@ -168,7 +169,7 @@ void StopAfterOutput(int fd, std::string_view bytes) {
   if (request.Has(StopReason::kOutput) && Me().of_program && has(request.text.view()))
     StopFor(StopReason::kOutput, Own().index);
   if (fd != 2 || !request.Has(StopReason::kCrash) || has_reported || Me().runs_init) return;
-  has_reported = has("Sanitizer: ") || has(": runtime error: ");
+  has_reported = has("Sanitizer: ") || HasUbsanReport(bytes);
   if (has_reported) StopAtSignal(0, /*was_sent=*/false);
 }
 

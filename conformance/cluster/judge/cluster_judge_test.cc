@@ -352,6 +352,9 @@ TEST(ClusterJudge, TellsReportsOfSanitizers) {
   EXPECT_EQ(Found(report + "1 0 kill"), ids);
   EXPECT_EQ(Found("1 0 log : exec/a.c:7:3: runtime error: signed integer overflow"),
             Ids{"daemon.sanitizer/undefined-in-a.c"});
+  EXPECT_EQ(Found("1 0 log : (/sbin/corosync+0x12ab): runtime error: signed integer overflow"),
+            Ids{"daemon.sanitizer/undefined-in-corosync"});
+  EXPECT_EQ(Found("1 0 log : 12:00:05: runtime error: cannot connect"), Ids{});
   EXPECT_EQ(Found("1 0 runs 1 0;1 0 output 1 0 : ==7==ERROR: LeakSanitizer: detected memory leaks;"
                   "1 0 status 1 0 23",
                   "programs: x"),

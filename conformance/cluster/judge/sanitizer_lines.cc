@@ -1,9 +1,11 @@
 #include "conformance/cluster/judge/sanitizer_lines.h"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
 #include "conformance/cluster/judge/verdicts.h"
+#include "sim/core/match/ubsan.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -11,7 +13,6 @@ inline namespace cluster {
 namespace {
 
 constexpr std::string_view kSanitizer = "Sanitizer: ";
-constexpr std::string_view kUndefined = ": runtime error: ";
 constexpr std::string_view kSummaryHead = "SUMMARY: ";
 constexpr size_t kMostReportLines = 100;
 
@@ -47,9 +48,8 @@ std::optional<SanitizerFinding> SanitizerLines::Take(TimeAndNode where, const st
     return Finish();
   }
   // UBSan reports in one line: "exec/cpg.c:7:3: runtime error: ...". Builds differ in the numbers.
-  if (const size_t at = text.find(kUndefined);
-      at != text.npos && at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9') {
-    const std::string file = text.substr(0, text.find(':'));
+  if (HasUbsanReport(text)) {
+    const std::string file = text.substr(0, std::min(text.find(':'), text.find("+0x")));
     return SanitizerFinding{where,
                             "undefined-in-" + WordForId(file.substr(file.rfind('/') + 1)),
                             "UndefinedBehaviorSanitizer: " + text,

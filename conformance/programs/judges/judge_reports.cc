@@ -7,6 +7,7 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
+#include "sim/core/match/ubsan.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -21,21 +22,20 @@ bool IsLost(const std::string& line) {
          line.starts_with("From cffi callback");
 }
 
-// UBSan begins with a place, and Go with "panic". A program's own message may have the same words.
-bool IsRuntimeError(const std::string& line) {
-  static const auto* const report = new Pattern(*Pattern::Parse(
-      R"(([A-Za-z+](:[0-9]+)+|<unknown>|\+0x[0-9a-f]+\)|panic[^:]*): runtime error: )"));
-  return report->IsIn(line);
+bool IsPanicOfGo(const std::string& line) {
+  static const auto* const panic = new Pattern(*Pattern::Parse("panic[^:]*: runtime error: "));
+  return panic->IsIn(line);
 }
 
 }  // namespace
 
 std::string SanitizerReport(std::string_view errors) {
   constexpr std::string_view kSummary = "SUMMARY: ";
-  constexpr std::string_view kUndefined = ": runtime error: ";
-  if (errors.find(kSummary) == errors.npos && errors.find(kUndefined) == errors.npos) return {};
+  constexpr std::string_view kRuntimeError = ": runtime error: ";
+  if (errors.find(kSummary) == errors.npos && errors.find(kRuntimeError) == errors.npos) return {};
   for (const std::string& line : SplitLines(errors)) {
-    if (line.find(kUndefined) != line.npos && IsRuntimeError(line)) return line;
+    if (line.find(kRuntimeError) != line.npos && (HasUbsanReport(line) || IsPanicOfGo(line)))
+      return line;
     if (line.starts_with(kSummary) && line.find("Sanitizer: ") != line.npos &&
         line.find(" leaked in ") == line.npos) {
       return line.substr(kSummary.size());
