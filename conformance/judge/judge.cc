@@ -29,16 +29,15 @@ std::vector<Observation> NotATrace(int32_t step, std::string detail) {
 }
 
 // Tells whether the search for an order can judge the run. A trace in real time does not show when
-// changes of other clients took effect. The search does not know input, a length that is not the
-// buffer's, nor the keys that a real daemon has and changes by itself.
+// changes of other clients took effect. The search does not know the keys that a real daemon has
+// and changes by itself.
 bool OrderCanBeSearched(const RunState& state) {
   const bool live = state.options.live;
   if ((live && !state.options.in_world) || IsOnlySimulated(state.plan)) return false;
   return std::all_of(state.steps.begin(), state.steps.end(), [live](const Step* step) {
     const bool own_key =
         step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
-    const bool usual_length = !step->value_len || step->value_len == step->buffer_size;
-    return step->op != Op::kInput && usual_length && (own_key || !live);
+    return IsModelled(*step) && (own_key || !live);
   });
 }
 

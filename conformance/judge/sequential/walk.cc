@@ -19,13 +19,15 @@ bool Asks(const Step& step) {
 bool IsBeyond(const Step* step) {
   const OpEffect effect = EffectOf(step->op);
   const auto takes_steps = [](const Reaction& reaction) { return !reaction.steps.empty(); };
-  return effect == OpEffect::kTasks || step->op == Op::kInput ||
-         (effect == OpEffect::kHandlers && std::ranges::any_of(step->on_callback, takes_steps)) ||
-         // The model does not cover a length that differs from the buffer's.
-         step->value_len.has_value();
+  return effect == OpEffect::kTasks || !IsModelled(*step) ||
+         (effect == OpEffect::kHandlers && std::ranges::any_of(step->on_callback, takes_steps));
 }
 
 }  // namespace
+
+bool IsModelled(const Step& step) {
+  return step.op != Op::kInput && (!step.value_len || step.value_len == step.buffer_size);
+}
 
 bool WalkFollows(const Plan& plan) {
   return plan.tasks.empty() && !IsOnlySimulated(plan) &&

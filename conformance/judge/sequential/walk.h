@@ -15,6 +15,9 @@
 namespace cmapsim {
 inline namespace judge {
 
+// The model knows neither input nor a cmap_get that misstates the size of its buffer.
+[[nodiscard]] bool IsModelled(const Step& step);
+
 // Tells whether the plan has one task, and only steps that the model follows.
 [[nodiscard]] bool WalkFollows(const Plan& plan);
 
