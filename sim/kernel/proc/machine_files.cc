@@ -104,7 +104,10 @@ long OpenMachineFile(std::string_view name) {
   if (name == "/proc/stat") return OpenCounters();
   if (name == "/proc/meminfo") return OpenMemory();
   if (name == "/proc/cpuinfo") return OpenProcessors();
-  if (name == "/sys/devices/system/cpu/online") return FileOf("0\n");
+  if (name == "/sys/devices/system/cpu/online" || name == "/sys/devices/system/cpu/possible" ||
+      name == "/sys/devices/system/cpu/present") {
+    return FileOf("0\n");
+  }
   if (name == "/proc/sys/kernel/random/uuid") return OpenUuid(RandomNumber());
   if (name == "/proc/sys/kernel/random/boot_id") {
     const auto node = static_cast<size_t>(Me().node);

@@ -30,9 +30,9 @@ prints_just 'totem.version (u32) = 2'
 # --- the machine
 
 machine='head -n 2 /proc/meminfo; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo
-cat /proc/sys/kernel/random/{uuid,uuid,boot_id}'
+getconf _NPROCESSORS_CONF; cat /proc/sys/kernel/random/{uuid,uuid,boot_id}'
 run 0 -- bash -c "$machine"
-prints $'MemTotal:        4194304 kB\nMemFree:         2097152 kB\n1\n1\n'
+prints $'MemTotal:        4194304 kB\nMemFree:         2097152 kB\n1\n1\n1\n'
 [[ $(sort -u <<<"$out" | grep -cE '^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$') == 3 ]] ||
   fail "$last" 'expected three different UUIDs' "$out"
 first=$out
