@@ -13,7 +13,7 @@ _JOIN = """FNR == 1 { print "#line 1 \\"" FILENAME "\\""; ++files }"""
 _SEPARATE = """FILENAME ~ /_test.cc$$/ { sub(/^namespace [{]$$/, "namespace test" files " {") }"""
 
 def joined(name, srcs, apart = []):
-    """Joins sources by directory.
+    """Joins sources by directory, and all tests of a program, which use the same templates.
 
     Args:
       name: the target's name.
@@ -26,7 +26,8 @@ def joined(name, srcs, apart = []):
     kept = []
     for src in srcs:
         if src.endswith(".cc") and not src.startswith((":", "//")) and src not in apart:
-            directories.setdefault(src.rpartition("/")[0], []).append(src)
+            directory = "" if src.endswith("_test.cc") else src.rpartition("/")[0]
+            directories.setdefault(directory, []).append(src)
         elif src not in apart:
             kept.append(src)
     for directory, sources in directories.items():
