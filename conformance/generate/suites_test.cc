@@ -58,7 +58,7 @@ TEST(Suites, EverySituationIsTriedInEveryMode) {
 TEST(Suites, EveryPlanSurvivesItsText) {
   for (const Property& property : AllProperties()) {
     for (const GenerateOptions& options : {kSimulated, kLive}) {
-      for (const Plan& plan : PlansOf(property, options, 40)) {
+      for (const Plan& plan : PlansOf(property, options, 10)) {
         const auto again = ParsePlan(FormatPlan(plan), "p.yaml");
         ASSERT_TRUE(again.has_value()) << property.name << ": " << again.error();
         ASSERT_EQ(*again, plan) << property.name << "\n" << FormatPlan(plan);

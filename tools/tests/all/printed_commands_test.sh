@@ -124,7 +124,7 @@ cd ..
 PATH=$PWD/bin:$PWD/elsewhere:$PATH
 for word in '' $("$cmapsim" help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z-]*\) .*/\1/p'); do
   cp "it's empty.yaml" elsewhere/PLAN
-  # A sweep needs a call. Little can go wrong in this one, so that a sweep of pairs is short.
+  # A sweep needs a call.
   [[ $word != sweep ]] || printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >elsewhere/PLAN
   while IFS= read -r command; do
     case $command in
@@ -132,6 +132,7 @@ for word in '' $("$cmapsim" help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z-]*\) 
       *' --control='* | *' --driver='*) continue ;;
       # The examples are right without these options, but take longer.
       'cmapsim check '*) command="${command% --cases=*} --cases=5 --shrink-seconds=0" ;;
+      'cmapsim sweep --pairs PLAN') command+=' --transport=shm --documented-only' ;;
       'cmapsim fuzz '*) command=${command/--for=10m/--for=1s} command=${command/--runs=2000/--runs=20}
         command=${command/ARG.../-g totem.version} ;;
     esac

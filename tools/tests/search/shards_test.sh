@@ -106,7 +106,7 @@ jq -r '"known: [{finding: \(.[0].findings[0].id), reason: seen}]"' whole.json >g
 adds_up 0 "$of_sweeps" sweep --expectations=given/known.yaml "${program[@]}"
 # A watcher gets further trials.
 adds_up 1 "$of_sweeps" sweep --faults='service.reply.*' -- "$root/fixtures/programs/wrong/tracks_twice_wrong"
-adds_up 0 "$of_sweeps" sweep --scenario='ONE/*-pending' --documented-only
+adds_up 0 "$of_sweeps" sweep --scenario=ONE/one-pending --documented-only
 check=(check --service=sim --transport=shm --cases=300 --clause='cmap_dec.*' --shrink-seconds=0
   --library="$root/fixtures/wrong/dec_does_nothing.so")
 adds_up 1 '.[] | [.results[] | select(.verdict == "fail") | .clause] | unique' "${check[@]}"

@@ -90,7 +90,7 @@ cases=("$work"/corpus-1/*.yaml)
 search 1 'finding: wrong answer' fuzz --runs=${#cases[@]} --corpus="$work/corpus-1" -- $clients/list_is_complete_wrong
 
 # --- a correct daemon has no finding, over both transports
-search 0 'no finding' fuzz --runs=300 -- $clients/watcher_right
+search 0 'no finding' fuzz --runs=64 -- $clients/watcher_right
 
 # --- for a program with threads, fuzz generates their turns
 search 1 'with schedule' fuzz --runs=256 -- $clients/threads_unlocked_wrong

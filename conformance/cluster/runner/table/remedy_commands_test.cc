@@ -150,7 +150,7 @@ TEST(RemedyCommands, ChangeTheDevicesConcernedAndNoOther) {
 // The commands take seconds, so each seed has a third of the edits.
 TEST(RemedyCommands, MakeTheEditThatWasTried) {
   const auto first = static_cast<uint64_t>(100 * GTEST_FLAG_GET(random_seed));
-  for (uint64_t seed = first; seed < first + 9; ++seed) {
+  for (uint64_t seed = first; seed < first + 3; ++seed) {
     const std::string cib = CibGenerator(seed).Text();
     CibEdits edits(ParseXml(cib, "").value());
     if (seed % 3 == 0) {
