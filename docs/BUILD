@@ -55,7 +55,7 @@ sh_test(
 # The tutorials print what they show. pacemaker needs a second user, and the sandbox has one.
 [sh_test(
     name = "tutorial_{}_test".format(name.replace("-", "_")),
-    size = "large",
+    size = size,
     srcs = ["tutorials_test.sh"],
     args = ["docs/tutorials/{}.md".format(name)],
     data = [
@@ -68,12 +68,12 @@ sh_test(
         "no-asan",
         "no-sandbox",
     ],
-) for name in [
-    "check-a-build",
-    "find-a-defect",
-    "test-a-cluster-program",
-    "your-cluster",
-]]
+) for name, size in {
+    "check-a-build": "enormous",
+    "find-a-defect": "large",
+    "test-a-cluster-program": "large",
+    "your-cluster": "enormous",
+}.items()]
 
 # Writes departures.md.
 cc_binary(

@@ -10,6 +10,7 @@ cc_room(
 
 cc_room_tests(
     others = {"simulated_tests": {
+        "size": "large",
         "srcs": [
             "added_faults_test.cc",
             "parts_test.cc",

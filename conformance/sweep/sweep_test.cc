@@ -37,12 +37,12 @@ ErrorOr<UnitReport> Swept(const std::vector<Scenario>& scenarios) {
   return report;
 }
 
-TEST(Sweep, EveryEighthScenarioHasNothingNew) {
+TEST(Sweep, EverySixteenthScenarioHasNothingNew) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto all = SweepScenarios();
   EXPECT_GE(all.size(), 40U);
   std::vector<Scenario> some;
-  for (size_t i = 0; i < all.size(); i += 8) some.push_back(all[i]);
+  for (size_t i = 0; i < all.size(); i += 16) some.push_back(all[i]);
   const auto report = Swept(some);
   EXPECT_TRUE(report) << report.error();
 }

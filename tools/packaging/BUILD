@@ -39,7 +39,7 @@ filegroup(
 
 sh_test(
     name = "install_test",
-    size = "medium",
+    size = "large",
     srcs = ["install_test.sh"],
     data = [
         ":installed",

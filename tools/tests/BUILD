@@ -170,30 +170,48 @@ TESTS = {
     ],
 }
 
-# Those that the quick suite leaves out.
-LARGE = [
-    "cluster_calls_test",
-    "gdb_test",
-    "long_input_test",
-    "printed_commands_test",
-    "program_defects_test",
-    "program_files_test",
-    "program_scripts_test",
-    "program_sweep_test",
-    "program_verdicts_test",
-    "report_test",
-    "run_programs_test",
-    "service_command_test",
-    "wrong_daemons_test",
-]
+# The sizes of those that the quick suite leaves out.
+SIZES = {
+    "long_input_test": "large",
+    "printed_commands_test": "large",
+    "program_costs_test": "large",
+    "program_defects_test": "large",
+    "program_files_test": "large",
+    "program_scripts_test": "large",
+    "program_sweep_test": "large",
+    "report_test": "large",
+    "run_programs_test": "large",
+    "service_command_test": "enormous",
+    "shards_test": "large",
+    "wrong_daemons_test": "enormous",
+}
+
+# Those in two parts, with the size of the first.
+DIVIDED = {
+    "cluster_calls_test": "large",
+    "cluster_gate_test": "medium",
+    "gdb_test": "large",
+    "program_verdicts_test": "large",
+}
 
 [sh_test(
     name = name,
-    size = "large" if name in LARGE else "medium",
+    size = SIZES.get(name, "medium"),
     srcs = glob(["*/{}.sh".format(name)]),
     data = COMMAND + data,
     tags = NO_SANITIZER,
-) for name, data in TESTS.items()]
+) for name, data in TESTS.items() if name not in DIVIDED]
+
+[test_in_parts(
+    name = name,
+    data = COMMAND + TESTS[name],
+    program = glob(["*/{}.sh".format(name)])[0],
+    sizes = [
+        size,
+        "enormous",
+    ],
+    tags = NO_SANITIZER,
+) for name, size in DIVIDED.items()]
 
 # These need a second user, and the sandbox has one.
 sh_test(
@@ -218,14 +236,9 @@ sh_test(
     name = name,
     size = "large",
     srcs = ["cluster/{}.sh".format(name)],
-    data = COMMAND + [
-        "//conformance/report/page:browser.mjs",
-        "//conformance/report/page:table_browser_test.mjs",
-        "//fixtures/clusters",
-    ],
+    data = COMMAND + ["//fixtures/clusters"],
     tags = NO_SANITIZER + ["no-sandbox"],
 ) for name in [
-    "cluster_failures_test",
     "cluster_invariants_test",
     "cluster_pacemaker_test",
     "cluster_real_time_test",
@@ -234,6 +247,21 @@ sh_test(
     "cluster_units_test",
     "cluster_user_files_test",
 ]]
+
+test_in_parts(
+    name = "cluster_failures_test",
+    data = COMMAND + [
+        "//conformance/report/page:browser.mjs",
+        "//conformance/report/page:table_browser_test.mjs",
+        "//fixtures/clusters",
+    ],
+    program = "cluster/cluster_failures_test.sh",
+    sizes = [
+        "large",
+        "enormous",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
 
 test_in_parts(
     name = "cluster_spelling_test",
@@ -246,13 +274,16 @@ test_in_parts(
     tags = NO_SANITIZER + ["no-sandbox"],
 )
 
-sh_test(
+test_in_parts(
     name = "program_daemons_test",
-    size = "large",
-    srcs = ["sweep/program_daemons_test.sh"],
     data = COMMAND + [
         "//fixtures/plans:run/quorum-device.conf",
         "//fixtures/programs/wrong:member",
+    ],
+    program = "sweep/program_daemons_test.sh",
+    sizes = [
+        "large",
+        "enormous",
     ],
     tags = NO_SANITIZER + ["no-sandbox"],
 )
@@ -264,7 +295,7 @@ test_in_parts(
         "//fixtures/programs/scripts",
     ],
     program = "sweep/program_right_test.sh",
-    sizes = ["large"] + 3 * ["enormous"],
+    sizes = ["large"] + 7 * ["enormous"],
     tags = NO_SANITIZER,
 )
 

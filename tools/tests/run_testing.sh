@@ -9,6 +9,11 @@
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
 #   write_plan TEXT                writes $work/plan.yaml, with the text behind its first line
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
+#
+# For a test in two parts (tools/bazel/parts.bzl), both of which run all its other commands:
+#
+#   is_long_part                   whether this is the second part
+#   rows_of_part                   copies every third line in the first part, and else the others
 
 cmapsim=$PWD/tools/cmapsim
 # shellcheck disable=SC2034 # for who sources it
@@ -27,6 +32,9 @@ finish() {
   echo "$count commands, $failures failures"
   exit $((failures > 0))
 }
+
+is_long_part() { ((GTEST_SHARD_INDEX > 0)); }
+rows_of_part() { if is_long_part; then sed '1~3d'; else sed -n '1~3p'; fi; }
 
 ends() {
   local expected=$1 status=0

@@ -3,7 +3,7 @@ load("@rules_shell//shell:sh_test.bzl", "sh_test")
 # A few mutants, as the campaign runs all of them: docs/reference/testing.md.
 sh_test(
     name = "mutation_test",
-    size = "large",
+    size = "enormous",
     srcs = ["mutation_test.sh"],
     data = glob([
         "*.jsonl",

@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-for plan in fixtures/clusters/promises/{,*/}*.yaml; do
+for plan in $(printf '%s\n' fixtures/clusters/promises/{,*/}*.yaml | rows_of_part); do
   call 0 cluster "$plan"
   # The judges cannot follow some calls and reloads, whose plans expect answers in their place.
   [[ $err != *'not judged'* || $err == *'a part of'* && $(<"$plan") == *'->'* ]] ||

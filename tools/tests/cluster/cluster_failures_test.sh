@@ -131,9 +131,11 @@ says "corosync.conf is missing"
 call 2 cluster "$examples/shop.conf" "$examples/fence-race.yaml"
 says 'expected one plan, or a corosync.conf'
 
-search 1 'fencing.all-off' fuzz --cluster "$work/two.conf" "$examples/fence-race.xml" --runs=4 --shrink-runs=0
+if is_long_part; then
+  search 1 'fencing.all-off' fuzz --cluster "$work/two.conf" "$examples/fence-race.xml" --runs=4 --shrink-runs=0
 
-call 1 cluster "$examples/large-cluster.yaml"
-in_order 'kill: node7' '! fencing.healthy' '! fencing.all-off'
+  call 1 cluster "$examples/large-cluster.yaml"
+  in_order 'kill: node7' '! fencing.healthy' '! fencing.all-off'
+fi
 
 finish

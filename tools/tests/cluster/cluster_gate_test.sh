@@ -32,8 +32,10 @@ call 1 "${generated[@]}"
 prints 'new: broken in 24 of 24 variations, and in 0 of 24 on the reference'
 call 0 "${generated[@]}" --reference="$work/exit"
 in_order 'also in the reference: broken in 24 of 24' 'replay: ' 'the reference also has 1 finding'
-call 1 "${generated[@]}" --reference="${crash#*=}"
-prints 'the reference cannot run a plan'
+if is_long_part; then
+  call 1 "${generated[@]}" --reference="${crash#*=}"
+  prints 'the reference cannot run a plan'
+fi
 # Only a variation moves the clock, so the plan itself shows no crash.
 cat >"$work/later" <<END
 #!/bin/sh
@@ -41,9 +43,11 @@ cat >"$work/later" <<END
 exec "$work/crash" "\$@"
 END
 chmod +x "$work/later"
-call 1 "${gate[@]}" --cases=400 --shard=400/400 --shrink-runs=0 --corosync="$work/later" \
-  --reference="$work/exit" --clause='daemon.*'
-prints $'\ndaemon.crash'
+if is_long_part; then
+  call 1 "${gate[@]}" --cases=400 --shard=400/400 --shrink-runs=0 --corosync="$work/later" \
+    --reference="$work/exit" --clause='daemon.*'
+  prints $'\ndaemon.crash'
+fi
 call 2 "${generated[@]}" --reference="$work/absent"
 says "--reference=$work/absent: No such file"
 call 125 "${generated[@]}" --reference="$work/exit" --bisect=mended

@@ -255,10 +255,12 @@ prints '> corosync on alpha, process '
 prints '> in epoll_wait at defects.c:'
 opens 1
 prints 'defects.c:'
-sed -i s/hang/loop/ "$work/plan.yaml"
-call 1 "${cluster[@]}"
-prints '> corosync on alpha, process '
-prints '> in epoll_wait at defects.c:'
-says ' --gdb=end,process='
+if is_long_part; then
+  sed -i s/hang/loop/ "$work/plan.yaml"
+  call 1 "${cluster[@]}"
+  prints '> corosync on alpha, process '
+  prints '> in epoll_wait at defects.c:'
+  says ' --gdb=end,process='
+fi
 
 finish

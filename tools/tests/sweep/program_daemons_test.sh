@@ -18,18 +18,20 @@ short=--plan=$work/short.yaml
 while IFS='|' read -r defect faults kind; do
   sweep 1 "finding: $kind" "$faults" "$short" -- $member "$defect"
 done <<'END'
-spins_later|service kill, start, kill*|livelock
 gives_up|service sync|gives up
-forgets_group|*start + service sync|cannot recover
 leaves_child|service kill|children left behind
 vouches|service stop*|misses a standstill
 trusts_peer|*SIGKILL*|crash
 multiplies|service kill, start, kill*|retries multiply
 END
 
-# The plan of a finding lasts as long as its words say.
-finding=$(grep -l '5m after corosync is back' "$work"/findings/member/*/finding.txt)
-[[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
+if is_long_part; then
+  sweep 1 'finding: livelock' 'service kill, start, kill*' "$short" -- $member spins_later
+  sweep 1 'finding: cannot recover' '*start + service sync' "$short" -- $member forgets_group
+  # The plan of a finding lasts as long as its words say.
+  finding=$(grep -l '5m after corosync is back' "$work"/findings/member/*/finding.txt)
+  [[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
+fi
 
 # The commands that a finding prints run beside the real corosync, too.
 finding=$(echo "$work"/findings/member/retries-multiply*/finding.txt)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that the commands of docs/corosync/findings.md find the defects of programs that the page
-# lists. The second of its two parts (tools/bazel/parts.bzl) has pacemaker, which takes long.
+# lists. The second of its two parts (tools/bazel/parts.bzl) has the sweeps that take long.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -32,7 +32,7 @@ before=
 while IFS=$'\t' read -r plan command text; do
   eval "words=(${command/bazel-bin\//})"
   read -r program _ <<<"${command#* -- }"
-  [[ $program == pacemakerd ]] && part=1 || part=0
+  [[ $program == @(pacemakerd|sbd|*_right) ]] && part=1 || part=0
   ((part == GTEST_SHARD_INDEX)) || continue
   why=$(why_skipped "${program#bazel-bin/}")
   if [[ -n $why ]]; then

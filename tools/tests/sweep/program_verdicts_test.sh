@@ -25,7 +25,7 @@ while IFS='|' read -r client argument faults words; do
   sweep 1 "$words" "$limit" --faults="$faults" -- "$clients/${client}_wrong" ${argument:+"$argument"}
   prints '1 finding'
   sweep 0 'no finding' "$limit" --faults="$faults" -- "$clients/${client}_right" ${argument:+"$argument"}
-done <<'END'
+done < <(rows_of_part <<'END'
 shows_zero||service.reply.error*|reports no error, but shows "limit 0"
 exits_with_zero||service.*|but ends with status 0
 counts_twice||service.reply.error*|counts changes twice: it shows "2 changes", not "1 changes"
@@ -44,6 +44,7 @@ named_leader|handing over|service kill|stays the leader: it never takes back "in
 reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
 reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
 END
+)
 
 # --- a finding says what the trace shows
 while IFS='|' read -r client faults words; do
@@ -59,19 +60,21 @@ sweep 1 'threads use one handle at once' --faults=host.send.delay -- "$clients/s
 sweep 1 'the call is cmap_initialize_map, in the command corosync-cmapctl -g totem.version' \
   --faults='service.reply.error*MEMORY' -- sh -c 'corosync-cmapctl -g totem.version 2>/dev/null; true'
 
-# A complaint that comes with each failed call is no resignation, whatever its words.
-sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- bash -c \
-  'exec "$0" app 2> >(sed -u "s/^app: error/cmap has returned/")' $clients/named_leader_wrong
+if is_long_part; then
+  # A complaint that comes with each failed call is no resignation, whatever its words.
+  sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- bash -c \
+    'exec "$0" app 2> >(sed -u "s/^app: error/cmap has returned/")' $clients/named_leader_wrong
 
-# A word in a name does not admit that a value is unknown.
-for name in stale-watch unknown; do
-  sweep 1 "but shows \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
-    '"$1" | sed "s/^/$0: /"' $name $clients/shows_zero_wrong
-done
+  # A word in a name does not admit that a value is unknown.
+  for name in stale-watch unknown; do
+    sweep 1 "but shows \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+      '"$1" | sed "s/^/$0: /"' $name $clients/shows_zero_wrong
+  done
 
-# A script may have one line for a missing key and for an error.
-sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
-  'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
+  # A script may have one line for a missing key and for an error.
+  sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+    'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
+fi
 
 # A change that comes after the program's end does not excuse half an answer.
 sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
