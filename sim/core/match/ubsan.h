@@ -10,6 +10,7 @@ inline namespace core {
 // "<unknown>". A program's own message may have the same words after its name or the time.
 [[nodiscard]] constexpr bool HasUbsanReport(std::string_view text) {
   constexpr std::string_view kWords = ": runtime error: ";
+  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+";
   for (size_t at = text.find(kWords); at != text.npos; at = text.find(kWords, at + 1)) {
     const std::string_view place(text.data(), at);
     const auto without = [place](std::string_view tail) {
@@ -18,9 +19,11 @@ inline namespace core {
     if (place.ends_with("<unknown>")) return true;
     if (place.ends_with(')') && without("0123456789abcdef)").ends_with("+0x")) return true;
     const std::string_view file = without("0123456789:");
-    if (file.empty() || file.size() + 1 >= at || place[file.size()] != ':') continue;
-    const char last = file.back();
-    if (last == '+' || (last >= 'a' && last <= 'z') || (last >= 'A' && last <= 'Z')) return true;
+    if (file.empty() || place.find(':', file.size()) >= at - 1) continue;
+    if (kLetters.find(file.back()) == text.npos) continue;
+    // Digits may end an extension, as in "a.f90:7". In "2027-01-01T12:00" they are the hour.
+    const size_t dot = file.find_last_not_of(kLetters);
+    if (place[file.size()] == ':' || (dot != text.npos && file[dot] == '.')) return true;
   }
   return false;
 }
