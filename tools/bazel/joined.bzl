@@ -1,5 +1,6 @@
-"""Compiles the sources of a directory as one, so that what they include is compiled once.
+"""Compiles the sources of a directory, or the tests of a program, as one source.
 
+What they include is then compiled once.
 This takes about half of the processor time. Names in unnamed namespaces must therefore differ
 within a directory, but for those of tests. In cmapsim's own workspace,
 `build --define=precompiled=off` compiles each source by itself, which is quicker for somebody

@@ -3,6 +3,7 @@
     test_in_parts(name = "lying_test", program = ":lying", sizes = ["medium", "large", "enormous"])
 
 Part I of N is the target NAME_I, which has every N-th row. NAME runs all parts.
+A script may instead leave its slow commands to its second part: see tools/tests/run_testing.sh.
 docs/reference/testing.md says which suite runs which sizes.
 """
 

@@ -33,7 +33,7 @@ finish() {
   exit $((failures > 0))
 }
 
-is_long_part() { ((GTEST_SHARD_INDEX > 0)); }
+is_long_part() { ((${GTEST_SHARD_INDEX:-0} > 0)); }
 rows_of_part() { if is_long_part; then sed '1~3d'; else sed -n '1~3p'; fi; }
 
 ends() {

@@ -128,7 +128,7 @@ for word in '' $("$cmapsim" help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z-]*\) 
   [[ $word != sweep ]] || printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >elsewhere/PLAN
   while IFS= read -r command; do
     case $command in
-      # One serves until it is ended. The other one takes a minute, and drivers_test runs it.
+      # One serves until it is ended. The other one takes a minute, and binding_test runs it.
       *' --control='* | *' --driver='*) continue ;;
       # The examples are right without these options, but take longer.
       'cmapsim check '*) command="${command% --cases=*} --cases=5 --shrink-seconds=0" ;;
