@@ -504,4 +504,6 @@ cases:
       > 1 get connection=0 key=test.a buffer=8 value_len=8
       < 1 CS_ERR_INVALID_PARAM
       = finished
-    departs: cmap_get.returns [fault.before] no order explains it
+    departs:
+      - cmap_get.returns [] CS_ERR_INVALID_PARAM
+      - cmap_get.types.uint32 [] CS_ERR_INVALID_PARAM
