@@ -9,7 +9,7 @@ client=fixtures/programs/debugged
 at() { echo "debugged.c:$(grep -n "$1" $client.c | cut -d : -f 1)"; }
 # commands COMMAND...: what gdb does next. The symbols of the system would double its time.
 commands() {
-  CMAPSIM_GDB="gdb -nx -batch -iex 'set debug-file-directory /nonexistent'$(printf " -ex '%s'" "$@")"
+  CMAPSIM_GDB="gdb -nx -batch$(printf " -iex '%s'" 'set debug-file-directory /nonexistent'; printf " -ex '%s'" "$@")"
   export CMAPSIM_GDB
 }
 
