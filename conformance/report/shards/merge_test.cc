@@ -208,7 +208,9 @@ TEST(MergeOfClusters, DecidesOverAllShardsWhatIsRare) {
   RecordedTarget repeated = shard_with({4}, 9);
   repeated.clusters.findings[0].is_by_chance = false;
   repeated.clusters.findings[0].repeats.on_build = {.runs = 8, .showing = 1};
-  EXPECT_EQ(Merge(std::vector{Reread(repeated), shard_with({7}, 2)}, "").outcome.status, 1);
+  const RecordedTarget confirmed = Merge(std::vector{repeated, shard_with({7}, 2)}, "");
+  EXPECT_EQ(confirmed.outcome.status, 1);
+  EXPECT_EQ(confirmed.plans.at(0).text, "of run 4");
 }
 
 }  // namespace
