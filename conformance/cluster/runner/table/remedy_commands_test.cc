@@ -149,7 +149,7 @@ TEST(RemedyCommands, ChangeTheDevicesConcernedAndNoOther) {
 
 // The commands take seconds, so each seed has a third of the edits.
 TEST(RemedyCommands, MakeTheEditThatWasTried) {
-  const auto first = static_cast<uint64_t>(100 * GTEST_FLAG_GET(random_seed));
+  const uint64_t first = 100 * static_cast<uint64_t>(GTEST_FLAG_GET(random_seed));
   for (uint64_t seed = first; seed < first + 3; ++seed) {
     const std::string cib = CibGenerator(seed).Text();
     CibEdits edits(ParseXml(cib, "").value());
