@@ -25,24 +25,33 @@ cc_library(
     ],
 )
 
+# For a process whose allocator stays its own, or a sanitizer's.
 cc_library(
-    name = "virtual_host",
+    name = "without_allocation",
     srcs = glob(
         ["**/*.cc"],
         exclude = PLAIN + [
             "**/*_test.cc",
+            "calls/allocation.cc",
             "process/imports_test_library.cc",
             "process/worker.cc",
         ],
     ),
-    # A library may have a malloc of its own: no call of ours is bound to ours when it is compiled.
-    apart = ["calls/allocation.cc"],
     # See //sim/calls:composed.
     copts = ["-U_FORTIFY_SOURCE"],
     deps = [
         ":host",
         "//sim/calls:composed",
     ],
+    alwayslink = 1,
+)
+
+# A library may have a malloc of its own: no call of ours is bound to ours when it is compiled.
+cc_library(
+    name = "virtual_host",
+    srcs = ["calls/allocation.cc"],
+    copts = ["-U_FORTIFY_SOURCE"],
+    deps = [":without_allocation"],
     alwayslink = 1,
 )
 

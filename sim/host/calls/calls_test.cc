@@ -82,9 +82,10 @@ TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
   TestHost& host = TestHost::Get();
   host.Run([&] {
     host->EnterClient();
-    ends[0] = pipe(ends.data());
+    ends[0] = socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data());
   });
   EXPECT_EQ(host.ending(), "limit world");
+  EXPECT_EQ(host->lacking(), "socketpair");
   EXPECT_EQ(ends[1], -1);
 }
 

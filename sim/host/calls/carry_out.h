@@ -21,10 +21,18 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
 int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size);
 
 // messages.cc
-ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t size, int flags);
-ssize_t SendParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts, int flags);
-ssize_t Receive(HostCall& call, ServiceSocket& socket, void* out, size_t size, int flags);
+ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags);
+ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags);
+ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags);
 ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, int flags);
+
+// event_calls.cc
+int OpenPipe(VirtualHost& host, int* fds, int flags);
+int OpenEventFile(VirtualHost& host, unsigned count, int flags);
+int OpenSignalFile(VirtualHost& host, int fd, const sigset_t& signals, int flags);
+int OpenTimer(VirtualHost& host, clockid_t clock, int flags);
+int GetTimer(VirtualFile& file, itimerspec* out);
+int SetTimer(VirtualHost& host, VirtualFile& file, int flags, itimerspec value, itimerspec* old);
 
 // polls.cc
 struct SelectSets {
@@ -90,7 +98,7 @@ time_t ReadSeconds(VirtualHost& host, time_t* out);
 int GetResolution(clockid_t clock, timespec* out);
 // Times and clocks that do not exist need a world: Linux then answers.
 [[nodiscard]] inline Nanos Checked(VirtualHost& host, const timespec* timeout) {
-  return IsTimeout(timeout) ? TimeoutOf(timeout) : host.NeedWorld();
+  return IsTimeout(timeout) ? TimeoutOf(timeout) : host.NeedWorld("a wait with an invalid time");
 }
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);

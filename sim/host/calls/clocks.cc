@@ -29,14 +29,15 @@ time_t ReadSeconds(VirtualHost& host, time_t* out) {
 
 int GetResolution(clockid_t clock, timespec* out) {
   constexpr Nanos kTickOfDebian = 4 * kMillisecond;
-  if (!IsClock(clock)) g_host->NeedWorld();
+  if (!IsClock(clock)) g_host->NeedWorld("clock_getres of this clock");
   const bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
   if (out != nullptr) *out = {0, is_coarse ? kTickOfDebian : 1};
   return 0;
 }
 
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when) {
-  if (!IsWaitClock(clock) && clock != CLOCK_BOOTTIME) host.NeedWorld();
+  if (!IsWaitClock(clock) && clock != CLOCK_BOOTTIME)
+    host.NeedWorld("clock_nanosleep with this clock");
   const Nanos from_ns = (flags & TIMER_ABSTIME) != 0 ? ClockNow(host, clock) : 0;
   return std::max<Nanos>(Checked(host, when) - from_ns, 0);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/calls/definitions.h"
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/files/pipe.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -16,7 +17,7 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
                                    flags);
   }
   if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
-  if ((flags & O_PATH) != 0) host.NeedWorld();
+  if ((flags & O_PATH) != 0) host.NeedWorld("open with O_PATH");
   if ((flags & O_TRUNC) != 0) static_cast<void>(entry.Truncate(0));
   auto file = std::make_unique<ServiceFile>(entry, host.tasks().current().number);
   return host.descriptors().Open(std::move(file), flags & O_CLOEXEC);
@@ -24,9 +25,12 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
 
 int Control(VirtualHost& host, VirtualFile& file, int command, long argument) {
   if (command == F_GETFD) return file.closes_on_exec ? FD_CLOEXEC : 0;
-  if (command == F_GETFL && file.As<OpenDirectory>() == nullptr)
-    return O_RDWR | (file.nonblocking ? O_NONBLOCK : 0);
-  if (command != F_SETFD && command != F_SETFL) host.NeedWorld();
+  if (command == F_GETFL && file.As<OpenDirectory>() == nullptr) {
+    const auto* const end = file.As<PipeEnd>();
+    const int access = end == nullptr ? O_RDWR : end->reads() ? O_RDONLY : O_WRONLY;
+    return access | (file.nonblocking ? O_NONBLOCK : 0);
+  }
+  if (command != F_SETFD && command != F_SETFL) host.NeedWorld("fcntl with this command");
   if (command == F_SETFD) file.closes_on_exec = (argument & FD_CLOEXEC) != 0;
   if (command == F_SETFL) file.nonblocking = (argument & O_NONBLOCK) != 0;
   return 0;
@@ -39,8 +43,10 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
     file.nonblocking = *argument != 0;
   } else if (request == FIONREAD && argument != nullptr && file.IsSocket()) {
     *argument = static_cast<ServiceSocket&>(file).BytesToRead();
+  } else if (request == FIONREAD && argument != nullptr && file.As<PipeEnd>() != nullptr) {
+    *argument = file.As<PipeEnd>()->BytesToRead();
   } else {
-    host.NeedWorld();
+    host.NeedWorld("ioctl with this request");
   }
   return 0;
 }
@@ -55,7 +61,7 @@ mode_t TypeOfReal(int directory, const char* path) {
 
 bool IsVirtualToChange(int directory, const char* path, VirtualPath& at) {
   if (IsVirtual(directory, path, at)) return true;
-  if (InClient() && TypeOfReal(directory, path) != 0) g_host->NeedWorld();
+  if (InClient() && TypeOfReal(directory, path) != 0) g_host->NeedWorld("changing a real file");
   return false;
 }
 
@@ -67,23 +73,24 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   if (in_virtual) {
     VirtualFile* const file = g_host->descriptors().Find(directory);
     const auto* const open = file == nullptr ? nullptr : file->As<OpenDirectory>();
-    if (open == nullptr || IsEmptyPath(path) || !at.Append(open->path())) g_host->NeedWorld();
+    if (open == nullptr || IsEmptyPath(path) || !at.Append(open->path()))
+      g_host->NeedWorld("a path from this descriptor");
   } else if (IsEmptyPath(path) || path[0] != '/') {
     return false;
   }
   if (at.Append(path) && at.IsVirtual()) return true;
   static_assert(kClientPid == 4242);
   if (in_virtual || at.view().starts_with("/proc/4242") || at.view().starts_with("/proc/self/fd")) {
-    g_host->NeedWorld();
+    g_host->NeedWorld(in_virtual ? "a path that leaves /dev/shm" : "its own files in /proc");
   }
   return false;
 }
 
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
   if (const auto* const of_service = file.As<ServiceFile>()) return of_service->entry().Stat(out);
-  if (!file.IsSocket()) host.NeedWorld();
+  if (file.HasPath()) host.NeedWorld("fstat of a directory in /dev/shm");
   *out = {};
-  out->st_mode = S_IFSOCK | 0600;
+  out->st_mode = (file.IsSocket() ? S_IFSOCK : file.As<PipeEnd>() != nullptr ? S_IFIFO : 0) | 0600;
   return 0;
 }
 
@@ -105,7 +112,8 @@ int openat(int directory, const char* path, int flags, ...) {
   const auto mode = CMAPSIM_ARGUMENT_AFTER(flags, mode_t);
   VirtualPath at;
   if (IsVirtual(directory, path, at)) {
-    if ((flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE) g_host->NeedWorld();
+    if ((flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE)
+      g_host->NeedWorld("open with O_CREAT");
     return OnPath(LibcCall::open, at, [&](HostCall& call, const ShmEntry& entry) {
       return Open(call.host, at, entry, flags);
     });
@@ -113,10 +121,11 @@ int openat(int directory, const char* path, int flags, ...) {
   if (InClient() && ((flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0)) {
     if (const auto type = TypeOfReal(directory, path);
         type == 0 ? (flags & O_CREAT) != 0 : type != S_IFCHR)
-      g_host->NeedWorld();
+      g_host->NeedWorld("open for writing");
   }
   const int fd = Real().openat(directory, path, flags, mode);
-  if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd)) g_host->NeedWorld();
+  if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd))
+    g_host->NeedWorld("open of more than 64 real files");
   return fd;
 }
 
@@ -132,7 +141,7 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
 DIR* opendir(const char* path) {
   if (!InClient()) return Real().opendir(path);
   VirtualPath at;
-  if (!IsVirtual(AT_FDCWD, path, at)) g_host->NeedWorld();
+  if (!IsVirtual(AT_FDCWD, path, at)) g_host->NeedWorld("opendir");
   const int fd = OnPath(LibcCall::opendir, at, [&](HostCall& call, const ShmEntry& entry) {
     return Open(call.host, at, entry, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   });
@@ -143,7 +152,7 @@ dirent* readdir(DIR* stream) {
   if (!InClient()) return Real().readdir(stream);
   VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
   auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
-  if (directory == nullptr) g_host->NeedWorld();
+  if (directory == nullptr) g_host->NeedWorld("readdir");
   HostCall call(LibcCall::readdir);
   dirent* entry = nullptr;
   const int64_t result =
@@ -178,7 +187,8 @@ int close(int fd) {
 
 int fcntl(int fd, int command, ...) {
   const auto argument = CMAPSIM_ARGUMENT_AFTER(command, long);
-  if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC)) g_host->NeedWorld();
+  if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC))
+    g_host->NeedWorld("fcntl with F_DUPFD");
   if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
   return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile& file) {
     return Control(call.host, file, command, argument);

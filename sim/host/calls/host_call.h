@@ -67,10 +67,7 @@ int64_t OnFile(LibcCall id, int fd, Body body) {
 template <typename Body>
 int64_t OnSocket(LibcCall id, int fd, Body body) {
   return OnFile(id, fd, [&](HostCall& call, VirtualFile& file) -> int64_t {
-    if (file.IsSocket()) return body(call, static_cast<ServiceSocket&>(file));
-    using enum LibcCall;
-    const bool of_files = id == read || id == readv || id == write || id == writev;
-    return of_files ? call.host.NeedWorld() : -ENOTSOCK;
+    return file.IsSocket() ? body(call, static_cast<ServiceSocket&>(file)) : -ENOTSOCK;
   });
 }
 

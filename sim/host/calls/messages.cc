@@ -1,41 +1,47 @@
-// Sends and receives on sockets, and waits until that is possible.
+// Writes and reads, and waits until that is possible.
 #include <algorithm>
 #include <csignal>
 #include <cstring>
 #include <string>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/files/pipe.h"
 
 namespace cmapsim {
 inline namespace host {
 namespace {
 
-// Calls `attempt` again while it returns -EAGAIN, whenever the socket is `ready`.
+const SocketOptions& OptionsOf(VirtualFile& file) {
+  static constexpr SocketOptions kOfOtherFiles;
+  return file.IsSocket() ? static_cast<ServiceSocket&>(file).options : kOfOtherFiles;
+}
+
+// Calls `attempt` again while it returns -EAGAIN, whenever the file is `ready`.
 template <typename Attempt, typename Ready>
-ssize_t Persist(VirtualHost& host, ServiceSocket& socket, int flags, Nanos timeout_ns,
-                const char* what, Attempt attempt, Ready ready) {
+ssize_t Persist(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns, const char* what,
+                Attempt attempt, Ready ready) {
+  if (file.HasPath()) host.NeedWorld("reading or writing in /dev/shm");
   ssize_t result = attempt();
-  if (result != -EAGAIN || socket.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
-  socket.Hold();
+  if (result != -EAGAIN || file.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
+  file.Hold();
   Woken woken = Woken::kReady;
   while (result == -EAGAIN && woken == Woken::kReady) {
     woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart);
     if (woken == Woken::kReady) result = attempt();
   }
-  host.descriptors().Release(socket);
+  host.descriptors().Release(file);
   return woken == Woken::kInterrupted ? -EINTR : result;
 }
 
 // A call that a fault cuts short uses only its first part.
-ssize_t ReceiveParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts,
-                     int flags) {
+ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
   if (parts.size() == 1 || (call.injected.most >= 0 && !parts.empty())) {
-    return Receive(call, socket, parts[0].iov_base, parts[0].iov_len, flags);
+    return Receive(call, file, parts[0].iov_base, parts[0].iov_len, flags);
   }
   std::string& bytes = call.host.tasks().current().gathered;
   bytes.clear();
   for (const iovec& part : parts) bytes.append(part.iov_len, '\0');
-  const ssize_t result = Receive(call, socket, bytes.data(), bytes.size(), flags);
+  const ssize_t result = Receive(call, file, bytes.data(), bytes.size(), flags);
   std::string_view rest(bytes.data(), static_cast<size_t>(std::max<ssize_t>(result, 0)));
   for (const iovec& part : parts) {
     rest.remove_prefix(rest.copy(static_cast<char*>(part.iov_base), part.iov_len));
@@ -56,31 +62,39 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 
 }  // namespace
 
-ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t size, int flags) {
+ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags) {
   const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
-  const ssize_t result = Persist(
-      call.host, socket, flags, socket.options.send_timeout_ns, "write",
-      [&] { return socket.Write(message); }, [&] { return socket.CanWrite(); });
-  if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && socket.As<ServiceStream>() != nullptr) {
+  const bool is_pipe = file.As<PipeEnd>() != nullptr;
+  const bool raises = is_pipe || file.As<ServiceStream>() != nullptr;
+  size_t done = 0;  // a write to a pipe goes on until the pipe has taken all
+  const auto attempt = [&]() -> ssize_t {
+    const ssize_t taken = file.Write(message.substr(done));
+    if (taken < 0 || !is_pipe) return taken;
+    done += static_cast<size_t>(taken);
+    return done < message.size() ? -EAGAIN : taken;
+  };
+  const ssize_t result = Persist(call.host, file, flags, OptionsOf(file).send_timeout_ns, "write",
+                                 attempt, [&] { return file.CanWrite(); });
+  if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && raises) {
     call.host.delivery().RaiseHere(SIGPIPE);
   }
-  return result;
+  return done > 0 ? static_cast<ssize_t>(done) : result;
 }
 
-ssize_t SendParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts, int flags) {
+ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
   std::string& bytes = call.host.tasks().current().gathered;
   bytes.clear();
   for (const iovec& part : parts)
     bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);
-  return Send(call, socket, bytes.data(), bytes.size(), flags);
+  return Send(call, file, bytes.data(), bytes.size(), flags);
 }
 
-ssize_t Receive(HostCall& call, ServiceSocket& socket, void* out, size_t size, int flags) {
+ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
   const bool peek = (flags & MSG_PEEK) != 0;
   const ssize_t result = Persist(
-      call.host, socket, flags, socket.options.receive_timeout_ns, "recv",
-      [&] { return socket.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
-      [&] { return (socket.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
+      call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
+      [&] { return file.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
+      [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -114,16 +128,16 @@ extern "C" {
 // Unlike recv, it takes no message if it has no room.
 ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
-  return OnSocket(LibcCall::read, fd, [&](HostCall& call, ServiceSocket& socket) {
-    return call.injected.Most(size) == 0 ? 0 : Receive(call, socket, out, size, 0);
+  return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
+    return call.injected.Most(size) == 0 && file.IsSocket() ? 0 : Receive(call, file, out, size, 0);
   });
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
   if (!InClient()) return Real().readv(fd, parts, count);
-  if (!OnVirtual(fd)) g_host->NeedWorld();
-  return OnSocket(LibcCall::readv, fd, [&](HostCall& call, ServiceSocket& socket) {
-    return ReceiveParts(call, socket, {parts, static_cast<size_t>(count)}, 0);
+  if (!OnVirtual(fd)) g_host->NeedWorld("readv of a real descriptor");
+  return OnFile(LibcCall::readv, fd, [&](HostCall& call, VirtualFile& file) {
+    return ReceiveParts(call, file, {parts, static_cast<size_t>(count)}, 0);
   });
 }
 

@@ -1,6 +1,5 @@
 // Calls that reach the real host on purpose. Libraries import them, and each row says why no
 // virtual object can be passed to the call. See imports.h.
-PASSING(syscall, "a library's own system calls are real")
 PASSING(umask, "libqb's server side")
 PASSING(getrlimit, "how many timers libqb's main loop may have")
 PASSING(getrlimit64, "as getrlimit")

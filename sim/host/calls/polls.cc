@@ -86,14 +86,15 @@ int OpenEpoll(VirtualHost& host, int flags) {
   return host.descriptors().Open(std::make_unique<Epoll>(), flags);
 }
 
-// Only a world has more in an epoll than sockets, and EPOLLEXCLUSIVE.
 int ControlEpoll(VirtualHost& host, VirtualFile& file, int operation, int fd, epoll_event* event) {
   auto* const epoll = file.As<Epoll>();
   if (epoll == nullptr) return -EINVAL;
   VirtualFile* const watched = host.descriptors().Find(fd);
   if (watched == nullptr && (fd < 0 || Descriptors::IsVirtual(fd))) return -EBADF;
-  const bool exclusive = event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0;
-  if (watched == nullptr || !watched->IsSocket() || exclusive) host.NeedWorld();
+  if (watched == nullptr) host.NeedWorld("epoll_ctl for a real descriptor");
+  if (watched->HasPath()) return -EPERM;
+  if (operation != EPOLL_CTL_DEL && event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0)
+    host.NeedWorld("epoll_ctl with EPOLLEXCLUSIVE");
   return epoll->Control(operation, *watched, event);
 }
 

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/files/pipe.h"
 #include "sim/host/memory/stack_memory.h"
 
 namespace cmapsim {
@@ -38,6 +39,12 @@ extern "C" {
 // The child is real, and no client: see sim/calls/forked_children.h.
 pid_t fork() noexcept {
   if (!InClient()) return Real().fork();
+  // The child would share no virtual descriptor, and a pipe is there to be shared.
+  const auto is_pipe = [](const auto& file) { return file && file->template As<PipeEnd>(); };
+  if (g_host->code() == ClientCode::kFuzzTarget ||
+      std::ranges::any_of(g_host->descriptors().all(), is_pipe)) {
+    g_host->NeedWorld("fork");
+  }
   HostCall call(LibcCall::fork);
   if (call.injected.error != 0) return static_cast<pid_t>(call.Return(0, -call.injected.error));
   if (TraceWriter* const line = call.host.lines().Line("fork")) line->End();

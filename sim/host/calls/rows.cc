@@ -51,10 +51,10 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
                                 host.lines().Result(call.id, error); call.Leave(0); return error))
 #define CMAPSIM_OwnLine(name, parameters, ...) \
   CMAPSIM_AsClient(name, parameters, CMAPSIM_CALL(name, return call.Leave(__VA_ARGS__)))
-#define CMAPSIM_WorldIf(name, parameters, condition)    \
-  CMAPSIM_DEFINE(name, parameters) {                    \
-    if (InClient() && (condition)) g_host->NeedWorld(); \
-    return Real().name parameters;                      \
+#define CMAPSIM_WorldIf(name, parameters, condition)         \
+  CMAPSIM_DEFINE(name, parameters) {                         \
+    if (InClient() && (condition)) g_host->NeedWorld(#name); \
+    return Real().name parameters;                           \
   }
 #define CMAPSIM_World(name, parameters) CMAPSIM_WorldIf(name, parameters, true)
 #define CMAPSIM_ByHand(name)

@@ -51,6 +51,8 @@ int Give(const T& answer, void* value, socklen_t* size) {
 }  // namespace
 
 int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
+  if (domain == AF_INET || domain == AF_INET6 || domain == AF_NETLINK)
+    host.NeedWorld("socket for a network");
   if (domain != AF_UNIX) return -EAFNOSUPPORT;
   if (protocol != 0 && protocol != AF_UNIX) return -EPROTONOSUPPORT;
   switch (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) {
@@ -59,7 +61,7 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
     case SOCK_DGRAM:
       return host.descriptors().Open(std::make_unique<ServiceDatagrams>(host.service()), type);
     default:
-      host.NeedWorld();
+      host.NeedWorld("socket of this type");
   }
 }
 
@@ -72,7 +74,7 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   } else if (socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
   }
-  if (!name.empty() && IsBound(host, name)) host.NeedWorld();
+  if (!name.empty() && IsBound(host, name)) host.NeedWorld("connect to its own socket");
   // A library that listens on a socket is run in a world instead, so no listener exists here.
   const std::string path(NameIn(address, size));
   if (path.empty()) return -EINVAL;
@@ -84,7 +86,7 @@ int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address
   const std::string_view name = AbstractName(address, size);
   auto* const datagrams = socket.As<ServiceDatagrams>();
   if (datagrams != nullptr && !datagrams->bound().empty()) return -EINVAL;
-  if (datagrams == nullptr || name.empty()) host.NeedWorld();
+  if (datagrams == nullptr || name.empty()) host.NeedWorld("bind");
   if (IsBound(host, name)) return -EADDRINUSE;
   datagrams->Bind(name);
   return 0;
@@ -115,7 +117,7 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
     case SO_PEERCRED:
       return Give(socket.Peer(), value, size);
     default:
-      host.NeedWorld();
+      host.NeedWorld("getsockopt with this option");
   }
 }
 

@@ -58,7 +58,8 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 extern "C" {
 
 void pthread_exit(void* result) {
-  if (InClient() && g_host->RunningTask() == 0) g_host->NeedWorld();
+  if (InClient() && g_host->RunningTask() == 0)
+    g_host->NeedWorld("pthread_exit in the first thread");
   if (InClient()) g_host->tasks().current().result = result;
   Real().pthread_exit(result);
   __builtin_unreachable();
@@ -75,6 +76,11 @@ int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
   if (!InClient()) return Real().pthread_key_create(out, destructor);
   const AsHarness harness;
   Tasks& tasks = g_host->tasks();
+  if (g_host->code() == ClientCode::kFuzzTarget) {
+    const int error = Real().pthread_key_create(out, nullptr);
+    if (error == 0 && destructor != nullptr) tasks.lasting_keys()[*out] = destructor;
+    return error;
+  }
   *out = kFirstKey + static_cast<pthread_key_t>(tasks.keys().size());
   tasks.keys().push_back({true, destructor});
   for (const auto& task : tasks.all()) task->values.push_back(nullptr);
@@ -82,6 +88,7 @@ int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
 }
 
 int pthread_key_delete(pthread_key_t key) noexcept {
+  if (InClient()) g_host->tasks().lasting_keys().erase(key);
   if (key < kFirstKey) return Real().pthread_key_delete(key);
   Tasks& tasks = g_host->tasks();
   if (key - kFirstKey >= tasks.keys().size() || !tasks.keys()[key - kFirstKey].used) return EINVAL;

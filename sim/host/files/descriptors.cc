@@ -55,6 +55,15 @@ bool Descriptors::NoteReal(int fd) {
   return !IsVirtual(fd);
 }
 
+// fclose(3) closes a file without a call of close(2).
+std::vector<int> Descriptors::OpenReal() const {
+  std::vector<int> open;
+  for (int fd = 0; real_.any() && fd < kFirst; ++fd) {
+    if (real_[static_cast<size_t>(fd)] && Real().fcntl(fd, F_GETFD) >= 0) open.push_back(fd);
+  }
+  return open;
+}
+
 int Descriptors::Poll(std::span<pollfd> fds) {
   int count = 0;
   for (pollfd& each : fds) {

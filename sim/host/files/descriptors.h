@@ -49,6 +49,9 @@ class Descriptors {
     if (fd >= 0) real_.reset(static_cast<size_t>(fd));
   }
 
+  // The real files that client code has opened with open(2), and not closed.
+  [[nodiscard]] std::vector<int> OpenReal() const;
+
   // poll(2) without a wait. Some of the descriptors may be real.
   int Poll(std::span<pollfd> fds);
   // By number, and null where that is free.

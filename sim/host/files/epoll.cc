@@ -28,6 +28,12 @@ uint64_t Epoll::Item::LastWake() const {
 int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
   if (operation != EPOLL_CTL_DEL && event == nullptr) return -EFAULT;
+  if (auto* const inner = file.As<Epoll>()) {
+    constexpr int kMostNested = 4;
+    if (inner == this) return -EINVAL;
+    const int depth = operation == EPOLL_CTL_ADD ? inner->DepthWithout(*this) : 0;
+    if (depth < 0 || depth >= kMostNested) return -ELOOP;
+  }
   Collect();  // files that are already ready are queued before this one
   const auto item = std::ranges::find(items_, &file, &Item::file);
   if (operation == EPOLL_CTL_ADD && item != items_.end()) return -EEXIST;
@@ -41,6 +47,19 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   return 0;
 }
 
+int Epoll::DepthWithout(const Epoll& outer) const {
+  if (this == &outer) return -1;
+  int depth = 0;
+  for (const Item& item : items_) {
+    const auto* const inner = item.file->As<Epoll>();
+    if (inner == nullptr) continue;
+    const int below = inner->DepthWithout(outer);
+    if (below < 0) return -1;
+    depth = std::max(depth, below + 1);
+  }
+  return depth;
+}
+
 void Epoll::OnCloseOf(const VirtualFile& other) {
   std::erase_if(queue_, [&](const Item* item) { return item->file == &other; });
   std::erase_if(items_, [&](const Item& item) { return item.file == &other; });
@@ -50,13 +69,20 @@ void Epoll::OnCloseOf(const VirtualFile& other) {
 void Epoll::Collect() {
   const auto before = std::ssize(queue_);
   for (Item& item : items_) {
+    if (item.ReadyEvents() == 0) continue;  // first, because some files learn of a wake only here
+    if (item.LastWake() > last_wake_) {
+      last_wake_ = item.LastWake();
+      Wake(POLLIN);
+    }
     const bool seen = (item.asked.events & EPOLLET) != 0 && item.seen_wake == item.LastWake();
-    if (item.queued || seen || item.ReadyEvents() == 0) continue;
+    if (item.queued || seen) continue;
     item.seen_wake = item.LastWake();
     item.queued = true;
     queue_.push_back(&item);
   }
+  if (std::ssize(queue_) == before) return;
   std::ranges::stable_sort(queue_.begin() + before, queue_.end(), {}, &Item::seen_wake);
+  Wake(POLLIN);
 }
 
 short Epoll::Readiness() {

@@ -33,6 +33,8 @@ class Epoll final : public VirtualFile {
 
   short Readiness() override;
   void OnCloseOf(const VirtualFile& other) override;
+  // The longest chain of sets below this one, or -1 if it is or contains `outer`.
+  [[nodiscard]] int DepthWithout(const Epoll& outer) const;
 
  private:
   struct Item {
@@ -50,6 +52,7 @@ class Epoll final : public VirtualFile {
 
   std::list<Item> items_;
   std::deque<Item*> queue_;
+  uint64_t last_wake_ = 0;  // of a ready item: each later one is an edge of this set itself
 };
 
 }  // namespace host

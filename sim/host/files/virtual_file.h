@@ -7,15 +7,28 @@
 #pragma once
 
 #include <poll.h>
+#include <sys/types.h>
 
+#include <cerrno>
 #include <cstdint>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace host {
 
 class VirtualFile {
  public:
-  enum class Kind : uint8_t { kStream, kDatagrams, kOfService, kDirectory, kEpoll };
+  enum class Kind : uint8_t {
+    kStream,
+    kDatagrams,
+    kOfService,
+    kDirectory,
+    kPipe,
+    kEpoll,
+    kEvents,
+    kTimer,
+    kSignals,
+  };
 
   explicit VirtualFile(Kind kind) : kind_(kind) {}
   virtual ~VirtualFile() = default;
@@ -28,12 +41,23 @@ class VirtualFile {
     return kind_ == File::kKind ? static_cast<File*>(this) : nullptr;
   }
   [[nodiscard]] bool IsSocket() const { return kind_ <= Kind::kDatagrams; }
+  [[nodiscard]] bool HasPath() const {
+    return kind_ == Kind::kOfService || kind_ == Kind::kDirectory;
+  }
+
+  // These return the number of bytes, -EAGAIN if they would have to wait, or another -errno. Only
+  // a pipe takes a part of the bytes, and a write raises no SIGPIPE.
+  virtual ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) { return -EINVAL; }
+  virtual ssize_t Write(std::string_view /*bytes*/) { return -EINVAL; }
+  // Whether a write can begin, after one has returned -EAGAIN.
+  [[nodiscard]] virtual bool CanWrite() { return true; }
 
   // Bits of poll(2).
   [[nodiscard]] virtual short Readiness() { return POLLIN | POLLOUT; }
-  // The same, with the bits that mean the same.
+  // The same, with the bits that mean the same. Linux leaves them out for the last three kinds.
   [[nodiscard]] short AllReadiness() {
     const short ready = Readiness();
+    if (kind_ >= Kind::kEvents) return ready;
     return static_cast<short>(ready | ((ready & POLLIN) != 0 ? POLLRDNORM : 0) |
                               ((ready & POLLOUT) != 0 ? POLLWRNORM : 0));
   }

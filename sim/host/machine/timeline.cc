@@ -19,6 +19,16 @@ void Timeline::Begin(const Plan& plan) {
 void Timeline::MoveTo(Nanos until_ns) {
   now_ns_ = until_ns;
   shared_.now_ns.store(now_ns_, std::memory_order_relaxed);
+  for (; NextWake() <= now_ns_; wakes_.erase(wakes_.begin())) wakes_.front().second->Wake(POLLIN);
+}
+
+void Timeline::WakeAt(Nanos at_ns, VirtualFile& file) {
+  std::erase_if(wakes_, [&file](const auto& wake) { return wake.second == &file; });
+  if (at_ns <= now_ns_) return file.Wake(POLLIN);
+  if (at_ns == kForever) return;
+  const auto later =
+      std::ranges::upper_bound(wakes_, at_ns, {}, [](auto wake) { return wake.first; });
+  wakes_.emplace(later, at_ns, &file);
 }
 
 void Timeline::AdvanceTo(Nanos until_ns) {
@@ -50,6 +60,7 @@ Nanos Timeline::ReadingStep() const {
   constexpr uint64_t kReadingsOfADoubling = 100;
   constexpr uint64_t kBusyCalls = 10'000;
   constexpr Nanos kLongestJump = kSecond;
+  if (keeps_step_) return reading_ns_;
   const uint64_t busy = calls_.still / kBusyCalls;
   auto step = static_cast<uint64_t>(reading_ns_) * (busy * busy + 1);
   if (calls_.idle > kExactCalls && step < kLongestJump) {

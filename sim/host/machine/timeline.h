@@ -10,10 +10,13 @@
 
 #include <cstdint>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "sim/client/worker_protocol.h"
 #include "sim/core/scheduler.h"
 #include "sim/core/time.h"
+#include "sim/host/files/virtual_file.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
@@ -35,6 +38,7 @@ enum class Due : uint32_t {
   kServiceContinue,  // the stopped service goes on [pid]
   kStats,            // the service looks at its statistics [pid]
   kSyncEnd,          // the service has synchronised with other members [pid]
+  kCallback,         // see VirtualHost::CallAt
 };
 
 // What the parts of the virtual host need of the whole.
@@ -74,6 +78,15 @@ class Timeline {
   // The plan's `clock: {reading}`, and how far the next reading moves time.
   [[nodiscard]] Nanos reading_ns() const { return reading_ns_; }
   [[nodiscard]] Nanos ReadingStep() const;
+  // The step never grows, so a busy wait of more than a moment is a livelock.
+  void KeepReadingStep() { keeps_step_ = true; }
+
+  // Timers -------------------------------------------------------------------------------------
+
+  // Wakes the file at that instant, in place of an earlier request. A timer is no event: like the
+  // timeout of a wait, it does not keep a run from being a stall.
+  void WakeAt(Nanos at_ns, VirtualFile& file);
+  [[nodiscard]] Nanos NextWake() const { return wakes_.empty() ? kForever : wakes_.front().first; }
 
   // Events -------------------------------------------------------------------------------------
 
@@ -120,7 +133,9 @@ class Timeline {
   Nanos reading_ns_ = 0;
   Nanos last_event_ns_ = 0;
   Nanos horizon_ns_ = kDefaultHorizon;
+  bool keeps_step_ = false;
   Calls calls_;
+  std::vector<std::pair<Nanos, VirtualFile*>> wakes_;  // the earliest first
   Scheduler pending_;
   int64_t besides_statistics_ = 0;  // of the pending events
 };

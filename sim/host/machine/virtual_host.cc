@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <utility>
 
 #include "sim/calls/forked_children.h"
 #include "sim/cmap/store.h"
@@ -15,8 +16,9 @@
 namespace cmapsim {
 inline namespace host {
 
-VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared)
-    : trace_(trace),
+VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code)
+    : code_(code),
+      trace_(trace),
       shared_(shared),
       injector_(trace),
       time_(*this, *shared),
@@ -24,6 +26,7 @@ VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared)
       delivery_(*this, time_, tasks_, signals_),
       waits_(*this, time_, tasks_, delivery_, lines_),
       service_(time_, lines_, injector_) {
+  if (code == ClientCode::kFuzzTarget) time_.KeepReadingStep();
   g_host = this;
 }
 
@@ -50,6 +53,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   calls_ = 0;
   shared_->calls.store(0, std::memory_order_relaxed);
   other_steps_.clear();
+  lacking_ = {};
   client_random_ = Random(plan.seed);
   next_task_ = 1;
   for (const Task& task : plan.tasks) next_task_ = std::max(next_task_, task.task + 1);
@@ -112,7 +116,16 @@ void VirtualHost::EndEndlessCalls() {
   if (time_.calls().still > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
 }
 
+void VirtualHost::CallAt(Nanos at_ns, std::function<void()> function) {
+  callback_ = std::move(function);
+  time_.At(at_ns, Due::kCallback);
+}
+
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
+  if (static_cast<Due>(event.kind) == Due::kCallback) {
+    std::exchange(callback_, nullptr)();
+    return true;
+  }
   if (static_cast<Due>(event.kind) != Due::kOtherStep) return service_.Happen(event);
   // What another process causes also happens while the service is stopped.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];

@@ -11,9 +11,10 @@
 //   descriptors()  the numbers of virtual files
 //   service()      the service's process, with its files in /dev/shm
 //
-// It has what a library needs to be a client of the service. For anything else, such as a pipe or a
-// timer, the run ends with NeedWorld, and the command runs this one plan again in a world
-// (sim/process/guest). Imports could not decide that: libqb has such calls too, for its servers.
+// It has what a client of the service and its event loop need. For anything else, such as a
+// listening socket or a child process, the run ends with NeedWorld, and the command runs this one
+// plan again in a world (sim/process/guest). Imports could not decide that: libqb has such calls
+// too, for its servers.
 //
 // End() leaves client code by longjmp. This is sound because the target's memory is restored
 // afterwards (target_memory.h), and no object of cmapsim on the abandoned stack owns a resource.
@@ -49,9 +50,14 @@ inline namespace host {
 inline constexpr uint64_t kIdleCallsMax = 50'000;
 inline constexpr uint64_t kStillCallsMax = 2'000'000;
 
+enum class ClientCode : uint8_t {
+  kLibrary,     // its memory is restored after each run
+  kFuzzTarget,  // its memory lasts, and it must not wait busily (sim/fuzz)
+};
+
 class VirtualHost final : public ClientEnvironment, public HostRun {
  public:
-  VirtualHost(TraceWriter& trace, SharedState* shared);
+  VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code = ClientCode::kLibrary);
   ~VirtualHost() override;
 
   // Runs `client` and writes the line of the run's ending. Returns for every ending. The caller
@@ -59,8 +65,17 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   EndingKind Run(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level,
                  const std::function<void()>& client);
   [[noreturn]] void End(EndingKind kind, std::string_view detail) override;
-  // Its type lets it stand for a result.
-  [[noreturn]] int NeedWorld() { End(EndingKind::kLimit, "world"); }
+  // `lacking` names the call. The type lets this function stand for a result.
+  [[noreturn]] int NeedWorld(std::string_view lacking) {
+    lacking_ = lacking;
+    End(EndingKind::kLimit, "world");
+  }
+  // What the last run has needed a world for. Empty: nothing.
+  [[nodiscard]] std::string_view lacking() const { return lacking_; }
+  // Calls the function at that instant of this run, as an event. Only one can be pending.
+  void CallAt(Nanos at_ns, std::function<void()> function);
+  // Carries out a step of others now.
+  void CarryOut(const Step& step);
 
   // ClientEnvironment.
   [[nodiscard]] Nanos Now() override { return time_.Now(); }
@@ -95,7 +110,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   [[nodiscard]] ClientThread* StartThread(std::function<void()> body) {
     return tasks_.CreateOwn(next_task_++, std::move(body));
   }
+  ClientThread& StartThreadOn(TaskThread& thread, std::function<void()> body) {
+    return *tasks_.CreateOn(thread, next_task_++, std::move(body));
+  }
 
+  [[nodiscard]] ClientCode code() const { return code_; }
   [[nodiscard]] const Plan& plan() const { return *plan_; }
   [[nodiscard]] HostLines& lines() { return lines_; }
   [[nodiscard]] Injector& injector() { return injector_; }
@@ -122,8 +141,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void EndEndlessCalls();
   void Take(LibcCall call, InjectedFaults& injected);
   bool Happen(const Scheduler::Entry& event) override;
-  void CarryOut(const Step& step);
 
+  const ClientCode code_;
   TraceWriter& trace_;
   SharedState* const shared_;
   Injector injector_;
@@ -142,6 +161,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   std::vector<const Step*> other_steps_;
   std::vector<Mapping> client_mappings_;
   Random client_random_{0};
+  std::function<void()> callback_;
+  std::string_view lacking_;
   EndingKind ending_ = EndingKind::kFinished;
 };
 

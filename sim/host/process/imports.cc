@@ -84,8 +84,7 @@ constexpr std::string_view kHarmless[] = {
     // The identity of a thread.
     "pthread_self pthread_equal",
     // These are of use only after another call, which has already moved the case to a world.
-    "seekdir eventfd_read "
-    "eventfd_write timerfd_settime timerfd_gettime timer_settime timer_gettime timer_getoverrun "
+    "seekdir pclose timer_settime timer_gettime timer_getoverrun "
     "timer_delete pthread_setcancelstate pthread_setcanceltype pthread_testcancel",
     // These never wait.
     "pthread_rwlock_tryrdlock pthread_rwlock_trywrlock pthread_spin_trylock pthread_getattr_np",

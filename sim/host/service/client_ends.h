@@ -55,12 +55,6 @@ struct SocketOptions {
 
 class ServiceSocket : public VirtualFile {
  public:
-  // These return the number of bytes, -EAGAIN if they would have to wait, or another -errno. A
-  // write takes all bytes or none, and raises no SIGPIPE.
-  virtual ssize_t Read(char* out, size_t size, bool peek) = 0;
-  virtual ssize_t Write(std::string_view bytes) = 0;
-  // Whether a write can begin, after one has returned -EAGAIN.
-  [[nodiscard]] virtual bool CanWrite() { return true; }
   [[nodiscard]] virtual int BytesToRead() = 0;  // FIONREAD
   virtual int Shutdown(int how);
   int TakeError() { return std::exchange(error_, 0); }  // SO_ERROR
@@ -121,6 +115,11 @@ class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceData
 
   // For the service. It writes the new datagram into the string.
   [[nodiscard]] std::string& Give();
+  // Reports an end, as Linux does only for streams.
+  void HangUp() {
+    shut_ = true;
+    Wake(POLLIN | POLLOUT);
+  }
   [[nodiscard]] size_t waiting() const { return incoming_.size(); }
 
   short Readiness() override;

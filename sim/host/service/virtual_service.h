@@ -121,6 +121,8 @@ class VirtualService : private server::Endpoint::Below {
 
   [[nodiscard]] bool alive() const { return alive_; }
   [[nodiscard]] bool stopped() const { return stopped_; }
+  // A dead service still has its last keys here.
+  [[nodiscard]] const cmap::Service& maps() const { return service_; }
   [[nodiscard]] int pid() const { return pid_; }
   void Kill();
   void Stop();

@@ -21,8 +21,12 @@ void AwaitPost(sem_t& semaphore) {
   }
 }
 
-TaskThread::TaskThread(int number)
-    : stack_(number), signal_stack_(std::make_unique<char[]>(kSignalStackSize)) {
+TaskThread::TaskThread(int number) : TaskThread() {
+  stack_.emplace(number);
+  signal_stack_ = std::make_unique<char[]>(kSignalStackSize);
+}
+
+TaskThread::TaskThread() {
   Real().sem_init(&turn_, 0, 0);
   Real().sem_init(&ended_, 0, 0);
 }
@@ -39,7 +43,8 @@ TaskThread::~TaskThread() {
 
 bool TaskThread::Start() {
   NoteNearStack();
-  lives_ = stack_.Start(id_, Main, this) == 0;
+  lives_ =
+      (stack_ ? stack_->Start(id_, Main, this) : pthread_create(&id_, nullptr, Main, this)) == 0;
   if (lives_) AwaitPost(ended_);  // memory that it allocates at its start is the harness's
   return lives_;
 }
@@ -55,19 +60,17 @@ void* TaskThread::Main(void* thread) {
 }
 
 void TaskThread::Serve() {
-  stack_t alternative = {};
-  alternative.ss_sp = signal_stack_.get();
-  alternative.ss_size = kSignalStackSize;
-  sigaltstack(&alternative, nullptr);
+  const stack_t alternative = {signal_stack_.get(), 0, kSignalStackSize};
+  if (stack_) sigaltstack(&alternative, nullptr);
   const TargetLocals locals;
-  stack_.Watch();
+  if (stack_) stack_->Watch();
   Real().sem_post(&ended_);
   for (;;) {
     AwaitPost(turn_);
     if (!body_) return;
     locals.Restore();
     errno = 0;
-    stack_.ForgetBelow();
+    if (stack_) stack_->ForgetBelow();
     try {
       body_();
     } catch (abi::__forced_unwind&) {  // pthread_exit

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "sim/host/memory/stack_memory.h"
 
@@ -27,6 +28,8 @@ void AwaitPost(sem_t& semaphore);
 class TaskThread {
  public:
   explicit TaskThread(int number);
+  // On an ordinary stack, which is not cleared. That is for a process without a TargetMemory.
+  TaskThread();
   ~TaskThread();
   TaskThread(const TaskThread&) = delete;
   TaskThread& operator=(const TaskThread&) = delete;
@@ -46,7 +49,7 @@ class TaskThread {
   static void* Main(void* thread);
   void Serve();
 
-  StackMemory stack_;
+  std::optional<StackMemory> stack_;
   std::unique_ptr<char[]> signal_stack_;
   std::function<void()> body_;  // none: the thread ends
   pthread_t id_{};

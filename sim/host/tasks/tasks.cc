@@ -22,7 +22,7 @@ void Tasks::Begin() {
   ClientThread& me = first();
   me.thread = pthread_self();
   me.waiting = nullptr;
-  me.finished = me.leave = false;
+  me.finished = me.leave = me.keeps_turn = false;
   me.blocked_signals = me.pending_signals = 0;
   me.values.clear();
   me.destructors.clear();
@@ -58,11 +58,15 @@ ClientThread* Tasks::Create(int number, std::function<void()> body) {
     kept = std::make_unique<TaskThread>(number);
     if (!kept->Start()) return nullptr;
   }
+  return CreateOn(*kept, number, std::move(body));
+}
+
+ClientThread* Tasks::CreateOn(TaskThread& thread, int number, std::function<void()> body) {
   auto task = MakeThread(number, std::move(body));
-  task->kept = kept.get();
-  task->turn = &kept->turn();
-  task->thread = kept->id();
-  kept->Prepare([this, &me = *task] { RunBody(me); });
+  task->kept = &thread;
+  task->turn = &thread.turn();
+  task->thread = thread.id();
+  thread.Prepare([this, &me = *task] { RunBody(me); });
   return Add(std::move(task));
 }
 
@@ -127,6 +131,13 @@ void Tasks::RunDestructors() {
       if (value == nullptr || keys_[key].destructor == nullptr) continue;
       any = true;
       run(keys_[key].destructor, value);
+    }
+    for (const auto& [key, destructor] : std::map(lasting_keys_)) {
+      void* const value = Real().pthread_getspecific(key);
+      if (value == nullptr) continue;
+      Real().pthread_setspecific(key, nullptr);
+      any = true;
+      run(destructor, value);
     }
     if (!any) break;
   }

@@ -69,7 +69,8 @@ struct ClientThread {
   bool finished = false;
   bool joined = false;
   bool detached = false;
-  void* result = nullptr;  // of a library's thread
+  bool keeps_turn = false;  // the plan's schedule does not take the turn from it
+  void* result = nullptr;   // of a library's thread
 
   // Signals, bit n-1 for signal n.
   uint64_t blocked_signals = 0;
@@ -110,6 +111,8 @@ class Tasks {
   void Begin();
   // A task of a plan, number 1 to kMaxTask. Null if the machine cannot start another thread.
   ClientThread* Create(int number, std::function<void()> body);
+  // A task on this thread, which the caller keeps.
+  ClientThread* CreateOn(TaskThread& thread, int number, std::function<void()> body);
   // A task on a new thread, which a library starts.
   ClientThread* CreateOwn(int number, std::function<void()> body);
   void SwitchTo(ClientThread& next);
@@ -118,6 +121,9 @@ class Tasks {
   void EndOthers();
 
   [[nodiscard]] ClientThread& current() { return *current_; }
+  // The task whose wait is being checked, or else the current one.
+  [[nodiscard]] const ClientThread& asking() { return asking_ != nullptr ? *asking_ : *current_; }
+  void SetAsking(const ClientThread* task) { asking_ = task; }
   [[nodiscard]] ClientThread& first() { return *tasks_.front(); }
   // Whether there is an unfinished task besides the current one.
   [[nodiscard]] bool several() const { return alive_ > 1; }
@@ -132,6 +138,8 @@ class Tasks {
     void (*destructor)(void*);
   };
   [[nodiscard]] std::vector<Key>& keys() { return keys_; }
+  // Keys of the C library, which outlast the run. Their destructors run here too.
+  [[nodiscard]] std::map<pthread_key_t, void (*)(void*)>& lasting_keys() { return lasting_keys_; }
   // Call this at the end of the current task.
   void RunDestructors();
 
@@ -147,8 +155,10 @@ class Tasks {
   std::vector<std::unique_ptr<ClientThread>> tasks_;
   std::map<int, std::unique_ptr<TaskThread>> kept_;  // by the task's number
   ClientThread* current_ = nullptr;
+  const ClientThread* asking_ = nullptr;
   int alive_ = 1;
   std::vector<Key> keys_;
+  std::map<pthread_key_t, void (*)(void*)> lasting_keys_;
   std::function<ClientThread&(ClientThread&)> choose_;
 };
 

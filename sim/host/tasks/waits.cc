@@ -40,8 +40,19 @@ Woken Waits::Wait(const Waiting& waiting) {
 bool Waits::CanRun(const ClientThread& task) const {
   if (task.finished) return false;
   const Waiting* const waiting = task.waiting;
-  return waiting == nullptr || waiting->holds(waiting->condition) ||
-         waiting->deadline_ns <= time_.Now() || signals_.IsDue(task);
+  if (waiting == nullptr) return true;
+  tasks_.SetAsking(&task);
+  const bool holds = waiting->holds(waiting->condition);
+  tasks_.SetAsking(nullptr);
+  return holds || waiting->deadline_ns <= time_.Now() || signals_.IsDue(task);
+}
+
+void Waits::AwaitRest(const char* what) {
+  const auto rests = [this, me = &tasks_.current()] {
+    return std::ranges::none_of(
+        tasks_.all(), [&](const auto& task) { return task.get() != me && CanRun(*task); });
+  };
+  Until(kForever, rests, what);
 }
 
 // Lets time pass until a task can run.
@@ -61,7 +72,7 @@ ClientThread& Waits::NextTask() {
 
 // Call this when all tasks wait. Moves time to the next event or deadline.
 void Waits::LetTimePass() {
-  Nanos until_ns = time_.NextEvent();
+  Nanos until_ns = std::min(time_.NextEvent(), time_.NextWake());
   bool planned = false;
   for (const auto& task : tasks_.all()) {
     if (task->finished) continue;
@@ -105,7 +116,7 @@ void Waits::TakeTurns(int64_t call) {
   // that spins until another task acts would spin for ever.
   constexpr uint64_t kIdleCallsOfATurn = 1000;
   if (time_.calls().idle % kIdleCallsOfATurn == kIdleCallsOfATurn - 1) Yield();
-  if (!turns_.armed()) return;
+  if (!turns_.armed() || tasks_.current().keeps_turn) return;
   const auto turn = turns_.Before(call);
   if (!turn) return;
   time_.HappenDue();
@@ -162,7 +173,7 @@ ClientThread& Waits::Finish(ClientThread& me) {
 // Work -----------------------------------------------------------------------------------------
 
 Nanos Waits::NextDeadline() const {
-  Nanos next_ns = kForever;
+  Nanos next_ns = time_.NextWake();
   for (const auto& task : tasks_.all()) {
     if (task->finished || task->waiting == nullptr) continue;
     const Nanos deadline_ns = task->waiting->deadline_ns;
@@ -180,7 +191,7 @@ void Waits::Work(Nanos to_ns) {
     time_.HappenDue();
     time_.calls().still = 0;
   }
-  if (to_ns == event_ns || to_ns == deadline_ns) Yield();
+  if ((to_ns == event_ns || to_ns == deadline_ns) && !tasks_.current().keeps_turn) Yield();
 }
 
 // Parking --------------------------------------------------------------------------------------

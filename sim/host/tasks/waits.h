@@ -62,11 +62,15 @@ class Waits {
 
   // Waits until another task unparks this object. Locks and conditions are built on this.
   Woken Park(const void* object, Nanos deadline_ns, const char* what);
-  void Unpark(const void* object, bool all) {
+  // Without `all` it wakes one task, and returns whether there was one.
+  bool Unpark(const void* object, bool all) {
     for (Parked* at = parked_; at != nullptr; at = at->next) {
-      if (at->object == object && !std::exchange(at->woken, true) && !all) return;
+      if (at->object == object && !std::exchange(at->woken, true) && !all) return true;
     }
+    return false;
   }
+  // Waits until no other task can run.
+  void AwaitRest(const char* what);
 
   // Gives another task a turn.
   void Yield();

@@ -1,0 +1,67 @@
+// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. All other system calls
+// are real.
+#include <linux/futex.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <array>
+#include <climits>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+// Returns the result or -errno. No fault can hit it, so it is not counted.
+long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t value,
+           const timespec* time) {
+  const int command = operation & FUTEX_CMD_MASK;
+  if (command == FUTEX_WAKE) {
+    long woken = 0;
+    while (woken < value && host.waits().Unpark(word, false)) ++woken;
+    return woken;
+  }
+  if (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET)
+    host.NeedWorld("futex with another operation than waiting and waking");
+  if (!IsTimeout(time)) return -EINVAL;
+  if (*word != value) return -EAGAIN;
+  const clockid_t clock =
+      (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  const Nanos deadline_ns =
+      command == FUTEX_WAIT ? host.time().After(TimeoutOf(time)) : Deadline{time, clock}.On(host);
+  return host.waits().Park(word, deadline_ns, "futex") == Woken::kTimeout ? -ETIMEDOUT : 0;
+}
+
+bool TakesDescriptor(long number) {
+  constexpr long kCalls[] = {SYS_read,       SYS_write,       SYS_readv,          SYS_writev,
+                             SYS_close,      SYS_fcntl,       SYS_ioctl,          SYS_epoll_ctl,
+                             SYS_epoll_wait, SYS_epoll_pwait, SYS_timerfd_settime};
+  return std::ranges::count(kCalls, number) > 0;
+}
+
+}  // namespace
+}  // namespace host
+}  // namespace cmapsim
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" long syscall(long number, ...) noexcept {
+  std::array<long, 6> a;
+  va_list arguments;
+  va_start(arguments, number);
+  for (long& each : a) each = va_arg(arguments, long);
+  va_end(arguments);
+  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number))
+    g_host->NeedWorld("syscall with a descriptor");
+  if (!InClient() || number != SYS_futex)
+    return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+  const int before = errno;
+  SetClient(Caller::kHarness);
+  const long result =
+      Futex(*g_host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
+            static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
+  SetClient(Caller::kClient);
+  errno = result < 0 ? static_cast<int>(-result) : before;
+  return result < 0 ? -1 : result;
+}
