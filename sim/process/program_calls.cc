@@ -13,7 +13,6 @@
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 
-#include <cstring>
 #include <deque>
 #include <functional>
 #include <map>
@@ -22,9 +21,9 @@
 #include <utility>
 
 #include "sim/calls/caller.h"
+#include "sim/calls/cmap_lines.h"
 #include "sim/calls/counted/world_client.h"
 #include "sim/calls/definitions.h"
-#include "sim/core/value.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
@@ -52,29 +51,6 @@ class Names {
 Names g_handles(&ProgramState::handles);
 Names g_trackers(&ProgramState::trackers);
 Names g_iterators(&ProgramState::iterators);
-
-std::string KeyText(const char* key) {
-  if (key == nullptr) return std::string(kTraceNull);
-  std::string text;
-  AppendTraceKey(key, text);
-  return text;
-}
-
-std::string ValueText(const void* data, size_t size, cmap_value_types_t type) {
-  if (data == nullptr) return std::string(kTraceNull);
-  std::string text;
-  AppendTraceValue(static_cast<ValueType>(type), {static_cast<const char*>(data), size}, text);
-  return text;
-}
-
-std::string StringText(const char* value) {
-  return ValueText(value, value == nullptr ? 0 : std::strlen(value), CMAP_VALUETYPE_STRING);
-}
-
-std::string NotifiedText(const cmap_notify_value& value) {
-  const bool unset = static_cast<uint32_t>(value.type) == 0 && value.len == 0;
-  return unset ? "unset" : ValueText(value.data, value.len, value.type);
-}
 
 // One line of a call. It is written as the harness, so that interposed calls pass through.
 class CallLine {
@@ -189,37 +165,18 @@ struct Tracked {
   int64_t call;
 };
 
-std::string_view EventName(int32_t event) {
-  return event == CMAP_TRACK_ADD ? "ADD" : event == CMAP_TRACK_DELETE ? "DELETE" : "MODIFY";
-}
-
 void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
               cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
   const auto* const tracked = static_cast<const Tracked*>(user_data);
-  CallLine('!', tracked->call)
-      .text()
-      .Named("handle", "h", g_handles.Of(handle))
-      .Named("track", "k", g_trackers.Of(track))
-      .Field("event", EventName(event))
-      .Field("key", KeyText(key))
-      .Field("new", NotifiedText(new_value))
-      .Field("old", NotifiedText(old_value));
+  AddNotification(CallLine('!', tracked->call)
+                      .text()
+                      .Named("handle", "h", g_handles.Of(handle))
+                      .Named("track", "k", g_trackers.Of(track)),
+                  event, key, new_value, old_value);
   t_in_library = false;
   tracked->notify(handle, track, event, key, new_value, old_value, tracked->user_data);
   t_in_library = true;
   const CallLine end('~', tracked->call);
-}
-
-// These write the outputs of cmap_get and cmap_iter_next that the program has asked for.
-void AddGotten(TraceWriter& line, const void* value, const size_t* size,
-               const cmap_value_types_t* type) {
-  if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
-  if (value == nullptr || size == nullptr || type == nullptr) return;
-  line.Field("value", ValueText(value, *size, *type));
-}
-void AddNext(TraceWriter& line, const char* key, const size_t* size) {
-  line.Field("key", KeyText(key));
-  if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
 }
 
 }  // namespace
@@ -250,7 +207,6 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
       reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
   if (real == nullptr) return CS_ERR_LIBRARY
 
-// TRACED(cmap_..., its parameters, what the line of the call has, and that of a return with CS_OK)
 #define TRACED(name, parameters, inputs, outputs)                 \
   CMAPSIM_DEFINE(cmap_##name, parameters) {                       \
     REAL(cmap_##name);                                            \
@@ -259,49 +215,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
   }
-#define HANDLE line.Named("handle", "h", g_handles.Of(handle))
-#define HANDLE_AND_KEY HANDLE.Field("key", KeyText(key))
-#define NEW_HANDLE line.Named("handle", "h", g_handles.Of(*handle))
-
-TRACED(initialize, (handle), , NEW_HANDLE)
-TRACED(initialize_map, (handle, map), line.Field("map", int64_t{map}), NEW_HANDLE)
-TRACED(finalize, (handle), HANDLE, )
-TRACED(fd_get, (handle, fd), HANDLE, line.Field("fd", int64_t{*fd}))
-// A context is an address, and so is not traced.
-TRACED(context_get, (handle, context), HANDLE, )
-TRACED(context_set, (handle, context), HANDLE, )
-TRACED(dispatch, (handle, mode), HANDLE.Field("mode", DispatchModeName(mode)), )
-
-TRACED(delete, (handle, key), HANDLE_AND_KEY, )
-TRACED(inc, (handle, key), HANDLE_AND_KEY, )
-TRACED(dec, (handle, key), HANDLE_AND_KEY, )
-TRACED(set, (handle, key, value, size, type),
-       HANDLE_AND_KEY.Field("value", ValueText(value, size, type)), )
-TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY, AddGotten(line, value, size, type))
-TRACED(set_string, (handle, key, value), HANDLE_AND_KEY.Field("value", StringText(value)), )
-TRACED(get_string, (handle, key, value), HANDLE_AND_KEY, line.Field("value", StringText(*value)))
-#define NUMBER(name, type)                                                       \
-  TRACED(set_##name, (handle, key, value),                                       \
-         HANDLE_AND_KEY.Field("value", ValueText(&value, sizeof value, type)), ) \
-  TRACED(get_##name, (handle, key, value), HANDLE_AND_KEY,                       \
-         line.Field("value", ValueText(value, sizeof *value, type)))
-NUMBER(int8, CMAP_VALUETYPE_INT8)
-NUMBER(uint8, CMAP_VALUETYPE_UINT8)
-NUMBER(int16, CMAP_VALUETYPE_INT16)
-NUMBER(uint16, CMAP_VALUETYPE_UINT16)
-NUMBER(int32, CMAP_VALUETYPE_INT32)
-NUMBER(uint32, CMAP_VALUETYPE_UINT32)
-NUMBER(int64, CMAP_VALUETYPE_INT64)
-NUMBER(uint64, CMAP_VALUETYPE_UINT64)
-NUMBER(float, CMAP_VALUETYPE_FLOAT)
-NUMBER(double, CMAP_VALUETYPE_DOUBLE)
-
-TRACED(iter_init, (handle, key, iterator), HANDLE_AND_KEY,
-       line.Named("iter", "i", g_iterators.Of(*iterator)))
-TRACED(iter_next, (handle, iterator, key, size, type),
-       HANDLE.Named("iter", "i", g_iterators.Of(iterator)), AddNext(line, key, size))
-TRACED(iter_finalize, (handle, iterator), HANDLE.Named("iter", "i", g_iterators.Of(iterator)), )
-TRACED(track_delete, (handle, track), HANDLE.Named("track", "k", g_trackers.Of(track)), )
+#include "sim/calls/cmap_calls.inc"
 // NOLINTEND(bugprone-macro-parentheses)
 
 extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,

@@ -1,0 +1,49 @@
+// The functions of libcmap as a program's trace shows them, except cmap_track_add.
+//
+//   TRACED(FUNCTION without cmap_, (parameters), the fields of the call, those of a return with CS_OK)
+//
+// The fields go into `line`, with the functions of cmap_lines.h. The file that includes this one
+// has g_handles, g_trackers and g_iterators, which number the handles by their first appearance.
+#define HANDLE line.Named("handle", "h", g_handles.Of(handle))
+#define HANDLE_AND_KEY HANDLE.Field("key", KeyText(key))
+#define NEW_HANDLE line.Named("handle", "h", g_handles.Of(*handle))
+
+TRACED(initialize, (handle), , NEW_HANDLE)
+TRACED(initialize_map, (handle, map), line.Field("map", int64_t{map}), NEW_HANDLE)
+TRACED(finalize, (handle), HANDLE, )
+TRACED(fd_get, (handle, fd), HANDLE, line.Field("fd", int64_t{*fd}))
+// A context is an address, and so is not traced.
+TRACED(context_get, (handle, context), HANDLE, )
+TRACED(context_set, (handle, context), HANDLE, )
+TRACED(dispatch, (handle, mode), HANDLE.Field("mode", DispatchModeName(mode)), )
+
+TRACED(delete, (handle, key), HANDLE_AND_KEY, )
+TRACED(inc, (handle, key), HANDLE_AND_KEY, )
+TRACED(dec, (handle, key), HANDLE_AND_KEY, )
+TRACED(set, (handle, key, value, size, type),
+       HANDLE_AND_KEY.Field("value", ValueText(value, size, type)), )
+TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY, AddGotten(line, value, size, type))
+TRACED(set_string, (handle, key, value), HANDLE_AND_KEY.Field("value", StringText(value)), )
+TRACED(get_string, (handle, key, value), HANDLE_AND_KEY, line.Field("value", StringText(*value)))
+#define NUMBER(name, type)                                                       \
+  TRACED(set_##name, (handle, key, value),                                       \
+         HANDLE_AND_KEY.Field("value", ValueText(&value, sizeof value, type)), ) \
+  TRACED(get_##name, (handle, key, value), HANDLE_AND_KEY,                       \
+         line.Field("value", ValueText(value, sizeof *value, type)))
+NUMBER(int8, CMAP_VALUETYPE_INT8)
+NUMBER(uint8, CMAP_VALUETYPE_UINT8)
+NUMBER(int16, CMAP_VALUETYPE_INT16)
+NUMBER(uint16, CMAP_VALUETYPE_UINT16)
+NUMBER(int32, CMAP_VALUETYPE_INT32)
+NUMBER(uint32, CMAP_VALUETYPE_UINT32)
+NUMBER(int64, CMAP_VALUETYPE_INT64)
+NUMBER(uint64, CMAP_VALUETYPE_UINT64)
+NUMBER(float, CMAP_VALUETYPE_FLOAT)
+NUMBER(double, CMAP_VALUETYPE_DOUBLE)
+
+TRACED(iter_init, (handle, key, iterator), HANDLE_AND_KEY,
+       line.Named("iter", "i", g_iterators.Of(*iterator)))
+TRACED(iter_next, (handle, iterator, key, size, type),
+       HANDLE.Named("iter", "i", g_iterators.Of(iterator)), AddNext(line, key, size))
+TRACED(iter_finalize, (handle, iterator), HANDLE.Named("iter", "i", g_iterators.Of(iterator)), )
+TRACED(track_delete, (handle, track), HANDLE.Named("track", "k", g_trackers.Of(track)), )
