@@ -69,6 +69,14 @@ bool IsFair(const Fault& fault) {
   }
 }
 
+FaultGroup GroupOf(const FaultRow& row) {
+  if (row.kind == FaultKind::kHostSignal) return FaultGroup::kSignals;
+  const bool delays = row.meaning == FaultMeaning::kDelays ||
+                      row.meaning == FaultMeaning::kDelaysEvents ||
+                      row.meaning == FaultMeaning::kPauses;
+  return delays ? FaultGroup::kDelays : FaultGroup::kErrors;
+}
+
 std::vector<Fault> FairErrorsOfTests(FaultKind kind) {
   std::vector<Fault> faults;
   for (const FairRow& row : FairRows()) {

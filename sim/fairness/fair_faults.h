@@ -18,6 +18,10 @@ inline namespace fairness {
 
 [[nodiscard]] bool IsFair(const Fault& fault);
 
+// The kinds among which users choose, with the numbers of cmapsim_fault_kind.
+enum class FaultGroup : uint8_t { kDelays = 1, kSignals = 2, kErrors = 4 };
+[[nodiscard]] FaultGroup GroupOf(const FaultRow& row);
+
 // Returns the fair errors of a kind that has an errno or an error code, apart from those that only
 // a sweep can judge.
 [[nodiscard]] std::vector<Fault> FairErrorsOfTests(FaultKind kind);

@@ -53,14 +53,6 @@ std::string TextOfFault(const Fault& fault) {
   return text;
 }
 
-cmapsim_fault_kind KindOf(const FaultRow& row) {
-  if (row.kind == FaultKind::kHostSignal) return CMAPSIM_SIGNALS;
-  const bool delays = row.meaning == FaultMeaning::kDelays ||
-                      row.meaning == FaultMeaning::kDelaysEvents ||
-                      row.meaning == FaultMeaning::kPauses;
-  return delays ? CMAPSIM_DELAYS : CMAPSIM_ERRORS;
-}
-
 // The share of all variants of a row. Each request can meet a late reply or an error, and after the
 // service's death there is little left to test.
 int ShareOf(const FaultRow& row) {
@@ -100,7 +92,7 @@ struct GeneratedFaults {
     for (const Fault& fault : variants) {
       const int signal = row.kind == FaultKind::kHostSignal ? fault.number : 0;
       rows.push_back({.fault = texts.emplace_back(TextOfFault(fault)).c_str(),
-                      .kind = KindOf(row),
+                      .kind = static_cast<cmapsim_fault_kind>(GroupOf(row)),
                       .weight = ShareOf(row) / static_cast<int>(variants.size()),
                       .longest_ns = LongestDelayOf(row),
                       .signal = signal,
