@@ -38,7 +38,8 @@ if has check.h; then
   compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
   for forks in yes no; do
     export CK_FORK=$forks
-    says 3 check "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
+    says 4 check "$(at check _nonnull):F:client:fails_later:0: Assertion" $'fails_later failed.\nThe end of the trace:' \
+      "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
       "$(at check '(waits)'):F:client:waits:0: the body waits for what never comes: deadlock poll" \
       $'fails failed.\nThe end of the trace:' ":F:client:has_no_body:0: cmapsim_set works only in a test's body"
   done
@@ -48,7 +49,8 @@ fi
 
 if echo '#include <cmapsim/cmocka.h>' | gcc -Isim/testing/include -E - >/dev/null 2>&1; then
   compile cmocka -lcmocka || exit 1
-  says 3 cmocka "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
+  says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
+    "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
     'cmapsim_unit_test for cmocka_unit_test' '[  FAILED  ] has_no_body'
 else
   echo 'SKIPPED cmocka: there is no cmocka.h; install the package libcmocka-dev'

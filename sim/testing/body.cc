@@ -21,6 +21,8 @@
 #include "sim/process/world_program.h"
 #include "sim/testing/body_leaks.h"
 
+extern "C" void* __libc_stack_end;
+
 namespace cmapsim {
 inline namespace testing {
 namespace {
@@ -31,6 +33,13 @@ constexpr size_t kMostFaults = 4095;
 
 // A debugger stops here, with the body's frames below.
 void Trap() { __asm__ volatile("int3"); }
+
+// The upper end of the calling thread's stack, which has this frame. glibc puts the descriptor of
+// each thread there, except that of the main thread.
+uintptr_t StackEnd(uintptr_t frame) {
+  const uintptr_t descriptor = pthread_self();
+  return descriptor > frame ? descriptor : reinterpret_cast<uintptr_t>(__libc_stack_end);
+}
 
 struct Later {
   Nanos due_ns;
@@ -75,6 +84,7 @@ Body::~Body() {
 void Body::Run(void (*body)(void* context), void* context) {
   g_current = this;
   body_frame_ = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
+  stack_end_ = StackEnd(body_frame_);
   CountCalls();
   SetClient(Caller::kHarness);
   // Registered last, this handler ends the process before the test program's own exit handlers run.
@@ -112,8 +122,7 @@ void Body::Run(void (*body)(void* context), void* context) {
 // Ends of a body other than a return -------------------------------------------------------------
 
 bool Body::Leaves(uintptr_t stack) const {
-  // Only the body's own thread can be compared: the stacks of others may be anywhere.
-  return IsFirstProcess() && RunningThread().task == 0 && stack > body_frame_;
+  return IsFirstProcess() && stack > body_frame_ && stack < stack_end_;
 }
 
 void Body::End(std::string_view ending) {

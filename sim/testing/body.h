@@ -84,6 +84,7 @@ class Body {
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
   uintptr_t body_frame_ = 0;
+  uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
   bool allows_leaks_ = false;
   bool used_ = false;  // the body has called one of these functions
 };

@@ -1,4 +1,4 @@
-/* Tests with Check: one passes, three fail. */
+/* Tests with Check: one passes, four fail. */
 #include <cmapsim/check.h>
 #include <corosync/cmap.h>
 
@@ -19,6 +19,13 @@ CMAPSIM_START_TEST(waits) {
 }
 END_TEST
 
+static void fail_now(void* unused) { ck_assert_ptr_nonnull(unused); }
+CMAPSIM_START_TEST(fails_later) {
+  cmapsim_after(CMAPSIM_SECOND, fail_now, NULL);
+  cmapsim_advance(CMAPSIM_MINUTE);
+}
+END_TEST
+
 START_TEST(has_no_body) { cmapsim_set("test.a", "uint8:1"); }
 END_TEST
 
@@ -26,6 +33,7 @@ int main(void) {
   Suite* suite = suite_create("client");
   TCase* tests = tcase_create("client");
   tcase_add_test(tests, fails);
+  tcase_add_test(tests, fails_later);
   tcase_add_test(tests, waits);
   tcase_add_test(tests, has_no_body);
   tcase_add_test(tests, passes);

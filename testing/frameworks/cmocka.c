@@ -1,4 +1,4 @@
-/* Tests with cmocka: one passes, one is skipped, three fail. */
+/* Tests with cmocka: one passes, one is skipped, four fail. */
 #include <cmapsim/cmocka.h>
 #include <corosync/cmap.h>
 
@@ -16,6 +16,12 @@ static void fails(void** state) {
   (void)state;
   assert_int_equal(1, 2);
 }
+static void fail_now(void* unused) { assert_non_null(unused); }
+static void fails_later(void** state) {
+  (void)state;
+  cmapsim_after(CMAPSIM_SECOND, fail_now, NULL);
+  cmapsim_advance(CMAPSIM_MINUTE);
+}
 static void waits(void** state) {
   cmap_handle_t handle;
   (void)state;
@@ -30,8 +36,8 @@ static void has_no_body(void** state) {
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      cmapsim_unit_test(fails),      cmapsim_unit_test(skips),  cmapsim_unit_test(waits),
-      cmocka_unit_test(has_no_body), cmapsim_unit_test(passes),
+      cmapsim_unit_test(fails), cmapsim_unit_test(fails_later), cmapsim_unit_test(skips),
+      cmapsim_unit_test(waits), cmocka_unit_test(has_no_body),  cmapsim_unit_test(passes),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
