@@ -72,7 +72,9 @@ cc_binary(
     deps = [
         ":testing",
         "@system//:cmap",
+        "@system//:gmock",
         "@system//:gtest_main",
+        "@system//:rapidcheck",
     ],
 )
 
@@ -136,7 +138,7 @@ sh_test(
     name = "frameworks_test",
     size = "small",
     srcs = ["frameworks_test.sh"],
-    data = glob(["frameworks/*.c"]) + [
+    data = glob(["frameworks/*"]) + [
         ":library_file",
         "//sim/testing:header_files",
         "//tools:cmapsim",

@@ -1,5 +1,12 @@
 // Tests whose bodies end in every wrong way. bad_bodies_test.sh has the expected result of each.
+
+// This header comes first, because it must notice a GoogleTest that is included after it.
+// clang-format off
+#include <cmapsim/rapidcheck.hpp>
+// clang-format on
+
 #include <corosync/cmap.h>
+#include <gmock/gmock.h>
 #include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -7,8 +14,11 @@
 #include <cmapsim/gtest.hpp>
 #include <csetjmp>
 #include <cstdint>
+#include <cstdio>
 #include <cstdlib>
+#include <functional>
 #include <stdexcept>
+#include <thread>
 
 namespace {
 
@@ -70,6 +80,65 @@ TEST(Bad, Jumps) {
   if (setjmp(g_outside) != 0) FAIL() << "the body came out of its process";
   cmapsim::RunTest([] { std::longjmp(g_outside, 1); });
 }
+void Later(const std::function<void()>& function) {
+  cmapsim::After(std::chrono::seconds(1), function);
+  cmapsim::Advance(std::chrono::seconds(2));
+}
+TEST(Bad, JumpsLater) {
+  if (setjmp(g_outside) != 0) FAIL() << "the body came out of its process";
+  cmapsim::RunTest([] { Later([] { std::longjmp(g_outside, 1); }); });
+}
+CMAPSIM_TEST(Bad, ThrowsLater) {
+  Later([] { throw std::runtime_error("thrown"); });
+}
+
+// These tests do not look at what Run and rc::check return, unless they print it.
+TEST(Bad, ExpectsInRun) {
+  const bool passed = cmapsim::Run("run", [] { Later([] { EXPECT_EQ(5, 6); }); }).passed;
+  std::printf("passed: %d\n", passed);
+}
+TEST(Bad, AssertsForRapidCheckInRun) {
+  cmapsim::Run("run", [] { RC_ASSERT(7 == 8); });
+}
+// Its smallest failing number is 10.
+void ForNumbers(void (*run)(const std::function<void()>&), void (*body)(int)) {
+  rc::check([&] {
+    const int number = *rc::gen::resize(rc::kNominalSize, rc::gen::inRange(0, 1000)).as("number");
+    run([&] { body(number); });
+  });
+}
+void Expect(int number) { EXPECT_LT(number, 10); }
+TEST(Bad, ExpectsInAProperty) { ForNumbers(cmapsim::Property, Expect); }
+TEST(Bad, ExpectsInAPropertyByRunTest) { ForNumbers(cmapsim::RunTest, Expect); }
+TEST(Bad, ExpectsInAPropertyByRun) {
+  ForNumbers([](const auto& body) { cmapsim::Run("run", body); }, Expect);
+}
+TEST(Bad, MissesACallInAProperty) {
+  ForNumbers(cmapsim::Property, [](int number) {
+    testing::MockFunction<void()> mock;
+    EXPECT_CALL(mock, Call());
+    if (number < 10) mock.Call();
+  });
+}
+TEST(Bad, AssertsInAThreadOfAProperty) {
+  ForNumbers(cmapsim::RunTest,
+             [](int number) { std::thread([=] { RC_ASSERT(number < 10); }).join(); });
+}
+TEST(Bad, LogsAndEndsInAProperty) {
+  ForNumbers(cmapsim::RunTest, [](int number) {
+    RC_LOG() << "logged " << number << '.';
+    if (number >= 10) _exit(3);
+  });
+}
+TEST(Bad, SkipsInAProperty) {
+  ForNumbers(cmapsim::Property, [](int /*number*/) { GTEST_SKIP() << "no reason"; });
+}
+struct Mixed : testing::Test {
+  static void SetUpTestSuite() {}
+};
+TEST(Mixed, BeginsWithAnotherMacro) {}
+CMAPSIM_TEST_F(Mixed, IsNotSetUp) {}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

@@ -5,6 +5,7 @@ set -uo pipefail
 program=testing/bad_bodies
 log=$TEST_TMPDIR/log
 export CMAPSIM_TRACE=$TEST_TMPDIR/traces
+export RC_PARAMS='seed=1 max_success=3'
 mkdir -p "$CMAPSIM_TRACE"
 # The cases of the program fail on purpose: they are not this test's cases.
 unset XML_OUTPUT_FILE
@@ -51,6 +52,20 @@ says WaitsForEver 'FAILED ' 'waits for what never comes' 'dispatch handle=h1 mod
 says CallsForEver 'FAILED ' '= livelock calls'
 says ComputesForEver 'FAILED ' '= hang'
 says Jumps 'FAILED ' 'left by longjmp'
+says JumpsLater 'FAILED ' 'left by longjmp'
+says ThrowsLater 'FAILED ' 'the body threw an exception: thrown'
+says ExpectsInRun 'FAILED ' "bad_bodies.cc:$(line_of 'EXPECT_EQ(5, 6)'): Failure" 'passed: 0'
+says AssertsForRapidCheckInRun 'FAILED ' 'RC_ASSERT(7 == 8)'
+shrunk=$'number:\n10\n'
+for way in '' ByRunTest ByRun; do
+  says "ExpectsInAProperty$way" 'FAILED ' "$shrunk" "bad_bodies.cc:$(line_of EXPECT_LT): Failure"
+  (($(said_of "ExpectsInAProperty$way" | grep -c ': Failure') == 1)) || fail "$way: not one failure"
+done
+says MissesACallInAProperty 'FAILED ' "$shrunk" 'never called'
+says AssertsInAThreadOfAProperty 'FAILED ' "$shrunk" 'RC_ASSERT(number < 10)'
+says LogsAndEndsInAProperty 'FAILED ' "$shrunk" 'logged 10.'
+says SkipsInAProperty 'SKIPPED' 'no reason' 'passed 3 tests'
+grep -q 'calls no SetUpTestSuite or TearDownTestSuite of Mixed' "$log" || fail 'a suite is not set up'
 says LeavesAConnection 'FAILED ' 'left something open' 'connections=1 (handle h1)'
 says MayLeaveAConnection '     OK'
 says MisspellsAFault 'FAILED ' 'did you mean "service.process.kill"'
@@ -70,6 +85,8 @@ ends_with() { # STATUS TEST
 ends_with 0 HasAPlanAndAThread:Bad.ComesAfterAllOthers
 ends_with 1 Expects
 says Expects 'FAILED ' first second
+ends_with 1 ExpectsInAProperty
+says ExpectsInAProperty 'FAILED ' "$shrunk"
 ends_with 133 WaitsForEver # SIGTRAP
 
 exit $failed

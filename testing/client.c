@@ -6,6 +6,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <limits.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +20,7 @@ __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1
 
 static const struct cmapsim_host* g_host;
 static void (*g_on_wrong_use)(const char* message);
+static bool g_has_failure; /* the running body has reported one */
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
@@ -89,9 +91,33 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   __asm__ volatile("" : : "r"(g_mark));
 }
 
+/* Members of testing::Test. They are null unless the program contains GoogleTest. */
+bool gtest_has_fatal(void) __asm__("_ZN7testing4Test15HasFatalFailureEv") __attribute__((weak));
+bool gtest_has_other(void) __asm__("_ZN7testing4Test18HasNonfatalFailureEv") __attribute__((weak));
+
+struct call {
+  void (*body)(void* context);
+  void* context;
+};
+
+/* GoogleTest's failures stay in the body's process if no source includes both gtest.h and one of
+ * our headers for C++. They must still fail the body. */
+static void call_and_ask_gtest(void* given) {
+  const struct call* call = given;
+  g_has_failure = false;
+  call->body(call->context);
+  if (g_has_failure || !(gtest_has_fatal() || gtest_has_other())) return;
+  g_host->report(CMAPSIM_FAILED, "", 0,
+                 "an assertion of GoogleTest failed in the body, and has printed its message");
+}
+
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
                                          void* context) {
-  return g_host->run(name, body, context);
+  if (gtest_has_fatal == NULL || gtest_has_fatal() || gtest_has_other()) {
+    return g_host->run(name, body, context);
+  }
+  struct call call = {body, context};
+  return g_host->run(name, call_and_ask_gtest, &call);
 }
 
 void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use = handler; }
@@ -116,6 +142,7 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 }
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message) {
   for_body(__func__)->report(kind, file, line, message);
+  if (kind != CMAPSIM_SKIPPED) g_has_failure = true;
 }
 void cmapsim_set(const char* key, const char* value) { for_body(__func__)->set(key, value); }
 void cmapsim_set_string(const char* key, const char* text) {
@@ -155,4 +182,17 @@ enum cmapsim_service_state cmapsim_state(void) {
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
   require(offsetof(struct cmapsim_host, fair_fault), __func__);
   return g_host->fair_fault(index);
+}
+void cmapsim_end(void) {
+  require(offsetof(struct cmapsim_host, end), __func__);
+  for_body(__func__)->end();
+  __builtin_unreachable();
+}
+void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size) {
+  require(offsetof(struct cmapsim_host, note), __func__);
+  for_body(__func__)->note(topic, text, size);
+}
+const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size) {
+  *size = 0; /* an older host has taken no note */
+  return g_host->size > offsetof(struct cmapsim_host, noted) ? g_host->noted(topic, size) : "";
 }

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests the C headers with cmocka, Check and a plain main. Skips what is not installed, and says so.
+# Tests the C headers with cmocka, Check, GoogleTest and a plain main.
+# Skips what is not installed, and says so.
 set -uo pipefail
 library=$(find -L testing -name libcmapsim_test.a | head -n 1)
 failed=0
@@ -25,6 +26,9 @@ has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 
 compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
+
+g++ -std=c++14 -Isim/testing/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
+XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
 # Newer versions of Bazel give cmapsim's directory another name.
 for name in cmapsim+ cmapsim~ _main; do

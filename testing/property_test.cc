@@ -34,6 +34,40 @@ TEST(Property, FindsTheDefectOfTheClient) {
   EXPECT_FALSE(rc::check("the quota is the key's, or not known", Check));
 }
 
+// Returns the result of one case, whose body calls the function at once or through After.
+rc::detail::CaseDescription CaseWith(bool later, void (*function)()) {
+  const auto body = [&] {
+    if (!later) return function();
+    cmapsim::After(std::chrono::seconds(1), function);
+    cmapsim::Advance(std::chrono::seconds(2));
+  };
+  return rc::detail::toProperty([&] { cmapsim::Property(body); })(rc::Random(), 0).value();
+}
+
+TEST(Property, GivesRapidCheckWhatItsMacrosSay) {
+  using Type = rc::detail::CaseResult::Type;
+  for (const bool later : {false, true}) {
+    SCOPED_TRACE(later);
+    EXPECT_EQ(CaseWith(later, [] { RC_PRE(false); }).result.type, Type::Discard);
+    EXPECT_EQ(CaseWith(later, [] { RC_DISCARD("unfit"); }).result.type, Type::Discard);
+    const auto passed = CaseWith(later, [] {
+      RC_TAG(1, 2);
+      RC_CLASSIFY(true, 3);
+      RC_SUCCEED("enough");
+    });
+    EXPECT_EQ(passed.result.type, Type::Success);
+    EXPECT_EQ(passed.tags, (std::vector<std::string>{"1", "2", "3"}));
+    const auto failed = CaseWith(later, [] {
+      RC_LOG("begun");
+      RC_LOG() << std::string(3 << 20, '.');  // more than there is room for
+      RC_FAIL("wrong");
+    });
+    EXPECT_EQ(failed.result.type, Type::Failure);
+    EXPECT_NE(failed.result.description.find("RC_FAIL(\"wrong\")"), std::string::npos);
+    EXPECT_NE(failed.result.description.find("begun\n..."), std::string::npos);
+  }
+}
+
 // Returns how 2,000 generated faults are printed.
 std::string Sample(int kinds) {
   std::ostringstream text;

@@ -166,6 +166,18 @@ CMAPSIM_TEST_F(Cmap, IsNotBlamedForFilesOfLibqb) {
   EXPECT_NE(cmap_inc(handle_, "test.a"), CS_OK);
 }
 
+class Suite : public testing::Test {
+ protected:
+  static void SetUpTestSuite() { ++open_; }
+  static void TearDownTestSuite() { --open_; }
+
+ public:
+  static inline int open_ = 0;
+};
+CMAPSIM_TEST_F(Suite, IsSetUp) { EXPECT_EQ(open_, 1); }
+CMAPSIM_TEST_F(Suite, IsSetUpOnce) { EXPECT_EQ(open_, 1); }
+TEST(NextSuite, FindsTheOtherTornDown) { EXPECT_EQ(Suite::open_, 0); }
+
 TEST(Leaks, AreNamedUnlessTheyAreOfLibqb) {
   const cmapsim::Result result = cmapsim::Run("leaks", [] {
     cmapsim::Inject("host.mmap.errno, errno: ENOMEM", 2);

@@ -142,7 +142,15 @@ void Body::EndProcess(int status) const {
 void Body::Fail(std::string_view file, int line, std::string_view message) {
   SetClient(Caller::kHarness);
   reports_.Add(CMAPSIM_FATAL, file, line, message);
-  if (!forked()) std::fprintf(stderr, "%.*s\n", static_cast<int>(message.size()), message.data());
+  Finish();
+}
+
+void Body::Finish() {
+  SetClient(Caller::kHarness);
+  // Without a fork, no test program is left to print them.
+  if (!forked()) {
+    for (const auto& report : reports_.Read()) std::fprintf(stderr, "%s\n", report.message.c_str());
+  }
   End("finished");
 }
 

@@ -45,6 +45,8 @@ class Body {
   // The functions of cmapsim/test.h; `asker` is the function's name, for messages.
   [[noreturn]] void Fail(std::string_view file, int line, std::string_view message);
   void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
+  [[noreturn]] void Finish();
+  void Note(cmapsim_topic topic, std::string_view text) { reports_.Note(topic, text); }
   void Set(const char* asker, const char* key, const Value& value);
   void Delete(const char* key);
   [[nodiscard]] const char* Get(const char* key);

@@ -172,6 +172,7 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
     end = run(reports, plan, body, context);
   }
   end.reports = reports.Read();
+  end.notes = reports.ReadNotes();
   end.has_copy = reports.has_copy();
   munmap(memory, kReportsSize);
   return end;

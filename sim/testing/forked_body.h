@@ -21,6 +21,7 @@ struct BodyEnd {
   std::string trace;  // with its ending
   std::string errors;
   std::vector<Report> reports;
+  Notes notes;
   std::vector<std::string> places;  // where it crashed, the innermost function first
   bool has_copy = false;            // Reports::NoteCopy
 };

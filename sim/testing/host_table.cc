@@ -106,6 +106,12 @@ void LoadPlan(const char* path) {
   SetClient(before);
 }
 
+const char* Noted(cmapsim_topic topic, size_t* size) {
+  const std::string& text = Result().notes().at(topic);
+  *size = text.size();
+  return text.c_str();
+}
+
 [[noreturn]] void Fail(const char* file, int line, const char* message) {
   BodyFor("cmapsim_fail").Fail(file, line, message);
 }
@@ -147,4 +153,10 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
     .state = [] { return BodyFor("cmapsim_state").State(); },
     .fair_fault = &GeneratedFault,
+    .end = [] { BodyFor("cmapsim_end").Finish(); },
+    .note =
+        [](cmapsim_topic topic, const char* text, size_t size) {
+          BodyFor("cmapsim_note").Note(topic, {text, size});
+        },
+    .noted = &Noted,
 };

@@ -37,6 +37,9 @@ struct cmapsim_host {
   int (*in_body)(void); /* 1 while a body runs in this process; not in cmapsim/test.h */
   enum cmapsim_service_state (*state)(void);
   const struct cmapsim_fault_row* (*fair_fault)(size_t index);
+  void (*end)(void); /* does not return */
+  void (*note)(enum cmapsim_topic topic, const char* text, size_t size);
+  const char* (*noted)(enum cmapsim_topic topic, size_t* size);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -43,5 +43,18 @@ std::vector<Report> Reports::Read() const {
   return reports;
 }
 
+void Reports::Note(cmapsim_topic topic, std::string_view text) {
+  size_t& size = head_->note_sizes.at(topic);
+  if (size < kNoteSize) size += text.copy(note_begin(topic) + size, kNoteSize - size);
+}
+
+Notes Reports::ReadNotes() const {
+  Notes notes;
+  for (size_t topic = 0; topic < kTopics; ++topic) {
+    notes[topic].assign(note_begin(topic), std::min(head_->note_sizes[topic], kNoteSize));
+  }
+  return notes;
+}
+
 }  // namespace testing
 }  // namespace cmapsim

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -23,8 +24,13 @@ namespace cmapsim {
 inline namespace testing {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
-// The text of a plan stands behind the records.
-inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize;
+inline constexpr size_t kTopics = CMAPSIM_NOTE_TAGS + 1;
+inline constexpr size_t kNoteSize = size_t{1} << 20;
+// The text of a plan stands behind the records. The notes follow, so a long log displaces no
+// failure.
+inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize + kTopics * kNoteSize;
+
+using Notes = std::array<std::string, kTopics>;  // by cmapsim_topic
 
 struct Report {
   cmapsim_kind kind = CMAPSIM_FAILED;
@@ -41,6 +47,7 @@ class Reports {
     head_->size.store(0, std::memory_order_relaxed);
     head_->copy.store(false, std::memory_order_relaxed);
     head_->plan_size = 0;
+    head_->note_sizes = {};
   }
   // The body wants to begin again, with the plan that has this text.
   void AskForPlan(std::string_view text) {
@@ -55,12 +62,15 @@ class Reports {
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[nodiscard]] std::vector<Report> Read() const;
+  void Note(cmapsim_topic topic, std::string_view text);
+  [[nodiscard]] Notes ReadNotes() const;
 
  private:
   struct Head {
     std::atomic<uint32_t> size;  // bytes of complete records after the head
     std::atomic<bool> copy;
     size_t plan_size;
+    std::array<size_t, kTopics> note_sizes;
   };
   struct Record {
     int32_t kind;
@@ -71,6 +81,9 @@ class Reports {
   static constexpr size_t kRoom = kRecordsSize - sizeof(Head);
   [[nodiscard]] char* begin() const { return reinterpret_cast<char*>(head_ + 1); }
   [[nodiscard]] char* plan_begin() const { return begin() + kRoom; }
+  [[nodiscard]] char* note_begin(size_t topic) const {
+    return plan_begin() + kMaxPlanTextSize + topic * kNoteSize;
+  }
 
   Head* head_;
 };

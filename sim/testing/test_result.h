@@ -24,6 +24,7 @@ class TestResult {
   void Fill(BodyEnd end);
   // Valid until Fill is called again.
   [[nodiscard]] const cmapsim_result& view() const { return view_; }
+  [[nodiscard]] const Notes& notes() const { return end_.notes; }
 
  private:
   void AddEnding();

@@ -14,7 +14,8 @@
 //
 // CMAPSIM_TEST_F(Fixture, Name) takes a class with SetUp and TearDown. Its object lives in the
 // test's world, from its constructor to its destructor. A suite has tests of one of these macros
-// only, as GoogleTest asks for one class in each suite.
+// only, as GoogleTest asks for one class in each suite. SetUpTestSuite and TearDownTestSuite run in
+// the test program, outside of every world. Each body gets a copy of what they leave in memory.
 //
 // In a TEST_P, or to run code before and after the body, call cmapsim::RunTest([&] { ... }).
 #pragma once
@@ -22,45 +23,43 @@
 #include <gtest/gtest.h>
 
 #include <cmapsim/test.hpp>
-#include <cstdlib>
 #include <functional>
 #include <string>
 
 namespace cmapsim {
 namespace internal {
 
-// In the body's process: sends GoogleTest's failures to the test program, which prints them.
-class Forwarder : public ::testing::EmptyTestEventListener {
+// The class of a fixture's tests in the test program, where no object of the fixture is made.
+template <typename Fixture>
+class SuiteOf : public ::testing::Test {
  public:
-  static void Install() {
-    if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return;  // this is the test program
-    ::testing::TestEventListeners& all = ::testing::UnitTest::GetInstance()->listeners();
-    all.Release(all.default_result_printer());
-    all.Release(all.default_xml_generator());
-    all.Append(new Forwarder);
+  static void SetUpTestSuite() {
+    IsSetUp() = true;
+    if (IsOwn(Begin())) Begin()();
   }
+  static void TearDownTestSuite() {
+    if (IsOwn(End())) End()();
+  }
+
+ protected:
+  // GoogleTest takes the two functions from the first test of a suite.
+  static bool LacksSetUp() { return !IsSetUp() && (IsOwn(Begin()) || IsOwn(End())); }
 
  private:
-  void OnTestPartResult(const ::testing::TestPartResult& part) override {
-    if (part.passed()) return;
-    const cmapsim_kind kind = part.skipped()          ? CMAPSIM_SKIPPED
-                              : part.fatally_failed() ? CMAPSIM_FATAL
-                                                      : CMAPSIM_FAILED;
-    cmapsim_report(kind, part.file_name() == nullptr ? "" : part.file_name(), part.line_number(),
-                   part.message());
+  using Function = void (*)();
+  using Functions = ::testing::internal::SuiteApiResolver<Fixture>;  // also finds protected ones
+
+  static Function Begin() { return Functions::GetSetUpCaseOrSuite(__FILE__, __LINE__); }
+  static Function End() { return Functions::GetTearDownCaseOrSuite(__FILE__, __LINE__); }
+  static bool IsOwn(Function function) {
+    return function != nullptr && function != &Test::SetUpTestSuite &&
+           function != &Test::TearDownTestSuite;
+  }
+  static bool& IsSetUp() {
+    static bool is_set_up = false;
+    return is_set_up;
   }
 };
-
-inline ::testing::TestPartResult::Type TypeOf(cmapsim_kind kind) {
-  switch (kind) {
-    case CMAPSIM_SKIPPED:
-      return ::testing::TestPartResult::kSkip;
-    case CMAPSIM_FATAL:
-      return ::testing::TestPartResult::kFatalFailure;
-    default:
-      return ::testing::TestPartResult::kNonFatalFailure;
-  }
-}
 
 template <typename Test>
 void RunFixture() {
@@ -71,19 +70,13 @@ void RunFixture() {
 }  // namespace internal
 
 // Runs a body in a world of its own, as a part of the running GoogleTest test. Its failures are the
-// test's, with their files and lines.
+// test's, with their files and lines. In a property of RapidCheck they also fail the case.
 inline void RunTest(const std::function<void()>& body) {
   const ::testing::TestInfo* const test = ::testing::UnitTest::GetInstance()->current_test_info();
-  const std::string name = std::string(test->test_suite_name()) + "." + test->name();
-  const Result result = Run(name, [&body] {
-    internal::Forwarder::Install();
-    body();
-  });
-  for (const Failure& failure : result.failures) {
-    ::testing::internal::AssertHelper(
-        internal::TypeOf(failure.kind), failure.file.empty() ? nullptr : failure.file.c_str(),
-        failure.file.empty() ? -1 : failure.line, failure.message.c_str()) = ::testing::Message();
-  }
+  const internal::Outcome outcome = internal::RunBody(
+      test == nullptr ? "set-up" : std::string(test->test_suite_name()) + "." + test->name(), body);
+  internal::TellCase(outcome);
+  internal::TellTest(outcome);
 }
 
 }  // namespace cmapsim
@@ -93,19 +86,25 @@ inline void RunTest(const std::function<void()>& body) {
   TEST(suite, name) { ::cmapsim::RunTest(suite##_##name##_CmapsimBody); } \
   static void suite##_##name##_CmapsimBody()
 
-#define CMAPSIM_TEST_F(fixture, name)                                                    \
-  class fixture##_##name##_CmapsimBody : public fixture {                                \
-   public:                                                                               \
-    void RunAll() {                                                                      \
-      SetUp();                                                                           \
-      if (!HasFatalFailure() && !IsSkipped()) TestBody();                                \
-      TearDown();                                                                        \
-    }                                                                                    \
-                                                                                         \
-   private:                                                                              \
-    void TestBody() override;                                                            \
-  };                                                                                     \
-  TEST(fixture, name) {                                                                  \
-    ::cmapsim::RunTest(::cmapsim::internal::RunFixture<fixture##_##name##_CmapsimBody>); \
-  }                                                                                      \
+#define CMAPSIM_TEST_F(fixture, name)                                                        \
+  class fixture##_##name##_CmapsimBody : public fixture {                                    \
+   public:                                                                                   \
+    void RunAll() {                                                                          \
+      SetUp();                                                                               \
+      if (!HasFatalFailure() && !IsSkipped()) TestBody();                                    \
+      TearDown();                                                                            \
+    }                                                                                        \
+                                                                                             \
+   private:                                                                                  \
+    void TestBody() override;                                                                \
+  };                                                                                         \
+  GTEST_TEST_(fixture, name, ::cmapsim::internal::SuiteOf<fixture>,                          \
+              ::testing::internal::GetTestTypeId()) {                                        \
+    if (LacksSetUp()) {                                                                      \
+      GTEST_FAIL() << "GoogleTest calls no SetUpTestSuite or TearDownTestSuite of " #fixture \
+                      ", because the suite begins with a test of another macro; expected "   \
+                      "CMAPSIM_TEST_F for all its tests";                                    \
+    }                                                                                        \
+    ::cmapsim::RunTest(::cmapsim::internal::RunFixture<fixture##_##name##_CmapsimBody>);     \
+  }                                                                                          \
   void fixture##_##name##_CmapsimBody::TestBody()

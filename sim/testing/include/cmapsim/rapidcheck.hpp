@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmapsim/rapidcheck_adapter.hpp>
 #include <cmapsim/test.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -171,21 +172,13 @@ inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
   return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
-// Runs a body in a world of its own, as a case of the property that calls this. RC_ASSERT, RC_PRE
-// and CMAPSIM_CHECK work in it.
+// Runs a body in a world of its own, as a case of the property that calls this. The macros of
+// RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK.
 inline void Property(const std::function<void()>& body) {
-  using rc::detail::CaseResult;
-  const Result result = Run("property", [&body] {
-    try {
-      body();
-    } catch (const CaseResult& end) {
-      if (end.type == CaseResult::Type::Success) return;
-      const bool discard = end.type == CaseResult::Type::Discard;
-      cmapsim_report(discard ? CMAPSIM_SKIPPED : CMAPSIM_FATAL, "", 0, end.description.c_str());
-    }
-  });
-  if (!result.passed) throw CaseResult(CaseResult::Type::Failure, result.message);
-  if (result.skipped) throw CaseResult(CaseResult::Type::Discard, result.message);
+  const internal::Outcome outcome = internal::RunBody("property", body);
+  if (outcome.by_googletest) internal::TellTest(outcome);
+  const rc::detail::CaseResult end = internal::CaseOf(outcome);
+  if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
 }
 
 }  // namespace cmapsim

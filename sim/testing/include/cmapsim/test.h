@@ -100,6 +100,22 @@ void cmapsim_fail(const char* file, int line, const char* message) __attribute__
 /* Adds a failure and returns. `file` may be "". For adapters of test frameworks. */
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message);
 
+/* Ends the body from any of its threads, with what has been reported. It looks for no leaks. For
+ * adapters of test frameworks. */
+void cmapsim_end(void) __attribute__((noreturn));
+
+/* For the adapters of C++: texts that a body leaves to the test program, even if it crashes. */
+enum cmapsim_topic {
+  CMAPSIM_NOTE_GOOGLETEST = 0, /* not empty: GoogleTest has reported a failure or a skip */
+  CMAPSIM_NOTE_RAPIDCHECK = 1, /* the same for RapidCheck */
+  CMAPSIM_NOTE_LOG = 2,        /* of RC_LOG */
+  CMAPSIM_NOTE_TAGS = 3        /* of RC_TAG */
+};
+/* Appends to the topic's text, which holds 1 MiB. */
+void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
+/* Outside of a body: the topic's text in the last cmapsim_run. It can contain null bytes. */
+const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size);
+
 /* In a body: the service's map. ----------------------------------------------------------------
  *
  * Values are texts as in plans and traces: uint32:3000  int8:-1  string:"blue"  binary:00ff

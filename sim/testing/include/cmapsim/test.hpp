@@ -15,9 +15,10 @@
 #pragma once
 
 #include <cmapsim/test.h>
-#include <cxxabi.h>
 
 #include <chrono>
+#include <cmapsim/body.hpp>
+#include <cmapsim/gtest_adapter.hpp>
 #include <cstdint>
 #include <cstring>
 #include <exception>
@@ -37,44 +38,16 @@ namespace internal {
 __attribute__((constructor)) static void TakeWrongUse() { cmapsim_on_wrong_use(ThrowWrongUse); }
 }  // namespace internal
 
-struct Failure {
-  cmapsim_kind kind;
-  std::string file;  // empty if it has no place, such as a deadlock
-  int line;
-  std::string message;
-};
-
-// A copy of cmapsim_result, which stays valid.
-struct Result {
-  bool passed;
-  bool skipped;
-  std::string message;
-  std::string ending;
-  std::string trace;
-  std::vector<Failure> failures;
-};
-
-// A body that ends by an exception fails.
+// A body that ends by an exception fails. So does one in which an assertion of GoogleTest or
+// RapidCheck fails, and then the running test or property fails too. Other failures, such as a
+// crash, are only in the result.
 inline Result Run(const std::string& name, const std::function<void()>& body) {
-  const auto call = [](void* function) {
-    try {
-      (*static_cast<const std::function<void()>*>(function))();
-    } catch (const std::exception& e) {
-      cmapsim_fail("", 0, (std::string("the body threw an exception: ") + e.what()).c_str());
-    } catch (abi::__forced_unwind&) {  // pthread_exit(3)
-      throw;
-    } catch (...) {
-      cmapsim_fail("", 0, "the body threw an exception that is no std::exception");
-    }
-  };
-  const cmapsim_result* const r =
-      cmapsim_run(name.c_str(), call, const_cast<std::function<void()>*>(&body));
-  Result result{r->passed != 0, r->skipped != 0, r->message, r->ending, r->trace, {}};
-  for (size_t i = 0; i < r->failure_count; ++i) {
-    const cmapsim_failure& f = r->failures[i];
-    result.failures.push_back({f.kind, f.file, f.line, f.message});
+  const internal::Outcome outcome = internal::RunBody(name, body);
+  if (outcome.by_googletest || outcome.by_rapidcheck) {
+    internal::TellCase(outcome);
+    if (outcome.by_googletest || !internal::InProperty()) internal::TellTest(outcome);
   }
-  return result;
+  return outcome.result;
 }
 
 // A number as CMAP's type of the same size: uint32_t{7} is uint32:7.
@@ -124,12 +97,13 @@ inline void Inject(const std::string& fault, int64_t nth = 1) {
 
 inline std::chrono::nanoseconds Now() { return std::chrono::nanoseconds(cmapsim_now()); }
 inline void Advance(std::chrono::nanoseconds duration) { cmapsim_advance(duration.count()); }
+// An exception that leaves the function ends the body, as if the body had thrown it.
 inline void After(std::chrono::nanoseconds delay, std::function<void()> function) {
   // The function frees itself after its call. If it is never called, it ends with the test's
   // process.
   const auto call = [](void* context) {
     const std::unique_ptr<std::function<void()>> mine(static_cast<std::function<void()>*>(context));
-    (*mine)();
+    if (!internal::Returns(*mine)) cmapsim_end();
   };
   cmapsim_after(delay.count(), call, new std::function<void()>(std::move(function)));
 }

@@ -1,0 +1,134 @@
+// Part of cmapsim/test.hpp: runs a body, and passes its assertions on to their frameworks.
+//
+// A body has a process of its own, so what it tells a framework would end with that process. An
+// adapter reports it there through cmapsim/test.h, and tells the framework again in the test
+// program. Adapters register before main, and serve all sources of the program.
+#pragma once
+
+#include <cmapsim/test.h>
+#include <cxxabi.h>
+
+#include <cstring>
+#include <exception>
+#include <functional>
+#include <string>
+#include <typeinfo>
+#include <vector>
+
+namespace cmapsim {
+
+struct Failure {
+  cmapsim_kind kind;
+  std::string file;  // empty if it has no place, such as a deadlock
+  int line;
+  std::string message;
+};
+
+// A copy of cmapsim_result, which stays valid.
+struct Result {
+  bool passed;
+  bool skipped;
+  std::string message;
+  std::string ending;
+  std::string trace;
+  std::vector<Failure> failures;
+};
+
+namespace internal {
+
+struct Outcome {
+  Result result;
+  // Whether a failure or a skip came from that framework.
+  bool by_googletest;
+  bool by_rapidcheck;
+};
+
+// Each member does nothing unless the program has that framework's adapter.
+struct Adapter {
+  void (*before)() = [] {};  // these two run in the test program, around a body
+  void (*after)() = [] {};
+  void (*enter)() = [] {};  // runs in the body's process, before the body
+  // In a handler: reports the exception if it is the framework's, and tells whether it is.
+  bool (*takes_exception)() = [] { return false; };
+  bool (*in_property)() = [] { return false; };
+  void (*tell)(const Outcome& outcome) = [](const Outcome& /*outcome*/) {};
+};
+
+struct Frameworks {
+  Adapter googletest;
+  Adapter rapidcheck;
+  bool in_body = false;  // of this process
+};
+
+inline Frameworks& TheFrameworks() {
+  static Frameworks frameworks;
+  return frameworks;
+}
+
+inline bool InProperty() { return TheFrameworks().rapidcheck.in_property(); }
+// These two pass all failures on: to RapidCheck's running case, and to GoogleTest's running test.
+inline void TellCase(const Outcome& outcome) { TheFrameworks().rapidcheck.tell(outcome); }
+inline void TellTest(const Outcome& outcome) { TheFrameworks().googletest.tell(outcome); }
+
+inline void Mark(cmapsim_topic framework) { cmapsim_note(framework, "!", 1); }
+
+inline std::string Noted(cmapsim_topic topic) {
+  size_t size = 0;
+  const char* const text = cmapsim_noted(topic, &size);
+  return {text, size};
+}
+
+// Call this in the handler of an exception that is no std::exception.
+inline void ReportOtherException() {
+  if (TheFrameworks().rapidcheck.takes_exception()) return;
+  const std::type_info* const type = abi::__cxa_current_exception_type();
+  if (type == nullptr || std::strcmp(type->name(), "N2rc6detail10CaseResultE") != 0) {
+    cmapsim_fail("", 0, "the body threw an exception that is no std::exception");
+  }
+  Mark(CMAPSIM_NOTE_RAPIDCHECK);
+  cmapsim_fail("", 0,
+               "a macro of RapidCheck, such as RC_ASSERT, ended the body; include "
+               "<cmapsim/rapidcheck.hpp> to get its message and its effect");
+}
+
+// Calls a function of a body. Returns false if a macro of RapidCheck has left it. Any other
+// exception ends the body with a failure.
+inline bool Returns(const std::function<void()>& function) {
+  try {
+    function();
+    return true;
+  } catch (const std::exception& e) {
+    cmapsim_fail("", 0, (std::string("the body threw an exception: ") + e.what()).c_str());
+  } catch (abi::__forced_unwind&) {  // pthread_exit(3)
+    throw;
+  } catch (...) {
+    ReportOtherException();
+  }
+  return false;
+}
+
+inline Outcome RunBody(const std::string& name, const std::function<void()>& body) {
+  const auto call = [](void* function) {
+    TheFrameworks().in_body = true;
+    TheFrameworks().googletest.enter();
+    TheFrameworks().rapidcheck.enter();
+    Returns(*static_cast<const std::function<void()>*>(function));
+  };
+  Frameworks& frameworks = TheFrameworks();
+  frameworks.googletest.before();
+  frameworks.rapidcheck.before();
+  const cmapsim_result* const r =
+      cmapsim_run(name.c_str(), call, const_cast<std::function<void()>*>(&body));
+  frameworks.in_body = false;  // with CMAPSIM_NO_FORK the body has run in this process
+  frameworks.rapidcheck.after();
+  frameworks.googletest.after();
+  Result result{r->passed != 0, r->skipped != 0, r->message, r->ending, r->trace, {}};
+  for (size_t i = 0; i < r->failure_count; ++i) {
+    const cmapsim_failure& f = r->failures[i];
+    result.failures.push_back({f.kind, f.file, f.line, f.message});
+  }
+  return {result, !Noted(CMAPSIM_NOTE_GOOGLETEST).empty(), !Noted(CMAPSIM_NOTE_RAPIDCHECK).empty()};
+}
+
+}  // namespace internal
+}  // namespace cmapsim

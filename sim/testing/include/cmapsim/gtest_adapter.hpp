@@ -1,0 +1,125 @@
+// Part of cmapsim/test.hpp: the adapter of GoogleTest and GoogleMock (cmapsim/body.hpp).
+//
+// A source may include gtest.h before this header, after it, or not at all. So the adapter is a
+// template, which the compiler instantiates at the end of the source if gtest.h has come by then.
+#pragma once
+
+#if __has_include(<gtest/gtest.h>)
+
+#include <cmapsim/body.hpp>
+#include <cstdlib>
+#include <vector>
+
+// NOLINTBEGIN(bugprone-forward-declaration-namespace)
+namespace testing {
+class EmptyTestEventListener;
+class Message;
+class Test;
+class TestInfo;
+class TestPartResult;
+class UnitTest;
+namespace internal {
+class AssertHelper;
+}  // namespace internal
+}  // namespace testing
+// NOLINTEND(bugprone-forward-declaration-namespace)
+
+namespace cmapsim {
+namespace internal {
+
+// The classes are parameters because they may be incomplete here.
+template <typename UnitTest, typename Listener = ::testing::EmptyTestEventListener,
+          typename Part = ::testing::TestPartResult, typename Test = ::testing::Test,
+          typename Message = ::testing::Message,
+          typename AssertHelper = ::testing::internal::AssertHelper>
+class GoogleTestAdapter : public Listener {
+ public:
+  static void Register() {
+    Adapter& adapter = TheFrameworks().googletest;
+    adapter.before = [] { Get(); };
+    adapter.enter = &Silence;
+    adapter.tell = [](const Outcome& outcome) { Get().Tell(outcome); };
+  }
+
+ private:
+  // GoogleTest owns the one object.
+  static GoogleTestAdapter& Get() {
+    static GoogleTestAdapter* const one = [] {
+      auto* const made = new GoogleTestAdapter;
+      UnitTest::GetInstance()->listeners().Append(made);
+      return made;
+    }();
+    return *one;
+  }
+
+  // The test program prints the failures.
+  static void Silence() {
+    if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return;  // this is the test program
+    auto& all = UnitTest::GetInstance()->listeners();
+    all.Release(all.default_result_printer());
+    all.Release(all.default_xml_generator());
+  }
+
+  static void Add(const std::vector<Failure>& failures) {
+    for (const Failure& failure : failures) {
+      const auto type = failure.kind == CMAPSIM_SKIPPED ? Part::kSkip
+                        : failure.kind == CMAPSIM_FATAL ? Part::kFatalFailure
+                                                        : Part::kNonFatalFailure;
+      const bool has_place = !failure.file.empty();
+      AssertHelper(type, has_place ? failure.file.c_str() : nullptr, has_place ? failure.line : -1,
+                   failure.message.c_str()) = Message();
+    }
+  }
+
+  void Tell(const Outcome& outcome) {
+    const Result& result = outcome.result;
+    if (!InProperty() || UnitTest::GetInstance()->current_test_info() == nullptr) {
+      Add(result.failures);
+    } else if (!result.passed) {
+      last_case_ = result.failures;
+    } else if (outcome.by_googletest && !Test::IsSkipped()) {
+      Add(result.failures);
+    }
+  }
+
+  void OnTestPartResult(const ::testing::TestPartResult& given) override {
+    const Part& part = given;
+    if (!TheFrameworks().in_body || part.passed()) return;
+    const cmapsim_kind kind = part.skipped()          ? CMAPSIM_SKIPPED
+                              : part.fatally_failed() ? CMAPSIM_FATAL
+                                                      : CMAPSIM_FAILED;
+    Mark(CMAPSIM_NOTE_GOOGLETEST);
+    cmapsim_report(kind, part.file_name() == nullptr ? "" : part.file_name(), part.line_number(),
+                   part.message());
+  }
+
+  // The test fails even if it ignores what rc::check returns.
+  void OnTestEnd(const ::testing::TestInfo& /*test*/) override {
+    if (!Test::HasFailure()) Add(last_case_);
+    last_case_.clear();
+  }
+
+  // The failures of a property's last failing case, which is the shrunk one. They wait for the end
+  // of the test, because each later body would see them in HasFailure.
+  std::vector<Failure> last_case_;
+};
+
+// These functions are static because each source has its own answer.
+template <typename UnitTest, size_t = sizeof(UnitTest)>
+static void RegisterIfComplete(int /*preferred*/) {
+  GoogleTestAdapter<UnitTest>::Register();
+}
+template <typename UnitTest>
+static void RegisterIfComplete(long /*otherwise*/) {}
+template <typename UnitTest>
+static void RegisterAtEndOfSource() {
+  RegisterIfComplete<UnitTest>(0);
+}
+__attribute__((constructor)) static void RegisterGoogleTest() {
+  RegisterAtEndOfSource<::testing::UnitTest>();
+}
+
+}  // namespace internal
+}  // namespace cmapsim
+
+#endif
