@@ -22,7 +22,7 @@ Plans and traces of failures are in the test's undeclared outputs
 """
 
 load("//conformance/cluster:defs.bzl", _cmap_cluster_test = "cmap_cluster_test")
-load("//tools/bazel:for_user.bzl", "FOR_USER", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "runs_of", "test_for_user")
 
 cmap_cluster_test = _cmap_cluster_test
 
@@ -48,10 +48,7 @@ def _cmap_conformance_test_impl(ctx):
     }
     words = [ctx.executable._tool.short_path]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
-    files = ctx.files.library + ctx.files.expectations + ctx.files.data + ctx.files._installed
-    runfiles = ctx.runfiles(files = files)
-    runfiles = runfiles.merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    return test_for_user(ctx, words, runfiles)
+    return test_for_user(ctx, words, [ctx.attr.library, ctx.attr.expectations])
 
 _cmap_conformance_test = rule(
     implementation = _cmap_conformance_test_impl,
@@ -68,7 +65,6 @@ _cmap_conformance_test = rule(
         "corosync_library_dir": attr.string(),
         "expectations": attr.label(allow_single_file = True),
         "cases": attr.int(),
-        "data": attr.label_list(allow_files = True),
         "_tool": attr.label(
             default = Label("//tools:conformance_test"),
             executable = True,
@@ -146,12 +142,18 @@ def cmap_conformance_test(
         **kwargs
     )
 
+def _corpus_directory(ctx):
+    directories = {file.short_path.rpartition("/")[0] or ".": None for file in ctx.files.corpus}.keys()
+    if len(directories) > 1:
+        fail("corpus has files of %s; expected those of one directory" % " and ".join(directories))
+    return directories[0] if directories else ""
+
 def _cmap_client_test_impl(ctx):
     options = {
         "--plan": ctx.file.plan.short_path if ctx.file.plan else "",
         "--expectations": ctx.file.expectations.short_path if ctx.file.expectations else "",
-        "--runs": str(ctx.attr.runs) if ctx.attr.mode == "fuzz" else "",
-        "--corpus": ctx.files.corpus[0].short_path.rpartition("/")[0] or "." if ctx.files.corpus else "",
+        "--runs": runs_of(ctx, fuzz_runs = 2000),
+        "--corpus": _corpus_directory(ctx),
     }
     program = ctx.attr.program_path
     if ctx.attr.program:
@@ -160,11 +162,7 @@ def _cmap_client_test_impl(ctx):
     words = [ctx.executable._tool.short_path, ctx.attr.mode]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
     words += ctx.attr.options + ["--", program]
-    files = ctx.files.plan + ctx.files.expectations + ctx.files.corpus + ctx.files.data + ctx.files._installed
-    runfiles = ctx.runfiles(files = files).merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    if ctx.attr.program:
-        runfiles = runfiles.merge(ctx.attr.program[DefaultInfo].default_runfiles)
-    return test_for_user(ctx, words, runfiles)
+    return test_for_user(ctx, words, [ctx.attr.program, ctx.attr.plan, ctx.attr.expectations] + ctx.attr.corpus)
 
 _cmap_client_test = rule(
     implementation = _cmap_client_test_impl,
@@ -179,10 +177,9 @@ _cmap_client_test = rule(
         "plan": attr.label(allow_single_file = True),
         "expectations": attr.label(allow_single_file = True),
         "mode": attr.string(values = ["sweep", "fuzz"]),
-        "runs": attr.int(),
+        "runs": RUNS,
         "corpus": attr.label_list(allow_files = [".yaml"]),
         "options": attr.string_list(),
-        "data": attr.label_list(allow_files = True),
         "_tool": attr.label(
             default = Label("//tools:client_test"),
             executable = True,
@@ -200,7 +197,7 @@ def cmap_client_test(
         expectations = None,
         mode = "sweep",
         shards = None,
-        runs = 2000,
+        runs = None,
         corpus = [],
         options = [],
         tags = [],
@@ -217,7 +214,7 @@ def cmap_client_test(
         generated from a seed).
       shards: the number of shards into which a sweep is split. With "fuzz" each shard has its own
         seed.
-      runs: the number of runs of each shard, with "fuzz".
+      runs: the number of runs of each shard, with "fuzz". By default 2000.
       corpus: the files of one directory: cases that showed new behaviour in earlier runs of "fuzz".
       options: more options of `cmapsim sweep` or `cmapsim fuzz`.
       tags: the tags of the test. If a path is given, "external" is added, because Bazel does not

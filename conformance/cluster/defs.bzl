@@ -1,6 +1,6 @@
 """cmap_cluster_test: a cluster of real corosync daemons as a test. ../defs.bzl exports it."""
 
-load("//tools/bazel:for_user.bzl", "FOR_USER", "quoted", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "quoted", "runs_of", "test_for_user")
 
 # cmapsim for the commands that a test with `data` prints. It runs in the test's runfiles, where
 # the plan's commands find their programs. New findings still go into the user's directory.
@@ -29,16 +29,14 @@ def _command_in_runfiles(ctx):
 def _cmap_cluster_test_impl(ctx):
     words = [ctx.executable._tool.short_path, ctx.executable._command.short_path]
     words.append("cluster" if ctx.attr.mode == "run" else ctx.attr.mode)
-    if ctx.attr.mode == "fuzz":
-        words.append("--runs=%d" % ctx.attr.runs)
+    runs = runs_of(ctx, fuzz_runs = 100)
+    if runs:
+        words.append("--runs=" + runs)
     for option, build in [("--corosync", ctx.attr.corosync), ("--other", ctx.attr.other)]:
         if build:
             words.append(option + "=" + ctx.expand_location(build, ctx.attr.data))
     words += ctx.attr.options + ["./" + ctx.file.plan.short_path]
-    runfiles = ctx.runfiles(files = ctx.files.plan + ctx.files.data + ctx.files._installed)
-    for target in [ctx.attr._tool] + ctx.attr.data:
-        runfiles = runfiles.merge(target[DefaultInfo].default_runfiles)
-    return test_for_user(ctx, words, runfiles, _command_in_runfiles(ctx) if ctx.attr.data else None)
+    return test_for_user(ctx, words, [ctx.attr.plan], _command_in_runfiles(ctx) if ctx.attr.data else None)
 
 _cmap_cluster_test = rule(
     implementation = _cmap_cluster_test_impl,
@@ -46,11 +44,10 @@ _cmap_cluster_test = rule(
     attrs = dict(FOR_USER, **{
         "plan": attr.label(allow_single_file = True, mandatory = True),
         "mode": attr.string(values = ["run", "table", "sweep", "fuzz"]),
-        "runs": attr.int(),
+        "runs": RUNS,
         "corosync": attr.string(),
         "other": attr.string(),
         "options": attr.string_list(),
-        "data": attr.label_list(allow_files = True),
         "_tool": attr.label(default = Label("//tools:cluster_runner"), executable = True, cfg = "target"),
         # Bazel runs the test again after an update of these.
         "_installed": attr.label_list(
@@ -63,7 +60,7 @@ def cmap_cluster_test(
         name,
         plan,
         mode = "run",
-        runs = 100,
+        runs = None,
         shards = None,
         corosync = "",
         other = "",
@@ -79,7 +76,8 @@ def cmap_cluster_test(
       mode: "run" (the plan as it is), "table" (the table of failures for its cluster; add "--strict"
         to `options` to fail if a row is down), "sweep" (each failure at each phase) or "fuzz" (generated
         failures after the plan's steps; `--runs_per_test=N` generates others in each run).
-      runs: the number of runs of all shards together, with "fuzz".
+      runs: the command's `--runs`. With "fuzz" it is the number of runs of all shards together, by
+        default 100.
       shards: the number of shards into which a search is split.
       corosync: a build of corosync: a path, or `$(rootpath LABEL)` of a daemon in `data`. By
         default the installed one.

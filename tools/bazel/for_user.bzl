@@ -1,10 +1,21 @@
 """Makes a test whose printed commands run in the user's workspace: see tools/for_user.sh."""
 
-# The attributes that test_for_user needs.
+# The attributes that test_for_user needs, beside the rule's own `_tool` and `_installed`.
 FOR_USER = {
+    "data": attr.label_list(allow_files = True),
     "_command": attr.label(default = Label("//tools:cmapsim"), executable = True, cfg = "target"),
     "_for_user": attr.label(default = Label("//tools:for_user.sh"), allow_single_file = True),
 }
+
+_NOT_GIVEN = -1
+
+RUNS = attr.int(default = _NOT_GIVEN)
+
+def runs_of(ctx, fuzz_runs):
+    """Returns the value of --runs, or "". The command refuses it in a mode that has no use for it."""
+    if ctx.attr.runs != _NOT_GIVEN:
+        return str(ctx.attr.runs)
+    return str(fuzz_runs) if ctx.attr.mode == "fuzz" else ""
 
 def quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
@@ -13,13 +24,14 @@ def quoted(text):
 def _in_workspace(file):
     return "bazel-bin" + file.path[len(file.root.path):]
 
-def test_for_user(ctx, words, runfiles, command = None):
+def test_for_user(ctx, words, targets, command = None):
     """Makes a test that runs a program.
 
     Args:
       ctx: of a rule with the attributes FOR_USER.
       words: the program and its arguments.
-      runfiles: what they need.
+      targets: what they need beside `data`, with None for an attribute that is not given. Each
+        brings its runfiles along.
       command: a built file that printed commands call in place of cmapsim.
     Returns:
       the rule's providers.
@@ -32,6 +44,9 @@ def test_for_user(ctx, words, runfiles, command = None):
         "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([quoted(word) for word in words]),
         is_executable = True,
     )
-    runfiles = runfiles.merge(ctx.runfiles(files = [ctx.file._for_user, command]))
-    runfiles = runfiles.merge(ctx.attr._command[DefaultInfo].default_runfiles)
+    runfiles = ctx.runfiles(files = [ctx.file._for_user, command] + ctx.files._installed)
+    for target in targets + ctx.attr.data + [ctx.attr._tool, ctx.attr._command]:
+        if target:
+            runfiles = runfiles.merge(ctx.runfiles(transitive_files = target[DefaultInfo].files))
+            runfiles = runfiles.merge(target[DefaultInfo].default_runfiles)
     return [DefaultInfo(executable = launcher, runfiles = runfiles)]
