@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <fstream>
 
+#include "conformance/report/terminal/wrap.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -64,6 +65,12 @@ ErrorOr<BazelTest> BeginBazelTest() {
 
 std::string BazelTest::FindingsDirectory() const {
   return FindingsDirectoryIn(outputs_dir.empty() ? tmpdir : outputs_dir);
+}
+
+void NoteUnusedFilter(const BazelTest& bazel) {
+  if (bazel.filter.empty()) return;
+  Inform("cmapsim: note: --test_filter=" + bazel.filter +
+         " has no effect on this test; only cmap_conformance_test takes it");
 }
 
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what) {

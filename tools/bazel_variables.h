@@ -46,6 +46,10 @@ struct BazelTest {
 // Reads the variables of this process, and tells Bazel that it understands shards.
 [[nodiscard]] ErrorOr<BazelTest> BeginBazelTest();
 
+// For a test that has no use for --test_filter. It is no error, because Bazel gives one filter to
+// all tests of a command.
+void NoteUnusedFilter(const BazelTest& bazel);
+
 // Tells Bazel that the machine caused the test's failure, and why. Does nothing if Bazel names no
 // file, or if the file cannot be written. The test fails anyway.
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what);

@@ -84,6 +84,16 @@ TEST(BazelTestEnvironment, GivesACommandTheDirectoryOfOutputs) {
   EXPECT_EQ(directory({}), "cmapsim-findings");
 }
 
+TEST(NoteUnusedFilter, SpeaksOnlyIfThereIsAFilter) {
+  const auto said = [](const Environment& environment) {
+    testing::internal::CaptureStderr();
+    NoteUnusedFilter(*Read(environment));
+    return testing::internal::GetCapturedStderr();
+  };
+  EXPECT_EQ(said({}), "");
+  EXPECT_EQ(said({{"TESTBRIDGE_TEST_ONLY", "a*"}}).find("cmapsim: note: --test_filter=a* "), 0U);
+}
+
 TEST(ReportMachineFailure, WritesThePartAndTheReasonInTwoLines) {
   const std::string path = testing::TempDir() + "/infrastructure_failure";
   const auto bazel = Read({{"TEST_INFRASTRUCTURE_FAILURE_FILE", path}});

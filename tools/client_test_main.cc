@@ -112,6 +112,7 @@ int Main(int argc, char** argv) {
   AddSystemDirectoriesToPath();
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
+  NoteUnusedFilter(*bazel);
   auto words = WordsOf(*bazel, argc, argv);
   if (!words) return FailWith(words.error());
   std::vector<char*> pointers = Pointers(*words);

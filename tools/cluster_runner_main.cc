@@ -48,6 +48,7 @@ int Main(int argc, char** argv) {
   if (argc < 4) return FailWith("expected CMAPSIM cluster|table|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
+  NoteUnusedFilter(*bazel);
   const std::string mode = argv[2];
   const std::vector<std::string> given(argv + 3, argv + argc);
   const auto child = Spawn({.words = WordsOf(*bazel, argv[1], mode, given)});
