@@ -41,8 +41,8 @@ def _cmap_conformance_test_impl(ctx):
         "--clause": ctx.attr.clause,
         "--library": _shared_object(ctx).short_path if ctx.attr.library else ctx.attr.library_path,
         "--driver": ctx.expand_location(ctx.attr.driver, ctx.attr.data),
-        "--corosync": ctx.attr.corosync,
-        "--corosync-library-dir": ctx.attr.corosync_library_dir,
+        "--corosync": ctx.expand_location(ctx.attr.corosync, ctx.attr.data),
+        "--corosync-library-dir": ctx.expand_location(ctx.attr.corosync_library_dir, ctx.attr.data),
         "--expectations": ctx.file.expectations.short_path if ctx.file.expectations else "",
         "--cases": str(ctx.attr.cases) if ctx.attr.cases else "",
     }
@@ -56,7 +56,7 @@ _cmap_conformance_test = rule(
     attrs = dict(FOR_USER, **{
         "library": attr.label(allow_files = True),
         "library_path": attr.string(),
-        "service": attr.string(values = ["sim", "corosync", "served", "both"]),
+        "service": attr.string(values = ["", "sim", "corosync", "served", "both"]),
         "service_command": attr.string(),
         "transport": attr.string(values = ["shm", "socket", "both"]),
         "clause": attr.string(),
@@ -84,7 +84,7 @@ _cmap_conformance_test = rule(
 def cmap_conformance_test(
         name,
         library = None,
-        service = "sim",
+        service = None,
         expectations = None,
         cases = 0,
         shards = None,
@@ -103,7 +103,8 @@ def cmap_conformance_test(
       library: the libcmap.so.4 to test, a label or an absolute path; the installed one by default.
         The libraries that it needs can be in the same directory: name them in `data`.
       service: "sim", "corosync" (a real daemon, which must be installed), "both" (a real one if one
-        is installed) or "served" (cmapsim's own service in a real daemon's place).
+        is installed) or "served" (cmapsim's own service in a real daemon's place). By default "both" if
+        the test names a daemon, here or in its arguments, and else "sim".
       expectations: a label of a file with the known departures of the library. By default those of
         corosync 3.1.
       cases: the number of cases for each target. By default 10000 simulated and 1000 live.
@@ -112,7 +113,8 @@ def cmap_conformance_test(
       clause: a glob of clauses to check. `--test_filter` replaces it.
       driver: in place of a library, the command of a program that makes the calls in another
         language (docs/guides/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
-      corosync: the path of a daemon to run live; the installed one by default.
+      corosync: a daemon to run live: a path, or `$(rootpath LABEL)` of a daemon in `data`. By
+        default the installed one.
       corosync_library_dir: the path of the directory with this daemon's libraries.
       service_command: a shell command that starts a service other than corosync. The test then
         judges this service through the library. It replaces `service`. `$(rootpath LABEL)` is a
@@ -122,13 +124,17 @@ def cmap_conformance_test(
       **kwargs: the attributes of every test: size, timeout, data, args, flaky, visibility and so on.
     """
     is_path = library != None and library.startswith("/") and not library.startswith("//")
-    if is_path or corosync or corosync_library_dir:
+    paths = [path for path in [corosync, corosync_library_dir] if path and not str(path).startswith("$(")]
+    if is_path or paths:
         tags = tags + ["external"]
+    if service_command and service and service != "both":
+        # buildifier: disable=print
+        print("%s: service = %r has no effect, because service_command is the service" % (name, service))
     _cmap_conformance_test(
         name = name,
         library = None if is_path else library,
         library_path = library if is_path else "",
-        service = "both" if service_command else service,
+        service = None if service_command else service,
         service_command = service_command or "",
         transport = transport,
         clause = clause,

@@ -2,9 +2,18 @@
 
 namespace cmapsim {
 inline namespace tools {
+namespace {
+
+bool AsksForDaemon(const TargetOptions& target) {
+  return !target.corosync.empty() || !target.corosync_library_dir.empty() ||
+         !target.service_command.empty() || target.real_time;
+}
+
+}  // namespace
 
 void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
              CheckOptions& options) {
+  if (options.service.empty()) options.service = AsksForDaemon(options.target) ? "both" : "sim";
   SearchOptions& search = options.search;
   if (bazel.seed) search.seed = bazel.seed;
   search.limits.shard = {.index = bazel.shard_index, .total = bazel.shard_total};

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // Shrinking ends when three quarters of the time have passed since `begin`. The rest is for
-// reports.
+// reports. An empty `service` becomes "sim", or "both" if an option is about a daemon.
 void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
              CheckOptions& options);
 

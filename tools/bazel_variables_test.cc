@@ -67,6 +67,21 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
   }
 }
 
+TEST(ApplyTo, RunsADaemonThatIsNamedUnlessTheServiceIsGiven) {
+  const auto service = [](const std::string& given, std::string TargetOptions::*option) {
+    CheckOptions options;
+    options.service = given;
+    options.target.*option = "/my/build";
+    ApplyTo({}, {}, options);
+    return options.service;
+  };
+  EXPECT_EQ(service("", &TargetOptions::library), "sim");
+  EXPECT_EQ(service("", &TargetOptions::corosync), "both");
+  EXPECT_EQ(service("", &TargetOptions::corosync_library_dir), "both");
+  EXPECT_EQ(service("", &TargetOptions::service_command), "both");
+  EXPECT_EQ(service("sim", &TargetOptions::corosync), "sim");
+}
+
 TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryDirectory) {
   CheckOptions options;
   ApplyTo(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);

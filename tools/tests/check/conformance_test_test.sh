@@ -24,7 +24,7 @@ in_bazel() {
     variables+=("$1")
     shift
   done
-  ends "$expected" env "${variables[@]}" "$program" --service="${service:-sim}" --transport=shm "$@"
+  ends "$expected" env "${variables[@]}" "$program" --transport=shm "$@"
 }
 xml_has() { grep -q -- "$1" "$dir/test.xml" || fail "expected in the XML: $1"; }
 cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
@@ -53,6 +53,11 @@ xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.sever
 [[ -s $dir/outputs/result.json ]] || fail 'no result.json'
 grep -q '"id":"cmap_initialize.several"' "$dir/outputs/report.html" || fail 'no report.html, or none of this check'
 grep -Eq 'libcmap, simulated, shm: (conforms|no difference) in ' "$work/out" || fail 'no table in the log'
+
+# A daemon runs only if it is named.
+! grep -q 'libcmap, live' "$work/out" || fail 'a daemon ran, although none is named'
+in_bazel 2 --corosync=/bin/false --clause=cmap_initialize.several --cases=5
+says 'libcmap, live, shm'
 
 # 100 runs have 100 different seeds, which never change.
 seed_of() { sed -n 's/.*"seed" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
@@ -96,7 +101,7 @@ blames_the_machine 'No space left on device'
 if [[ -x $corosync ]]; then
   # This library leaves a file beside itself, so the test uses a copy.
   cp -L fixtures/wrong/unsteady/late_once.so "$work/"
-  service=corosync in_bazel 2 --real-time --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=60
+  in_bazel 2 --service=corosync --real-time --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=60
   blames_the_machine 'cmap_dispatch.all is flaky'
 fi
 
