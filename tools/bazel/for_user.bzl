@@ -12,10 +12,19 @@ _NOT_GIVEN = -1
 RUNS = attr.int(default = _NOT_GIVEN)
 
 def runs_of(ctx, fuzz_runs):
-    """Returns the value of --runs, or "". The command refuses it in a mode that has no use for it."""
-    if ctx.attr.runs != _NOT_GIVEN:
-        return str(ctx.attr.runs)
-    return str(fuzz_runs) if ctx.attr.mode == "fuzz" else ""
+    """Chooses the value of --runs.
+
+    Args:
+      ctx: of a rule with the attributes `mode` and `runs`.
+      fuzz_runs: the default with "fuzz".
+    Returns:
+      the value, or "" to leave the option out.
+    """
+    if ctx.attr.runs == _NOT_GIVEN:
+        return str(fuzz_runs) if ctx.attr.mode == "fuzz" else ""
+    if ctx.attr.mode == "sweep":
+        fail("runs has no effect on a sweep; expected no runs, or mode = \"fuzz\"")
+    return str(ctx.attr.runs)
 
 def quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
