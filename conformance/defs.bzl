@@ -22,7 +22,7 @@ Plans and traces of failures are in the test's undeclared outputs
 """
 
 load("//conformance/cluster:defs.bzl", _cmap_cluster_test = "cmap_cluster_test")
-load("//tools/bazel:for_user.bzl", "FOR_USER", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "runs_of", "test_for_user")
 
 cmap_cluster_test = _cmap_cluster_test
 
@@ -41,17 +41,14 @@ def _cmap_conformance_test_impl(ctx):
         "--clause": ctx.attr.clause,
         "--library": _shared_object(ctx).short_path if ctx.attr.library else ctx.attr.library_path,
         "--driver": ctx.expand_location(ctx.attr.driver, ctx.attr.data),
-        "--corosync": ctx.attr.corosync,
-        "--corosync-library-dir": ctx.attr.corosync_library_dir,
+        "--corosync": ctx.expand_location(ctx.attr.corosync, ctx.attr.data),
+        "--corosync-library-dir": ctx.expand_location(ctx.attr.corosync_library_dir, ctx.attr.data),
         "--expectations": ctx.file.expectations.short_path if ctx.file.expectations else "",
         "--cases": str(ctx.attr.cases) if ctx.attr.cases else "",
     }
     words = [ctx.executable._tool.short_path]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
-    files = ctx.files.library + ctx.files.expectations + ctx.files.data + ctx.files._installed
-    runfiles = ctx.runfiles(files = files)
-    runfiles = runfiles.merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    return test_for_user(ctx, words, runfiles)
+    return test_for_user(ctx, words, [ctx.attr.library, ctx.attr.expectations])
 
 _cmap_conformance_test = rule(
     implementation = _cmap_conformance_test_impl,
@@ -59,7 +56,7 @@ _cmap_conformance_test = rule(
     attrs = dict(FOR_USER, **{
         "library": attr.label(allow_files = True),
         "library_path": attr.string(),
-        "service": attr.string(values = ["sim", "corosync", "served", "both"]),
+        "service": attr.string(values = ["", "sim", "corosync", "served", "both"]),
         "service_command": attr.string(),
         "transport": attr.string(values = ["shm", "socket", "both"]),
         "clause": attr.string(),
@@ -68,7 +65,6 @@ _cmap_conformance_test = rule(
         "corosync_library_dir": attr.string(),
         "expectations": attr.label(allow_single_file = True),
         "cases": attr.int(),
-        "data": attr.label_list(allow_files = True),
         "_tool": attr.label(
             default = Label("//tools:conformance_test"),
             executable = True,
@@ -88,7 +84,7 @@ _cmap_conformance_test = rule(
 def cmap_conformance_test(
         name,
         library = None,
-        service = "sim",
+        service = None,
         expectations = None,
         cases = 0,
         shards = None,
@@ -107,7 +103,8 @@ def cmap_conformance_test(
       library: the libcmap.so.4 to test, a label or an absolute path; the installed one by default.
         The libraries that it needs can be in the same directory: name them in `data`.
       service: "sim", "corosync" (a real daemon, which must be installed), "both" (a real one if one
-        is installed) or "served" (cmapsim's own service in a real daemon's place).
+        is installed) or "served" (cmapsim's own service in a real daemon's place). By default "both" if
+        the test names a daemon, here or in its arguments, and else "sim".
       expectations: a label of a file with the known departures of the library. By default those of
         corosync 3.1.
       cases: the number of cases for each target. By default 10000 simulated and 1000 live.
@@ -116,7 +113,8 @@ def cmap_conformance_test(
       clause: a glob of clauses to check. `--test_filter` replaces it.
       driver: in place of a library, the command of a program that makes the calls in another
         language (docs/guides/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
-      corosync: the path of a daemon to run live; the installed one by default.
+      corosync: a daemon to run live: a path, or `$(rootpath LABEL)` of a daemon in `data`. By
+        default the installed one.
       corosync_library_dir: the path of the directory with this daemon's libraries.
       service_command: a shell command that starts a service other than corosync. The test then
         judges this service through the library. It replaces `service`. `$(rootpath LABEL)` is a
@@ -126,13 +124,17 @@ def cmap_conformance_test(
       **kwargs: the attributes of every test: size, timeout, data, args, flaky, visibility and so on.
     """
     is_path = library != None and library.startswith("/") and not library.startswith("//")
-    if is_path or corosync or corosync_library_dir:
+    paths = [path for path in [corosync, corosync_library_dir] if path and not str(path).startswith("$(")]
+    if is_path or paths:
         tags = tags + ["external"]
+    if service_command and service and service != "both":
+        # buildifier: disable=print
+        print("%s: service = %r has no effect, because service_command is the service" % (name, service))
     _cmap_conformance_test(
         name = name,
         library = None if is_path else library,
         library_path = library if is_path else "",
-        service = "both" if service_command else service,
+        service = None if service_command else service,
         service_command = service_command or "",
         transport = transport,
         clause = clause,
@@ -146,12 +148,18 @@ def cmap_conformance_test(
         **kwargs
     )
 
+def _corpus_directory(ctx):
+    directories = {file.short_path.rpartition("/")[0] or ".": None for file in ctx.files.corpus}.keys()
+    if len(directories) > 1:
+        fail("corpus has files of %s; expected those of one directory" % " and ".join(directories))
+    return directories[0] if directories else ""
+
 def _cmap_client_test_impl(ctx):
     options = {
         "--plan": ctx.file.plan.short_path if ctx.file.plan else "",
         "--expectations": ctx.file.expectations.short_path if ctx.file.expectations else "",
-        "--runs": str(ctx.attr.runs) if ctx.attr.mode == "fuzz" else "",
-        "--corpus": ctx.files.corpus[0].short_path.rpartition("/")[0] or "." if ctx.files.corpus else "",
+        "--runs": runs_of(ctx, fuzz_runs = 2000),
+        "--corpus": _corpus_directory(ctx),
     }
     program = ctx.attr.program_path
     if ctx.attr.program:
@@ -160,11 +168,7 @@ def _cmap_client_test_impl(ctx):
     words = [ctx.executable._tool.short_path, ctx.attr.mode]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
     words += ctx.attr.options + ["--", program]
-    files = ctx.files.plan + ctx.files.expectations + ctx.files.corpus + ctx.files.data + ctx.files._installed
-    runfiles = ctx.runfiles(files = files).merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    if ctx.attr.program:
-        runfiles = runfiles.merge(ctx.attr.program[DefaultInfo].default_runfiles)
-    return test_for_user(ctx, words, runfiles)
+    return test_for_user(ctx, words, [ctx.attr.program, ctx.attr.plan, ctx.attr.expectations] + ctx.attr.corpus)
 
 _cmap_client_test = rule(
     implementation = _cmap_client_test_impl,
@@ -179,10 +183,9 @@ _cmap_client_test = rule(
         "plan": attr.label(allow_single_file = True),
         "expectations": attr.label(allow_single_file = True),
         "mode": attr.string(values = ["sweep", "fuzz"]),
-        "runs": attr.int(),
+        "runs": RUNS,
         "corpus": attr.label_list(allow_files = [".yaml"]),
         "options": attr.string_list(),
-        "data": attr.label_list(allow_files = True),
         "_tool": attr.label(
             default = Label("//tools:client_test"),
             executable = True,
@@ -200,7 +203,7 @@ def cmap_client_test(
         expectations = None,
         mode = "sweep",
         shards = None,
-        runs = 2000,
+        runs = None,
         corpus = [],
         options = [],
         tags = [],
@@ -217,7 +220,7 @@ def cmap_client_test(
         generated from a seed).
       shards: the number of shards into which a sweep is split. With "fuzz" each shard has its own
         seed.
-      runs: the number of runs of each shard, with "fuzz".
+      runs: the number of runs of each shard, with "fuzz". By default 2000.
       corpus: the files of one directory: cases that showed new behaviour in earlier runs of "fuzz".
       options: more options of `cmapsim sweep` or `cmapsim fuzz`.
       tags: the tags of the test. If a path is given, "external" is added, because Bazel does not

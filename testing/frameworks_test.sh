@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests the C headers with cmocka, Check and a plain main. Skips what is not installed, and says so.
+# Tests the C headers with cmocka, Check, GoogleTest and a plain main.
+# Skips what is not installed, and says so.
 set -uo pipefail
 library=$(find -L testing -name libcmapsim_test.a | head -n 1)
 failed=0
@@ -26,6 +27,9 @@ has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
+g++ -std=c++14 -Isim/testing/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
+XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
+
 # Newer versions of Bazel give cmapsim's directory another name.
 for name in cmapsim+ cmapsim~ _main; do
   runfiles=$TEST_TMPDIR/runfiles_$name
@@ -38,7 +42,8 @@ if has check.h; then
   compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
   for forks in yes no; do
     export CK_FORK=$forks
-    says 3 check "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
+    says 4 check "$(at check _nonnull):F:client:fails_later:0: Assertion" $'fails_later failed.\nThe end of the trace:' \
+      "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
       "$(at check '(waits)'):F:client:waits:0: the body waits for what never comes: deadlock poll" \
       $'fails failed.\nThe end of the trace:' ":F:client:has_no_body:0: cmapsim_set works only in a test's body"
   done
@@ -48,7 +53,8 @@ fi
 
 if echo '#include <cmapsim/cmocka.h>' | gcc -Isim/testing/include -E - >/dev/null 2>&1; then
   compile cmocka -lcmocka || exit 1
-  says 3 cmocka "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
+  says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
+    "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
     'cmapsim_unit_test for cmocka_unit_test' '[  FAILED  ] has_no_body'
 else
   echo 'SKIPPED cmocka: there is no cmocka.h; install the package libcmocka-dev'

@@ -67,6 +67,21 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
   }
 }
 
+TEST(ApplyTo, RunsADaemonThatIsNamedUnlessTheServiceIsGiven) {
+  const auto service = [](const std::string& given, std::string TargetOptions::*option) {
+    CheckOptions options;
+    options.service = given;
+    options.target.*option = "/my/build";
+    ApplyTo({}, {}, options);
+    return options.service;
+  };
+  EXPECT_EQ(service("", &TargetOptions::library), "sim");
+  EXPECT_EQ(service("", &TargetOptions::corosync), "both");
+  EXPECT_EQ(service("", &TargetOptions::corosync_library_dir), "both");
+  EXPECT_EQ(service("", &TargetOptions::service_command), "both");
+  EXPECT_EQ(service("sim", &TargetOptions::corosync), "sim");
+}
+
 TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryDirectory) {
   CheckOptions options;
   ApplyTo(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);
@@ -82,6 +97,16 @@ TEST(BazelTestEnvironment, GivesACommandTheDirectoryOfOutputs) {
   EXPECT_EQ(directory({{"TEST_UNDECLARED_OUTPUTS_DIR", ""}}), "cmapsim-findings");
   EXPECT_EQ(directory({{"TEST_TMPDIR", "/tmpdir"}, {"TEST_TIMEOUT", "x"}}), "cmapsim-findings");
   EXPECT_EQ(directory({}), "cmapsim-findings");
+}
+
+TEST(NoteUnusedFilter, SpeaksOnlyIfThereIsAFilter) {
+  const auto said = [](const Environment& environment) {
+    testing::internal::CaptureStderr();
+    NoteUnusedFilter(*Read(environment));
+    return testing::internal::GetCapturedStderr();
+  };
+  EXPECT_EQ(said({}), "");
+  EXPECT_EQ(said({{"TESTBRIDGE_TEST_ONLY", "a*"}}).find("cmapsim: note: --test_filter=a* "), 0U);
 }
 
 TEST(ReportMachineFailure, WritesThePartAndTheReasonInTwoLines) {

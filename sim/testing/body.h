@@ -45,6 +45,8 @@ class Body {
   // The functions of cmapsim/test.h; `asker` is the function's name, for messages.
   [[noreturn]] void Fail(std::string_view file, int line, std::string_view message);
   void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
+  [[noreturn]] void Finish();
+  void Note(cmapsim_topic topic, std::string_view text) { reports_.Note(topic, text); }
   void Set(const char* asker, const char* key, const Value& value);
   void Delete(const char* key);
   [[nodiscard]] const char* Get(const char* key);
@@ -84,6 +86,7 @@ class Body {
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
   uintptr_t body_frame_ = 0;
+  uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
   bool allows_leaks_ = false;
   bool used_ = false;  // the body has called one of these functions
 };
