@@ -71,6 +71,9 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   if (auto* const stream = socket.As<ServiceStream>()) {
     if (stream->connected()) return -EISCONN;
     if (name == kServiceName) return stream->Connect();
+    // A fuzz target would only ever test how its client gives up.
+    if (!name.empty() && host.code() == ClientCode::kFuzzTarget)
+      host.NeedWorld("another service than CMAP, such as CPG or quorum");
   } else if (socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
   }
