@@ -1,9 +1,11 @@
 // A libcmap with an event loop of its own: cmap_inc waits a second for a timerfd, and for a thread
-// that answers through a pipe and an eventfd. All other functions are those of the genuine library.
+// that answers through a pipe and an eventfd. cmap_dec does the same, but with a pair of sockets,
+// which only a world has. All other functions are those of the genuine library.
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 #include <pthread.h>
 #include <sys/eventfd.h>
+#include <sys/socket.h>
 #include <sys/timerfd.h>
 #include <unistd.h>
 
@@ -24,9 +26,10 @@ void* Answer(void* given) {
   return nullptr;
 }
 
-bool Turn() {
+bool Turn(bool with_sockets) {
   Loop loop;
-  if (pipe(loop.pipe.data()) != 0) return false;
+  int* const ends = loop.pipe.data();
+  if ((with_sockets ? socketpair(AF_UNIX, SOCK_STREAM, 0, ends) : pipe(ends)) != 0) return false;
   loop.event = eventfd(0, 0);
   const int timer = timerfd_create(CLOCK_MONOTONIC, 0);
   const itimerspec second = {.it_interval = {}, .it_value = {.tv_sec = 1, .tv_nsec = 0}};
@@ -43,6 +46,11 @@ bool Turn() {
 }  // namespace
 
 extern "C" cs_error_t cmap_inc(cmap_handle_t handle, const char* key) {
-  if (!Turn()) return CS_ERR_NO_RESOURCES;
+  if (!Turn(/*with_sockets=*/false)) return CS_ERR_NO_RESOURCES;
   return reinterpret_cast<decltype(&cmap_inc)>(dlsym(RTLD_NEXT, "cmap_inc"))(handle, key);
+}
+
+extern "C" cs_error_t cmap_dec(cmap_handle_t handle, const char* key) {
+  if (!Turn(/*with_sockets=*/true)) return CS_ERR_NO_RESOURCES;
+  return reinterpret_cast<decltype(&cmap_dec)>(dlsym(RTLD_NEXT, "cmap_dec"))(handle, key);
 }

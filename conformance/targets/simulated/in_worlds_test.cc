@@ -22,14 +22,26 @@ TEST(InWorlds, ALibraryHasItsEventLoop) {
     const auto target = OpenForTest(transport, kEventLoop);
     ASSERT_NE(target, nullptr);
     const Plan plan = PlanOf(std::string(kBegin) +
-                             "- {op: inc, key: test.a}\n- {op: get_uint8, key: test.a}\n"
+                             "- {op: dec, key: test.a}\n- {op: get_uint8, key: test.a}\n"
                              "- {op: finalize}\n");
     const std::string trace = HostTraceOf(*target, plan);
-    EXPECT_HAS(trace, "1000000000 < 3 CS_OK value=uint8:2\n");
+    EXPECT_HAS(trace, "1000000000 < 3 CS_OK value=uint8:0\n");
     EXPECT_HAS(trace, " | left fds=0 maps=0 files=0 ");
     EXPECT_HAS(trace, "1000000000 = finished\n");
     EXPECT_EQ(HostTraceOf(*target, plan), trace);
   }
+}
+
+TEST(InWorlds, TheVirtualHostGivesTheSameResults) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto target = OpenForTest(Transport::kShm, kEventLoop);
+  ASSERT_NE(target, nullptr);
+  const auto after_begin = [&](const std::string& op) {
+    const std::string trace =
+        TraceOf(*target, PlanOf(kBegin + ("- {op: " + op) + ", key: test.a}\n- {op: finalize}\n"));
+    return trace.substr(trace.find("\n1000000000 < 2 "));
+  };
+  EXPECT_EQ(after_begin("inc"), after_begin("dec"));
 }
 
 TEST(InWorlds, EachPlanDecidesForItself) {
@@ -37,8 +49,8 @@ TEST(InWorlds, EachPlanDecidesForItself) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   const std::string before = HostTraceOf(*target, PlanOf(kBegin));
-  const Plan inc = PlanOf(std::string(kBegin) + "- {op: inc, key: test.a}\n");
-  EXPECT_HAS(TraceOf(*target, inc), "< 2 CS_OK");
+  const Plan dec = PlanOf(std::string(kBegin) + "- {op: dec, key: test.a}\n");
+  EXPECT_HAS(TraceOf(*target, dec), "< 2 CS_OK");
   EXPECT_EQ(HostTraceOf(*target, PlanOf(kBegin)), before);
 }
 
@@ -46,11 +58,11 @@ TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
-  const Plan plan =
-      PlanOf("faults: [{fault: host.pipe.errno, errno: EMFILE, nth: 1}]\n" + std::string(kBegin) +
-             "- {op: inc, key: test.a}\n- {op: start, task: 2}\n"
-             "- {op: join, task: 2}\n- {op: dispatch, mode: ONE}\n"
-             "tasks: [{task: 2, steps: [{op: inc, key: test.a}]}]\n");
+  const Plan plan = PlanOf("faults: [{fault: host.socketpair.errno, errno: EMFILE, nth: 1}]\n" +
+                           std::string(kBegin) +
+                           "- {op: dec, key: test.a}\n- {op: start, task: 2}\n"
+                           "- {op: join, task: 2}\n- {op: dispatch, mode: ONE}\n"
+                           "tasks: [{task: 2, steps: [{op: dec, key: test.a}]}]\n");
   const std::string trace = TraceOf(*target, plan);
   EXPECT_HAS(trace, "0 < 2 CS_ERR_NO_RESOURCES\n");
   EXPECT_HAS(trace, "1000000000 < 6 CS_OK task=2\n1000000000 < 4 CS_OK\n");
