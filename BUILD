@@ -20,3 +20,13 @@ exports_files([
     "fixtures/example_workspace/client/quota.yaml",
     "fixtures/example_workspace/client/quota_test.cc",
 ])
+
+filegroup(
+    name = "fuzz_example",
+    srcs = [
+        "fixtures/example_workspace/fuzz/limit.c",
+        "fixtures/example_workspace/fuzz/limit.h",
+        "fixtures/example_workspace/fuzz/limit_fuzzer.c",
+    ],
+    visibility = ["//visibility:public"],
+)

@@ -4,7 +4,10 @@ load("//tools/bazel:room.bzl", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 
-exports_files(["cmapsim.pc.in"])
+exports_files([
+    "cmapsim.pc.in",
+    "cmapsim-fuzz.pc.in",
+])
 
 # Tests of clients of CMAP, each in a world: docs/guides/client_tests.md.
 alias(
@@ -25,6 +28,67 @@ cc_library(
         "//sim/testing:host_table",
     ],
 )
+
+# Fuzz targets: docs/guides/fuzzing.md. fuzz_main runs stored inputs, in place of a fuzzer.
+[alias(
+    name = name,
+    actual = ":cmapsim_" + name,
+) for name in [
+    "fuzz",
+    "fuzz_main",
+]]
+
+cc_library(
+    name = "cmapsim_fuzz",
+    srcs = [
+        "fuzz.c",
+        "//sim/fuzz:libcmapsim_fuzz_host.so",
+    ],
+    hdrs = ["//sim/testing:header_files"],
+    linkstatic = 1,
+    deps = [
+        "//sim/fuzz:host_header",
+        "//sim/testing:headers",
+    ],
+)
+
+cc_library(
+    name = "cmapsim_fuzz_main",
+    srcs = ["fuzz_main.c"],
+    linkstatic = 1,
+)
+
+filegroup(
+    name = "fuzz_files",
+    srcs = [
+        ":cmapsim_fuzz",
+        ":cmapsim_fuzz_main",
+        "//sim/fuzz:libcmapsim_fuzz_host.so",
+        "//sim/testing:header_files",
+    ],
+)
+
+[sh_test(
+    name = name,
+    size = size,
+    srcs = [name + ".sh"],
+    data = [
+        "fuzz_testing.sh",
+        ":fuzz_files",
+        "//:fuzz_example",
+        "//fixtures/fuzz",
+        "//fixtures/stored",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = [
+        "no-asan",
+        "no-tsan",
+    ],
+) for name, size in [
+    ("fuzz_test", "medium"),
+    ("libfuzzer_test", "large"),
+]]
 
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(

@@ -97,6 +97,7 @@ sh_test(
         "//conformance/targets:live_worker",
         "//conformance/targets:service_shim.so",
         "//sim/driver:libcmapsim_driver.so",
+        "//sim/fuzz:libcmapsim_fuzz_host.so",
         "//sim/host:worker",
         "//sim/testing:libcmapsim_tests.so",
         "//tools/tests:run_testing.sh",

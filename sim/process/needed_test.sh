@@ -25,5 +25,6 @@ needs sim/testing/libcmapsim_tests.so libstdc++ libyaml-cpp
 # These have a C++ library of their own, which the program does not see.
 needs sim/process/libcmapsim_preload.so
 needs sim/driver/libcmapsim_driver.so
+needs sim/fuzz/libcmapsim_fuzz_host.so
 
 finish

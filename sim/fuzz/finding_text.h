@@ -1,0 +1,21 @@
+// What a fuzz target prints at a finding.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/host/files/descriptors.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// The finding, the end of the trace, and the plan between the lines `---` and `...`.
+[[nodiscard]] std::string FindingText(std::string_view finding, std::string_view trace,
+                                      const Plan& plan);
+
+// "the connection h1, descriptor 65 of eventfd". What libcmap or libqb leak themselves is left out.
+[[nodiscard]] std::string LeftOpen(const Descriptors& descriptors, std::string_view trace);
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,78 @@
+#include "sim/fuzz/fuzz_target.h"
+
+#include <algorithm>
+#include <string>
+
+#include "sim/cmap/rules.h"
+#include "sim/core/typed_text.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+ErrorOr<FirstKey> ReadKey(std::string_view entry) {
+  const size_t sign = entry.find('=');
+  if (sign == entry.npos) return Error("has no =; expected NAME=VALUE, such as app.a=uint32:1");
+  const std::string name(entry.substr(0, sign));
+  if (!cmap::IsKeyName(name)) {
+    return Error("has no key's name before its =; expected 3 to 255 letters, digits and ._-/:");
+  }
+  const std::string_view text = entry.substr(sign + 1);
+  const auto value = ParseValue(text);
+  if (!value) return Error("has a value that " + ValueProblem(text));
+  if (ValueTypeName(value->type).empty() || value->type == ValueType::kUnset ||
+      !cmap::IsValueLength(value->type, value->bytes)) {
+    return Error(
+        "has a value that corosync refuses; expected one such as uint32:7 or "
+        "string:\"text\", of at most 16 KiB");
+  }
+  return FirstKey{.key = name, .value = *value, .map = MapOfKey(name)};
+}
+
+ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
+  std::vector<FirstKey> keys;
+  for (size_t i = 0; entries != nullptr && entries[i] != nullptr; ++i) {
+    const std::string place = "keys[" + std::to_string(i) + "], '" + entries[i] + "', ";
+    if (i == kMostGivenKeys) {
+      return Error(place + "is one key too many; expected at most " + std::to_string(i) +
+                   ", and NULL after the last one");
+    }
+    const auto key = ReadKey(entries[i]);
+    if (!key) return Error(place + key.error());
+    if (const auto same = std::ranges::find(keys, key->key, &FirstKey::key); same != keys.end()) {
+      return Error(place + "has the name of keys[" + std::to_string(same - keys.begin()) +
+                   "]; expected each key once");
+    }
+    keys.push_back(*key);
+  }
+  return keys;
+}
+
+}  // namespace
+
+ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given) {
+  // A request to a dead service fails only after libqb has waited for two seconds.
+  constexpr Nanos kToNotice = 5 * kSecond;
+  constexpr Nanos kUsualReconnect = 10 * kSecond;
+  FuzzTarget target = {.keys = {}, .run = given.run, .settled = given.settled};
+  if (given.run == nullptr) return Error("run is NULL; expected the function that runs the client");
+  if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
+    return Error("faults is " + std::to_string(given.faults) +
+                 "; expected 0, CMAPSIM_NO_FAULTS alone, or some of CMAPSIM_DELAYS | "
+                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS");
+  }
+  if (given.faults != 0) target.faults &= given.faults;
+  // Less is most likely a number of seconds or milliseconds.
+  if (given.reconnect_ns != 0 && (given.reconnect_ns < kMillisecond || given.reconnect_ns > kDay)) {
+    return Error("reconnect_ns is " + std::to_string(given.reconnect_ns) +
+                 "; expected nanoseconds for 1 ms to a day, such as 30 * CMAPSIM_SECOND, or 0");
+  }
+  target.quiet_ns = (given.reconnect_ns == 0 ? kUsualReconnect : given.reconnect_ns) + kToNotice;
+  auto keys = ReadKeys(given.keys);
+  if (!keys) return Error(keys.error());
+  target.keys = *std::move(keys);
+  return target;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

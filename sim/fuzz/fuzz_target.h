@@ -1,0 +1,28 @@
+// What a user's `struct cmapsim_fuzz_target` says, checked.
+//
+//   const auto target = ReadTarget(given);    // keys[1], "app.b=1", has no type; expected ...
+#pragma once
+
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
+#include "sim/testing/include/cmapsim/fuzz.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+inline constexpr size_t kMostGivenKeys = 248;  // one byte chooses among them and the new keys
+
+struct FuzzTarget {
+  std::vector<FirstKey> keys;
+  unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
+  Nanos quiet_ns = 0;
+  void (*run)() = nullptr;
+  void (*settled)() = nullptr;
+};
+
+[[nodiscard]] ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given);
+
+}  // namespace fuzz
+}  // namespace cmapsim

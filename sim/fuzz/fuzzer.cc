@@ -1,0 +1,266 @@
+#include "sim/fuzz/fuzzer.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "sim/cmap/rules.h"
+#include "sim/fuzz/crash_signals.h"
+#include "sim/fuzz/finding_text.h"
+#include "sim/fuzz/input_faults.h"
+#include "sim/fuzz/library_calls.h"
+#include "sim/fuzz/library_memory.h"
+#include "sim/host/calls/real_calls.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// Address space. It holds the trace of a client that wakes each millisecond in a long plan.
+constexpr size_t kTraceSize = size_t{1} << 30;
+
+char* MapTrace() {
+  void* const memory = Real().mmap(nullptr, kTraceSize, PROT_READ | PROT_WRITE,
+                                   MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED) Refuse("there is no address space for the trace; expected 1 GiB");
+  return static_cast<char*>(memory);
+}
+
+void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str(), stderr); }
+
+bool HasEntries(const char* const* entries, const std::vector<std::string>& expected) {
+  for (const std::string& one : expected) {
+    if (entries == nullptr || *entries == nullptr || one != *entries++) return false;
+  }
+  return entries == nullptr || *entries == nullptr;
+}
+
+}  // namespace
+
+void Refuse(const std::string& problem) {
+  SetClient(Caller::kHarness);
+  std::fflush(nullptr);
+  Say(problem);
+  _exit(2);
+}
+
+Fuzzer::Fuzzer()
+    : trace_(&shared_, MapTrace(), kTraceSize), host_(trace_, &shared_, ClientCode::kFuzzTarget) {
+  host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
+  WatchCrashSignals();
+}
+
+Fuzzer& Fuzzer::For(const cmapsim_fuzz_target& target) {
+  // AFL++ forks. A child has none of our threads and timers, and would share the rings.
+  [[maybe_unused]] static const int once =
+      pthread_atfork(nullptr, nullptr, [] { current_ = nullptr; });
+  if (current_ == nullptr) current_ = new Fuzzer;
+  if (current_->running_) Refuse("cmapsim_fuzz was called by the client that it runs");
+  current_->SetTarget(target);
+  return *current_;
+}
+
+void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
+  const auto fields = [](const cmapsim_fuzz_target& of) {
+    return std::tuple(of.run, of.settled, of.faults, of.reconnect_ns);
+  };
+  if (decoder_ && fields(given) == fields(given_) && HasEntries(given.keys, given_keys_)) return;
+  auto target = ReadTarget(given);
+  if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
+  target_ = *std::move(target);
+  given_ = given;
+  given_keys_.assign(given.keys, given.keys + target_.keys.size());
+  plan_.added_keys = target_.keys;
+  decoder_.emplace(target_);
+  if (target_.settled != nullptr && !settling_ && !settling_.emplace().Start())
+    Refuse("the machine has no thread left for `settled`");
+}
+
+void Fuzzer::Run(std::span<const uint8_t> input) {
+  decoder_->Decode(input, plan_);
+  faults_ = plan_.faults;
+  suspended_ = 0;
+  last_injection_ns_ = 0;
+  phase_ = Phase::kPlan;
+  death_.reset();
+  reported_ = false;
+  ++inputs_;
+  BeginLibraryCalls(std::ssize(plan_.steps) + 1);
+  LibraryMemory::Get().BeginInput();
+  running_ = true;
+  const EndingKind ending =
+      host_.Run(plan_, decoder_->first_keys(), TraceLevel::kHost, [this] { RunClient(); });
+  if (!host_.lacking().empty()) {
+    Refuse("the client needs " + std::string(host_.lacking()) +
+           ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
+           "the whole program with `cmapsim fuzz -- PROGRAM`");
+  }
+  if (ending != EndingKind::kFinished) Fail(Explain(ending));
+  running_ = false;
+  LibraryMemory::Get().EndInput();
+}
+
+void Fuzzer::RunClient() {
+  for (const int signal : {kInterruptingSignal, kRestartingSignal}) {
+    struct sigaction action = {};
+    action.sa_handler = [](int /*signal*/) {};
+    action.sa_flags = signal == kRestartingSignal ? SA_RESTART : 0;
+    host_.signals().SetAction(signal, action);
+  }
+  for (const Step& step : plan_.steps) host_.OtherStep(step);
+  AwaitQuiet();
+  host_.EnterClient();
+  target_.run();
+  host_.LeaveClient();
+  phase_ = Phase::kReturned;
+  CheckWhatIsLeft();
+  host_.client_mappings().clear();  // the client may keep them, like its heap
+}
+
+// The end of the plan ----------------------------------------------------------------------------
+
+// A fault is injected whenever the client reaches it, so each one moves the end of the plan.
+void Fuzzer::AwaitQuiet() {
+  if (phase_ != Phase::kPlan) return;
+  Nanos over_ns = last_injection_ns_;
+  for (size_t i = 0; i < faults_.size(); ++i) {
+    if (host_.injector().injections()[i] > 0 && RowOf(faults_[i].kind).Takes(FaultField::kDelay))
+      over_ns += faults_[i].delay_ns;
+  }
+  for (const Step& step : plan_.steps) over_ns = std::max(over_ns, *step.after_ns);
+  const Nanos quiet_ns = over_ns + target_.quiet_ns;
+  if (host_.Now() < quiet_ns) return host_.CallAt(quiet_ns, [this] { AwaitQuiet(); });
+  phase_ = Phase::kOver;
+  SuspendFaults(+1);
+  if (target_.settled == nullptr) return KillService();
+  ClientThread& task = host_.StartThreadOn(*settling_, [this] { Settle(); });
+  task.keeps_turn = true;
+  task.blocked_signals = ~uint64_t{0};  // they are for the client's threads
+}
+
+void Fuzzer::SuspendFaults(int change) {
+  suspended_ += change;
+  for (size_t i = 0; i < faults_.size(); ++i)
+    plan_.faults[i].nth = suspended_ > 0 ? INT64_MAX : faults_[i].nth;
+}
+
+void Fuzzer::KillService() {
+  Step& step = death_.emplace();
+  step.op = Op::kService;
+  step.action = ServiceAction::kKill;
+  step.after_ns = host_.Now();
+  step.id = static_cast<int32_t>(plan_.steps.size());
+  host_.CarryOut(step);
+  // Over sockets, libqb gives the client a datagram socket to wait for, and Linux would never
+  // report its end. That is not the client's defect, and `run` must return.
+  VirtualService& service = host_.service();
+  for (int i = 0; i < service.connection_count(); ++i) {
+    if (ServiceDatagrams* const events = service.connection(i).events) events->HangUp();
+  }
+}
+
+void Fuzzer::Settle() {
+  host_.waits().AwaitRest("settled");
+  if (phase_ == Phase::kReturned) return;
+  phase_ = Phase::kSettled;
+  SetClient(Caller::kClient);
+  target_.settled();
+  SetClient(Caller::kHarness);
+  ClientThread& me = host_.tasks().current();
+  // raise(3) stops many a client, and its signal would end with this task.
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    if ((me.pending_signals & SignalBit(signal)) != 0) host_.delivery().Raise(signal);
+  }
+  me.pending_signals = 0;
+  me.destructors.clear();  // the thread goes on, and so do its thread_local objects
+}
+
+// Findings ---------------------------------------------------------------------------------------
+
+void Fuzzer::CheckWhatIsLeft() {
+  if (host_.injector().count(LibcCall::connect) > 0) {
+    has_connected_ = true;
+    if (!WrapsLibcmap()) {
+      Refuse(
+          "the client connects without the shared library libcmap, or loads it late; expected "
+          "a program that is linked with -lcmap");
+    }
+  } else if (plan_.faults.empty() && !std::exchange(has_connected_, true)) {
+    Say("note: `run` has returned without connecting to the service, so no key or fault of an "
+        "input reaches the client");
+  }
+  if (host_.tasks().several()) {
+    SuspendFaults(+1);
+    const auto alone = [this] { return !host_.tasks().several(); };
+    const Nanos until_ns = host_.Now() + target_.quiet_ns;
+    host_.time().Expect(until_ns);
+    if (host_.waits().Until(until_ns, alone, "the end of its threads") != Woken::kReady)
+      Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
+  }
+  if (const std::string open = LeftOpen(host_.descriptors(), trace_.text()); !open.empty())
+    Fail("leak: `run` has returned, and has left open: " + open);
+}
+
+std::string Fuzzer::Explain(EndingKind ending) const {
+  const std::string detail(EndingOf(trace_.text())->detail);
+  if (ending == EndingKind::kLivelock) return "spin: the client makes calls without ever waiting";
+  if (ending == EndingKind::kExit)
+    return "exit: the client has ended the process with " + detail +
+           "; expected that `run` returns";
+  if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall)
+    return std::string(EndingName(ending)) + ": " + detail;
+  const std::string text =
+      ending == EndingKind::kDeadlock
+          ? "deadlock: the client waits for what can never come (" + detail + ")"
+          : "stall: the client has only waited and woken for an hour (" + detail + ")";
+  if (death_) {
+    return text +
+           ". The service has died for good, and `run` has not returned. A client that is "
+           "meant to go on needs `settled`";
+  }
+  if (phase_ != Phase::kSettled) return text;
+  return text +
+         ". `settled` was called, and `run` has not returned. `settled` has a thread of "
+         "its own, so it must wake the client's loop";
+}
+
+Plan Fuzzer::PlanSoFar() {
+  Plan plan = plan_;
+  std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
+  if (death_) plan.steps.push_back(*death_);
+  plan.faults.clear();
+  for (size_t i = 0; i < faults_.size(); ++i) {
+    if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);
+  }
+  return plan;
+}
+
+void Fuzzer::Report(std::string_view finding) {
+  if (inputs_ == 0 || std::exchange(reported_, true)) return;
+  std::fputs(FindingText(finding, trace_.text(), PlanSoFar()).c_str(), stderr);
+}
+
+void Fuzzer::Fail(std::string_view finding) {
+  SetClient(Caller::kHarness);
+  std::fflush(stdout);
+  Report(finding);
+  std::abort();
+}
+
+std::optional<std::string> Fuzzer::ValueOf(std::string_view key) {
+  std::optional<std::string> text;
+  const auto take = [&](std::string_view name, const cmap::ValueView& value) {
+    if (name != key) return;
+    const bool is_string = value.type == ValueType::kString;
+    text = FormatValue(value.type, is_string ? cmap::BeforeNul(value.bytes) : value.bytes);
+  };
+  const cmap::Service& maps = host_.service().maps();
+  if (MapOfKey(key) != kIcmap) {
+    maps.ForEachKey(MapOfKey(key), take);
+  } else if (const auto value = maps.Peek(key)) {
+    take(key, *value);
+  }
+  return text;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

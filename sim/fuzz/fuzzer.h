@@ -1,0 +1,86 @@
+// Runs a client on the virtual host, once for each input of a fuzzer (cmapsim/fuzz.h).
+//
+//   Fuzzer::For(target).Run(bytes);     // returns only without a finding
+//
+// Unlike a library in a worker, the client is never cut off while the process goes on: its memory
+// is not restored, so `run` must return for each input.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/fuzz/fuzz_target.h"
+#include "sim/fuzz/input.h"
+#include "sim/host/machine/virtual_host.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Ends the process with the status 2, for which a fuzzer writes no crash file.
+[[noreturn]] void Refuse(const std::string& problem);
+
+class Fuzzer {
+ public:
+  [[nodiscard]] static Fuzzer& For(const cmapsim_fuzz_target& target);
+  // Null before the first input.
+  [[nodiscard]] static Fuzzer* Current() { return current_; }
+
+  void Run(std::span<const uint8_t> input);
+
+  // Prints what was found, the end of the trace and the plan, at most once for an input.
+  void Report(std::string_view finding);
+  // Reports, and aborts.
+  [[noreturn]] void Fail(std::string_view finding);
+
+  [[nodiscard]] bool running() const { return running_; }
+  // It changes whenever the client makes a call.
+  [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {inputs_, shared_.calls}; }
+  [[nodiscard]] TraceWriter& trace() { return trace_; }
+  // The text of a key's value.
+  [[nodiscard]] std::optional<std::string> ValueOf(std::string_view key);
+  // No fault is injected while the sum of these changes is above 0.
+  void SuspendFaults(int change);
+
+ private:
+  enum class Phase : uint8_t { kPlan, kOver, kSettled, kReturned };
+
+  Fuzzer();
+  void SetTarget(const cmapsim_fuzz_target& given);
+  void RunClient();
+  void AwaitQuiet();
+  void KillService();
+  void Settle();
+  void CheckWhatIsLeft();
+  [[nodiscard]] std::string Explain(EndingKind ending) const;
+  [[nodiscard]] Plan PlanSoFar();
+
+  static inline constinit Fuzzer* current_ = nullptr;
+
+  SharedState shared_ = {};
+  TraceWriter trace_;
+  VirtualHost host_;
+  std::optional<TaskThread> settling_;  // kept, because a new thread costs as much as an input
+
+  std::vector<std::string> given_keys_;
+  cmapsim_fuzz_target given_;
+  FuzzTarget target_;
+  std::optional<InputDecoder> decoder_;
+
+  Plan plan_;
+  std::vector<Fault> faults_;  // as the input has them, also while they are suspended
+  int suspended_ = 0;
+  Nanos last_injection_ns_ = 0;
+  Phase phase_ = Phase::kPlan;
+  std::optional<Step> death_;  // for good
+  uint64_t inputs_ = 0;
+  bool running_ = false;
+  bool reported_ = false;
+  bool has_connected_ = false;  // in any input, or the user knows that it has not
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,94 @@
+// The functions of libcmapsim_fuzz_host.so, and what it does when it is loaded.
+//
+// The library is shared, so that a call of the client goes to the sanitizer, then to the virtual
+// host, and then to the C library.
+#include "sim/fuzz/host.h"
+
+#include <new>
+#include <string>
+
+#include "sim/calls/c_library.h"
+#include "sim/fuzz/fuzzer.h"
+#include "sim/fuzz/library_calls.h"
+#include "sim/fuzz/library_memory.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// A sanitizer would check each of these calls, and give the fuzzer the operands of the harness's
+// comparisons among those of the client.
+Functions PlainStringFunctions() {
+  Functions functions;
+  for (const char* const name : {"bcmp", "memchr", "memcmp", "memcpy", "memmove", "memset",
+                                 "strchr", "strcmp", "strlen", "strncmp", "strnlen"}) {
+    functions[name] = FindNext(name);
+  }
+  return functions;
+}
+
+[[gnu::constructor]] void AdoptProcess() {
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  for (const LoadedFile& file : files) {
+    if (file.Contains(Address(&AdoptProcess))) file.Rebind(PlainStringFunctions());
+  }
+  LibraryMemory::Get().Adopt(files);
+  WrapLibraryCalls(files);
+}
+
+Fuzzer& FuzzerFor(const char* function) {
+  if (Fuzzer::Current() == nullptr || !Fuzzer::Current()->running())
+    Refuse(std::string(function) + " works only in `run` and `settled` of a fuzz target");
+  return *Fuzzer::Current();
+}
+
+}  // namespace
+}  // namespace fuzz
+}  // namespace cmapsim
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the names of the C interface follow
+
+// Only this library sees these. The harness keeps out of the sanitizer's heap: libFuzzer looks for
+// leaks, which is slow, after each input that has allocated more blocks than it has freed.
+// The version script alone does not hide them from the linker gold.
+__asm__(".hidden _Znwm, _ZdlPv, _ZdlPvm");
+void* operator new(size_t size) {
+  void* const block = __libc_malloc(size);
+  if (block == nullptr) throw std::bad_alloc();
+  return block;
+}
+void operator delete(void* block) noexcept { __libc_free(block); }
+void operator delete(void* block, size_t /*size*/) noexcept { __libc_free(block); }
+
+extern "C" {
+
+void cmapsim_fuzz_input_1(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
+  if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
+  Fuzzer::For(*target).Run({data, size});
+}
+
+void cmapsim_fuzz_report_1(const char* finding) {
+  SetClient(Caller::kHarness);
+  if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Report(finding);
+}
+
+void cmapsim_fail(const char* file, int line, const char* message) {
+  const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
+  if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Fail(finding);
+  Refuse(finding);
+}
+
+const char* cmapsim_get(const char* key) {
+  const AsHarness harness;
+  static auto& answer = *new std::optional<std::string>;
+  answer = FuzzerFor(__func__).ValueOf(key);
+  return answer ? answer->c_str() : nullptr;
+}
+
+const char* cmapsim_trace() {
+  static auto& answer = *new std::string;
+  answer = Fuzzer::Current() == nullptr ? "" : Fuzzer::Current()->trace().text();
+  return answer.c_str();
+}
+
+}  // extern "C"

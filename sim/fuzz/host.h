@@ -1,0 +1,21 @@
+/* What libcmapsim_fuzz_host.so offers to the part that is linked into a fuzz target
+ * (testing/fuzz.c). The number in a name changes with the layout of its arguments. */
+#ifndef CMAPSIM_FUZZ_HOST_H
+#define CMAPSIM_FUZZ_HOST_H
+
+#include "sim/testing/include/cmapsim/fuzz.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
+                          const struct cmapsim_fuzz_target* target);
+/* A sanitizer is about to end the process. From now on this thread's calls are real. */
+void cmapsim_fuzz_report_1(const char* finding);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif /* CMAPSIM_FUZZ_HOST_H */

@@ -1,0 +1,202 @@
+#include "sim/fuzz/library_calls.h"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+#include "sim/calls/cmap_lines.h"
+#include "sim/calls/definitions.h"
+#include "sim/client/cmap_api.h"
+#include "sim/fuzz/fuzzer.h"
+#include "sim/host/calls/real_calls.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+class HandleNames {
+ public:
+  int64_t Of(uint64_t raw) {
+    return seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1).first->second;
+  }
+
+ private:
+  std::map<uint64_t, int64_t> seen_;
+};
+
+// The client's arguments of cmap_track_add.
+struct Tracker {
+  cmap_notify_fn_t notify;
+  void* user_data;
+  int64_t call;
+};
+
+constinit CmapApi g_libcmap;
+decltype(&cmap_get) g_get = nullptr;  // libcmap's own
+void* (*g_qb_loop_create)() = nullptr;
+constinit int64_t g_next_call = 0;
+HandleNames g_handles;
+HandleNames g_trackers;
+HandleNames g_iterators;
+std::deque<Tracker> g_tracked;
+
+template <typename Fields>
+void WriteLine(char mark, int64_t call, Fields fields) {
+  const AsHarness harness;
+  TraceWriter& line = Fuzzer::Current()->trace().Begin(g_host->Now(), mark);
+  fields(line.By(g_host->RunningTask()).Int(call));
+  line.End();
+}
+
+template <typename Call, typename Inputs, typename Outputs>
+cs_error_t TraceCall(std::string_view name, Call real, Inputs inputs, Outputs outputs) {
+  if (!InClient()) return real();
+  const int64_t call = g_next_call++;
+  WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
+  // After a failed set-up libqb closes its socket twice, and another thread may have that number.
+  bool& keeps_turn = g_host->tasks().current().keeps_turn;
+  const bool before = std::exchange(keeps_turn, keeps_turn || name.starts_with("initialize"));
+  const cs_error_t result = real();
+  keeps_turn = before;
+  WriteLine('<', call, [&](TraceWriter& line) {
+    line.Word(CsErrorName(result));
+    if (result == CS_OK) outputs(line);
+  });
+  return result;
+}
+
+void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
+            cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
+  const Tracker& tracker = *static_cast<const Tracker*>(user_data);
+  WriteLine('!', tracker.call, [&](TraceWriter& line) {
+    line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
+    AddNotification(line, event, key, new_value, old_value);
+  });
+  tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
+  WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
+}
+
+cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_notify_fn_t notify,
+                      void* user_data, cmap_track_handle_t* track) {
+  if (InClient() && notify != nullptr) {
+    user_data = &g_tracked.emplace_back(Tracker{notify, user_data, g_next_call});
+    notify = &Notify;
+  }
+  return TraceCall(
+      "track_add",
+      [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
+      [&](TraceWriter& line) {
+        line.Named("handle", "h", g_handles.Of(handle))
+            .Field("key", KeyText(key))
+            .Field("track", int64_t{mask});
+      },
+      [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
+}
+
+// NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
+#define TRACED(name, parameters, inputs, outputs)                                 \
+  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
+    return TraceCall(                                                             \
+        #name, [&] { return g_libcmap.cmap_##name parameters; },                  \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
+  }
+#include "sim/calls/cmap_calls.inc"
+#undef TRACED
+
+Functions TracedFunctions() {
+#define TRACED(name, ...) {"cmap_" #name, Address(&Traced_##name)},
+  return {
+      {"cmap_track_add", Address(&AddTracker)},
+#include "sim/calls/cmap_calls.inc"
+  };
+#undef TRACED
+}
+// NOLINTEND(bugprone-macro-parentheses)
+
+// What libcmap does wrong -------------------------------------------------------------------------
+
+// With a buffer of 0 bytes, libcmap copies a value of any size. A client that asks for the length
+// first gets there if an empty value changes in between.
+cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* size,
+                    cmap_value_types_t* type) {
+  if (value == nullptr || size == nullptr || *size > 0)
+    return g_get(handle, key, value, size, type);
+  size_t needed = 0;
+  const cs_error_t result = g_get(handle, key, nullptr, &needed, type);
+  return result == CS_OK && needed > 0 ? CS_ERR_INVALID_PARAM : result;
+}
+
+// The same two requests as libcmap's own function. That one leaves a pointer to freed memory if the
+// second fails, and gives a text without an end if the key has got another type in between.
+cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
+  size_t size = 0;
+  cmap_value_types_t type = {};
+  const auto get = [&](void* text) {
+    const cs_error_t result = g_get(handle, key, text, &size, &type);
+    return result == CS_OK && type != CMAP_VALUETYPE_STRING ? CS_ERR_INVALID_PARAM : result;
+  };
+  if (const cs_error_t result = get(nullptr); result != CS_OK) return result;
+  void* const text = std::malloc(size);
+  const cs_error_t result = text == nullptr ? CS_ERR_NO_MEMORY : get(text);
+  result == CS_OK ? void(*out = static_cast<char*>(text)) : std::free(text);
+  return result;
+}
+
+// What libqb and GLib do wrong --------------------------------------------------------------------
+
+template <typename Call>
+auto WithoutFaults(Call call) {
+  if (!InClient()) return call();
+  Fuzzer::Current()->SuspendFaults(+1);
+  const auto result = call();
+  Fuzzer::Current()->SuspendFaults(-1);
+  return result;
+}
+
+// It does not check its calls, and crashes then or later if one of them fails.
+void* CreateLoop() { return WithoutFaults(g_qb_loop_create); }
+
+// GLib aborts if it gets no descriptor with which to wake a loop.
+int OpenWakeup(unsigned count, int flags) {
+  return WithoutFaults([=] { return eventfd(count, flags); });
+}
+
+// libqb's tables of handles are not safe if threads switch at these locks. Without such switches,
+// they need no lock.
+int SkipSpinLock(pthread_spinlock_t* /*lock*/) { return 0; }
+
+void* HandleOf(const LoadedFile& file) { return dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD); }
+
+}  // namespace
+
+void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
+  Functions wrapped;
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libcmap.so")) {
+      static_cast<void>(ResolveCmapApi(HandleOf(file), g_libcmap));
+      g_get = std::exchange(g_libcmap.cmap_get, &GetValue);
+      g_libcmap.cmap_get_string = &GetString;
+      wrapped.merge(TracedFunctions());
+    } else if (file.IsNamed("libqb.so")) {
+      g_qb_loop_create = reinterpret_cast<void* (*)()>(dlsym(HandleOf(file), "qb_loop_create"));
+      wrapped["qb_loop_create"] = Address(&CreateLoop);
+      file.Rebind({{"pthread_spin_lock", Address(&SkipSpinLock)},
+                   {"pthread_spin_unlock", Address(&SkipSpinLock)}});
+    } else if (file.IsNamed("libglib-2.0.so")) {
+      file.Rebind({{"eventfd", Address(&OpenWakeup)}});
+    }
+  }
+  for (const LoadedFile& file : files) file.Rebind(wrapped);
+}
+
+bool WrapsLibcmap() { return g_libcmap.cmap_initialize != nullptr; }
+
+void BeginLibraryCalls(int64_t first_call) {
+  g_next_call = first_call;
+  g_handles = g_trackers = g_iterators = {};
+  g_tracked.clear();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,50 @@
+// The program and its shared libraries, as they lie in memory.
+//
+//   for (const LoadedFile& file : LoadedFile::All())
+//     if (file.IsNamed("libqb.so")) file.Rebind({{"malloc", Address(&OwnMalloc)}});
+//
+// Rebinding gives one file another function in place of one that it imports. Unlike a definition of
+// the same name, it does not depend on the order of the libraries, and it leaves the others alone.
+#pragma once
+
+#include <link.h>
+
+#include <map>
+#include <span>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace fuzz {
+
+using Functions = std::map<std::string_view, void*>;  // by name
+
+template <typename Function>
+[[nodiscard]] void* Address(Function* function) {
+  return reinterpret_cast<void*>(function);
+}
+
+class LoadedFile {
+ public:
+  [[nodiscard]] static std::vector<LoadedFile> All();
+
+  [[nodiscard]] const char* path() const { return info_.dlpi_name; }
+  // Whether the name of the file, without its directory, begins like this.
+  [[nodiscard]] bool IsNamed(std::string_view begin) const;
+  [[nodiscard]] bool Contains(const void* address) const;
+  // Its variables. Empty if it has none.
+  [[nodiscard]] std::span<char> Data() const;
+  void Rebind(const Functions& functions) const;
+
+ private:
+  explicit LoadedFile(const dl_phdr_info& info) : info_(info) {}
+  [[nodiscard]] std::span<char> Segment(const ElfW(Phdr) & header) const;
+  // The last segment of this type. Empty if there is none.
+  [[nodiscard]] std::span<char> Last(uint32_t type) const;
+  void Overwrite(void** slot, void* function) const;
+
+  dl_phdr_info info_;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

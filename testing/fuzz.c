@@ -1,0 +1,42 @@
+/* The part of cmapsim/fuzz.h that is linked into the program itself. The sanitizers have weak
+ * definitions of these hooks there, which would win over those of a shared library. */
+#include <stdio.h>
+
+#include "sim/fuzz/host.h"
+
+int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target) {
+  cmapsim_fuzz_input_1(data, size, target);
+  return 0;
+}
+
+/* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers choose the names */
+
+void __asan_on_error(void) { cmapsim_fuzz_report_1("AddressSanitizer's report follows"); }
+
+/* LeakSanitizer has no hook of its own. It looks after an input, and when the process ends. */
+void __sanitizer_report_error_summary(const char* summary) {
+  fprintf(stderr, "%s\n", summary);
+  cmapsim_fuzz_report_1("a sanitizer has reported the above; this was the last input");
+}
+
+__attribute__((weak)) void __ubsan_get_current_report_data(const char** kind, const char** message,
+                                                           const char** file, unsigned* line,
+                                                           unsigned* column, char** address);
+
+/* By default UndefinedBehaviorSanitizer lets the program go on, and the fuzzer would not notice. */
+void __ubsan_on_report(void) {
+  const char* kind = "";
+  const char* message = "";
+  const char* file = "";
+  unsigned line = 0;
+  unsigned column = 0;
+  char* address = NULL;
+  char finding[1024];
+  if (__ubsan_get_current_report_data != NULL)
+    __ubsan_get_current_report_data(&kind, &message, &file, &line, &column, &address);
+  snprintf(finding, sizeof finding, "runtime error: %s (UndefinedBehaviorSanitizer: %s)", message,
+           kind);
+  cmapsim_fail(file, (int)line, finding);
+}
+
+/* NOLINTEND(bugprone-reserved-identifier) */

@@ -1,0 +1,77 @@
+#!/usr/bin/env bash
+# Tests cmapsim/fuzz.h with gcc, and with seeded random inputs in place of a fuzzer.
+set -uo pipefail
+# shellcheck source=testing/fuzz_testing.sh
+source testing/fuzz_testing.sh
+ulimit -c 0
+compile_clients clients gcc fixtures/fuzz/random_inputs.c
+readonly aborts=134
+
+# Right clients have no finding, and an input's trace does not depend on the inputs before it.
+for client in once select epoll thread glib glib-thread libqb; do
+  ends 0 env CLIENT=$client "$work/clients" 0 1000
+  (($(cut -d' ' -f2 <<<"$out" | sort -u | wc -l) > 800)) || fail "$last" 'expected different traces'
+  later=$(tail -n 10 <<<"$out")
+  for number in {991..1000}; do
+    ends 0 env CLIENT=$client "$work/clients" "$number" "$number"
+    [[ $later == *"$out"* ]] || fail "$last" 'its trace is another after other inputs'
+  done
+done
+
+while read -r client defect finding; do
+  ends $aborts env CLIENT="$client" DEFECT="$defect" "$work/clients" 0 5000
+  says "$finding"
+  says 'The end of the trace:'
+  take_plan
+  run 0 --plan="$work/plan.yaml" -- true
+done <<'END'
+once forgets-finalize cmapsim: leak: `run` has returned, and has left open: the connection h1
+once ignores-dispatch cmapsim: spin:
+select error-means-absent expected: strcmp(g_copy[i], stored) == 0
+select waits-after-signal expected:
+unwoken none `settled` was called, and `run` has not returned
+epoll leaks-timer has left open: descriptor 66 of timerfd_create
+thread keeps-lock cmapsim: deadlock: the client waits for what can never come (task 0: pthread_join; task 1: pthread_mutex_lock
+glib ignores-dispatch cmapsim: spin:
+glib retries-at-once cmapsim: spin:
+glib tries-once expected: g_connected
+libqb ignores-dispatch cmapsim: spin:
+libqb ignores-poll-add expected:
+unsettled none A client that is meant to go on needs `settled`
+exits none cmapsim: exit: the client has ended the process with 0
+opens_file none has left open: the file
+leaves_thread none a thread of the client goes on
+END
+ends 139 env CLIENT=crashes "$work/clients" 0 0
+says 'cmapsim: crash: SIGSEGV'
+ends 0 env CLIENT=closes_stream "$work/clients" 0 1
+says "cmapsim: note: \`run\` has returned without connecting"
+
+# What is wrong with the target, and what is not simulated, is no finding.
+ends 2 env CLIENT=once DEFECT=wrong-key "$work/clients" 0 0
+says "cmapsim_fuzz_target: keys[1], 'app.b=7', has a value that"
+ends 2 env CLIENT=forks "$work/clients" 0 0
+says 'the client needs fork,'
+ends 2 env CLIENT=joins_cpg "$work/clients" 0 0
+says 'the client needs another service than CMAP'
+ends 2 env CLIENT=pairs_sockets "$work/clients" 0 0
+says 'the client needs socketpair,'
+says 'cmapsim fuzz -- PROGRAM'
+
+# Stored inputs are a test, and the plan of a crash repeats it in a world.
+compile values gcc fixtures/fuzz/values.c testing/libcmapsim_fuzz_main.a
+gcc -DPROGRAM -o "$work/program" fixtures/fuzz/values.c -lcmap || exit 1
+ends 0 "$work/values" fixtures/stored/fuzz
+says 'cmapsim: no finding in '
+for defect in number command; do
+  ends $aborts env DEFECT=$defect "$work/values" "fixtures/stored/fuzz/$defect"
+  take_plan
+  run 1 --plan="$work/plan.yaml" --env=DEFECT=$defect -- "$work/program"
+  says 'crash SIGABRT'
+done
+mkdir "$work/empty"
+ends 2 "$work/values" "$work/empty"
+ends 2 "$work/values" fixtures/stored/fuzz "$work/missing"
+says 'missing: No such file or directory'
+
+finish

@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# What the tests of cmapsim/fuzz.h share. They source this file, and end with `finish`.
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+# compile NAME COMPILER ARGUMENT...: builds $work/NAME.
+compile() {
+  "${@:2}" -O1 -g -Wall -Wextra -Werror -Isim/testing/include -o "$work/$1" testing/libcmapsim_fuzz.a \
+    -Lsim/fuzz -lcmapsim_fuzz_host -Wl,-rpath,"$PWD/sim/fuzz" -lcmap || exit 1
+}
+# compile_clients NAME COMPILER ARGUMENT...: those among which the variable CLIENT chooses.
+compile_clients() {
+  local glib
+  read -ra glib < <(pkg-config --cflags --libs glib-2.0) || exit 1
+  compile "$@" fixtures/fuzz/{mirror,plain_loops,glib_loop,libqb_loop,odd_clients}.c -lqb "${glib[@]}"
+}
+# Writes the plan of the last command's finding to $work/plan.yaml.
+take_plan() { sed -n '/^---$/,/^\.\.\.$/p' "$work/err" >"$work/plan.yaml"; }

@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Tests cmapsim/fuzz.h with libFuzzer and the sanitizers, in short and seeded searches.
+set -uo pipefail
+# shellcheck source=testing/fuzz_testing.sh
+source testing/fuzz_testing.sh
+example=fixtures/example_workspace/fuzz
+compile right clang -fsanitize=fuzzer,address $example/{limit,limit_fuzzer}.c
+compile wrong clang -fsanitize=fuzzer,address -DWRONG $example/{limit,limit_fuzzer}.c
+compile values clang -fsanitize=fuzzer,address fixtures/fuzz/values.c
+compile_clients clients clang -fsanitize=fuzzer,address,undefined
+
+# fuzz STATUS TARGET RUNS: only a finding may leave a crash file.
+fuzz() {
+  rm -f "$work/crash"
+  ends "$1" "$work/$2" -seed=1 -runs="$3" -len_control=0 -max_len=128 -exact_artifact_path="$work/crash" "${@:4}"
+  if (($1 == 0 || $1 == 2)); then
+    [[ ! -e $work/crash ]] || fail "$last" 'it has left a crash file'
+  else
+    [[ -e $work/crash ]] || fail "$last" 'expected a crash file' "$err"
+    says 'The plan, for '
+  fi
+}
+
+fuzz 0 right 5000
+fuzz 77 wrong 50000
+ends 77 "$work/wrong" "$work/crash"
+ends 0 "$work/right" "$work/crash"
+
+# The fuzzer finds the operands of comparisons.
+for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done
+
+for client in glib-thread libqb; do CLIENT=$client fuzz 0 clients 2000; done
+CLIENT=uses_freed fuzz 1 clients 10
+says 'heap-use-after-free'
+says 'odd_clients.c:'
+CLIENT=crashes fuzz 1 clients 10
+CLIENT=overflows fuzz 77 clients 10
+says 'runtime error: Signed integer overflow'
+CLIENT=leaks_memory fuzz 77 clients 10
+says 'LeakSanitizer'
+CLIENT=computes fuzz 70 clients 10 -timeout=2
+CLIENT=pairs_sockets fuzz 2 clients 10
+
+finish
