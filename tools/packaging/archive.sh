@@ -35,7 +35,7 @@ for program in "${programs[@]}"; do
 done
 
 # These are linked statically.
-for package in libarchive-dev libexpat1-dev libssl-dev; do
+for package in libarchive-dev libexpat1-dev libssl-dev libyaml-cpp-dev; do
   cp "/usr/share/doc/$package/copyright" "$licences/${package%-dev}"
 done
 
@@ -48,4 +48,4 @@ sed -e "s/@GLIBC@/$(latest GLIBC)/" -e "s/@GLIBCXX@/GLIBCXX_$(latest GLIBCXX)/" 
   "$(dirname "${BASH_SOURCE[0]}")/launcher.sh" >"$prefix/bin/cmapsim"
 chmod 755 "$prefix/bin/cmapsim"
 # shellcheck disable=SC2016 # for pkg-config
-sed -i 's|^prefix=.*|prefix=${pcfiledir}/../..|' "$prefix/lib/pkgconfig/cmapsim.pc"
+sed -i 's|^prefix=.*|prefix=${pcfiledir}/../..|' "$prefix"/lib/pkgconfig/*.pc

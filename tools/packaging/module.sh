@@ -38,14 +38,34 @@ cc_library(
     includes = ["include"],
     linkopts = ["-ldl"],
 )
+
+cc_library(
+    name = "cmapsim_fuzz",
+    srcs = [
+        "lib/libcmapsim_fuzz.a",
+        "lib/cmapsim/sim/fuzz/libcmapsim_fuzz_host.so",
+    ],
+    hdrs = glob(["include/cmapsim/*"]),
+    includes = ["include"],
+)
+
+cc_library(
+    name = "cmapsim_fuzz_main",
+    srcs = ["lib/libcmapsim_fuzz_main.a"],
+)
 END
 
 package testing <<'END'
 [alias(
     name = name,
-    actual = "//:cmapsim_test",
+    actual = "//:cmapsim_" + library,
     visibility = ["//visibility:public"],
-) for name in ["testing", "cmapsim_test"]]
+) for name, library in [
+    ("testing", "test"),
+    ("cmapsim_test", "test"),
+    ("fuzz", "fuzz"),
+    ("fuzz_main", "fuzz_main"),
+]]
 END
 
 # Each program starts through a launcher, so that it finds its files where Bazel has copied them.
