@@ -7,8 +7,11 @@ cc_binary(
         "*.h",
     ]),
     data = LIVE + [
+        "//:fuzz_example",
         "//fixtures/clusters",
         "//fixtures/drivers:driver.py",
+        "//fixtures/fuzz",
+        "//testing:fuzz_files",
         "//tools:cmapsim",
     ],
     visibility = ["//tools:__pkg__"],

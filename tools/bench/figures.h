@@ -16,6 +16,8 @@ void CompareScenarios();
 void CompareFaults();
 // Runs of a program: one by one, and in a sweep.
 void ComparePrograms();
+// Executions of fuzz targets.
+void CompareFuzzing();
 // Requests to cmapsim's own service, and requests as steps of a live plan.
 void CompareRequests();
 // Operations judged, and waits of a day.

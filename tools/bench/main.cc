@@ -42,6 +42,7 @@ int main(int argc, char** argv) {
   cmapsim::CompareScenarios();
   cmapsim::CompareFaults();
   cmapsim::ComparePrograms();
+  cmapsim::CompareFuzzing();
   cmapsim::CompareRequests();
   cmapsim::RegisterRates();
   cmapsim::RegisterScaling();
