@@ -42,7 +42,7 @@ int Poll(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t
 int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const sigset_t* mask);
 int Select(HostCall& call, int count, SelectSets sets, timeval* timeout);
 int OpenEpoll(VirtualHost& host, int flags);
-int ControlEpoll(VirtualHost& host, VirtualFile& file, int operation, int fd, epoll_event* event);
+int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event* event);
 int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
                 const sigset_t* mask);
 
@@ -51,6 +51,7 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
+FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
 int Resize(VirtualFile& file, off_t size, bool only_grows);
 int Unmap(VirtualHost& host, void* address, size_t size);

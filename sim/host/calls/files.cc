@@ -1,5 +1,6 @@
 // Opens, describes, controls and closes files.
 #include <algorithm>
+#include <cstring>
 #include <memory>
 
 #include "sim/calls/definitions.h"
@@ -84,6 +85,17 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
     g_host->NeedWorld(in_virtual ? "a path that leaves /dev/shm" : "its own files in /proc");
   }
   return false;
+}
+
+// The stream of a fuzz target is noted, because it may be a leak.
+FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
+  if (std::strpbrk(mode, "wa+") != nullptr) host.NeedWorld("fopen for writing");
+  FILE* const stream = Real().fopen(path, mode);
+  if (stream != nullptr && host.code() == ClientCode::kFuzzTarget &&
+      !host.descriptors().NoteReal(fileno(stream))) {
+    host.NeedWorld("fopen of more than 64 real files");
+  }
+  return stream;
 }
 
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {

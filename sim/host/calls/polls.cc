@@ -17,10 +17,17 @@ int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigs
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
 }
 
+// Null: the descriptor is not open. A fuzz target may have made a real one before its client ran.
+VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
+  if (!Descriptors::IsVirtual(fd) && Real().fcntl(fd, F_GETFD) >= 0)
+    host.NeedWorld("epoll with a real descriptor, such as one from before the run");
+  return host.descriptors().Find(fd);
+}
+
 int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
                   const sigset_t* mask) {
   VirtualHost& host = call.host;
-  VirtualFile* const file = host.descriptors().Find(fd);
+  VirtualFile* const file = FileForEpoll(host, fd);
   if (file == nullptr) return -EBADF;
   auto* const epoll = file->As<Epoll>();
   if (epoll == nullptr || most <= 0) return -EINVAL;
@@ -86,12 +93,12 @@ int OpenEpoll(VirtualHost& host, int flags) {
   return host.descriptors().Open(std::make_unique<Epoll>(), flags);
 }
 
-int ControlEpoll(VirtualHost& host, VirtualFile& file, int operation, int fd, epoll_event* event) {
-  auto* const epoll = file.As<Epoll>();
+int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event* event) {
+  VirtualFile* const file = FileForEpoll(host, set);
+  VirtualFile* const watched = FileForEpoll(host, fd);
+  if (file == nullptr || watched == nullptr) return -EBADF;
+  auto* const epoll = file->As<Epoll>();
   if (epoll == nullptr) return -EINVAL;
-  VirtualFile* const watched = host.descriptors().Find(fd);
-  if (watched == nullptr && (fd < 0 || Descriptors::IsVirtual(fd))) return -EBADF;
-  if (watched == nullptr) host.NeedWorld("epoll_ctl for a real descriptor");
   if (watched->HasPath()) return -EPERM;
   if (operation != EPOLL_CTL_DEL && event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0)
     host.NeedWorld("epoll_ctl with EPOLLEXCLUSIVE");

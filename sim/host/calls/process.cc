@@ -19,6 +19,17 @@ namespace {
               {text.data(), std::to_chars(text.begin(), text.end(), status & 0xff).ptr});
 }
 
+// execl(3) by execv(3). It allocates nothing, because a child of fork may call it.
+int Execute(int (*with_list)(const char*, char* const*), const char* path, const char* first,
+            va_list others) {
+  std::array<const char*, 256> words = {first};
+  for (size_t i = 1; words[i - 1] != nullptr; ++i) {
+    if (i == words.size()) return errno = E2BIG, -1;
+    words[i] = va_arg(others, const char*);
+  }
+  return with_list(path, const_cast<char* const*>(words.data()));
+}
+
 }  // namespace
 
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size) {
@@ -51,6 +62,22 @@ pid_t fork() noexcept {
   NoteNearStack();
   const pid_t child = Real().fork();
   return child == 0 ? 0 : static_cast<pid_t>(call.Leave(child < 0 ? -errno : child));
+}
+
+int execl(const char* path, const char* first, ...) noexcept {
+  va_list others;
+  va_start(others, first);
+  const int result = Execute(execv, path, first, others);
+  va_end(others);
+  return result;
+}
+
+int execlp(const char* file, const char* first, ...) noexcept {
+  va_list others;
+  va_start(others, first);
+  const int result = Execute(execvp, file, first, others);
+  va_end(others);
+  return result;
 }
 
 void exit(int status) noexcept { Exit(status, Real().exit); }

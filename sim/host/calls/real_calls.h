@@ -3,7 +3,15 @@
 //   Real().read(fd, out, size);     // the kernel's read, whoever calls
 #pragma once
 
+#include <sys/inotify.h>
+
 #include "sim/calls/c_library.h"
+
+// Only fortified programs see these declarations.
+extern "C" {
+int __dprintf_chk(int fd, int flag, const char* format, ...);
+int __vdprintf_chk(int fd, int flag, const char* format, va_list arguments);
+}
 
 namespace cmapsim {
 inline namespace host {

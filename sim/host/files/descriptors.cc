@@ -55,11 +55,10 @@ bool Descriptors::NoteReal(int fd) {
   return !IsVirtual(fd);
 }
 
-// fclose(3) closes a file without a call of close(2).
 std::vector<int> Descriptors::OpenReal() const {
   std::vector<int> open;
   for (int fd = 0; real_.any() && fd < kFirst; ++fd) {
-    if (real_[static_cast<size_t>(fd)] && Real().fcntl(fd, F_GETFD) >= 0) open.push_back(fd);
+    if (real_[static_cast<size_t>(fd)]) open.push_back(fd);
   }
   return open;
 }

@@ -46,10 +46,10 @@ class Descriptors {
   // too many.
   [[nodiscard]] bool NoteReal(int fd);
   void ForgetReal(int fd) {
-    if (fd >= 0) real_.reset(static_cast<size_t>(fd));
+    if (fd >= 0 && !IsVirtual(fd)) real_.reset(static_cast<size_t>(fd));
   }
 
-  // The real files that client code has opened with open(2), and not closed.
+  // The real files that client code has opened, and not closed.
   [[nodiscard]] std::vector<int> OpenReal() const;
 
   // poll(2) without a wait. Some of the descriptors may be real.
