@@ -40,10 +40,13 @@ libqb ignores-poll-add expected:
 unsettled none A client that is meant to go on needs `settled`
 exits none cmapsim: exit: the client has ended the process with 0
 opens_file none has left open: the file
+opens_stream none has left open: the file
+glib default-context GMainContext
 leaves_thread none a thread of the client goes on
 END
 ends 139 env CLIENT=crashes "$work/clients" 0 0
 says 'cmapsim: crash: SIGSEGV'
+ends 0 env CLIENT=gets_two "$work/clients" 0 0
 ends 0 env CLIENT=closes_stream "$work/clients" 0 1
 says "cmapsim: note: \`run\` has returned without connecting"
 
@@ -52,6 +55,8 @@ ends 2 env CLIENT=once DEFECT=wrong-key "$work/clients" 0 0
 says "cmapsim_fuzz_target: keys[1], 'app.b=7', has a value that"
 ends 2 env CLIENT=forks "$work/clients" 0 0
 says 'the client needs fork,'
+ends 2 env CLIENT=executes "$work/clients" 0 0
+says 'the client needs execv,'
 ends 2 env CLIENT=joins_cpg "$work/clients" 0 0
 says 'the client needs another service than CMAP'
 ends 2 env CLIENT=pairs_sockets "$work/clients" 0 0

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/core/text.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/host/calls/real_calls.h"
 
@@ -15,6 +16,8 @@ constexpr int kOfFuzzers[] = {SIGALRM, SIGINT, SIGTERM, SIGXFSZ, SIGUSR1, SIGUSR
 
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
 constinit std::array<std::pair<uint64_t, uint64_t>, NSIG> g_progress = {};  // at the last tick
+
+constinit size_t g_most_mib = 0;  // of one allocation; 0: there is no limit
 
 Fuzzer* Running() {
   Fuzzer* const fuzzer = Fuzzer::Current();
@@ -49,6 +52,11 @@ void OnProcessorTime(int signal) {
     Running()->Fail("spin: the client has used the processor for 10 s without any call");
 }
 
+void OnAllocation(const volatile void* /*block*/, size_t size) {
+  if (g_most_mib > 0 && size >> 20 >= g_most_mib && InClient())
+    Running()->Fail("out of memory: the client allocates " + std::to_string(size) + " bytes");
+}
+
 void Wrap(int signal, bool without_handler) {
   struct sigaction action = {};
   Real().sigaction(signal, nullptr, &action);
@@ -60,6 +68,20 @@ void Wrap(int signal, bool without_handler) {
 }
 
 }  // namespace
+
+void WatchAllocations(std::span<char*> arguments) {
+  const auto option = [arguments](std::string_view name, size_t value) {
+    for (const std::string_view word : arguments) {
+      if (word.starts_with(name)) value = ParseNumber<size_t>(word.substr(name.size())).value_or(0);
+    }
+    return value;
+  };
+  g_most_mib = option("-malloc_limit_mb=", 0);
+  if (g_most_mib == 0) g_most_mib = option("-rss_limit_mb=", 2048);
+  using Install = int (*)(decltype(&OnAllocation), void (*)(const volatile void*));
+  if (void* const install = dlsym(RTLD_DEFAULT, "__sanitizer_install_malloc_and_free_hooks"))
+    reinterpret_cast<Install>(install)(&OnAllocation, [](const volatile void* /*block*/) {});
+}
 
 void WatchCrashSignals() {
   for (const int signal : kCrashes) Wrap(signal, /*without_handler=*/true);

@@ -9,6 +9,7 @@
 #include "sim/fuzz/input_faults.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
+#include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 
 namespace cmapsim {
@@ -25,7 +26,9 @@ char* MapTrace() {
   return static_cast<char*>(memory);
 }
 
-void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str(), stderr); }
+std::string ExitText(const std::string& status) {
+  return "exit: the client has ended the process with " + status + "; expected that `run` returns";
+}
 
 bool HasEntries(const char* const* entries, const std::vector<std::string>& expected) {
   for (const std::string& one : expected) {
@@ -36,17 +39,16 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 
 }  // namespace
 
-void Refuse(const std::string& problem) {
-  SetClient(Caller::kHarness);
-  std::fflush(nullptr);
-  Say(problem);
-  _exit(2);
-}
-
 Fuzzer::Fuzzer()
     : trace_(&shared_, MapTrace(), kTraceSize), host_(trace_, &shared_, ClientCode::kFuzzTarget) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
   WatchCrashSignals();
+  // err(3) and error(3) call the C library's own exit. This handler runs before the fuzzer's.
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (InClient()) current_->Fail(ExitText(std::to_string(status)));
+      },
+      nullptr);
 }
 
 Fuzzer& Fuzzer::For(const cmapsim_fuzz_target& target) {
@@ -82,6 +84,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   last_injection_ns_ = 0;
   phase_ = Phase::kPlan;
   death_.reset();
+  answers_.clear();
   reported_ = false;
   ++inputs_;
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
@@ -196,16 +199,22 @@ void Fuzzer::CheckWhatIsLeft() {
     if (host_.waits().Until(until_ns, alone, "the end of its threads") != Woken::kReady)
       Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
   }
-  if (const std::string open = LeftOpen(host_.descriptors(), trace_.text()); !open.empty())
-    Fail("leak: `run` has returned, and has left open: " + open);
+  const std::string open = LeftOpen(host_.descriptors(), trace_.text());
+  if (open.empty()) return;
+  Fail("leak: `run` has returned, and has left open: " + open +
+       (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees the "
+                               "default one; make and free one of your own"
+                             : ""));
 }
 
 std::string Fuzzer::Explain(EndingKind ending) const {
   const std::string detail(EndingOf(trace_.text())->detail);
   if (ending == EndingKind::kLivelock) return "spin: the client makes calls without ever waiting";
-  if (ending == EndingKind::kExit)
-    return "exit: the client has ended the process with " + detail +
-           "; expected that `run` returns";
+  if (ending == EndingKind::kExit) return ExitText(detail);
+  if (ending == EndingKind::kCrash) {
+    return "crash: " + detail +
+           " has ended the client. Only a handler or SIG_IGN that is set inside `run` counts";
+  }
   if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall)
     return std::string(EndingName(ending)) + ": " + detail;
   const std::string text =
@@ -246,12 +255,15 @@ void Fuzzer::Fail(std::string_view finding) {
   std::abort();
 }
 
-std::optional<std::string> Fuzzer::ValueOf(std::string_view key) {
-  std::optional<std::string> text;
+const char* Fuzzer::ValueOf(std::string_view key) {
+  const char* text = nullptr;
   const auto take = [&](std::string_view name, const cmap::ValueView& value) {
     if (name != key) return;
     const bool is_string = value.type == ValueType::kString;
-    text = FormatValue(value.type, is_string ? cmap::BeforeNul(value.bytes) : value.bytes);
+    text =
+        answers_
+            .insert(FormatValue(value.type, is_string ? cmap::BeforeNul(value.bytes) : value.bytes))
+            .first->c_str();
   };
   const cmap::Service& maps = host_.service().maps();
   if (MapOfKey(key) != kIcmap) {

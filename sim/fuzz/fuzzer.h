@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -19,9 +20,6 @@
 
 namespace cmapsim {
 inline namespace fuzz {
-
-// Ends the process with the status 2, for which a fuzzer writes no crash file.
-[[noreturn]] void Refuse(const std::string& problem);
 
 class Fuzzer {
  public:
@@ -40,8 +38,8 @@ class Fuzzer {
   // It changes whenever the client makes a call.
   [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {inputs_, shared_.calls}; }
   [[nodiscard]] TraceWriter& trace() { return trace_; }
-  // The text of a key's value.
-  [[nodiscard]] std::optional<std::string> ValueOf(std::string_view key);
+  // The text of a key's value, which is valid until the next input. Null: there is no such key.
+  [[nodiscard]] const char* ValueOf(std::string_view key);
   // No fault is injected while the sum of these changes is above 0.
   void SuspendFaults(int change);
 
@@ -76,6 +74,7 @@ class Fuzzer {
   Nanos last_injection_ns_ = 0;
   Phase phase_ = Phase::kPlan;
   std::optional<Step> death_;  // for good
+  std::set<std::string> answers_;
   uint64_t inputs_ = 0;
   bool running_ = false;
   bool reported_ = false;

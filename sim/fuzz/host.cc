@@ -8,9 +8,11 @@
 #include <string>
 
 #include "sim/calls/c_library.h"
+#include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
+#include "sim/fuzz/refusal.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -27,7 +29,11 @@ Functions PlainStringFunctions() {
   return functions;
 }
 
-[[gnu::constructor]] void AdoptProcess() {
+// The C library passes the program's arguments.
+[[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
+  if (dlsym(RTLD_NEXT, "poll") == nullptr)
+    Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
+  WatchAllocations({argv, static_cast<size_t>(argc)});
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : files) {
     if (file.Contains(Address(&AdoptProcess))) file.Rebind(PlainStringFunctions());
@@ -80,9 +86,7 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 
 const char* cmapsim_get(const char* key) {
   const AsHarness harness;
-  static auto& answer = *new std::optional<std::string>;
-  answer = FuzzerFor(__func__).ValueOf(key);
-  return answer ? answer->c_str() : nullptr;
+  return FuzzerFor(__func__).ValueOf(key);
 }
 
 const char* cmapsim_trace() {

@@ -9,6 +9,7 @@
 #include "sim/client/cmap_api.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/files/event_files.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -39,6 +40,7 @@ HandleNames g_handles;
 HandleNames g_trackers;
 HandleNames g_iterators;
 std::deque<Tracker> g_tracked;
+std::vector<int> g_wakeups;  // of GLib
 
 template <typename Fields>
 void WriteLine(char mark, int64_t call, Fields fields) {
@@ -159,7 +161,8 @@ void* CreateLoop() { return WithoutFaults(g_qb_loop_create); }
 
 // GLib aborts if it gets no descriptor with which to wake a loop.
 int OpenWakeup(unsigned count, int flags) {
-  return WithoutFaults([=] { return eventfd(count, flags); });
+  if (!InClient()) return eventfd(count, flags);
+  return g_wakeups.emplace_back(WithoutFaults([=] { return eventfd(count, flags); }));
 }
 
 // libqb's tables of handles are not safe if threads switch at these locks. Without such switches,
@@ -192,10 +195,18 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
 
 bool WrapsLibcmap() { return g_libcmap.cmap_initialize != nullptr; }
 
+bool HasOpenMainContext() {
+  return std::ranges::any_of(g_wakeups, [](int fd) {
+    VirtualFile* const file = g_host->descriptors().Find(fd);
+    return file != nullptr && file->As<EventFile>() != nullptr;
+  });
+}
+
 void BeginLibraryCalls(int64_t first_call) {
   g_next_call = first_call;
   g_handles = g_trackers = g_iterators = {};
   g_tracked.clear();
+  g_wakeups.clear();
 }
 
 }  // namespace fuzz

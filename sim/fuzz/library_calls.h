@@ -14,6 +14,8 @@ inline namespace fuzz {
 void WrapLibraryCalls(const std::vector<LoadedFile>& files);
 // Whether libcmap was among these files.
 [[nodiscard]] bool WrapsLibcmap();
+// Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
+[[nodiscard]] bool HasOpenMainContext();
 // Numbers handles from 1 again, and calls from `first_call`.
 void BeginLibraryCalls(int64_t first_call);
 

@@ -1,0 +1,46 @@
+#include "sim/fuzz/refusal.h"
+
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "sim/calls/caller.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
+// message goes to its own standard error, and its fork server ends, which is a copy of this program.
+void StopAfl(const std::string& line) {
+  const std::string server = "/proc/" + std::to_string(getppid());
+  std::error_code error;
+  if (std::getenv("__AFL_SHM_ID") == nullptr ||
+      !std::filesystem::equivalent(server + "/exe", "/proc/self/exe", error)) {
+    return;
+  }
+  std::ifstream status(server + "/status");
+  std::string word;
+  while (status >> word && word != "PPid:") continue;
+  if (status >> word) std::ofstream("/proc/" + word + "/fd/2", std::ios::app) << '\n' << line;
+  kill(getppid(), SIGKILL);
+}
+
+}  // namespace
+
+void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str(), stderr); }
+
+void Refuse(const std::string& problem) {
+  SetClient(Caller::kHarness);
+  std::fflush(nullptr);
+  Say(problem);
+  StopAfl("cmapsim: " + problem + "\n");
+  _exit(2);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim
