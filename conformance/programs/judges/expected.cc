@@ -6,8 +6,11 @@
 #include <string_view>
 
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
@@ -63,14 +66,49 @@ void Append(std::string& text, const std::string& sentence) {
 }
 
 // Returns the keys whose values are the program's responsibility. A long-running program can set
-// its keys again after the map was lost.
-std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& trial) {
-  if (baseline.change_ns < 0 && MeaningOf(trial).loses_state) return {};
+// its keys again after the map was lost, but it cannot know the changes of others that were lost.
+std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run, const TwinRunner& twins) {
+  const bool loses = MeaningOf(trial).loses_state;
+  if (run.keys.empty() || (baseline.change_ns < 0 && loses)) return {};
+  const auto is_lost = [&](const ExpectedKey& key) {
+    const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
+    const ProgramOutcome* const twin = twins(WithoutChangesUntil(baseline.plan, over_ns));
+    return twin != nullptr && !WrongKey(key, *twin).empty();
+  };
   std::vector<ExpectedKey> keys = baseline.expected.keys;
   std::erase_if(keys, [&](const ExpectedKey& key) {
-    return std::ranges::any_of(trial.steps, [&](const Step& step) { return step.key == key.key; });
+    const auto changes = [&](const Step& step) { return step.key == key.key; };
+    return std::ranges::any_of(trial.steps, changes) ||
+           (loses && !WrongKey(key, run).empty() && is_lost(key));
   });
   return keys;
+}
+
+// Tells whether a signal has ended the program before it could finish its work.
+bool EndsBySignal(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  const DisturbanceMeaning meaning = MeaningOf(trial);
+  if (run.ending.kind == EndingKind::kCrash && run.ending != baseline.run.ending) {
+    // A runtime may abort for lack of memory, and a crash of the libraries is not the program's.
+    const auto exhausts = [](const Fault& fault) { return MeaningOf(Trial{{fault}, {}}).exhausts; };
+    return !IsSignalOfDefect(run.ending.signal.value_or(0)) || meaning.signals ||
+           std::ranges::any_of(trial.faults, exhausts) ||
+           !LibraryFault(baseline, trial, run, FindingKind::kCrash).empty();
+  }
+  if (!meaning.signals || !EndsItself(run)) return false;
+  const bool lasts = baseline.signal_ns >= 0 && baseline.run.end_ns >= baseline.signal_ns;
+  if (lasts) return run.end_ns < baseline.signal_ns;
+  return run.end_ns < baseline.run.end_ns || (meaning.ends && meaning.takes_time);
+}
+
+// A program that still waits when its run is cut off may lack any result. So the check counts only
+// if it passes when the program is cut off at the disturbance.
+std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
+                              const ProgramOutcome& run, const TwinRunner& twins) {
+  const Nanos begin_ns = DisturbanceBegin(trial, run);
+  if (run.checked.empty() || begin_ns == INT64_MAX) return {};
+  const ProgramOutcome* const cut = twins(CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1)));
+  return cut != nullptr && !EndsItself(*cut) && cut->checked.empty() ? run.checked : "";
 }
 
 }  // namespace
@@ -93,14 +131,17 @@ std::string ExitsText(const std::vector<int>& exits) {
   return text;
 }
 
-MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
-                           const ProgramOutcome& run) {
+MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                           const TwinRunner& twins) {
+  if (EndsBySignal(baseline, trial, run)) return {};
   const bool same = run.ending == baseline.run.ending;
-  if (!same && run.ending.kind != EndingKind::kExit) return {};
-  const auto signals = [](const Fault& fault) { return fault.kind == FaultKind::kHostSignal; };
-  if (std::ranges::any_of(trial.faults, signals) && run.end_ns < baseline.run.end_ns) return {};
+  if (!same && (!EndsItself(run) || run.ending.limit == RunLimit::kTrace)) {
+    std::string text = CheckOfUnfinished(baseline, trial, run, twins);
+    if (text.empty()) return {};
+    return ProgramFinding{FindingKind::kUnexpected, std::move(text)};
+  }
   ProgramExpectations expected = baseline.expected;
-  expected.keys = KeysOfProgram(baseline, trial);
+  expected.keys = KeysOfProgram(baseline, trial, run, twins);
   std::string text = NotAsExpected(expected, run);
   if (!same && !expected.exits.empty() && !IsListed(run.ending.status, expected.exits)) {
     text = "it ends as " + run.ending.text + ", expected " + ExitsText(expected.exits) +

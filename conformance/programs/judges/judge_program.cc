@@ -509,8 +509,7 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
   }
   if (Repetitions(trial) > 0 && !IsStream(baseline, trial))
     return JudgeGrowth(baseline, trial, run);
-  if (auto finding = Judge(baseline, trial, run).Find()) return finding;
-  return JudgeExpected(baseline, trial, run);
+  return Judge(baseline, trial, run).Find();
 }
 
 }  // namespace programs

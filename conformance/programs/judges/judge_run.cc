@@ -41,6 +41,11 @@ bool Compares(const ProgramFinding& finding) {
           kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery);
 }
 
+bool BreaksDown(const MaybeFinding& finding) {
+  using enum FindingKind;
+  return finding && (finding->kind == kCrash || finding->kind == kHang || finding->kind == kSpins);
+}
+
 bool EndsByItself(const Baseline& baseline) { return baseline.signal_ns < 0 && !baseline.waits; }
 
 // The time around a call during which the program does not wait.
@@ -151,13 +156,6 @@ bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_
   return unread.empty();
 }
 
-// Removes the changes that a service loses if it comes back at `over_ns`.
-Plan WithoutLost(Plan plan, Nanos over_ns) {
-  std::erase_if(plan.steps,
-                [&](const Step& step) { return IsChange(step) && TimeOf(step) <= over_ns; });
-  return plan;
-}
-
 // The orders for a program that goes on until a signal. While there is a disturbance it may miss
 // what lasts only for a short time, but not the last change of a key.
 std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
@@ -169,7 +167,7 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
   const Busy busy = BusyAt(run.trace, begin_ns);
   begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
   std::vector<Plan> orders = {baseline.plan};
-  if (MeaningOf(trial).loses_state) orders.assign(2, WithoutLost(baseline.plan, over_ns));
+  if (MeaningOf(trial).loses_state) orders.assign(2, WithoutChangesUntil(baseline.plan, over_ns));
   const Plan usual = orders.back();
   KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
   // The program may take signals before it looks at the changes.
@@ -199,7 +197,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
   std::vector<Plan> orders;
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
-    orders.push_back(WithoutLost(baseline.plan, over_ns));
+    orders.push_back(WithoutChangesUntil(baseline.plan, over_ns));
   }
   const Nanos injected_ns = run.first_injection();
   if (injected_ns == INT64_MAX) return orders;
@@ -252,26 +250,31 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
 
 MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
                                ProgramRunner& runner) {
-  if (baseline_.daemon) {
-    auto finding = JudgeProgram(baseline_, trial, run);
-    return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
-  }
-  if (LostSignal(trial) != 0) return JudgeLostSignal(baseline_, trial, run, runner);
-  if (IsSilence(baseline_, trial)) return JudgeSilence(baseline_, trial, run);
   const TwinRunner twins = [&](Plan plan) {
     NumberSteps(plan);
     const auto twin = TwinOf(plan, runner);  // `twins_` keeps the run alive
     return twin ? &twin->run : nullptr;
   };
+  // A defect of the libraries does not count, so it must not hide a broken expectation, unless it
+  // has kept the program from its end.
+  const auto or_expected = [&](MaybeFinding found) {
+    const bool ends = run.ending.kind == EndingKind::kExit || run.ending == baseline_.run.ending;
+    if (found && (found->library.empty() || !ends)) return found;
+    auto broken = JudgeExpected(baseline_, trial, run, twins);
+    return broken ? broken : found;
+  };
+  if (baseline_.daemon) {
+    auto finding = or_expected(JudgeProgram(baseline_, trial, run));
+    return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
+  }
+  if (LostSignal(trial) != 0) return or_expected(JudgeLostSignal(baseline_, trial, run, runner));
+  if (IsSilence(baseline_, trial)) return or_expected(JudgeSilence(baseline_, trial, run));
   if (IsStream(baseline_, trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    using enum FindingKind;
-    const bool breaks_down =
-        finding && (finding->kind == kCrash || finding->kind == kHang || finding->kind == kSpins);
-    return breaks_down ? finding : JudgeStream(baseline_, trial, run, twins);
+    return or_expected(BreaksDown(finding) ? finding : JudgeStream(baseline_, trial, run, twins));
   }
-  if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);
-  auto finding = FindUsual(trial, run, runner);
+  if (IsFurther(baseline_, trial)) return or_expected(JudgeFurther(baseline_, trial, run, twins));
+  auto finding = or_expected(FindUsual(trial, run, runner));
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
   if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);

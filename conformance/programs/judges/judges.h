@@ -130,11 +130,11 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 
 // --- expected.cc
 
-// Checks the user's expectations. It does not blame a program that a signal ended early, or whose
-// service has stopped for ever. Nor does it check keys that another client changed or that were
-// lost with the service.
+// Checks the user's expectations, for any trial. It does not blame a program that a signal ended
+// early, or for what it has not done yet while it waits. Nor does it check keys that another client
+// changed or that were lost with the service.
 [[nodiscard]] MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
-                                         const ProgramOutcome& run);
+                                         const ProgramOutcome& run, const TwinRunner& twins);
 
 }  // namespace programs
 }  // namespace cmapsim

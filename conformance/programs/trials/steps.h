@@ -57,6 +57,13 @@ template <typename Is>
   return plan;
 }
 
+// Returns the plan without the changes that a service loses if it comes back at this time.
+[[nodiscard]] inline Plan WithoutChangesUntil(Plan plan, Nanos at_ns) {
+  std::erase_if(plan.steps,
+                [at_ns](const Step& step) { return IsChange(step) && TimeOf(step) <= at_ns; });
+  return plan;
+}
+
 // Returns the plan of a run that is cut off at this time. The program is not told, so it does not
 // do what it has put off until its end.
 [[nodiscard]] inline Plan CutAt(Plan plan, Nanos at_ns) {

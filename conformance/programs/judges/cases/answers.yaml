@@ -151,3 +151,30 @@
   given: READER; REFUSED
   breaks: prints limit 3; check the check ended with status 1
   keeps: prints limit 3
+- finds: not as expected [] it has printed OVERFLOW
+  given: LASTING; both STARTS; 2h ends exit 0
+  breaks:
+    - 1h 256x1s BECOMES_7; check it has printed OVERFLOW  # repetitions
+    - 1h 64x20s RESTART; check it has printed OVERFLOW
+    - 2h 301x1s BECOMES_7; check it has printed OVERFLOW  # a stream
+    - 90m REFUSED; 130m BECOMES_8; check it has printed OVERFLOW  # a further reaction
+    - fault service.process.pause nth=1 delay=24h; check it has printed OVERFLOW  # silence
+    - survives SIGUSR1; 1h fault host.pause.delay delay=1s; step signal signal=SIGUSR1; check it has printed OVERFLOW
+  keeps:
+    - 1h 256x1s BECOMES_7
+    - 1h fault host.pause.delay delay=1s; SIGTERM; ends exit 0; check a signal has ended it early
+- finds: not as expected [] expected exit 0
+  given: LASTING; both STARTS; expect_exit 0; 1h 256x1s BECOMES_7
+  breaks: [62m ends exit 1, 62m ends crash SIGSEGV, 62m ends livelock calls]
+  keeps: 2h ends exit 0
+- finds: not as expected [] it has printed OVERFLOW
+  given: READER; 1s KILL; 1h ends until; check it has printed OVERFLOW
+  breaks: twin(cut@1s) 1s ends until
+  unless:
+    it still waits, and the check asks for its result: twin(cut@1s) check there is no result
+- finds: not as expected [] key app.copy is uint32:3 at its end, expected 7
+  given: |
+    LASTING; both STARTS; usual 1h BECOMES_7; expect_key app.copy 7
+    61m 64x20s RESTART; map app.copy uint32:3
+  breaks: twin(signal@2h) map app.copy uint32:7
+  keeps: twin(signal@2h) map app.copy uint32:3  # corosync has lost the change
