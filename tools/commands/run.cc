@@ -73,9 +73,12 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
 
 // Notes that a test must not ignore. With --strict they decide the exit status.
 std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
-                                 const RunResult& run) {
-  std::vector<std::string> notes = PlanNotes(plan, run.trace);
+                                 const PlanUse& use, const RunResult& run) {
+  std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
+  notes.insert(notes.end(), run.told.begin(), run.told.end());
+  if (options.dump_keys && !DecodeKeys(run.encoded_keys))
+    notes.emplace_back("--dump-keys: the keys are not known: the program was ended from outside");
   if (run.missed_events) {
     notes.emplace_back(
         "the program tracks keys, but never read an event: it must call cmap_dispatch when the "
@@ -95,27 +98,22 @@ std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
   return notes;
 }
 
-void PrintKeys(const RunResult& run) {
+ErrorOr<void> PrintKeys(const RunResult& run) {
   Plan plan;
   plan.keys = DecodeKeys(run.encoded_keys);
-  if (!plan.keys) {
-    Inform("cmapsim: the keys are not known: the program was ended from outside");
-    return;
-  }
-  if (auto written = WriteOutput({}, FormatPlan(plan)); !written) {
-    static_cast<void>(FailWith(written.error()));
-  }
+  return plan.keys ? WriteOutput({}, FormatPlan(plan)) : ErrorOr<void>();
 }
 
 // Writes what the run has left, tells how it ended, and returns the command's exit status.
 int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
-           const RunBounds& bounds, const CallStack& crash) {
+           const PreparedWorld& world, const CallStack& crash) {
+  const RunBounds& bounds = world.spec.bounds;
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
       return FailWith(written.error());
     }
   }
-  if (options.dump_keys) PrintKeys(run);
+  const auto printed = options.dump_keys ? PrintKeys(run) : ErrorOr<void>();
   const std::string why = ExplainEnding(run, bounds, !options.plan.empty());
   Inform("cmapsim: " + run.ending.text + " after " + RoundedDuration(run.end_ns) +
          " of virtual time, " + std::to_string(run.calls) +
@@ -124,13 +122,14 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
-  for (const std::string& sentence : run.told) {
+  for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  const std::vector<std::string> notes = NotesOf(options, plan, run);
+  const std::vector<std::string> notes = NotesOf(options, plan, UseByProgram(world.spec.corosync), run);
   for (const std::string& note : notes) {
     Inform("cmapsim: note: " + note);
   }
+  if (!printed) return FailWith(printed.error());
   if (options.strict && !notes.empty()) {
     return FailWith("--strict: the notes above make the status 2");
   }
@@ -143,6 +142,7 @@ std::string ForOneRunOnly(const RunOptions& options) {
   if (options.seed) return "--seed";
   if (!options.trace.empty()) return "--trace";
   if (options.dump_keys) return "--dump-keys";
+  if (options.strict) return "--strict";
   if (options.real_time) return "--real-time";
   if (!options.bounds.until.empty()) return "--until";
   if (!options.world_log.empty()) return "--world-log";
@@ -166,9 +166,9 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                     "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
   if (const BoundOptions& given = options.bounds;
-      options.strict || given.call_limit ||
+      given.call_limit ||
       !(given.cpu_limit + given.real_limit + given.output_limit).empty()) {
-    Inform("cmapsim: note: --strict and the limits of a single run do not apply to " + program +
+    Inform("cmapsim: note: the limits of a single run do not apply to " + program +
            ", which has tests with a world each");
   }
   const auto takes = TakesPreload(program);
@@ -232,8 +232,7 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
       return FailWith(written.error());
     }
   }
-  ended->told.insert(ended->told.end(), world->told.begin(), world->told.end());
-  const int status = Finish(options, plan, *ended, bounds,
+  const int status = Finish(options, plan, *ended, *world,
                             StackOfCrash(*ended, crash.kept().value_or(CallStack())));
   if (ended->corosync_failed) {
     return FailWith("corosync itself failed during the run, as said above");
@@ -282,8 +281,8 @@ Command AddRun(CommandLine& line) {
               "Exit with the program's status, or 128 plus the signal number after a crash");
   run.AddFlag(
       "--strict", options->strict,
-      "Exit with status 2 if a note was printed: a fault was never injected, a step of others "
-      "failed or was not reached, or connections stayed open");
+      "Exit with status 2 if a note was printed, as when a fault, a step or a setting had no "
+      "effect, or connections stayed open");
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.Ignore({"--world", "--virtual-host"});

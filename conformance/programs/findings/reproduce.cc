@@ -63,8 +63,10 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
 
   key = CauseKey(cause.finding, cause.run, cause.trial);
   QuickRunner quick(how.runner);
+  BaselineOptions options = how.options;
+  options.plan_notes = {};  // they are about the whole plan
   const auto with_plan = [&](const Plan& less) {
-    const auto usual = MakeBaseline(less, quick, how.options);
+    const auto usual = MakeBaseline(less, quick, options);
     return usual && !usual->waits && shows(*usual, cause.trial);
   };
   Shrinker<Plan> given(how.given, with_plan, is_spent);

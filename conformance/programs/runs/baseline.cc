@@ -202,6 +202,25 @@ class Maker {
   Maker(ProgramRunner& runner, const BaselineOptions& options)
       : runner_(runner), options_(options) {}
 
+  // The notes on the plan also follow an error, which they may explain.
+  ErrorOr<Baseline> MakeWithNotes(const Plan& plan) {
+    auto baseline = Make(plan);
+    if (baseline) {
+      baseline->told.insert(baseline->told.begin(), notes_.begin(), notes_.end());
+      return baseline;
+    }
+    std::string error = baseline.error();
+    for (const std::string& note : notes_) error.append("\n").append(note);
+    return Error(error);
+  }
+
+ private:
+  void KeepNotes(const ProgramOutcome& run) {
+    notes_ = options_.plan_notes ? options_.plan_notes(run) : std::vector<std::string>();
+    notes_.insert(notes_.end(), run.told.begin(), run.told.end());
+    for (std::string& note : notes_) note.insert(0, "note: ");
+  }
+
   ErrorOr<Baseline> Make(const Plan& plan) {
     Baseline baseline;
     baseline.ignored = options_.ignored;
@@ -209,6 +228,7 @@ class Maker {
     if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
       return Error(error_);
     }
+    KeepNotes(baseline.run);
     const std::vector<int>& exits = options_.expected.exits;
     if (const std::string why = WhyUnfit(baseline.run, exits.empty() ? std::vector<int>{0} : exits);
         !why.empty()) {
@@ -254,7 +274,6 @@ class Maker {
     return baseline;
   }
 
- private:
   bool Run(const Plan& plan, ProgramOutcome& outcome) { return Take(runner_.Run(plan), outcome); }
   bool RunAfresh(const Plan& plan, ProgramOutcome& outcome) {
     return Take(runner_.RunAfresh(plan), outcome);
@@ -437,6 +456,7 @@ class Maker {
   ProgramRunner& runner_;
   const BaselineOptions& options_;
   std::string error_;
+  std::vector<std::string> notes_;
   std::optional<StillRuns> still_;
   bool learned_ = false;  // the user has the note about varying numbers
 };
@@ -457,7 +477,7 @@ std::string NotDone(const Baseline& baseline, const std::vector<std::string>& la
 
 ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
                                const BaselineOptions& options) {
-  return Maker(runner, options).Make(plan);
+  return Maker(runner, options).MakeWithNotes(plan);
 }
 
 }  // namespace programs

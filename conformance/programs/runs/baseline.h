@@ -13,6 +13,7 @@
 // values because of that.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -38,6 +39,8 @@ struct BaselineOptions {
   ProgramExpectations expected;  // applies to the baseline run and all others
   bool needs_service = true;     // reject a program that never asks corosync
   bool real_corosync = false;    // the runs use it, with the plan's transport
+  // Says which parts of the user's plan had no effect in the baseline run.
+  std::function<std::vector<std::string>(const ProgramOutcome& run)> plan_notes;
 };
 
 struct Baseline {

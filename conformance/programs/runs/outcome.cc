@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
@@ -119,6 +120,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       outcome.corosync_failed = line;
     } else if (word == "logged") {
       ReadLogged(line, outcome);
+    } else if (word == "told") {
+      AddIfNew(std::string(line), outcome.told);
     } else if (word == "listens") {
       outcome.listens = true;
     } else if (word == "place") {

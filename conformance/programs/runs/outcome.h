@@ -64,6 +64,7 @@ struct ProgramOutcome {
   std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
   std::string refused;                  // the first service of corosync that is not simulated
   std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
+  std::vector<std::string> told;        // what the world could not do for the program
   int crashed = 0;  // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.

@@ -18,6 +18,7 @@
 #include "sim/world/environment.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
@@ -54,6 +55,15 @@ ErrorOr<ServedBounds> BoundsOf(const ProgramLine& options) {
 
 void Say(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
+}
+
+auto NotesOnPlan(const ProgramSearch& search) {
+  const std::string file = search.options.plan.empty() ? "" : search.options.plan + ": ";
+  return [file, plan = search.plan, use = UseByProgram(search.corosync)](const ProgramOutcome& run) {
+    std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
+    for (std::string& note : notes) note.insert(0, file);
+    return notes;
+  };
 }
 
 Identity IdentityOfSearch(const SearchOptions& common, const ProgramSearch& search) {
@@ -170,6 +180,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();
+  search.baseline.plan_notes = NotesOnPlan(search);
   return search;
 }
 
