@@ -243,6 +243,11 @@ class Maker {
     if (const std::string why = NotAsExpected(options_.expected, baseline.run); !why.empty()) {
       return Error("without any fault it is not as expected: " + why);
     }
+    if (!options_.expected.keys.empty() && baseline.run.keys.empty()) {
+      return Error(
+          "--expect-key cannot be judged: without any fault there is no map at its end; expected a "
+          "plan after which corosync runs");
+    }
     baseline.waits = !EndsItself(baseline.run);
     // Check that the run repeats. A second repetition can meet what the first has left behind.
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {

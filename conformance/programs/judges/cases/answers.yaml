@@ -170,6 +170,7 @@
 - finds: not as expected [] it has printed OVERFLOW
   given: READER; 1s KILL; 1h ends until; check it has printed OVERFLOW
   breaks: twin(cut@1s) 1s ends until
+  keeps: 1h ends crash SIGKILL; fault host.signal signal=SIGKILL call=poll
   unless:
     it still waits, and the check asks for its result: twin(cut@1s) check there is no result
 - finds: not as expected [] key app.copy is uint32:3 at its end, expected 7
