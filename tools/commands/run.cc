@@ -72,8 +72,8 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
 }
 
 // Notes that a test must not ignore. With --strict they decide the exit status.
-std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
-                                 const PlanUse& use, const RunResult& run) {
+std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan, const PlanUse& use,
+                                 const RunResult& run) {
   std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
   notes.insert(notes.end(), run.told.begin(), run.told.end());
@@ -125,7 +125,8 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  const std::vector<std::string> notes = NotesOf(options, plan, UseByProgram(world.spec.corosync), run);
+  const std::vector<std::string> notes =
+      NotesOf(options, plan, UseByProgram(world.spec.corosync), run);
   for (const std::string& note : notes) {
     Inform("cmapsim: note: " + note);
   }
@@ -166,8 +167,7 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                     "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
   if (const BoundOptions& given = options.bounds;
-      given.call_limit ||
-      !(given.cpu_limit + given.real_limit + given.output_limit).empty()) {
+      given.call_limit || !(given.cpu_limit + given.real_limit + given.output_limit).empty()) {
     Inform("cmapsim: note: the limits of a single run do not apply to " + program +
            ", which has tests with a world each");
   }

@@ -79,7 +79,8 @@ class ServiceLife {
   // Returns why the step has no effect. Empty: it may have one.
   std::string_view Take(const Step& step) {
     if (step.op == Op::kMember && is_real_) {
-      const bool changes = step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
+      const bool changes =
+          step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
       if (changes || !is_known_ || has_acted_) return {};
       return step.joined ? "the node was running" : "the node had left";
     }

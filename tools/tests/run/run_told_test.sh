@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Tests what `cmapsim run` gives to a program, and its notes at the end. The notes name each part of
 # a plan that had no effect, and the trace has the requests to the service.
+# shellcheck disable=SC2016 # messages have backquotes
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
@@ -41,6 +42,37 @@ run 2 --strict --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
 says '--strict: '
 run 0 --strict --plan=$plans/tracking-over-days.yaml -- corosync-cmapctl -t test.a
 [[ $err != *note* ]] || fail "$last" "$err"
+
+write_plan 'schedule: {one_in: 2, switches: [{at: 3, task: 1}]}
+steps:
+  - {op: service, action: start}
+  - {op: service, action: kill, after: 1s}
+  - {op: service, action: stop, after: 2s}
+  - {op: service, action: start, after: 3s}
+  - {op: input, value: "binary:61*70000"}'
+run 2 --strict --plan="$work/plan.yaml" -- sleep 5
+says 'step 0, service, had no effect: the service was running'
+says 'step 2, service, had no effect: the service was dead'
+[[ $err != *'step '[13]* ]] || fail "$last" "$err"
+says 'never switched to another thread'
+says 'switch 0 of `schedule` had no effect'
+says 'note: standard input holds 64 KiB'
+write_plan 'schedule: {one_in: 1, switches: [{task: 1}]}'
+run 0 --strict --plan="$work/plan.yaml" -- fixtures/programs/joins_threads
+if [[ -x /usr/sbin/corosync ]]; then
+  write_plan 'corosync: 3.1.10.24
+keys: [{key: app.a, value: uint8:1, read_only: true}, {key: stats.srp.mcast_tx, value: uint64:7}]
+steps: [{op: member, node: 1, status: joined, address: 10.0.0.9}]'
+  run 2 --strict --corosync --plan="$work/plan.yaml" -- true
+  for text in '`corosync: 3.1.10.24` had' '`keys` did not' '`read_only` of app.a had' \
+    'stats.srp.mcast_tx was not set' '`address` of step 0' 'the node was running'; do
+    says "$text"
+  done
+  run 0 --strict --plan="$work/plan.yaml" -- true
+  # The program ends corosync, so the start has its effect.
+  write_plan 'steps: [{op: service, action: start, after: 5s}]'
+  run 0 --strict --corosync --plan="$work/plan.yaml" -- sh -c 'corosync-cfgtool -H; sleep 6'
+fi
 
 # --- services that the simulated one lacks
 run 0 -- corosync-cmapctl -g totem.version
@@ -92,6 +124,7 @@ prints '  - {key: test.a, value: string:"there"}'
 cp "$work/out" "$work/keys.yaml"
 run 0 --plan="$work/keys.yaml" -- corosync-cmapctl -g test.a
 prints_just 'test.a (str) = there'
+ends 2 sh -c '"$0" run --dump-keys -- true >/dev/full' "$cmapsim"
 
 # --- a crash has a call stack
 run 1 --trace="$work/trace" -- $sampler crash
