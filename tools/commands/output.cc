@@ -5,11 +5,15 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
+#include <cstring>
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/process/files.h"
+#include "tools/commands/commands.h"
+#include "tools/commands/exit_status.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -47,7 +51,18 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
 ErrorOr<void> WriteOutput(const std::string& path, std::string_view text) {
   if (!path.empty()) return WriteFileAtomically(path, text);
   if (WriteAll(STDOUT_FILENO, text) || errno == EPIPE) return {};
-  return SystemError("standard output");
+  return Error(NoteUnwritten(std::string("standard output: ") + std::strerror(errno)));
+}
+
+int StatusAfterOutput(int status) {
+  struct stat out = {};
+  const bool has_reader =
+      fstat(STDOUT_FILENO, &out) == 0 && (S_ISFIFO(out.st_mode) || S_ISSOCK(out.st_mode));
+  if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && !has_reader)
+    NoteUnwritten("standard output: cannot be written");
+  const std::string unwritten = FirstUnwritten();
+  if (unwritten.empty() || (status != kConforms && status != kFinding)) return status;
+  return FailWith("the results are not complete: " + unwritten);
 }
 
 ErrorOr<void> WriteText(const std::string& text) {

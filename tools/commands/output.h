@@ -29,6 +29,10 @@ void TakeSigpipe();
 // Writes text for people to standard output. On a terminal its lines are wrapped between words.
 [[nodiscard]] ErrorOr<void> WriteText(const std::string& text);
 
+// The exit status of a command that ends with `status`: 2 if a file or standard output could not be
+// written. It then says so, unless the status shows that the command has.
+[[nodiscard]] int StatusAfterOutput(int status);
+
 // The columns of the terminal on standard output. 0: it is no terminal.
 [[nodiscard]] size_t OutputWidth();
 

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <mutex>
 
 #include "sim/core/process/files.h"
 
@@ -14,8 +15,14 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
+std::mutex g_unwritten_mutex;
+std::string& Unwritten() {
+  static auto* const first = new std::string;
+  return *first;
+}
+
 std::string Problem(const std::string& path, int error) {
-  return path + ": cannot be written: " + std::strerror(error);
+  return NoteUnwritten(path + ": cannot be written: " + std::strerror(error));
 }
 
 // Returns the mode that open(2) gives a new file.
@@ -31,6 +38,11 @@ bool IsNoRegularFile(const std::string& path) {
   return stat(path.c_str(), &status) == 0 && !S_ISREG(status.st_mode);
 }
 
+bool IsLink(const std::string& path) {
+  struct stat status = {};
+  return lstat(path.c_str(), &status) == 0 && S_ISLNK(status.st_mode);
+}
+
 ErrorOr<void> WriteInPlace(const std::string& path, std::string_view text) {
   const int fd = open(path.c_str(), O_WRONLY | O_CLOEXEC);
   if (fd < 0) return Error(Problem(path, errno));
@@ -43,8 +55,35 @@ ErrorOr<void> WriteInPlace(const std::string& path, std::string_view text) {
 
 }  // namespace
 
+int StandardStreamAt(const std::string& path) {
+  struct stat file = {};
+  if (stat(path.c_str(), &file) != 0) return -1;
+  for (const int fd : {STDOUT_FILENO, STDERR_FILENO, STDIN_FILENO}) {
+    struct stat stream = {};
+    if (fstat(fd, &stream) == 0 && stream.st_dev == file.st_dev && stream.st_ino == file.st_ino)
+      return fd;
+  }
+  return -1;
+}
+
+std::string NoteUnwritten(const std::string& error) {
+  const std::lock_guard lock(g_unwritten_mutex);
+  if (Unwritten().empty()) Unwritten() = error;
+  return error;
+}
+
+std::string FirstUnwritten() {
+  const std::lock_guard lock(g_unwritten_mutex);
+  return Unwritten();
+}
+
 ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text) {
   if (IsNoRegularFile(path)) return WriteInPlace(path, text);
+  // If standard output goes to a file, the link /dev/stdout must not be replaced.
+  if (const int fd = IsLink(path) ? StandardStreamAt(path) : -1; fd >= 0) {
+    if (WriteAll(fd, text)) return {};
+    return Error(Problem(path, errno));
+  }
   std::string temporary = path + ".XXXXXX";
   const int fd = mkostemp(temporary.data(), O_CLOEXEC);
   if (fd < 0) return Error(Problem(path, errno));

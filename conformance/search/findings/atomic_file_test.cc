@@ -54,6 +54,16 @@ TEST_F(AtomicFile, OnADeviceIsWrittenInPlace) {
   EXPECT_TRUE(WriteFileAtomically("/dev/null", "text"));
   EXPECT_FALSE(fs::is_regular_file("/dev/null"));
   EXPECT_FALSE(WriteFileAtomically("/dev/full", "text"));
+  EXPECT_NE(FirstUnwritten(), "");
+}
+
+TEST_F(AtomicFile, ThatIsALinkToStandardOutputStays) {
+  fs::create_symlink("/proc/self/fd/1", Path("stdout"));
+  testing::internal::CaptureStdout();
+  const bool is_written = WriteFileAtomically(Path("stdout"), "text").has_value();
+  EXPECT_EQ(testing::internal::GetCapturedStdout(), "text");
+  EXPECT_TRUE(is_written);
+  EXPECT_TRUE(fs::is_symlink(Path("stdout")));
 }
 
 }  // namespace

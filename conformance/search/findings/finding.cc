@@ -84,7 +84,8 @@ ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   const std::string directory = std::filesystem::path(path).parent_path();
   std::error_code error;
   std::filesystem::create_directories(directory, error);
-  if (error) return Error(directory + ": cannot create this directory: " + error.message());
+  if (error)
+    return Error(NoteUnwritten(directory + ": cannot create this directory: " + error.message()));
   return WriteFileAtomically(path, text);
 }
 

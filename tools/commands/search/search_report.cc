@@ -109,8 +109,8 @@ int TellSearch(const SearchOptions& options, RecordedSearch record, const std::s
 
 int StatusOfSearch(const SearchOptions& options, const ErrorOr<int>& status) {
   const bool is_cut = !status && Interrupted();
-  const int plain =
-      status ? *status : FailWith(is_cut ? "not complete: interrupted" : status.error());
+  const int plain = status ? StatusAfterOutput(*status)
+                           : FailWith(is_cut ? "not complete: interrupted" : status.error());
   if (std::error_code error;
       !status && !options.junit.empty() && !std::filesystem::exists(options.junit, error)) {
     JunitSuite suite(options.line->name(), options.line->name());
