@@ -125,8 +125,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
          "\n\nRepeat it:\n  " + command.cmapsim + " run" + BoundOptionsFor(cause) +
          command.run_words + " --plan=" + ShellWord(place + "/plan.yaml") + " -- " +
          command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
-         command.cmapsim + " sweep" + command.run_words + " --again=" + ShellWord(place) + " -- " +
-         command.TextAnywhere() + "\n";
+         command.cmapsim + " sweep" + command.run_words + command.expectation_words +
+         " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() + "\n";
 }
 
 // Removes old directories of findings, and nothing else. A directory of a known finding stays,

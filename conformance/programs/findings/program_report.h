@@ -31,6 +31,7 @@ struct ProgramCommand {
   std::string cmapsim = "cmapsim";  // the word by which a shell calls this command
   // Options, each after a blank, with which `run` and a search repeat a finding.
   std::string run_words = {};
+  std::string expectation_words = {};  // the same, but only for a search
 
   [[nodiscard]] std::string Text() const;  // quoted for a shell
   // Like Text, but finds the program from any directory.

@@ -59,11 +59,20 @@ void Say(const ProgramSearch& search, const std::string& sentence) {
 
 auto NotesOnPlan(const ProgramSearch& search) {
   const std::string file = search.options.plan.empty() ? "" : search.options.plan + ": ";
-  return [file, plan = search.plan, use = UseByProgram(search.corosync)](const ProgramOutcome& run) {
-    std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
-    for (std::string& note : notes) note.insert(0, file);
-    return notes;
-  };
+  return
+      [file, plan = search.plan, use = UseByProgram(search.corosync)](const ProgramOutcome& run) {
+        std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
+        for (std::string& note : notes) note.insert(0, file);
+        return notes;
+      };
+}
+
+// The known findings of --expectations do not count, because users add them between two searches.
+std::string OwnerOfProgram(const SearchOptions& common, const ProgramSearch& search) {
+  const ProgramCommand& command = search.command;
+  return Sha256Hex(command.TextAnywhere() + command.run_words) + "\n" +
+         Sha256Hex(FormatPlan(search.plan)) + "\n" +
+         OwnerOfSearch(common, command.expectation_words, {"--expectations", "--transport"}) + "\n";
 }
 
 Identity IdentityOfSearch(const SearchOptions& common, const ProgramSearch& search) {
@@ -141,6 +150,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.expected = std::move(expectations->every_run);
   search.baseline.ignored.patterns = std::move(expectations->ignored);
   search.known = std::move(expectations->known);
+  search.command.expectation_words = expectations->words;
   if (!options.known.empty()) {
     const auto ids = ReadFindingIds(options.known);
     if (!ids) return Error("--baseline=" + ids.error());
@@ -152,7 +162,6 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto plan = ReadProgramPlan(options.plan);
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
-    search.plan_hash = Sha256Hex(FormatPlan(search.plan));
   }
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
@@ -180,6 +189,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();
+  search.owner = OwnerOfProgram(common, search);
   search.baseline.plan_notes = NotesOnPlan(search);
   return search;
 }
@@ -197,10 +207,9 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
   const PlanDirectory directory(common.findings + "/" +
                                     search.command.Name(found.baseline.run.trace) +
                                     found.directory_suffix,
-                                search.plan_hash);
+                                search.owner);
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
-                                            found.whole && found.problem.empty())
-                           .and_then([&] { return directory.Claim(); });
+                                            found.whole && found.problem.empty());
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},

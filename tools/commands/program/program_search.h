@@ -50,7 +50,8 @@ struct ProgramSearch {
   ProgramCommand command;
   std::string path;  // of the program's file
   Plan plan;
-  std::string plan_hash;  // for PlanDirectory
+  // For PlanDirectory: a line each for the program with its surroundings, the plan, and the options.
+  std::string owner;
   BaselineOptions baseline;
   KnownFindings known;
   std::vector<std::unique_ptr<WorldProgram>> worlds;

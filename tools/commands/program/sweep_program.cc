@@ -14,7 +14,6 @@
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
-#include "sim/core/sha256.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
@@ -80,6 +79,15 @@ ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
   return {};
 }
 
+// With --again, findings stay in their directory, unless it is that of another program or plan.
+void TakeEarlierOwner(const ProgramSweepLine& options, std::string& owner) {
+  const bool is_one = IsFinding(options.again);
+  const std::string earlier = PlanDirectory::OwnerOf(options.again + (is_one ? "/.." : ""));
+  size_t end = owner.find('\n');
+  if (!is_one || !options.program.plan.empty()) end = owner.find('\n', end + 1);
+  if (earlier.starts_with(owner.substr(0, end))) owner = earlier;
+}
+
 }  // namespace
 
 ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweepLine& options) {
@@ -88,11 +96,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto search = PrepareProgramSearch(common, options.program,
                                      [&](Plan& plan) { return ChangePlan(options, plan); });
   if (!search) return Error(search.error());
-  if (IsFinding(options.again) && options.program.plan.empty()) {
-    search->plan_hash = PlanDirectory::OwnerOf(options.again + "/..");
-  } else if (options.transport == "socket") {
-    search->plan_hash = Sha256Hex(FormatPlan(search->plan));
-  }
+  if (!options.again.empty()) TakeEarlierOwner(options, search->owner);
   ProgramSweepOptions sweep;
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;

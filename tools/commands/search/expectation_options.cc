@@ -5,6 +5,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -117,6 +118,11 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
     given.every_run.exits.push_back(ParseNumber<int>(text).value_or(0));
   }
   given.check = options.check;
+  for (const List& list : kLists) {
+    for (const std::string& text : options.*list.texts)
+      given.words += OptionWord(std::string(list.option), text);
+  }
+  given.words += OptionWord("--check", options.check);
   return given;
 }
 

@@ -44,6 +44,7 @@ struct GivenExpectations {
   ProgramExpectations every_run;
   std::vector<Pattern> ignored;
   KnownFindings known;
+  std::string words;  // all but `known` as options, each after a blank
 };
 
 [[nodiscard]] ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options);

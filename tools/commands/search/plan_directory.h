@@ -1,28 +1,38 @@
-// Keeps the searches of different plans from replacing each other's findings.
+// Keeps different searches from replacing each other's findings.
 //
-//   const PlanDirectory directory("cmapsim-findings/client", Sha256Hex(FormatPlan(plan)));
-//   directory.path()       // that, or cmapsim-findings/client-5d41402a if another plan has it
-//   directory.Claim();     // once the findings are written
+//   const PlanDirectory directory("cmapsim-findings/client", OwnerOfSearch(options));
+//   directory.path()       // that, or cmapsim-findings/client-5d41402a if another search has it
 //
-// The usual name is promised to users' scripts, so the first plan keeps it.
+// The usual name is promised to users' scripts, so the first search keeps it.
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <vector>
 
-#include "sim/core/error_or.h"
+#include "tools/commands/search/search_options.h"
 
 namespace cmapsim {
 inline namespace tools {
 
+// A hash of the command, of the options that decide what it finds, and of `more`. A plan counts by
+// its content, so the caller has it in `more` or in the directory's name. Other files count by
+// their paths: after a fix it is the same search.
+[[nodiscard]] std::string OwnerOfSearch(const SearchOptions& options, const std::string& more = {},
+                                        std::vector<std::string_view> left_out = {});
+
 class PlanDirectory {
  public:
-  // `owner`: a hash of what is searched. Empty: the user has given no plan.
   PlanDirectory(const std::string& usual, const std::string& owner);
+  // Notes whose findings the directory has. Without any, it is free for another search.
+  ~PlanDirectory();
+  PlanDirectory(const PlanDirectory&) = delete;
+  PlanDirectory& operator=(const PlanDirectory&) = delete;
 
   [[nodiscard]] static std::string OwnerOf(const std::string& directory);
   [[nodiscard]] const std::string& path() const { return path_; }
-  // Notes whose findings the directory has. Without any, it is free for another plan.
-  [[nodiscard]] ErrorOr<void> Claim() const;
+  // Notes the owner at once, for a search that writes files while its other shards begin.
+  void Claim() const;
 
  private:
   std::string owner_;

@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
 # A search that cannot finish prints what it has, and says so in its last line.
+# shellcheck disable=SC2016 # a command is for another shell
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
+wrong=$PWD/fixtures/wrong/dec_does_nothing.so
 cd "$work" || exit
 unset TEST_UNDECLARED_OUTPUTS_DIR
 
@@ -48,10 +50,39 @@ sed 's/echo no/echo other/' wrong.yaml >other.yaml
 call 1 "${fuzz[@]/wrong.yaml/other.yaml}"
 grep -q 'echo no' cmapsim-findings/cluster-*/*.yaml || fail "$last" 'it has replaced a finding'
 for file in cmapsim-findings/cluster-*/*.trace; do rm "$file" && mkdir "$file"; done
-call 1 "${fuzz[@]}"
+call 2 "${fuzz[@]}"
 prints 'its plan, which could not be written'
 is_not_complete
 call 2 sweep --junit=/dev/full --faults='host.open.*' -- corosync-cmapctl -g totem.version
 says_last 'not complete'
+ends 2 sh -c '"$0" --help >/dev/full' "$cmapsim"
+
+# A search that fails leaves no earlier results, but its inputs.
+check=(check --service=sim --transport=shm --cases=10 --clause=cmap_dec.decreases --shrink-seconds=0)
+call 0 "${check[@]}" --json=green.json --junit=green.xml
+for failing in 'sweep -- false' 'check --no-such-option' 'fuzz --runs=x' 'cluster none.yaml'; do
+  cp green.json old.json && cp green.xml old.xml
+  read -ra words <<<"$failing"
+  call 2 "${words[0]}" --json=old.json --junit old.xml "${words[@]:1}"
+  if [[ -e old.json ]] || cmp -s old.xml green.xml; then fail "$last" 'old results stay'; fi
+done
+call 0 report --output=old.html green.json
+call 2 report --output=old.html old.json
+[[ ! -e old.html ]] || fail "$last" 'the old page stays'
+call 0 sweep --json=green.json --help
+call 2 "${check[@]}" --baseline=./green.json --json=green.json
+call 2 report --output=green.json green.json
+call 2 cluster --junit=corosync.conf none.yaml
+[[ -s green.json && -s corosync.conf ]] || fail "$last" 'an input is gone'
+
+# A check keeps the findings of another one, and replaces its own.
+check+=(--findings=checks "--library=$wrong")
+call 1 "${check[@]}"
+first=$(echo checks/*)
+cp -r "$first" first
+for _ in 1 2; do call 1 "${check[@]/shm/socket}"; done
+diff -r first "$first" || fail "$last" 'it has changed the findings of another check'
+[[ $(echo checks/*) =~ ^$first\ $first-[0-9a-f]{8}$ ]] || fail "$last" 'expected two directories' checks/*
+call 2 "${check[@]}" --json=/dev/full
 
 finish

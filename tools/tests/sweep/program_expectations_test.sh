@@ -21,6 +21,10 @@ sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
 sweep 2 'the check ended with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
 sweep 2 'expected exit 3' --expect-exit=3 -- "${version[@]}"
 sweep 2 'expected KEY=VALUE' --expect-key=a.b -- "${version[@]}"
+if [[ -x /usr/sbin/corosync ]]; then
+  write_plan 'steps: [{op: service, action: kill}]'
+  sweep 2 'cannot be judged' --corosync --plan="$work/plan.yaml" --expect-key=a.b=3 -- true
+fi
 faults='no*' sweep 2 'no fault that applies to it matches' -- "${version[@]}"
 
 # --- every other run must meet them too
@@ -30,6 +34,17 @@ sweep 0 'no finding' --expect-output='^totem.version|CS_ERR' --expect-key=totem.
 sweep 1 'finding: not as expected: ' --expect-output='^totem.version' -- "${version[@]}"
 sweep 1 'it ends as exit 1, expected exit 0' --expect-exit=0 -- "${version[@]}"
 sweep 1 'the check ended with status 1' --check='[ "$CMAPSIM_ENDING" = "exit 0" ]' -- "${version[@]}"
+# Each of these three searches has kept its findings, whose command to verify a fix has its options.
+for option in --expect-output= --expect-exit=0 --check=; do
+  grep -qe " sweep $option.* --again=" "$work"/findings/corosync-cmapctl*/not-as-expected*/finding.txt ||
+    fail "no finding has $option"
+done
+
+# --- a search has the notes of `run` on its plan, also if it fails
+write_plan 'steps: [{op: set, by: peer, key: runtime.config.totem.token, value: uint32:1}]'
+refused='plan.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS'
+faults='service.reply.delay*' sweep 0 "$refused" --plan="$work/plan.yaml" -- "${version[@]}"
+search 2 "$refused" fuzz --plan="$work/plan.yaml" -- false
 
 # --- a file can have the same expectations, and known findings
 cat >"$work/expected.yaml" <<'END'
