@@ -50,7 +50,7 @@ struct ProgramSearch {
   ProgramCommand command;
   std::string path;  // of the program's file
   Plan plan;
-  // For PlanDirectory: a line each for the program with its surroundings, the plan, and the options.
+  // For PlanDirectory: a line each for the program's command, the plan, and the other options.
   std::string owner;
   BaselineOptions baseline;
   KnownFindings known;

@@ -9,7 +9,6 @@
 
 #include "conformance/search/findings/atomic_file.h"
 #include "conformance/search/lists.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -17,31 +16,23 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct ResultOption {
-  std::string_view name;
-  std::string_view commands;
-  // A cluster's plan names further inputs, so only its content shows that a file is none of them.
-  std::string_view mark = {};
-};
-constexpr std::string_view kSearchCommands = "check sweep fuzz cluster";
-constexpr ResultOption kResultOptions[] = {{"--json", kSearchCommands, "["},
-                                           {"--junit", kSearchCommands, "<testsuite"},
-                                           {"--trace", "cluster", "cmapsim: trace"},
-                                           {"--output", "check report"}};
-
-const ResultOption* FindOption(std::string_view command, std::string_view name) {
-  const auto* const found = std::ranges::find(kResultOptions, name, &ResultOption::name);
-  return found != std::end(kResultOptions) && IsListed(command, SplitAt(found->commands, ' '))
-             ? found
-             : nullptr;
+bool NamesResult(std::string_view command, std::string_view option) {
+  if (option == "--output") return command == "check" || command == "report";
+  if (option == "--trace") return command == "cluster";
+  constexpr std::string_view kCommands[] = {"check", "sweep", "fuzz", "cluster"};
+  return (option == "--json" || option == "--junit") && IsListed(command, kCommands);
 }
 
-// The mark stands at the beginning, or behind the declaration of XML.
-bool HasMark(const std::string& path, std::string_view mark) {
+// A cluster's plan names further inputs, so only its content shows that a file is none of them.
+bool LooksLikeResult(const std::string& path) {
+  constexpr std::string_view kBeginnings[] = {
+      "[", "{", "<testsuite", "<!doctype html", "# cmapsim: ", "cmapsim: trace"};
   std::string head(256, '\0');
   std::ifstream(path).read(head.data(), std::ssize(head));
-  const size_t begin = head.starts_with("<?xml") ? head.find('>') + 1 : 0;
-  return head.find(mark) == head.find_first_not_of(" \t\r\n", begin) || mark.empty();
+  if (head.starts_with("<?xml")) head.erase(0, head.find('>') + 1);
+  head.erase(0, head.find_first_not_of(" \t\r\n"));
+  return std::ranges::any_of(kBeginnings,
+                             [&](std::string_view one) { return head.starts_with(one); });
 }
 
 void Remove(const std::string& path) {
@@ -61,15 +52,14 @@ void RemoveOldResults(const std::vector<std::string>& words) {
     const size_t equals = words[i].find('=');
     const bool has_value = equals != std::string::npos;
     const std::string value = has_value ? words[i].substr(equals + 1) : words[i];
-    const ResultOption* const option =
-        has_options ? FindOption(words[1], words[i].substr(0, equals)) : nullptr;
-    if (option == nullptr || (!has_value && i + 1 == words.size())) {
+    if (!has_options || !NamesResult(words[1], words[i].substr(0, equals)) ||
+        (!has_value && i + 1 == words.size())) {
       others.insert(others.end(), {words[i], value});
       continue;
     }
     const std::string& path = has_value ? value : words[++i];
-    if (std::error_code error; fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 &&
-                               HasMark(path, option->mark))
+    if (std::error_code error;
+        fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 && LooksLikeResult(path))
       results.push_back(path);
   }
   for (const std::string& path : results) {
