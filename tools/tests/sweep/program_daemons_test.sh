@@ -29,12 +29,12 @@ if is_long_part; then
   sweep 1 'finding: livelock' 'service kill, start, kill*' "$short" -- $member spins_later
   sweep 1 'finding: cannot recover' '*start + service sync' "$short" -- $member forgets_group
   # The plan of a finding lasts as long as its words say.
-  finding=$(grep -l '5m after corosync is back' "$work"/findings/member/*/finding.txt)
+  finding=$(grep -l '5m after corosync is back' "$work"/findings/member*/*/finding.txt)
   [[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
 fi
 
 # The commands that a finding prints run beside the real corosync, too.
-finding=$(echo "$work"/findings/member/retries-multiply*/finding.txt)
+finding=$(echo "$work"/findings/member*/retries-multiply*/finding.txt)
 [[ $(grep -c -- ' --corosync ' "$finding") == 3 ]] || fail 'commands of a finding' "$(<"$finding")"
 # Its steps shift the numbers of the calls, which is no difference from the baseline run.
 grep -q 'Both runs, with' "$finding" || fail 'the first difference' "$(<"$finding")"

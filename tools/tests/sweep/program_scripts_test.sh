@@ -21,7 +21,7 @@ END
 # --- faults of the host hit children, and the printed commands repeat the finding
 search 1 'with host.socket.errno EMFILE in corosync-cmapctl' sweep --plan=$scripts/cluster.yaml \
   --faults='host.socket.errno EMFILE*' -- $scripts/fence_agent.sh wrong
-finding=$(echo "$work"/findings/fence_agent.sh/*EMFILE*)
+finding=$(echo "$work"/findings/fence_agent.sh-*/*EMFILE*)
 run 0 --strict --plan="$finding/plan.yaml" -- $scripts/fence_agent.sh wrong
 prints_just 'Status: OFF'
 search 1 '1 finding' sweep --again="$finding" -- $scripts/fence_agent.sh wrong

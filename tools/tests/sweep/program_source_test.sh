@@ -51,7 +51,7 @@ END
 search 1 "finalized before, in main at finalizes_twice.cc:$(grep -n 'if (kWrong)' $wrong/finalizes_twice.cc | cut -d : -f 1)" \
   sweep -- $wrong/finalizes_twice_wrong
 prints 'its fault into cmap_get_uint32, which returns CS_ERR_NO_MEMORY'
-expect 0 'fault: host.malloc.errno' cat "$work"/findings/finalizes_twice_wrong/*host.malloc.errno*/plan.yaml
+expect 0 'fault: host.malloc.errno' cat "$work"/findings/finalizes_twice_wrong-*/*host.malloc.errno*/plan.yaml
 # So do defects of the libraries.
 search 0 'which do not count' sweep --faults='host.send.*' -- "$wrong/list_is_complete_wrong"
 [[ $out != *'_wrong+0x'* ]] || fail "$last" "$out"

@@ -123,7 +123,7 @@ fi
 # --- the program's surroundings
 of_key=(-- sh -c 'corosync-cmapctl -g "$KEY" 2>/dev/null; true')
 sweep 1 'does not print "totem.version' --env=KEY=totem.version --faults='service kill' "${of_key[@]}"
-grep -q 'run --env=KEY=totem.version ' "$work"/findings/corosync-cmapctl/*/finding.txt ||
+grep -q 'run --env=KEY=totem.version ' "$work"/findings/corosync-cmapctl*/*/finding.txt ||
   fail "$last" 'no --env'
 KEY=totem.version search 1 'wrong answer' fuzz --env=KEY --runs=20 "${of_key[@]}"
 sweep 2 'is not set here' --env=NO_SUCH_VARIABLE -- true
