@@ -12,7 +12,9 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
+#include "sim/core/text.h"
 #include "sim/core/value.h"
+#include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -101,13 +103,28 @@ bool EndsBySignal(const Baseline& baseline, const Trial& trial, const ProgramOut
   return run.end_ns < baseline.run.end_ns || (meaning.ends && meaning.takes_time);
 }
 
+int64_t RequestsBefore(std::string_view trace, Nanos at_ns) {
+  int64_t requests = 0;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (ParseNumber<Nanos>(line.time).value_or(0) >= at_ns) break;
+    if (line.mark == '|' && line.Word(0) == "service")
+      requests = NumberIn(line.rest, "nth").value_or(requests);
+  }
+  return requests;
+}
+
 // A program that still waits when its run is cut off may lack any result. So the check counts only
 // if it passes when the program is cut off at the disturbance.
 std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run, const TwinRunner& twins) {
   const Nanos begin_ns = DisturbanceBegin(trial, run);
   if (run.checked.empty() || begin_ns == INT64_MAX) return {};
-  const ProgramOutcome* const cut = twins(CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1)));
+  Plan plan = CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1));
+  // A horizon ends only a wait, so the next request must not get its answer.
+  plan.faults.push_back(
+      {.kind = FaultKind::kServiceProcessStop, .nth = RequestsBefore(run.trace, begin_ns) + 1});
+  const ProgramOutcome* const cut = twins(std::move(plan));
   return cut != nullptr && !EndsItself(*cut) && cut->checked.empty() ? run.checked : "";
 }
 

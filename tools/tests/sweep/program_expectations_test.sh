@@ -40,6 +40,11 @@ for option in --expect-output= --expect-exit=0 --check=; do
     fail "no finding has $option"
 done
 
+# A program that still waits owes no result, but the check sees what it has done.
+retries=(-- sh -c 'until corosync-cmapctl -g totem.version 2>&1 | grep =; do echo BAD; sleep 2000; done')
+faults=service.process.kill sweep 0 'no finding' --check='grep -q totem "$CMAPSIM_OUTPUT"' "${retries[@]}"
+faults=service.process.kill sweep 1 '(3 runs)' --check='! grep -q BAD "$CMAPSIM_OUTPUT"' "${retries[@]}"
+
 # --- a search has the notes of `run` on its plan, also if it fails
 write_plan 'steps: [{op: set, by: peer, key: runtime.config.totem.token, value: uint32:1}]'
 refused='plan.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS'
