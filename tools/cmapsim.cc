@@ -22,6 +22,7 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
+#include "tools/commands/search/old_results.h"
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
 
@@ -134,9 +135,14 @@ int Main(int argc, char** argv) {
   // CLI11's own message for an unknown command says only that one is required.
   if (!word.starts_with("-") && FindCommand(commands, word) == nullptr)
     return RefuseCommand(commands, word);
-  if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
+  const auto refuse = [&](const std::string& problem) {
+    RemoveOldResults(arguments);
+    return Refuse(problem);
+  };
+  if (const auto status = line.Parse(argc, argv, refuse)) return StatusAfterOutput(*status);
+  RemoveOldResults(arguments);
   for (const Command& command : commands) {
-    if (command.line->parsed()) return ExitStatusOf(command.run());
+    if (command.line->parsed()) return ExitStatusOf(StatusAfterOutput(command.run()));
   }
   return kProblem;
 }

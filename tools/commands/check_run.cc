@@ -20,6 +20,7 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/search/expectations_file.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 
 namespace cmapsim {
@@ -85,13 +86,17 @@ class Check {
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(bench_, live); });
-    findings_ = FindingDirectoryOf(search_.findings, bench_.library.sha256, *search_.seed) +
-                search_.ShardSuffix();
+    NameWhatWasFound();
+    // A check removes its earlier findings, so one that --for cuts short is another search.
+    const PlanDirectory directory(
+        FindingDirectoryOf(search_.findings, bench_.library.sha256, *search_.seed) +
+            search_.ShardSuffix(),
+        OwnerOfSearch(search_, FormatDuration(search_.limits.duration)));
+    findings_ = directory.path();
     if (auto cleared = ClearFindings(findings_); !cleared) return Error(cleared.error());
     CheckOutcome outcome = CheckAll(planned);
     outcome.identity = identity.get();
     if (!outcome.reports.empty()) NameRegained(outcome.reports.front().target);
-    NameWhatWasFound();
     NameSearch(search_, outcome.identity);
     WriteIndex(outcome);
     // Otherwise the progress line would be in front of the message.

@@ -73,14 +73,17 @@ ErrorOr<TestSetup> PrepareBench(const PlanOptions& options) {
   return PrepareBench(target);
 }
 
+bool IsLive(const TestSetup& bench, const PlanOptions& options) {
+  return !bench.service_command.empty() ||
+         (options.service.empty() ? !options.target.corosync.empty() : options.service != "sim");
+}
+
 OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, const Plan& plan) {
   if (!bench.service_command.empty()) {
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
     return bench.OpenLive(plan.transport);
   }
-  if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
-    return bench.OpenSimulated(plan.transport);
-  }
+  if (!IsLive(bench, options)) return bench.OpenSimulated(plan.transport);
   const std::string option =
       options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
   if (IsOnlySimulated(plan)) {

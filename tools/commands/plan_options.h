@@ -39,5 +39,8 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 [[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options,
                                         const Plan& plan);
 
+// Whether OpenTargetOf gives a real service.
+[[nodiscard]] bool IsLive(const TestSetup& bench, const PlanOptions& options);
+
 }  // namespace tools
 }  // namespace cmapsim

@@ -116,15 +116,22 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
       (*debugger)->Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
   if (!debugged) return Error(debugged.error());
-  for (const std::string& note : PlanNotes(*plan, ended->trace)) {
+  for (const std::string& note : PlanNotes(*plan, ended->trace, UseByProgram(*corosync))) {
     Inform("cmapsim: note: " + options.run.plan + ": " + note);
   }
+  for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
   std::string trace;
   for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);
     if (line.mark != '|' || options.level != "api") trace.append(line.text) += '\n';
   }
   return trace;
+}
+
+PlanUse UseOf(const ReplayOptions& options, const TestSetup& bench) {
+  if (!IsLive(bench, options.run))
+    return {.shows_switches = options.level != "api" && bench.driver.empty()};
+  return {PlanUse::kRealOfLibrary, {bench.corosync, bench.corosync_library_dir}};
 }
 
 ErrorOr<std::string> Replay(const ReplayOptions& options) {
@@ -146,7 +153,7 @@ ErrorOr<std::string> Replay(const ReplayOptions& options) {
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
-  for (const std::string& note : PlanNotes(*plan, *trace)) {
+  for (const std::string& note : PlanNotes(*plan, *trace, UseOf(options, *bench))) {
     Inform("cmapsim: note: " + options.run.plan + ": " + note);
   }
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {

@@ -14,17 +14,18 @@
 #include "conformance/generate/scenarios.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/program_results.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/match/glob.h"
-#include "sim/core/sha256.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/sweep_program.h"
 #include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
@@ -117,6 +118,19 @@ std::string WhyNotComplete(const UnitReport& report) {
   return {};
 }
 
+// The sweep itself reports a plan that cannot run.
+void SayPlanNotes(const std::vector<Scenario>& scenarios, const TestSetup& bench) {
+  for (const Scenario& one : scenarios) {
+    if (!one.plan.faults.empty() || std::ranges::none_of(one.plan.steps, IsOtherStep)) continue;
+    const auto target = bench.OpenSimulated(one.plan.transport);
+    if (!target) return;
+    const ErrorOr<std::string> trace((*target)->Run(one.plan, TraceLevel::kApi));
+    if (!trace) continue;
+    for (const std::string& note : PlanNotes(one.plan, *trace))
+      Inform("cmapsim: note: " + one.name + ": " + note);
+  }
+}
+
 // Returns the exit status, or an error. After a problem, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   const SearchOptions& search = options.search;
@@ -133,6 +147,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (!known) return Error(known.error());
   const auto bench = PrepareBench(options.target);
   if (!bench) return Error(bench.error());
+  if (!options.plans.empty()) SayPlanNotes(*scenarios, *bench);
   SweepOptions sweep;
   sweep.pairs = options.of_program.pairs;
   const std::string& file = options.of_program.program.expectations.file;
@@ -158,10 +173,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   info.service = "sim";
   std::string given;
   for (const auto& scenario : *scenarios) given += FormatPlan(scenario.plan);
-  const PlanDirectory directory(search.findings + "/sweep",
-                                options.plans.empty() ? "" : Sha256Hex(given));
-  const auto kept =
-      WriteFindings(*report, directory.path(), info).and_then([&] { return directory.Claim(); });
+  const PlanDirectory directory(search.findings + "/sweep", OwnerOfSearch(search, given));
+  const auto kept = WriteFindings(*report, directory.path(), info);
   RecordedSearch record = {.identity = {},
                            .outcome = {},
                            .search = "sweep",

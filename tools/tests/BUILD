@@ -124,7 +124,7 @@ TESTS = {
     "stored_files_test": ["//fixtures/stored"],
     "terminal_test": ["//fixtures/wrong:callback_twice.so"],
     "typed_files_test": ["//fixtures/stored"],
-    "unfinished_test": [],
+    "unfinished_test": ["//fixtures/wrong:dec_does_nothing.so"],
     "run_children_test": [
         "//fixtures/programs:ends",
         "//fixtures/programs:family",
@@ -165,6 +165,7 @@ TESTS = {
         "//fixtures/reimplementation:libcmap.so.4",
     ],
     "run_told_test": [
+        "//fixtures/programs:joins_threads",
         "//fixtures/programs:others",
         "//fixtures/programs:sampler",
     ],

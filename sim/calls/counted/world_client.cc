@@ -43,7 +43,9 @@ Turns& OwnTurns() {
 }
 
 void SwitchTo(const Thread& next, int64_t at) {
-  if (g_world_client->traces) {
+  // The notes on a program's plan need the first switches.
+  static int64_t switches = 0;
+  if (g_world_client->traces || (!TheAdopted().expected && ++switches <= kMaxSteps)) {
     TraceWriter& line = WorldLine('|').Word("switch");
     line.Field("from", RunningThread().task).Field("to", next.task);
     if (at != Switch::kAtCreation) line.Field("at", at);

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <string>
 #include <utility>
 
@@ -90,7 +89,8 @@ void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool 
 }
 
 TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
-  if (!TheConfig().traces || TheEnd().closed_at != 0) return nullptr;
+  // The notes on a program's plan need these lines.
+  if ((!TheConfig().traces && TheAdopted().expected) || TheEnd().closed_at != 0) return nullptr;
   return &Line('|').Word("corosync").Word(word);
 }
 
@@ -119,7 +119,7 @@ void ServiceTrace::Reach(const Step& step) {
   const bool is_closed = written < 0 && errno != EAGAIN;
   signal(SIGPIPE, before);
   if (!is_closed && written != static_cast<ssize_t>(bytes.size())) {
-    std::fprintf(stderr, "cmapsim: standard input holds 64 KiB; some of the plan's is lost\n");
+    TheProgram().Note("told standard input holds 64 KiB; some of the plan's is lost\n");
   }
   if (--inputs_left_ > 0 || input_ < 0) return;
   close(input_);

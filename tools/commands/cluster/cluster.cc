@@ -41,6 +41,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/writable_option.h"
 
 namespace cmapsim {
@@ -332,9 +333,11 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
     return VariedPlan(file.plan, timing, builds.real_time ? 0 : run);
   };
   const int64_t usual = search.limits.duration > 0 ? kMostRuns : 1;
-  const std::string directory = search.findings + "/runs-" +
-                                Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
-                                search.ShardSuffix();
+  const PlanDirectory own(search.findings + "/runs-" +
+                              Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8) +
+                              search.ShardSuffix(),
+                          OwnerOfSearch(search));
+  const std::string& directory = own.path();
   const auto reference =
       search.reference.empty() ? builds : FindReference(search.reference, builds);
   if (!reference) return Error(reference.error());
@@ -358,7 +361,8 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
   results.identity = IdentityOfClusters(search, builds, file.plan);
   if (!search.reference.empty()) {
     Inform("cmapsim: the same runs on the reference");
-    settings.directory += "-reference";
+    const PlanDirectory of_reference(directory + "-reference", OwnerOfSearch(search));
+    settings.directory = of_reference.path();
     settings.limits.duration = 0;
     runs.runs = end.begun;
     return TellCounts(search, builds, results, &*reference,

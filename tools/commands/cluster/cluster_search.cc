@@ -24,6 +24,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/search/merged_results.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 
 namespace cmapsim {
@@ -149,6 +150,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   // The search of another plan must not replace these findings.
   if (const std::string given = FormatClusterPlan(plan); given != FormatClusterPlan({}))
     settings.directory += "-" + Sha256Hex(given).substr(0, 8);
+  const PlanDirectory directory(settings.directory, OwnerOfSearch(options));
+  settings.directory = directory.path();
   if (search.is_open_ended && options.runs == 0 && options.limits.duration == 0)
     settings.limits.duration = 60 * kSecond;
   const ExpectedDefects expected(search, VersionOf(builds),

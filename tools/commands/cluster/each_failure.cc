@@ -24,6 +24,7 @@
 #include "sim/plan/cluster/services.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/output.h"
+#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 #include "tools/commands/target/library.h"
 
@@ -132,9 +133,14 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
     return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
-  const std::string directory =
+  const PlanDirectory own(
       options.findings + "/failures-" +
-      Sha256Hex(FormatClusterPlan(files->guesses_watchdog ? files->plan : plan)).substr(0, 8);
+          Sha256Hex(FormatClusterPlan(files->guesses_watchdog ? files->plan : plan)).substr(0, 8),
+      OwnerOfSearch(options));
+  own.Claim();
+  const std::string& directory = own.path();
+  const std::string json = directory + "/table" + options.ShardSuffix() + ".json";
+  std::remove(json.c_str());  // it must not pass for this table's if that fails
   const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
   // A wrapped command could not be pasted.
   if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);
@@ -171,7 +177,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
     Inform("cmapsim: " + table.notes.emplace_back(assumed));
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
-  recorded.json = directory + "/table" + options.ShardSuffix() + ".json";
+  recorded.json = json;
   results.identity = IdentityOfTable(recorded, builds, file);
   if (WriteFindingFile(recorded.json, FormatJson({Concluded(results)}))) {
     if (options.verbose)

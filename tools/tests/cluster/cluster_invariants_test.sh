@@ -55,6 +55,7 @@ prints ',program=1'
 kinds=$(sed -n '/^steps:/,$p' "$work"/found/*/resource.once.yaml | grep -o '[a-z_]*: [abc[]' | cut -d: -f1 |
   grep -vx 'start\|heal\|on\|at' | sort -u)
 [[ $kinds == kill_corosync ]] || fail "$last" "injects $kinds"
+rm -r "$work/found"
 call 1 "${fuzz[@]}" --faults=cut,kill_program
 small=$(grep -v '^#' "$work"/found/*/resource.once.yaml)
 [[ $small == *'b, c'*'token_coefficient'*'run: true'*'until: 100s' && $small != *cut:* ]] ||
