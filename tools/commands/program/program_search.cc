@@ -18,6 +18,7 @@
 #include "sim/world/environment.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
@@ -54,6 +55,24 @@ ErrorOr<ServedBounds> BoundsOf(const ProgramLine& options) {
 
 void Say(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
+}
+
+auto NotesOnPlan(const ProgramSearch& search) {
+  const std::string file = search.options.plan.empty() ? "" : search.options.plan + ": ";
+  return
+      [file, plan = search.plan, use = UseByProgram(search.corosync)](const ProgramOutcome& run) {
+        std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
+        for (std::string& note : notes) note.insert(0, file);
+        return notes;
+      };
+}
+
+// The known findings of --expectations do not count, because users add them between two searches.
+std::string OwnerOfProgram(const SearchOptions& common, const ProgramSearch& search) {
+  const ProgramCommand& command = search.command;
+  return Sha256Hex(command.TextAnywhere() + command.run_words) + "\n" +
+         Sha256Hex(FormatPlan(search.plan)) + "\n" +
+         OwnerOfSearch(common, command.expectation_words, {"--expectations", "--transport"}) + "\n";
 }
 
 Identity IdentityOfSearch(const SearchOptions& common, const ProgramSearch& search) {
@@ -131,6 +150,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.expected = std::move(expectations->every_run);
   search.baseline.ignored.patterns = std::move(expectations->ignored);
   search.known = std::move(expectations->known);
+  search.command.expectation_words = expectations->words;
   if (!options.known.empty()) {
     const auto ids = ReadFindingIds(options.known);
     if (!ids) return Error("--baseline=" + ids.error());
@@ -142,7 +162,6 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto plan = ReadProgramPlan(options.plan);
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
-    search.plan_hash = Sha256Hex(FormatPlan(search.plan));
   }
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
@@ -170,6 +189,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();
+  search.owner = OwnerOfProgram(common, search);
+  search.baseline.plan_notes = NotesOnPlan(search);
   return search;
 }
 
@@ -186,10 +207,9 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
   const PlanDirectory directory(common.findings + "/" +
                                     search.command.Name(found.baseline.run.trace) +
                                     found.directory_suffix,
-                                search.plan_hash);
+                                search.owner);
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
-                                            found.whole && found.problem.empty())
-                           .and_then([&] { return directory.Claim(); });
+                                            found.whole && found.problem.empty());
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},
