@@ -1,9 +1,13 @@
 #include "tools/commands/program/plan_notes.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
+#include <set>
+#include <utility>
 
 #include "sim/core/text.h"
+#include "sim/corosync/build.h"
 #include "sim/plan/fault.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
@@ -14,11 +18,17 @@ namespace {
 
 constexpr size_t kMostOfAKind = 10;
 
-void Shorten(std::vector<std::string>& notes, std::string_view what) {
-  if (notes.size() <= kMostOfAKind) return;
-  const size_t more = notes.size() - kMostOfAKind;
-  notes.resize(kMostOfAKind);
-  notes.push_back(std::to_string(more) + " more " + std::string(what));
+using Notes = std::vector<std::string>;
+
+void Append(Notes& notes, const Notes& of_a_kind, std::string_view what) {
+  const size_t listed = std::min(of_a_kind.size(), kMostOfAKind);
+  notes.insert(notes.end(), of_a_kind.begin(), of_a_kind.begin() + static_cast<ptrdiff_t>(listed));
+  if (listed < of_a_kind.size())
+    notes.push_back(std::to_string(of_a_kind.size() - listed) + " more " + std::string(what));
+}
+
+std::string NoEffect(const std::string& what, std::string_view why) {
+  return what + " had no effect: " + std::string(why);
 }
 
 std::string Describe(const Step& step) {
@@ -43,24 +53,170 @@ std::map<int64_t, std::string_view> ResultsOfOthers(std::string_view trace) {
 }
 
 // Advice for a step of others that was refused; empty if there is none.
-std::string Advice(const Step& step, std::string_view result) {
-  if (result != "CS_ERR_ACCESS" || step.by != Actor::kPeer) return {};
-  if (!step.key || !ServiceMay(step.op)) return {};
+std::string Advice(const Step& step, std::string_view result, const PlanUse& use) {
+  if (result != "CS_ERR_ACCESS" || !step.key || !ServiceMay(step.op)) return {};
+  if (use.service != PlanUse::kSimulated)
+    return "; a client takes this step for a real corosync, and clients cannot change " + *step.key;
+  if (step.by != Actor::kPeer) return {};
   return "; clients cannot change " + *step.key + ", `by: service` can";
+}
+
+// Follows the service through a trace, while only steps change its state.
+class ServiceLife {
+ public:
+  explicit ServiceLife(const PlanUse& use) : is_real_(use.service == PlanUse::kRealOfProgram) {}
+
+  void Take(const TraceLine& line) {
+    if (line.mark == '*' && line.Word(1).starts_with("service.process.")) is_known_ = false;
+    if (line.mark != '|' || line.Word(0) != "corosync") return;
+    const std::string_view word = line.Word(1);
+    if ((word == "dies" && state_ != kDead) || (word == "stops" && state_ != kStopped) ||
+        (word == "starts" && state_ == kDead)) {
+      is_known_ = false;
+    }
+  }
+
+  // Returns why the step has no effect. Empty: it may have one.
+  std::string_view Take(const Step& step) {
+    if (step.op == Op::kMember && is_real_) {
+      const bool changes = step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
+      if (changes || !is_known_ || has_acted_) return {};
+      return step.joined ? "the node was running" : "the node had left";
+    }
+    if (step.op != Op::kService) return {};
+    has_acted_ = true;
+    const State before = std::exchange(state_, After(step.action));
+    if (state_ != before || !is_known_) return {};
+    if (state_ == kRunning) return "the service was running";
+    return state_ == kStopped ? "the service was stopped" : "the service was dead";
+  }
+
+ private:
+  enum State : uint8_t { kRunning, kStopped, kDead };
+
+  [[nodiscard]] State After(ServiceAction action) const {
+    if (action == ServiceAction::kStart) return state_ == kDead ? kRunning : state_;
+    if (action == ServiceAction::kKill || state_ == kDead) return kDead;
+    return action == ServiceAction::kStop ? kStopped : kRunning;
+  }
+
+  const bool is_real_;
+  State state_ = kRunning;
+  bool is_known_ = true;
+  bool has_acted_ = false;  // on the first node, whose id the plan does not have
+  std::set<uint32_t> left_;
+};
+
+Notes IdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
+  const std::vector<const Step*> steps = StepsById(plan);
+  std::set<int32_t> outside_reactions;
+  for (const Step& step : plan.steps) outside_reactions.insert(step.id);
+  Notes notes;
+  ServiceLife life(use);
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    life.Take(line);
+    if (line.mark != '@') continue;
+    const size_t id = ParseNumber<size_t>(line.Word(0)).value_or(steps.size());
+    if (id >= steps.size()) continue;
+    const Step& step = *steps[id];
+    const std::string_view why = life.Take(step);
+    if (!why.empty() && outside_reactions.contains(step.id))
+      notes.push_back(NoEffect(Describe(step) + ",", why));
+  }
+  return notes;
+}
+
+Notes IdleSwitches(const Schedule& schedule, std::string_view trace) {
+  std::multiset<std::pair<int64_t, int64_t>> taken;  // the task, and the call
+  bool has_any = false;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark != '|' || line.Word(0) != "switch") continue;
+    const int64_t at = NumberIn(line.rest, "at").value_or(Switch::kAtCreation);
+    taken.emplace(NumberIn(line.rest, "to").value_or(-1), at);
+    has_any = has_any || at != Switch::kAtCreation;
+  }
+  Notes notes;
+  if (schedule.one_in > 0 && !has_any)
+    notes.push_back(NoEffect("`one_in` of `schedule`", "it never switched to another thread"));
+  for (size_t i = 0; i < schedule.switches.size(); ++i) {
+    const Switch& wanted = schedule.switches[i];
+    // A switch comes later if another one has taken its call.
+    const auto found = taken.lower_bound({wanted.task, wanted.at});
+    if (found != taken.end() && found->first == wanted.task) {
+      taken.erase(found);
+      continue;
+    }
+    notes.push_back(NoEffect("switch " + std::to_string(i) + " of `schedule`",
+                             "task " + std::to_string(wanted.task) +
+                                 " did not wait for its turn there, or the run ended before"));
+  }
+  return notes;
+}
+
+// What a real corosync beside a program cannot do.
+Notes IgnoredBesideProgram(const Plan& plan) {
+  Notes notes;
+  const std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
+  if (plan.keys && (keys.empty() || std::ranges::count(keys, kIcmap, &FirstKey::map) > 0)) {
+    notes.emplace_back(
+        "`keys` did not replace the initial keys: a real corosync keeps its own; expected "
+        "`added_keys`");
+  }
+  for (const FirstKey& first : keys) {
+    if (first.map != kIcmap) {
+      notes.push_back("the statistic " + first.key + " was not set: a real corosync has its own");
+    } else if (first.read_only) {
+      notes.push_back(NoEffect("`read_only` of " + first.key,
+                               "a real corosync decides itself which keys are read-only"));
+    }
+  }
+  for (const Step& step : plan.steps) {
+    if (step.name.empty()) continue;
+    const bool is_member = step.op == Op::kMember;
+    notes.push_back(NoEffect((is_member ? "`address` of " : "`name` of ") + Describe(step) + ",",
+                             is_member ? "a real node has the address of --config"
+                                       : "a real corosync sees the name of the real process"));
+  }
+  return notes;
+}
+
+Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
+  if (use.service == PlanUse::kSimulated) return {};
+  Notes notes;
+  if (plan.corosync != kUsualRelease &&
+      FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
+          plan.corosync) {
+    notes.push_back(NoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
+                             "only the simulated service imitates a version"));
+  }
+  if (use.service == PlanUse::kRealOfProgram) {
+    Append(notes, IgnoredBesideProgram(plan), "settings had no effect");
+    return notes;
+  }
+  constexpr std::string_view kWhy = "a library has it only with the simulated service";
+  if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoEffect("`clock`", kWhy));
+  if (plan.horizon_ns > 0) notes.push_back(NoEffect("`horizon`", kWhy));
+  return notes;
 }
 
 }  // namespace
 
-std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
-  std::vector<std::string> notes;
+PlanUse UseByProgram(const std::optional<CorosyncSetup>& corosync) {
+  if (!corosync) return {.shows_switches = true};
+  return {.service = PlanUse::kRealOfProgram, .build = corosync->build, .shows_switches = true};
+}
+
+std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, const PlanUse& use) {
+  Notes never;
   for (const size_t i : NeverInjected(trace, plan.faults.size())) {
-    notes.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
+    never.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
                     ", never injected: the run did not reach it");
   }
-  Shorten(notes, "faults never injected");
   const std::map<int64_t, std::string_view> results = ResultsOfOthers(trace);
-  std::vector<std::string> failed;
-  std::vector<std::string> unreached;
+  Notes failed;
+  Notes unreached;
   for (const Step& step : plan.steps) {
     if (!IsOtherStep(step)) continue;
     const auto result = results.find(step.id);
@@ -68,13 +224,16 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
       unreached.push_back(Describe(step) + ", was never reached: the run ended before");
     } else if (result->second != "CS_OK") {
       failed.push_back(Describe(step) + ", failed: " + std::string(result->second) +
-                       Advice(step, result->second));
+                       Advice(step, result->second, use));
     }
   }
-  Shorten(failed, "steps of others failed");
-  Shorten(unreached, "steps of others were never reached");
-  notes.insert(notes.end(), failed.begin(), failed.end());
-  notes.insert(notes.end(), unreached.begin(), unreached.end());
+  Notes notes = IgnoredSettings(plan, use);
+  Append(notes, never, "faults never injected");
+  Append(notes, failed, "steps of others failed");
+  Append(notes, IdleSteps(plan, trace, use), "steps of others had no effect");
+  Append(notes, unreached, "steps of others were never reached");
+  if (use.shows_switches && plan.schedule != Schedule())
+    Append(notes, IdleSwitches(plan.schedule, trace), "switches had no effect");
   return notes;
 }
 

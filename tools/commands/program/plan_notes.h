@@ -5,20 +5,35 @@
 //   // "fault 0, service.reply.delay, never injected: the run did not reach it"
 //   // "step 2, set by a peer, failed: CS_ERR_ACCESS; ..."
 //   // "step 3, set by a peer, was never reached: the run ended before"
+//   // "`read_only` of app.a had no effect: ..."
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/corosync/setup.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace tools {
 
-// Notes on faults, and on steps of others that are not in a reaction. At most ten of a kind are
-// listed; the others are counted.
-[[nodiscard]] std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace);
+// How a plan was run.
+struct PlanUse {
+  enum Service : uint8_t { kSimulated, kRealOfLibrary, kRealOfProgram };
+
+  Service service = kSimulated;
+  CorosyncBuild build = {};     // of a real corosync
+  bool shows_switches = false;  // the trace has the thread switches
+};
+[[nodiscard]] PlanUse UseByProgram(const std::optional<CorosyncSetup>& corosync);
+
+// Notes on settings, on faults, and on steps of others that are not in a reaction. At most ten of a
+// kind are listed; the others are counted.
+[[nodiscard]] std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace,
+                                                 const PlanUse& use = {});
 
 }  // namespace tools
 }  // namespace cmapsim
