@@ -3,12 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <exception>
-#include <functional>
-#include <iterator>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
@@ -77,6 +74,9 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
   return {&help, [&commands, &overview, word, of_clusters] {
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
+            if (*of_clusters && *word != "cluster" &&
+                (command == nullptr || command->line->forms().with_cluster == 0))
+              return FailWith("--cluster needs a command that has it, as in: help fuzz --cluster");
             const std::string text =
                 command == nullptr ? overview : command->line->help("cmapsim", *of_clusters);
             if (auto written = WriteText(text); !written) return FailWith(written.error());
@@ -104,29 +104,9 @@ int Main(int argc, char** argv) {
   line.SetVersion("cmapsim " + std::string(kVersion));
   const std::string findings =
       FindingsDirectory([](const char* name) { return std::getenv(name); });
-  const std::pair<std::string_view, std::function<Command()>> all[] = {
-      {"check", [&] { return AddCheck(line, findings); }},
-      {"compare", [&] { return AddCompare(line, findings); }},
-      {"report", [&] { return AddReport(line, findings); }},
-      {"replay", [&] { return AddReplay(line); }},
-      {"run", [&] { return AddRun(line); }},
-      {"sweep", [&] { return AddSweep(line, findings); }},
-      {"fuzz", [&] { return AddFuzz(line, findings); }},
-      {"serve", [&] { return AddServe(line); }},
-      {"shrink", [&] { return AddShrink(line); }},
-      {"driver-test", [&] { return AddDriverTest(line); }},
-      {"explain", [&] { return AddExplain(line); }},
-      {"cluster", [&] { return AddCluster(line, findings); }},
-  };
-  // The options of all commands take longer to make than a short run takes: where one is named, it
-  // is enough.
   const std::string word = argc > 1 ? argv[1] : "";
-  const bool named =
-      std::any_of(std::begin(all), std::end(all), [&](const auto& c) { return c.first == word; });
-  std::vector<Command> commands;
-  for (const auto& [name, add] : all) {
-    if (!named || name == word) commands.push_back(add());
-  }
+  std::vector<Command> commands = AddCommands(line, findings, word);
+  const bool named = FindCommand(commands, word) != nullptr;
   std::string overview;
   if (!named) commands.push_back(AddHelp(line, commands, overview));
   line.SetFooter(kFooter);  // only now: subcommands inherit it

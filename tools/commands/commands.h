@@ -7,6 +7,8 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
@@ -32,6 +34,12 @@ struct Command {
 [[nodiscard]] Command AddShrink(CommandLine& line);
 [[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_directory);
 [[nodiscard]] Command AddServe(CommandLine& line);
+
+// All commands, or only the one that `word` names: the options of all take longer to make than a
+// short run takes.
+[[nodiscard]] std::vector<Command> AddCommands(CommandLine& line,
+                                               const std::string& findings_directory,
+                                               std::string_view word = {});
 
 // The program's name, with which its messages begin. Other programs than the command set it first.
 inline constinit const char* g_speaker = "cmapsim";
