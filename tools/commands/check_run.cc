@@ -12,13 +12,12 @@
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/runner.h"
-#include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/daemon/service_offer.h"
-#include "sim/core/match/glob.h"
-#include "sim/core/words.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
 
@@ -35,19 +34,6 @@ constexpr int64_t kSteeredShare = 5;
 // threads help. Each has its own daemon.
 constexpr int kLiveThreadsOfJob = 3;
 
-ErrorOr<void> CheckClauseGlob(const std::string& glob) {
-  if (const auto parsed = Glob::Parse(glob); !parsed) {
-    return Error("--clause=" + glob + ": " + parsed.error());
-  }
-  if (!ClauseRegister::Get().Match(glob).empty()) return {};
-  std::vector<std::string_view> ids;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) ids.push_back(clause.id);
-  const auto near = NearestWord(glob, ids);
-  return Error("--clause=" + glob + ": no clause matches" +
-               (near ? "; did you mean " + Quoted(*near) + "?" : "") +
-               " (`cmapsim explain PAGE` lists the clauses of a manual page)");
-}
-
 // A target to check.
 struct Planned {
   std::string name;
@@ -61,8 +47,10 @@ class Check {
 
   ErrorOr<CheckOutcome> Run() {
     search_.seed = search_.seed.value_or(1);
+    if (auto fits = search_.line->CheckRules({{kInBazelTest, true}}); !fits)
+      return Error(fits.error());
     if (auto fits = CheckSearchOptions(search_); !fits) return Error(fits.error());
-    if (auto fits = CheckClauseGlob(search_.clause); !fits) return Error(fits.error());
+    if (auto fits = CheckLibraryClauses(search_.clause); !fits) return Error(fits.error());
     auto expectations =
         ReadExpectations(options_.expectations, !options_.target.service_command.empty());
     if (!expectations) return Error(expectations.error());
@@ -125,9 +113,6 @@ class Check {
   [[nodiscard]] ErrorOr<void> CheckService() const {
     if (!IsOther()) return {};
     const std::string option = "--service-command=" + bench_.service_command + ": ";
-    if (options_.service != "both") {
-      return Error(option + "is the service; expected no --service beside it");
-    }
     const auto speaks = [this](Transport one) { return bench_.Speaks(one); };
     if (std::ranges::any_of(TransportsOf(options_.transport), speaks)) return {};
     return Error(option + "speaks no " + options_.transport +
@@ -142,15 +127,26 @@ class Check {
     options_.target.corosync_library_dir = bench_.corosync_library_dir;
   }
 
+  // Empty if the user has asked for no particular daemon.
+  [[nodiscard]] std::string NamedDaemon() const {
+    if (!options_.target.corosync.empty()) return "the daemon of --corosync";
+    return options_.target.corosync_library_dir.empty() ? ""
+                                                        : "the daemon with --corosync-library-dir";
+  }
+
   std::vector<Planned> PlanTargets() {
+    const std::string daemon = NamedDaemon();
     std::vector<Planned> planned;
     for (const bool live : {false, true}) {
-      if (live ? options_.service == "sim" : IsLiveAlone()) continue;
+      if (!live && IsLiveAlone()) continue;
+      if (live && options_.service == "sim") {
+        if (!daemon.empty())
+          skipped_.push_back("live: skipped: " + daemon + " was not run: --service=sim");
+        continue;
+      }
       if (live && !bench_.no_live.empty()) {
         skipped_.push_back("live: skipped: " + bench_.no_live);
-        if (!options_.target.corosync.empty()) {
-          unchecked_ = "the daemon of --corosync did not run: " + bench_.no_live;
-        }
+        if (!daemon.empty()) unchecked_ = daemon + " did not run: " + bench_.no_live;
         continue;
       }
       for (const Transport transport : TransportsOf(options_.transport)) {
@@ -287,7 +283,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
                     "Service to run against (default: both)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
                     "Transport of libqb (default: both)");
-  command.AddOption("--expectations", takes::kFile, options.expectations,
+  command.AddOption("--expectations", takes::kInputFile, options.expectations,
                     "Known departures of the target (default: those of corosync 3.1)");
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
@@ -295,6 +291,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
       .InRealRange(0, 86400)
       .NotRepeated();
   AddSearchOptions(command, options.search);
+  DeclareCheckRules(command);
 }
 
 int CheckOutcome::status() const {

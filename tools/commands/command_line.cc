@@ -1,19 +1,27 @@
 #include "tools/commands/command_line.h"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 #include <iostream>
+#include <map>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "sim/corosync/build.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/options/nearest.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {
@@ -91,6 +99,19 @@ CLI::Validator Between(Number least, Number most) {
   return {check, ""};
 }
 
+// Empty: the path exists, or it is an example that the command finds from any directory.
+std::string WhyMissing(const std::string& path, OptionType::Reads reads) {
+  struct stat status = {};
+  if (stat(path.c_str(), &status) == 0) {
+    const bool fits = reads != OptionType::kDirectories || S_ISDIR(status.st_mode);
+    return fits ? "" : std::strerror(ENOTDIR);
+  }
+  if (errno != ENOENT && errno != ENOTDIR) return {};
+  const std::string why = std::strerror(errno);
+  if (reads == OptionType::kOnePath && (path == "-" || ReadFile(path))) return {};
+  return why + NearestPathHint(path);
+}
+
 }  // namespace
 
 CommandOption& CommandOption::NotRepeated() {
@@ -141,6 +162,7 @@ CommandOption& CommandLine::Keep(CLI::Option* option, OptionType type,
   CommandOption& kept = options_.emplace_back(option);
   option->type_name(type.name);
   kept.kind_ = type.kind;
+  kept.reads_ = type.reads;
   kept.forms_ = adding_;
   kept.defaults_ = values();
   kept.values_ = std::move(values);
@@ -150,7 +172,7 @@ CommandOption& CommandLine::Keep(CLI::Option* option, OptionType type,
 CommandOption& CommandLine::AddOption(const std::string& name, OptionType type, Variable value,
                                       const std::string& help) {
   const auto add = [&](auto each) { return app_->add_option(name, each.get(), help); };
-  return Keep(std::visit(add, value), type, [value] {
+  CommandOption& option = Keep(std::visit(add, value), type, [value] {
     return std::visit(
         [](auto each) {
           if constexpr (std::is_same_v<typename decltype(each)::type, std::optional<uint64_t>>) {
@@ -161,6 +183,8 @@ CommandOption& CommandLine::AddOption(const std::string& name, OptionType type, 
         },
         value);
   });
+  option.variable_ = std::visit([](auto each) -> const void* { return &each.get(); }, value);
+  return option;
 }
 
 void CommandLine::AddRepeatable(const std::string& name, OptionType type,
@@ -208,7 +232,7 @@ CommandOption& CommandLine::AddFlag(const std::string& name, OptionType type, st
 }
 
 void CommandLine::Ignore(const std::vector<std::string>& names) {
-  for (const std::string& name : names) app_->add_flag(name)->group("");
+  for (const std::string& name : names) ignored_.push_back(app_->add_flag(name)->group(""));
 }
 
 void CommandLine::SetForms(CommandForms forms) {
@@ -292,13 +316,19 @@ OptionRule& CommandLine::Excludes(OptionRule::Terms options, OptionRule::Terms o
 }
 
 const CommandOption* CommandLine::OptionOf(std::string_view term) const {
-  const auto found = std::ranges::find(options_, term.substr(0, term.find('=')),
-                                       [](const auto& one) { return one.option_->get_name(); });
+  const std::string name(term.substr(0, term.find('=')));
+  const auto found = std::ranges::find_if(
+      options_, [&](const CommandOption& one) { return one.option_->check_name(name); });
   return found == options_.end() ? nullptr : &*found;
 }
 
 bool CommandLine::IsFact(std::string_view term) const {
   return !term.starts_with('-') && OptionOf(term) == nullptr;
+}
+
+std::string CommandLine::TypeOf(std::string_view term) const {
+  const CommandOption* const option = OptionOf(term);
+  return option == nullptr ? "" : option->option_->get_type_name();
 }
 
 bool CommandLine::Holds(std::string_view term, const std::vector<CommandFact>& facts,
@@ -322,8 +352,7 @@ std::vector<std::string> CommandLine::Breaches(const OptionRule& rule,
   if (rule.needs == (other != rule.others.end())) return {};
   // An argument has its name in the help, such as PLAN.
   const auto name_of = [this](std::string_view term) {
-    const CommandOption* const option = term.starts_with('-') ? nullptr : OptionOf(term);
-    return option == nullptr ? std::string(term) : option->option_->get_type_name();
+    return term.starts_with('-') || IsFact(term) ? std::string(term) : TypeOf(term);
   };
   std::vector<std::string> names;
   for (const std::string_view term : rule.needs ? rule.others : OptionRule::Terms{*other})
@@ -356,6 +385,47 @@ ErrorOr<void> CommandLine::CheckRules(const std::vector<CommandFact>& facts) con
   }
   for (const std::string& note : notes) Inform(g_speaker + (": note: " + note));
   return {};
+}
+
+ErrorOr<void> CommandLine::CheckSecondNames() const {
+  std::map<const void*, const CLI::Option*> given;
+  for (const CommandOption& one : options_) {
+    if (one.variable_ == nullptr || one.option_->count() == 0) continue;
+    const CLI::Option* const first = given.emplace(one.variable_, one.option_).first->second;
+    if (first->results() == one.option_->results()) continue;
+    return Error(fmt::format("--{} is another name of --{}; expected one of them",
+                             one.option_->get_single_name(), first->get_single_name()));
+  }
+  return {};
+}
+
+ErrorOr<void> CommandLine::CheckInputs() const {
+  for (const CommandOption& one : options_) {
+    const OptionType::Reads reads = one.reads_;
+    if (reads == OptionType::kNothing || one.option_->count() == 0) continue;
+    const std::string name = one.option_->get_name();
+    for (const std::string& value : one.parsed_) {
+      if (reads == OptionType::kBuild && value == kMachinesCorosync) continue;
+      for (const std::string_view path :
+           SplitAt(value, reads == OptionType::kDirectories ? ':' : 0)) {
+        const std::string why = path.empty() ? "" : WhyMissing(std::string(path), reads);
+        if (why.empty()) continue;
+        return Error(fmt::format("{}{}{}: {}", name, name.starts_with('-') ? '=' : ' ', path, why));
+      }
+    }
+  }
+  return {};
+}
+
+ErrorOr<void> CommandLine::CheckParsed() {
+  for (CommandOption& option : options_) option.parsed_ = option.values_();
+  for (const CLI::Option* const flag : ignored_) {
+    if (flag->count() == 0) continue;
+    Inform(fmt::format("{}: --{} has no effect; leave it out", g_speaker, flag->get_single_name()));
+  }
+  return CheckSecondNames().and_then([this] { return CheckRules({}); }).and_then([this] {
+    return CheckInputs();
+  });
 }
 
 void CommandLine::CompleteAlone(std::vector<std::string>& words) const {
@@ -438,9 +508,9 @@ std::optional<int> CommandLine::Parse(
        {DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
     if (!problem.empty()) return refuse(problem);
   }
-  for (CommandOption& option : named->options_) option.parsed_ = option.values_();
-  if (const auto kept = named->CheckRules({}); !kept) return refuse(kept.error());
-  return std::nullopt;
+  const auto usable = named->CheckParsed();
+  if (usable) return std::nullopt;
+  return named->fail_ ? named->fail_(usable.error()) : refuse(usable.error());
 }
 
 }  // namespace tools

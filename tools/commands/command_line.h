@@ -46,20 +46,35 @@ struct CommandForms {
 // What the value of an option is.
 struct OptionType {
   enum Kind : uint8_t { kText, kPath, kShellCommand };
+  // Parse refuses a path that the command reads, if it does not exist.
+  enum Reads : uint8_t {
+    kNothing,
+    kOnePath,
+    kBuild,        // or the word for the machine's corosync
+    kDirectories,  // with colons between them
+  };
 
   // NOLINTNEXTLINE(google-explicit-constructor): most values are only text.
-  constexpr OptionType(const char* word, Kind of = kText) : name(word), kind(of) {}
+  constexpr OptionType(const char* word, Kind of = kText, Reads what = kNothing)
+      : name(word), kind(of), reads(what) {}
 
   const char* name;  // in the help
   Kind kind;
+  Reads reads;
 };
 namespace takes {
-inline constexpr OptionType kBuild("BUILD", OptionType::kPath);
+inline constexpr OptionType kBuild("BUILD", OptionType::kPath, OptionType::kBuild);
+inline constexpr OptionType kDaemon("PATH", OptionType::kPath, OptionType::kBuild);
 inline constexpr OptionType kDirectory("DIR", OptionType::kPath);
 inline constexpr OptionType kFile("FILE", OptionType::kPath);
+inline constexpr OptionType kInputDirectory("DIR", OptionType::kPath, OptionType::kOnePath);
+inline constexpr OptionType kInputFile("FILE", OptionType::kPath, OptionType::kOnePath);
+inline constexpr OptionType kInputPath("PATH", OptionType::kPath, OptionType::kOnePath);
+inline constexpr OptionType kLibraryDirectory("DIR", OptionType::kPath, OptionType::kDirectories);
 inline constexpr OptionType kPath("PATH", OptionType::kPath);
-inline constexpr OptionType kPlan("PLAN", OptionType::kPath);
-inline constexpr OptionType kPlanOrFiles("PLAN|FILE...", OptionType::kPath);
+inline constexpr OptionType kPlan("PLAN", OptionType::kPath, OptionType::kOnePath);
+inline constexpr OptionType kPlanOrFiles("PLAN|FILE...", OptionType::kPath, OptionType::kOnePath);
+inline constexpr OptionType kResults("RESULT.json...", OptionType::kPath, OptionType::kOnePath);
 inline constexpr OptionType kCommand("COMMAND", OptionType::kShellCommand);
 }  // namespace takes
 
@@ -117,6 +132,8 @@ class CommandOption {
   friend class CommandLine;
   CLI::Option* option_;
   OptionType::Kind kind_ = OptionType::kText;
+  OptionType::Reads reads_ = OptionType::kNothing;
+  const void* variable_ = nullptr;  // another name of the option has the same
   unsigned forms_ = ~0U;
   bool is_repeated_ = true;
   std::function<std::vector<std::string>()> values_;
@@ -155,7 +172,8 @@ class CommandLine {
   // --name gives `value` the text `alone`, and --name=TEXT another one.
   CommandOption& AddFlag(const std::string& name, OptionType type, std::string& value,
                          const std::string& alone, const std::string& help);
-  // Flags that have no effect, and that older scripts may have. The help does not show them.
+  // Flags that have no effect, and that older scripts may have. Parse says so, and the help
+  // does not show them.
   void Ignore(const std::vector<std::string>& names);
 
   // Adds --cluster if the command has such a form. Parse refuses the options of other forms.
@@ -174,13 +192,18 @@ class CommandLine {
   OptionRule& Needs(OptionRule::Terms options, OptionRule::Terms one_of, std::string_view reason);
   OptionRule& Excludes(OptionRule::Terms options, OptionRule::Terms others,
                        std::string_view reason);
-  // After Parse: checks the rules that name some of these facts and no others, and prints the notes.
+  // After Parse: checks the rules that name some of these facts and no others. Prints the notes.
   [[nodiscard]] ErrorOr<void> CheckRules(const std::vector<CommandFact>& facts) const;
   [[nodiscard]] const std::deque<OptionRule>& rules() const { return rules_; }
   // One message for each option that breaks the rule.
   [[nodiscard]] std::vector<std::string> Breaches(const OptionRule& rule,
                                                   const std::vector<CommandFact>& facts) const;
   [[nodiscard]] bool IsFact(std::string_view term) const;
+  // What the help shows for the value of a term's option, such as FILE or shm|socket.
+  [[nodiscard]] std::string TypeOf(std::string_view term) const;
+  // For a subcommand: Parse calls this in place of `refuse` once it has read all options, that is,
+  // for a broken rule and for a missing path.
+  void SetFailure(std::function<int(const std::string& problem)> fail) { fail_ = std::move(fail); }
 
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
@@ -214,6 +237,9 @@ class CommandLine {
   void CompleteAlone(std::vector<std::string>& words) const;
   void HideOtherForms(bool of_clusters);
   [[nodiscard]] std::string DescribeOtherForm() const;
+  [[nodiscard]] ErrorOr<void> CheckSecondNames() const;
+  [[nodiscard]] ErrorOr<void> CheckInputs() const;
+  [[nodiscard]] ErrorOr<void> CheckParsed();
   // Null if the term names no option.
   [[nodiscard]] const CommandOption* OptionOf(std::string_view term) const;
   [[nodiscard]] bool Holds(std::string_view term, const std::vector<CommandFact>& facts,
@@ -228,6 +254,8 @@ class CommandLine {
   unsigned adding_ = ~0U;
   std::deque<CommandOption> options_;
   std::deque<OptionRule> rules_;
+  std::vector<CLI::Option*> ignored_;
+  std::function<int(const std::string& problem)> fail_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 

@@ -152,7 +152,7 @@ Command AddCompare(CommandLine& line, const std::string& findings_directory) {
   CommandLine& compare =
       line.AddSubcommand("compare", "Report what changed between the results of two searches");
   compare
-      .AddOption("results", "RESULT.json...", *paths,
+      .AddOption("results", takes::kResults, *paths,
                  "OLD.json and NEW.json; in place of either, the files of its shards")
       .Required();
   compare.SetFooter(

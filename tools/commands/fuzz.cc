@@ -22,6 +22,7 @@
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_search.h"
 #include "tools/commands/search/status_screen.h"
@@ -213,8 +214,9 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
   fuzz.AddOption(
       "--corpus", takes::kDirectory, options->corpus,
       "Directory of cases that showed new behaviour; it is read at the start, and extended");
-  fuzz.AddOption("--expectations", takes::kFile, options->program.expectations.file,
+  fuzz.AddOption("--expectations", takes::kInputFile, options->program.expectations.file,
                  "What is expected of every run, and known findings");
+  DeclareFuzzRules(fuzz);
   fuzz.SetFooter(
       "The same seed and the same corpus give the same runs.\n\n"
       "Examples:\n"

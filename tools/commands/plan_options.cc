@@ -1,7 +1,11 @@
 #include "tools/commands/plan_options.h"
 
+#include <fmt/format.h>
+
 #include "conformance/cluster/plan_text.h"
 #include "conformance/fixed/read_file.h"
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/simulated/simulated_target.h"
 #include "sim/corosync/build.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -61,14 +65,8 @@ ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
 }
 
 ErrorOr<TestSetup> PrepareBench(const PlanOptions& options) {
-  if (!options.service.empty() && options.service != "sim" &&
-      !options.target.service_command.empty()) {
-    return Error("--service-command=" + options.target.service_command +
-                 ": is the service; expected no --service beside it");
-  }
   TargetOptions target = options.target;
-  if (target.corosync == kMachinesCorosync && target.service_command.empty())
-    target.corosync.clear();
+  if (target.corosync == kMachinesCorosync) target.corosync.clear();
   target.served = options.service == "served";
   return PrepareBench(target);
 }
@@ -76,6 +74,12 @@ ErrorOr<TestSetup> PrepareBench(const PlanOptions& options) {
 OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, const Plan& plan) {
   if (!bench.service_command.empty()) {
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
+    if (!bench.Speaks(plan.transport)) {
+      Inform(fmt::format(
+          "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
+          options.plan, TransportName(plan.transport),
+          TransportName(bench.service.transports.front())));
+    }
     return bench.OpenLive(plan.transport);
   }
   if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
@@ -93,6 +97,22 @@ OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, co
   }
   if (!bench.no_live.empty()) return Error(option + bench.no_live);
   return bench.OpenLive(plan.transport);
+}
+
+void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
+                  const PlanUse& use) {
+  const std::string begin = "cmapsim: note: " + (file.empty() ? "" : file + ": ");
+  for (const std::string& note : PlanNotes(plan, trace, use)) Inform(begin + note);
+}
+
+PlanUse UseByLibrary(const TestSetup& bench, const Target& target, TraceLevel level) {
+  if (target.info().live()) {
+    return {.service = PlanUse::kRealOfLibrary,
+            .build = {.daemon = bench.corosync, .libraries = bench.corosync_library_dir}};
+  }
+  const auto* const simulated = dynamic_cast<const SimulatedTarget*>(&target);
+  return {.shows_switches =
+              level == TraceLevel::kHost && simulated != nullptr && !simulated->has_needed_world()};
 }
 
 }  // namespace tools

@@ -10,9 +10,11 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
@@ -38,6 +40,11 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 // Opens a simulated or live target, as --service says.
 [[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options,
                                         const Plan& plan);
+
+// Says which parts of the plan in `file` had no effect in the run with this trace.
+void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
+                  const PlanUse& use);
+[[nodiscard]] PlanUse UseByLibrary(const TestSetup& bench, const Target& target, TraceLevel level);
 
 }  // namespace tools
 }  // namespace cmapsim

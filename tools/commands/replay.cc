@@ -19,10 +19,11 @@
 #include "tools/commands/debug/debugger.h"
 #include "tools/commands/debug/plan_debugger.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
-#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 
 namespace cmapsim {
@@ -91,19 +92,12 @@ std::string_view WhyLimit(std::string_view limit) {
 ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
-  const TargetOptions& target = options.run.target;
-  if (!(target.library + target.driver + target.service_command + target.corosync_library_dir +
-        options.run.service)
-           .empty()) {
-    return Error(
-        "a program has its own libraries; expected only --corosync and --config to choose its "
-        "service");
-  }
+  if (auto file = FindProgram(options.program.front()); !file) return Error(file.error());
   const auto plan = ReadProgramPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   const auto bounds = BoundsOf(BoundOptions(), *plan, false);
   if (!bounds) return Error(bounds.error());
-  const auto corosync = SetupOf({target.corosync, options.configuration});
+  const auto corosync = SetupOf({options.run.target.corosync, options.configuration});
   if (!corosync) return Error(corosync.error());
   auto world = PrepareWorld({options.run.plan, {}, options.program, *corosync}, *plan);
   if (!world) return Error(world.error());
@@ -116,9 +110,8 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
       (*debugger)->Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
   if (!debugged) return Error(debugged.error());
-  for (const std::string& note : PlanNotes(*plan, ended->trace)) {
-    Inform("cmapsim: note: " + options.run.plan + ": " + note);
-  }
+  SayPlanNotes(options.run.plan, *plan, ended->trace, UseByProgram(*corosync));
+  for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
   std::string trace;
   for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);
@@ -129,13 +122,6 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
 
 ErrorOr<std::string> Replay(const ReplayOptions& options) {
   if (!options.program.empty()) return ReplayProgram(options);
-  if (!options.debug.core.empty())
-    return Error("--core: is for a program after --; expected --gdb for a library");
-  if (!options.configuration.empty()) {
-    return Error(
-        "--config: the steps of a plan need corosync's initial keys; expected it only with -- "
-        "PROGRAM");
-  }
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   const auto bench = PrepareBench(options.run);
@@ -146,9 +132,7 @@ ErrorOr<std::string> Replay(const ReplayOptions& options) {
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
-  for (const std::string& note : PlanNotes(*plan, *trace)) {
-    Inform("cmapsim: note: " + options.run.plan + ": " + note);
-  }
+  SayPlanNotes(options.run.plan, *plan, *trace, UseByLibrary(*bench, **target, level));
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }
@@ -192,10 +176,11 @@ Command AddReplay(CommandLine& line) {
       "--expect", "ENDING|DIGEST", options->expect,
       "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
       "status is 1 for any other");
-  replay.AddOption("--config", takes::kFile, options->configuration,
+  replay.AddOption("--config", takes::kInputFile, options->configuration,
                    "For programs: the configuration of --corosync");
   AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);
+  DeclareReplayRules(replay);
   replay.SetFooter(
       "A program with its arguments may follow --; it is then the plan's client.\n\n"
       "Examples:\n"

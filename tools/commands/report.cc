@@ -17,6 +17,7 @@
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/output.h"
 #include "tools/commands/search/merged_results.h"
 
@@ -73,7 +74,7 @@ int StrictStatus(const ResultFile& all, const std::vector<RunOnPage>& traces) {
   return is_complete && statuses.empty() ? kConforms : kProblem;
 }
 
-ErrorOr<int> Run(const ReportOptions& options) {
+ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
   if (auto ready = CheckOutput("--output", options.output, options.results); !ready) {
     return Error(ready.error());
   }
@@ -97,6 +98,8 @@ ErrorOr<int> Run(const ReportOptions& options) {
     if (!file) return Error(file.error());
     given.push_back(std::move(*file));
   }
+  if (auto kept = line.CheckRules({{kResultsOfShards, HasShards(given)}}); !kept)
+    return Error(kept.error());
   Relocation relocation(options.findings);
   const std::vector<ResultFile> files = MergeShards(given, &relocation);
   relocation.WritePlans();
@@ -120,7 +123,7 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   options->findings = findings_directory;
   CommandLine& report =
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
-  report.AddOption("results", "RESULT.json...", options->results, "Files of results").Required();
+  report.AddOption("results", takes::kResults, options->results, "Files of results").Required();
   report.AddChoice("--format", {"html", "markdown", "perfetto", "json"}, options->format,
                    "Format of the report (default: html)");
   report.AddOption("--output", takes::kPath, options->output,
@@ -129,6 +132,7 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
                    "Directory for the plans of merged shards (default: cmapsim-findings)");
   report.AddFlag("--strict", options->strict,
                  "Exit with the status of the whole search, and with 2 if it is not complete");
+  DeclareReportRules(report);
   report.SetFooter(
       "Each search writes its results with --json=PATH. The shards of a search are\n"
       "merged, in any order; json is the merged result.\n"
@@ -137,7 +141,7 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
       "Without --strict the exit status is 0 whatever the results say.\n"
       "Example:\n"
       "  cmapsim report release.json build.json --output=report.html");
-  return {&report, [options] { return StatusOrFail(Run(*options)); }};
+  return {&report, [&report, options] { return StatusOrFail(Run(report, *options)); }};
 }
 
 }  // namespace tools

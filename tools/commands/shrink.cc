@@ -23,6 +23,8 @@
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/expectations_file.h"
@@ -75,10 +77,12 @@ class ShrinkRun {
       : options_(options), target_(target), judge_(target, expectations) {}
 
   // Returns the exit status.
-  ErrorOr<int> Run(Plan plan, Clock::time_point begin) {
+  ErrorOr<int> Run(const TestSetup& bench, Plan plan, Clock::time_point begin) {
     plan.transport = target_.info().transport;
     const auto findings = judge_.Judge(plan);
     if (!findings) return Error(findings.error());
+    SayPlanNotes(options_.run.plan, plan, judge_.trace(),
+                 UseByLibrary(bench, target_, TraceLevel::kHost));
     // The last try may begin just before the deadline, and the report runs the plan once more.
     const Clock::time_point deadline =
         begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
@@ -168,9 +172,11 @@ class ShrinkRun {
 
 ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   const Clock::time_point begin = Clock::now();
-  if (const auto glob = Glob::Parse(options.clause); !glob) {
-    return Error("--clause=" + options.clause + ": " + glob.error());
-  }
+  if (auto known = options.clause.empty() ? ErrorOr<void>() : CheckLibraryClauses(options.clause);
+      !known)
+    return Error(known.error());
+  if (!options.output.empty() && options.output == options.c_program)
+    return Error("--output and --c-program name one file; expected one for each");
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   for (const auto& [option, path] :
@@ -186,7 +192,7 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   TakeVersions(*expectations, bench->library);
   const auto target = OpenTargetOf(*bench, options.run, *plan);
   if (!target) return Error(target.error());
-  return ShrinkRun(options, **target, *expectations).Run(*plan, begin);
+  return ShrinkRun(options, **target, *expectations).Run(*bench, *plan, begin);
 }
 
 }  // namespace
@@ -202,7 +208,7 @@ Command AddShrink(CommandLine& line) {
   AddSearchOptions(shrink, options->of_cluster);
   shrink.OnlyFor(kShrinkPlan);
   AddPlanOptions(shrink, options->run);
-  shrink.AddOption("--expectations", takes::kFile, options->expectations,
+  shrink.AddOption("--expectations", takes::kInputFile, options->expectations,
                    "Known departures of the target (default: those of corosync 3.1)");
   shrink.AddOption(
       "--clause", "GLOB", options->clause,
@@ -216,6 +222,7 @@ Command AddShrink(CommandLine& line) {
       "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
   shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
                                   "--clause", "--output"});
+  DeclareShrinkRules(shrink);
   shrink.SetFooter(
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"

@@ -24,6 +24,8 @@
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/sweep_program.h"
 #include "tools/commands/search/plan_directory.h"
@@ -62,15 +64,31 @@ ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& option
     chosen.push_back({path, std::move(*plan)});
   }
   if (!options.plans.empty()) return chosen;
-  for (Scenario& scenario : SweepScenarios()) {
-    if (glob->Matches(scenario.name)) chosen.push_back(std::move(scenario));
+  const std::vector<Scenario> all = SweepScenarios();
+  std::vector<std::string_view> names;
+  for (const Scenario& scenario : all) {
+    names.push_back(scenario.name);
+    if (glob->Matches(scenario.name)) chosen.push_back(scenario);
   }
-  if (chosen.empty()) {
-    return Error("--scenario=" + options.scenario +
-                 ": no scenario fits; they are named as ONE/one-pending and "
-                 "ALL/late-event are");
+  if (!chosen.empty()) return chosen;
+  const std::string hint = NearestIdHint(options.scenario, names);
+  return Error(
+      "--scenario=" + options.scenario + ": no scenario fits" +
+      (hint.empty() ? "; they are named as ONE/one-pending and ALL/late-event are" : hint));
+}
+
+// Runs each plan once more without a fault, as `replay` does.
+ErrorOr<void> SayNotesOnPlans(const std::vector<Scenario>& plans, const TestSetup& bench,
+                              Transport transport) {
+  const auto target = bench.OpenSimulated(transport);
+  if (!target) return Error(target.error());
+  for (auto [file, plan] : plans) {
+    plan.transport = transport;
+    const auto trace = (*target)->Run(plan, TraceLevel::kHost);
+    if (!trace) return Error(trace.error());
+    SayPlanNotes(file, plan, *trace, UseByLibrary(bench, **target, TraceLevel::kHost));
   }
-  return chosen;
+  return {};
 }
 
 // Shows how far the runs are, and ends them after a time or an interrupt.
@@ -151,6 +169,10 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
       sweep, search.limits.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
   watch.End();
   if (!report) return Error(report.error());
+  if (!options.plans.empty() && report->problem.empty() && !Interrupted()) {
+    const auto said = SayNotesOnPlans(*scenarios, *bench, transports.front());
+    if (!said) report->problem = said.error();
+  }
   MarkKnown(*report, *known);
   TargetInfo info;
   info.library = bench->library.path;
@@ -183,6 +205,9 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
 }
 
 ErrorOr<int> Run(SweepCommandOptions& options) {
+  const bool only_repeats = !options.of_program.again.empty() && !options.of_program.pairs;
+  if (auto kept = options.search.line->CheckRules({{kOnlyEarlierFaults, only_repeats}}); !kept)
+    return Error(kept.error());
   switch (options.search.line->form()) {
     case kSweepCluster:
       return SweepCluster(options.search, options.of_program.program.corosync.build, options.plans);
@@ -206,7 +231,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   sweep.OnlyFor(kSweepPlans | kSweepCluster);
   sweep.AddOption("plan", takes::kPlan, options->plans, "Files of plans; - reads standard input");
   sweep.OnlyFor(kSweepPlans);
-  sweep.AddOption("--library", takes::kPath, options->target.library,
+  sweep.AddOption("--library", takes::kInputPath, options->target.library,
                   "Client library to test (default: the machine's libcmap.so.4)");
   sweep.AddOption("--scenario", "GLOB", options->scenario,
                   "Sweep the conformance scenarios whose name matches");
@@ -217,18 +242,21 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   sweep.OnlyFor(kSweepPlans | kSweepProgram);
   sweep.AddFlag("--pairs", options->of_program.pairs,
                 "Also inject two faults in one run, in every ordered pair");
-  sweep.AddChoice("--transport", {"shm", "socket", "both"}, options->of_program.transport,
-                  "Transport of libqb (default: both; for programs: the plan's, or shm)");
+  sweep.AddChoice(
+      "--transport", {"shm", "socket", "both"}, options->of_program.transport,
+      "Transport of libqb (default: both; a program takes one, by default the plan's or shm)");
   sweep.AddFlag(
       "--every-point", options->of_program.every_point,
       "For programs, and plans with more than 100 steps: include the points that repeat "
       "others; for daemons: inject all faults, not a sample, but leave out repeated points");
-  sweep.AddOption("--expectations", takes::kFile, options->of_program.program.expectations.file,
+  sweep.AddOption("--expectations", takes::kInputFile,
+                  options->of_program.program.expectations.file,
                   "Known findings of the target (default: those of corosync 3.1); for programs: "
                   "what is expected of every run, and known findings");
   AddSearchOptions(sweep, options->search);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.AlsoFor(kSweepPlans, {"--writable"});
+  DeclareSweepRules(sweep);
   sweep.SetFooter(
       "Give a program and its arguments after -- to find the faults that break it.\n\n"
       "Examples:\n"

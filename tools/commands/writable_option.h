@@ -9,7 +9,7 @@ inline namespace tools {
 
 inline void AddWritableOption(CommandLine& line) {
   line.AddRepeatable(
-      "--writable", takes::kDirectory, WritableDirectories(),
+      "--writable", takes::kInputDirectory, WritableDirectories(),
       "Let runs write to this real directory, for example for sanitizer logs. Repeatable");
 }
 

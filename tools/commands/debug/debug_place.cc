@@ -40,7 +40,7 @@ bool Take(std::string_view word, DebugStop& place) {
     return !value.empty();
   }
   if (name == "program") return (place.program = ParseNumber<int>(value).value_or(0)) > 0;
-  if (place.kind != DebugStop::kWrong) return false;
+  if (place.kind != DebugStop::kWrong || !place.clause.empty()) return false;
   if (name == "clause") return !(place.clause = value).empty();
   if (name == "line") {
     place.kind = DebugStop::kLine;

@@ -18,6 +18,7 @@
 #include "sim/world/stops/watcher_link.h"
 #include "tools/commands/debug/gdb_session.h"
 #include "tools/commands/debug/plan_place.h"
+#include "tools/commands/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -48,12 +49,15 @@ class PlanDebugger : public WorkerDebugger {
   [[nodiscard]] ErrorOr<DebugStop> Resolve(const DebugStop& place) {
     const bool is_known = place.process.empty() || place.process == kClientProcess ||
                           (target_.live() && place.process == "corosync");
-    if (!place.node.empty() || !is_known)
+    if (!place.node.empty() || place.program > 0 || !is_known)
       return Error(
-          "a library's plan has no nodes, and only the process client, and corosync if the service "
+          "a library's plan has no nodes and no programs, and only the process client, and "
+          "corosync if the service "
           "is real");
-    if (!place.clause.empty() && ClauseRegister::Get().Find(place.clause) == nullptr)
-      return Error("unknown clause " + Quoted(place.clause) + "; `cmapsim explain '*'` lists them");
+    if (!place.clause.empty() && ClauseRegister::Get().Find(place.clause) == nullptr) {
+      return Error("unknown clause " + Quoted(place.clause) + NearestClauseHint(place.clause) +
+                   " (`cmapsim explain '*'` lists them)");
+    }
     auto line = LineAt(place, lines_, observations_);
     if (!line) return Error(line.error());
     // Go back to where the call begins: a live target can stop only there, and after a return ('<')

@@ -20,15 +20,12 @@ std::string RealCorosyncOptions::Words() const {
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", takes::kBuild, options.build, kMachinesCorosync,
                "The real corosync serves the program: the machine's, or --corosync=BUILD");
-  line.AddOption("--config", takes::kFile, options.configuration,
+  line.AddOption("--config", takes::kInputFile, options.configuration,
                  "The configuration of that corosync; each of its nodes is in the world");
 }
 
 ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options) {
-  if (options.build.empty()) {
-    if (options.configuration.empty()) return std::nullopt;
-    return Error("--config: is for the real corosync; expected --corosync as well");
-  }
+  if (options.build.empty()) return std::nullopt;
   const auto build = FindCorosyncBuild(options.build);
   if (!build) return Error(build.error());
   if (options.configuration.empty()) {

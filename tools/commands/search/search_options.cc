@@ -11,6 +11,7 @@
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
 #include "tools/commands/output.h"
+#include "tools/commands/search/search_report.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -60,7 +61,7 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--other", takes::kBuild, o.builds.other,
                       "A second build, for nodes with `build: other`");
-       line.AddOption("--other-library-dir", takes::kDirectory, o.builds.other_libraries,
+       line.AddOption("--other-library-dir", takes::kLibraryDirectory, o.builds.other_libraries,
                       "Directory with the libraries of those nodes (default: the system's)");
      }},
     {kCheckClusters | kRunCluster,
@@ -75,7 +76,7 @@ constexpr OptionRow kOptionRows[] = {
     {kSweepCluster | kFuzzClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption(
-           "--corosync-library-dir", takes::kDirectory, o.builds.libraries,
+           "--corosync-library-dir", takes::kLibraryDirectory, o.builds.libraries,
            "Directory with a build of libknet or libqb for the nodes (default: the system's)");
      }},
     {kRunCluster,
@@ -186,7 +187,8 @@ constexpr OptionRow kOptionRows[] = {
      }},
     {kCheckLibrary | kCheckClusters,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--baseline", "OLD.json", o.old_results,
+       line.AddOption("--baseline", {"OLD.json", OptionType::kPath, OptionType::kOnePath},
+                      o.old_results,
                       "Report what changed since these results (--format=json); only new failures "
                       "then give status 1")
            .NotRepeated();
@@ -209,6 +211,8 @@ std::string SearchOptions::ShardSuffix() const {
 
 void AddSearchOptions(CommandLine& line, SearchOptions& options) {
   options.line = &line;
+  line.SetFailure(
+      [&options](const std::string& problem) { return StatusOfSearch(options, Error(problem)); });
   for (const OptionRow& row : kOptionRows) {
     if ((row.searches & line.forms().all()) == 0) continue;
     line.OnlyFor(row.searches);
@@ -228,6 +232,15 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
                                      {"--json", options.json},
                                      {"--junit", options.junit}}) {
     if (auto ready = CheckOutput(option, path, inputs); !ready) return ready;
+  }
+  const auto overwrites = [](const std::string& path, const std::string& other) {
+    std::error_code error;
+    return !path.empty() && path == other && !std::filesystem::is_other(path, error);
+  };
+  if (overwrites(options.json, options.junit) ||
+      (options.format != "json" && overwrites(options.json, options.output)) ||
+      (options.format != "junit" && overwrites(options.junit, options.output))) {
+    return Error("two of --output, --json and --junit name one file; expected one for each format");
   }
   // A sweep prints the plans that it cannot write.
   const bool needs_directory = (options.line->form() & (kChecks | kClusterSearches)) != 0;

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <mutex>
 #include <utility>
 
@@ -15,6 +16,8 @@
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/build_tree.h"
 #include "sim/corosync/local/daemon.h"
@@ -62,15 +65,16 @@ ErrorOr<void> CheckProgram(const std::string& path) {
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options) {
   command.AddOption(
-      "--library", takes::kPath, options.library,
+      "--library", takes::kInputPath, options.library,
       "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)");
   command.AddOption("--driver", takes::kCommand, options.driver,
                     "Program to test that calls libcmap by another language's binding, or without "
                     "libcmap (docs/guides/porting.md)");
-  command.AddOption("--corosync", takes::kPath, options.corosync,
+  command.AddOption("--corosync", takes::kDaemon, options.corosync,
                     "Daemon to run live, or the tree of a build, whose library is then tested too "
                     "(default: the machine's)");
-  command.AddOption("--corosync-library-dir", takes::kDirectory, options.corosync_library_dir,
+  command.AddOption("--corosync-library-dir", takes::kLibraryDirectory,
+                    options.corosync_library_dir,
                     "Directory with the libraries of that daemon (default: the system's)");
   command.AddOption("--service-command", takes::kCommand, options.service_command,
                     "Shell command that starts a service other than corosync, listening as cmap");
@@ -116,10 +120,6 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
 // Finds the client that makes the calls: a driver or a library.
 ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& bench) {
   if (!options.driver.empty()) {
-    if (!options.library.empty()) {
-      return Error(
-          "--driver and --library: expected one of them; a driver names its library itself");
-    }
     bench.driver = options.driver;
     bench.library = {.path = options.driver, .sha256 = Sha256Hex(options.driver), .version = {}};
     return {};
@@ -138,16 +138,29 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& bench) {
 
 ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
   const std::string option = "--service-command=" + options.service_command + ": ";
-  if (options.served || !options.corosync.empty()) {
-    return Error(option + "is the service; expected neither " +
-                 (options.served ? "--service" : "--corosync") + " beside it");
-  }
   if (const auto unavailable = SandboxUnavailable()) return Error(option + *unavailable);
   auto probed = ProbeService({.command = options.service_command,
                               .library_dir = options.corosync_library_dir,
                               .ready_timeout = std::chrono::seconds(30)});
   if (!probed) return Error(option + probed.error());
   return probed;
+}
+
+// A script that starts the daemon does not show its libraries, and so gets no note.
+void NoteUnusedLibraries(const TestSetup& bench) {
+  constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
+  const std::string& directories = bench.corosync_library_dir;
+  const std::vector<LinkedLibrary> loaded = LinkedLibraries(bench.corosync, directories, kOwn);
+  for (const LinkedLibrary& library : loaded) {
+    for (const std::string_view directory : SplitAt(directories, ':')) {
+      std::error_code error;
+      const std::filesystem::path place = std::filesystem::path(library.path).parent_path();
+      if (std::filesystem::equivalent(place, directory, error)) return;
+    }
+  }
+  if (loaded.empty()) return;
+  Inform("cmapsim: note: --corosync-library-dir=" + directories + ": " + bench.corosync +
+         " loads none of " + JoinWords(kOwn) + " from there");
 }
 
 TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transport) {
@@ -172,9 +185,6 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
   if (auto enough = CheckLimits(); !enough) return Error(enough.error());
   TargetOptions options = given;
   if (options.served) {
-    if (!options.corosync.empty()) {
-      return Error("--service=served runs cmapsim's own service; expected no --corosync");
-    }
     auto service = FindWorker(kServedCorosync);
     if (!service) return Error(std::move(service.error()));
     options.corosync = std::move(*service);
@@ -199,10 +209,7 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
       return Error("--corosync=" + is_program.error());
     }
     bench.corosync = options.corosync;
-    if (!options.served) {
-      OptionsOfDaemon() = PathOptionWord("--corosync", bench.corosync) +
-                          PathOptionWord("--corosync-library-dir", bench.corosync_library_dir);
-    }
+    if (!options.served) OptionsOfDaemon() = PathOptionWord("--corosync", bench.corosync);
     // A library without a package is assumed to be from the daemon's build.
     if (options.versioned && bench.library.version.empty()) {
       bench.library.version =
@@ -211,6 +218,8 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
   } else {
     bench.corosync = FindCorosync().value_or("");
   }
+  OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", bench.corosync_library_dir);
+  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(bench);
   if (bench.corosync.empty()) {
     bench.no_live = kInstallCorosync;
   } else if (const auto unavailable = SandboxUnavailable()) {

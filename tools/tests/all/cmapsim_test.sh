@@ -106,6 +106,35 @@ says 'unknown option "--versio"; did you mean "--version"?'
 refuses check --service=sim --findings="$plans/scenarios/event-after-a-day.yaml"
 says 'is a file; expected a directory'
 
+# --- options that would have no effect; tools/commands/options/option_rules_test.cc walks through all pairs
+plan=$plans/scenarios/whole.yaml
+refuses sweep --scenario='ONE/*' "$plan"
+says '--scenario cannot be used with PLAN: '
+refuses sweep --transport=both -- true
+says '--transport=both cannot be used with -- PROGRAM: '
+refuses check --service=sim --real-time
+refuses replay --real-time "$plan"
+says '--real-time needs --corosync or '
+refuses replay --real-time "$plan" -- true
+refuses shrink --corosync-library-dir=/usr "$plan"
+refuses help run --cluster
+refuses check --json="$work/result" --junit="$work/result"
+says 'name one file'
+call 125 check --service=sim --real-time --bisect --junit="$work/refused.xml"
+grep -q -- --real-time "$work/refused.xml" || fail "$last" 'the JUnit file does not have the reason'
+
+# --- paths and ids that do not exist
+refuses check --corosync-library-dir="$work/none"
+says "--corosync-library-dir=$work/none: No such file or directory"
+refuses replay "$plans/scenario/whol.yaml"
+says "did you mean \"$plan\"?"
+refuses serve -- tools/cmapsin
+says 'did you mean "tools/cmapsim"?'
+refuses shrink --clause='cmap_dispach.*' "$plan"
+says 'no clause matches; did you mean "cmap_dispatch.*"?'
+refuses sweep --scenario=ONE/one-pendign
+says 'did you mean "ONE/one-pending"?'
+
 # --- explain
 refuses explain cmap_dispach
 says 'did you mean "cmap_dispatch"?'
@@ -212,6 +241,16 @@ call 1 "${sweep[@]}" --expectations="$work/nothing-known.yaml" --jobs=1
 call 0 replay "$work/found/sweep/left-open-connections-cmap_get-host.malloc.errno-ENOMEM-shm.yaml"
 prints '* 0 host.malloc.errno'
 
+# --- sweep and shrink have the notes of replay
+write_plan 'steps: [{op: initialize}, {op: set, by: peer, after: 1h, key: test.a, value: uint8:1}]'
+for command in 'sweep --transport=shm --documented-only' shrink; do
+  # shellcheck disable=SC2086 # it has several words
+  call 0 $command "$work/plan.yaml"
+  says 'plan.yaml: step 1, set by a peer, was never reached'
+done
+call 0 replay --service=sim --corosync=/bin/false "$work/plan.yaml"
+says 'note: --corosync has no effect with --service=sim: the daemon is not run'
+
 # --- shrink
 refuses shrink
 refuses shrink "$work/bad.yaml"
@@ -257,9 +296,11 @@ call 2 check --service=sim --transport=shm --clause=cmap_overview.name
 ends_with 'nothing was judged (--clause=cmap_overview.name): cmap_overview.name (It is a title and promises nothing.)'
 call 0 check --service=sim --transport=shm --cases=5
 ends_with 'no difference in 5 cases; * clauses need more for evidence'
+[[ $out != *'was not run'* ]] || fail "$last" 'no daemon was named' "$out"
 prints 'libcmap, simulated, shm: without evidence: '
 prints ' more (-v)'
-call 0 check --service=sim --transport=shm --cases=5 -v
+call 0 check --service=sim --transport=shm --cases=5 -v --corosync=/bin/false
+prints 'live: skipped: the daemon of --corosync was not run'
 [[ $out != *' more (-v)'* ]] || fail "$last" 'not all clauses are named'
 
 unset TEST_UNDECLARED_OUTPUTS_DIR
@@ -327,6 +368,8 @@ ends_with '0 newly failing, 0 fixed, *'
 call 0 compare old.json other-seed.json
 prints 'seed: 1, now 2'
 ends_with '0 newly failing, 0 fixed, *'
+call 0 report --format=json --findings=plans old.json
+says 'note: --findings has no effect without the results of shards'
 call 1 compare old.json new.json
 prints '    cmap_initialize.handle_identifies ['
 call 0 compare new.json old.json

@@ -78,7 +78,10 @@ for directory in shared own; do
   call 0 "${live[@]}" --library="$work/$directory/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
     --corosync-library-dir="$work/daemon" --format=json
   grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
+  [[ $err != *'loads none'* ]] || fail "$last" 'the directory has its libqb' "$err"
 done
+call 0 replay --service=corosync --corosync-library-dir="$work/daemon/sbin" "$plans/scenarios/whole.yaml"
+says 'loads none of libqb, '
 echo 'no library' >"$work/daemon/libqb.so.100"
 call 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
 says libqb

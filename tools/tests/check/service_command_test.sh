@@ -18,7 +18,7 @@ check 2 --service-command='echo the last words'
 prints 'the service ended with exit status 0'
 prints 'the last words'
 check 2 --service-command="$server" --service=sim
-prints 'expected no --service beside it'
+prints '--service-command cannot be used with --service=sim'
 check 2 --service-command="$server" --transport=shm
 prints 'speaks no shm'
 
@@ -41,6 +41,7 @@ cmapsim: 1
 steps: [{op: initialize}, {op: delete, key: test.a}]
 END
 call 0 replay --service-command="$server" --expect=finished "$work/delete.yaml"
+says 'transport: shm` has no effect: the service speaks only socket'
 call 1 replay --service-command="$server --defect=ends-at-delete" --expect=finished "$work/delete.yaml"
 says 'expected the ending "finished", got "finished service-ended exit status 3"'
 call 1 shrink --service-command="$server --defect=ends-at-delete" --seconds=0 "$work/delete.yaml"
