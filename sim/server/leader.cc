@@ -79,8 +79,7 @@ Leader::Leader(LeaderOptions options)
                 .tells_last_keys = options_.tells_last_keys,
                 .surroundings = options_.surroundings,
                 .spare_directory = options_.spare_directory}),
-      others_([this](const std::string& service) { TellRefused(service); }),
-      planned_faults_(options_.plan.faults.size()) {
+      others_([this](const std::string& service) { TellRefused(service); }) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
 
@@ -167,7 +166,7 @@ bool Leader::Run(std::optional<Nanos> begin) {
     signalfd_siginfo signal = {};
     while (read(signals_, &signal, sizeof signal) == sizeof signal) {
       if (signal.ssi_signo == SIGCHLD) continue;
-      SayWhatIsLeft();
+      Conclude();
       return true;
     }
     LookAtService();
@@ -244,6 +243,7 @@ void Leader::Act(ServiceAction action) {
 
 void Leader::CarryOut(const Step& step, int user) {
   Surroundings* const around = options_.surroundings;
+  if (user < 0 || step.op == Op::kService) Trace(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
     if (user < 0) AwaitAnswers();
     if (around != nullptr) around->OnStep(step, "CS_OK");
@@ -297,6 +297,7 @@ void Leader::Tell(const Question& question, std::string_view answer) {
       if (answer.empty()) options_.surroundings->OnStep(*question.step, name);
     } else if (result != static_cast<int32_t>(cmap::CsError::kOk)) {
       Say(NameOf(*question.step) + ": " + name);
+      Trace(*question.step, name);
     }
     return;
   }
@@ -371,8 +372,13 @@ void Leader::Obey(int user, const std::string& line) {
   if (line == "dump") return Ask("D", {.user = user, .dump = true});
   const auto plan = ParseLine(line);
   if (!plan) return TellUser(user, "error: " + plan.error());
-  if (!plan->steps.empty()) return CarryOut(plan->steps.front(), user);
-  Arm(user, *plan);
+  if (plan->steps.empty()) return Arm(user, *plan);
+  const Step& given = plan->steps.front();
+  const bool is_later = given.after_ns.value_or(0) > 0;
+  if (!is_later && given.op != Op::kService) return CarryOut(given, user);
+  Step& step = ordered_.emplace_back(given);
+  step.id = static_cast<int32_t>(options_.plan.steps.size() + ordered_.size() - 1);
+  is_later ? Order(step, user) : CarryOut(step, user);
 }
 
 void Leader::ObeyOrder(int user, std::string_view order) {
@@ -397,6 +403,7 @@ void Leader::Arm(int user, const Plan& plan) {
                     "error: too many faults; expected at most " + std::to_string(kMostFaults));
   }
   for (const Fault& fault : plan.faults) service_.Arm(fault);
+  added_faults_.insert(added_faults_.end(), plan.faults.begin(), plan.faults.end());
   const bool waits = !options_.has_guest || !service_.stopped();
   if (service_.alive()) Ask(PlanCommand(plan), {.user = waits ? user : -1});
   if (!service_.alive() || !waits) TellUser(user, "CS_OK");
@@ -418,18 +425,25 @@ void Leader::TellLastKeys() {
   }
 }
 
-void Leader::SayWhatIsLeft() {
-  if (options_.surroundings != nullptr) return;
-  const auto is_step = [](const Scheduler::Entry& entry) { return entry.kind == kStep; };
-  if (const size_t left = scheduler_.CancelIf(is_step); left > 0) {
-    Say(std::to_string(left) + (left == 1 ? " step" : " steps") + " of the plan never came due");
+void Leader::Trace(const Step& step, std::string_view result) {
+  if (!options_.conclude) return;
+  traced_steps_.append("0 @ " + std::to_string(step.id) + " ").append(OpName(step.op));
+  traced_steps_.append(" ").append(result).append("\n");
+}
+
+// Only the service knows when a fault was injected, so the faults come first.
+void Leader::Conclude() {
+  if (!options_.conclude) return;
+  AwaitAnswers();
+  Plan plan = options_.plan;
+  plan.steps.insert(plan.steps.end(), ordered_.begin(), ordered_.end());
+  plan.faults.insert(plan.faults.end(), added_faults_.begin(), added_faults_.end());
+  std::string trace;
+  for (size_t i = 0; i < plan.faults.size(); ++i) {
+    if (service_.state().injections[i] == 0) continue;
+    trace += "0 * " + std::to_string(i) + " " + FaultName(plan.faults[i]) + "\n";
   }
-  const LastingState& state = service_.state();
-  for (size_t i = 0; i < planned_faults_; ++i) {
-    if (state.injections[i] > 0) continue;
-    Say("fault " + std::to_string(i) + ", " + FaultName(options_.plan.faults[i]) +
-        ", never injected");
-  }
+  options_.conclude(plan, trace + traced_steps_);
 }
 
 }  // namespace cmapsim::server

@@ -15,6 +15,8 @@
 //   {op: service, action: stop}                       CS_OK
 //   {fault: service.reply.delay, nth: 1, delay: 1s}   CS_OK
 //
+// The `after` of such a step counts from now, and CS_OK says only that the step is accepted.
+//
 // A stopped service does not answer. Then the next lines of the same connection wait, but other
 // connections do not.
 //
@@ -53,6 +55,9 @@ struct LeaderOptions {
   bool alone = false;
   // Gets a line for everything that did not go as planned.
   std::function<void(const std::string& line)> say = {};
+  // At the end, gets the plan with the steps and faults that users have added,
+  // and the lines of a trace for those that were carried out or injected.
+  std::function<void(const Plan& plan, std::string_view trace)> conclude = {};
   bool serves_all = false;  // any user may connect
   bool has_guest = false;   // it takes orders
   // The guest is the client of a plan: statistics show it as they do on the virtual host.
@@ -112,7 +117,8 @@ class Leader {
   void Obey(int user, const std::string& line);
   void ObeyOrder(int user, std::string_view order);
   void Arm(int user, const Plan& plan);
-  void SayWhatIsLeft();
+  void Trace(const Step& step, std::string_view result);
+  void Conclude();
 
   LeaderOptions options_;
   cmap::KeyTable keys_;
@@ -125,7 +131,8 @@ class Leader {
   std::deque<Question> asked_;
   std::deque<Step> ordered_;  // questions have pointers to them
   bool failed_ = false;
-  size_t planned_faults_;
+  std::vector<Fault> added_faults_;  // for `conclude`
+  std::string traced_steps_;
 };
 
 }  // namespace cmapsim::server

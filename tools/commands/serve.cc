@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/programs/runner/executable.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/text.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/sandbox/isolation/isolation.h"
@@ -24,6 +24,8 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/led_service.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/plan_options.h"
 
 namespace cmapsim {
@@ -83,6 +85,9 @@ ErrorOr<server::LeaderOptions> LeaderOf(const ServeOptions& options) {
   leader.name = options.name;
   leader.control = options.control;
   leader.say = &Say;
+  leader.conclude = [](const Plan& plan, std::string_view trace) {
+    SayPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
+  };
   return leader;
 }
 
@@ -109,7 +114,7 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
 }
 
 int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& command) {
-  const auto program = FindExecutable(command.front());
+  const auto program = FindProgram(command.front());
   if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;
   options.alone = true;
@@ -133,8 +138,22 @@ int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& 
   return StatusOf(command.front(), end);
 }
 
+// The lines that the service answers: all but empty ones and comments.
+std::vector<std::string> LinesToTell(const std::vector<std::string>& texts) {
+  std::vector<std::string> lines;
+  for (const std::string& text : texts) {
+    for (const std::string_view whole : SplitAt(text, '\n')) {
+      const std::string_view line = Trimmed(whole);
+      if (!line.empty() && !line.starts_with('#')) lines.emplace_back(line);
+    }
+  }
+  return lines;
+}
+
 // Sends the lines to a running `cmapsim serve`, and prints the answers.
 int Tell(const ServeOptions& options) {
+  const std::vector<std::string> lines = LinesToTell(options.tell);
+  if (lines.empty()) return FailWith("--tell: the line is empty; expected a step, a fault or dump");
   const char* variable = std::getenv(kControlVariable);
   const std::string path =
       options.control.empty() && variable != nullptr ? variable : options.control;
@@ -153,7 +172,7 @@ int Tell(const ServeOptions& options) {
     return FailWith("nobody serves at " + path + ": " + why);
   }
   std::string text;
-  for (const std::string& line : options.tell) text += line + "\n";
+  for (const std::string& line : lines) text += line + "\n";
   const bool sent =
       send(fd, text.data(), text.size(), MSG_NOSIGNAL) == static_cast<ssize_t>(text.size());
   // The last line of an answer begins with the result. `dump` has other lines before it.
@@ -161,7 +180,7 @@ int Tell(const ServeOptions& options) {
   size_t done = 0;
   std::string said;
   std::array<char, 65536> bytes;
-  while (sent && answered < options.tell.size()) {
+  while (sent && answered < lines.size()) {
     const ssize_t size = recv(fd, bytes.data(), bytes.size(), 0);
     if (size <= 0) break;
     said.append(bytes.data(), static_cast<size_t>(size));
@@ -174,7 +193,7 @@ int Tell(const ServeOptions& options) {
     }
   }
   close(fd);
-  return done == options.tell.size() ? kConforms : kFinding;
+  return done == lines.size() ? kConforms : kFinding;
 }
 
 int Run(const ServeOptions& options) {
@@ -190,7 +209,7 @@ int Run(const ServeOptions& options) {
 Command AddServe(CommandLine& line) {
   auto options = std::make_shared<ServeOptions>();
   CommandLine& serve = line.AddSubcommand("serve", "Serve CMAP to real clients, as corosync does");
-  serve.AddOption("--plan", takes::kFile, options->plan,
+  serve.AddOption("--plan", takes::kInputFile, options->plan,
                   "Plan with initial keys, service faults, and the steps of other clients; - reads "
                   "standard input");
   serve.AddChoice("--transport", {"shm", "socket"}, options->transport,
@@ -202,6 +221,7 @@ Command AddServe(CommandLine& line) {
                   "Do not serve: send LINE to the control socket and print the answer");
   serve.AddOption("command", "COMMAND ARG...", options->command,
                   "After --: a command that runs beside the service, in namespaces of its own");
+  DeclareServeRules(serve);
   serve.SetFooter(
       "With a command, the service ends with it, and the exit status is the command's.\n\n"
       "Examples:\n"

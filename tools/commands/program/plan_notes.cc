@@ -55,7 +55,7 @@ std::map<int64_t, std::string_view> ResultsOfOthers(std::string_view trace) {
 // Advice for a step of others that was refused; empty if there is none.
 std::string Advice(const Step& step, std::string_view result, const PlanUse& use) {
   if (result != "CS_ERR_ACCESS" || !step.key || !ServiceMay(step.op)) return {};
-  if (use.service != PlanUse::kSimulated)
+  if (use.service == PlanUse::kRealOfLibrary || use.service == PlanUse::kRealOfProgram)
     return "; a client takes this step for a real corosync, and clients cannot change " + *step.key;
   if (step.by != Actor::kPeer) return {};
   return "; clients cannot change " + *step.key + ", `by: service` can";
@@ -79,7 +79,8 @@ class ServiceLife {
   // Returns why the step has no effect. Empty: it may have one.
   std::string_view Take(const Step& step) {
     if (step.op == Op::kMember && is_real_) {
-      const bool changes = step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
+      const bool changes =
+          step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
       if (changes || !is_known_ || has_acted_) return {};
       return step.joined ? "the node was running" : "the node had left";
     }
@@ -185,7 +186,8 @@ Notes IgnoredBesideProgram(const Plan& plan) {
 Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   if (use.service == PlanUse::kSimulated) return {};
   Notes notes;
-  if (plan.corosync != kUsualRelease &&
+  const bool is_served = use.service == PlanUse::kOfServe;
+  if (!is_served && plan.corosync != kUsualRelease &&
       FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
           plan.corosync) {
     notes.push_back(NoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
@@ -195,9 +197,10 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
     Append(notes, IgnoredBesideProgram(plan), "settings had no effect");
     return notes;
   }
-  constexpr std::string_view kWhy = "a library has it only with the simulated service";
-  if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoEffect("`clock`", kWhy));
-  if (plan.horizon_ns > 0) notes.push_back(NoEffect("`horizon`", kWhy));
+  const std::string_view why = is_served ? "`serve` follows the real clock"
+                                         : "a library has it only with the simulated service";
+  if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoEffect("`clock`", why));
+  if (plan.horizon_ns > 0) notes.push_back(NoEffect("`horizon`", why));
   return notes;
 }
 

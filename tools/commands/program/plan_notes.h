@@ -22,7 +22,7 @@ inline namespace tools {
 
 // How a plan was run.
 struct PlanUse {
-  enum Service : uint8_t { kSimulated, kRealOfLibrary, kRealOfProgram };
+  enum Service : uint8_t { kSimulated, kRealOfLibrary, kRealOfProgram, kOfServe };
 
   Service service = kSimulated;
   CorosyncBuild build = {};     // of a real corosync

@@ -42,7 +42,9 @@ call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
 prints $'test.first (u8) = 1\n'
 prints "test.peer (str) = was here"
 says "step 1, set test.locked: CS_ERR_ACCESS"
-says "1 step of the plan never came due"
+says "note: step 1, set by a peer, failed: CS_ERR_ACCESS"
+says "note: step 2, service, was never reached"
+[[ $err != *'step 0'* && $err != *'fault 0'* ]] || fail "$last" 'a note on what has happened' "$err"
 says "fault 1, service.connection.close, never injected"
 call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
 says "is a fault of a client's host"
@@ -75,6 +77,29 @@ $(sed -n '/^error: /p' <<<"$out")
 $(tail -n 1 <<<"$out")"
 (($(grep -c '^error: ' <<<"$out") == 2)) || fail "$last" "expected two errors" "$out"
 (($(tail -n 1 <<<"$out") > 3)) || fail "$last" "expected the first keys" "$out"
+
+# `after` counts from the line. What has not happened gets a note at the end.
+write_plan 'horizon: 1h'
+# shellcheck disable=SC2016 # the inner shell expands it
+call 0 serve --plan="$work/plan.yaml" -- sh -c '
+  "$cmapsim" serve --tell="{op: set, by: peer, key: test.late, value: uint8:1, after: 1h}
+    # a comment
+
+    {op: set, by: peer, key: test.soon, value: uint8:1, after: 10ms}"
+  until corosync-cmapctl -g test.soon 2>&1 | grep "= 1"; do sleep 0.01; done
+  "$cmapsim" serve --tell="{op: get, key: test.late}" --tell="{op: service, action: start}" \
+    --tell="{fault: service.reply.delay, nth: 9, delay: 1s}"
+  echo "status $?"'
+prints_just $'CS_OK\nCS_OK\ntest.soon (u8) = 1\nCS_ERR_NOT_EXIST\nCS_OK\nCS_OK\nstatus 1'
+says 'note: step 0, set by a peer, was never reached'
+says 'note: step 2, service, had no effect: the service was running'
+says 'note: fault 0, service.reply.delay, never injected'
+says 'horizon` had no effect'
+[[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
+call 2 serve --tell=dump --control="$work/control" -- true
+says 'cannot be used with --tell'
+call 2 serve --tell=' ' --control="$work/control"
+says 'the line is empty'
 
 # --- Without a command, and while another service has the name
 # shellcheck disable=SC2016
