@@ -6,7 +6,7 @@ if ! PATH=$PATH:/usr/sbin command -v corosync >/dev/null; then
   exit 0
 fi
 said=$(tools/cmapsim run --real-limit=1m -- testing/real_corosync_tests --gtest_list_tests 2>&1)
-if [[ $said != *'limits of a single run do not apply'* ]]; then
+if [[ $said != *'note: --real-limit has no effect'* ]]; then
   echo "FAILED: a limit is ignored without a note: $said"
   exit 1
 fi

@@ -199,8 +199,11 @@ class ProgramSubject : public SweepSubject {
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
       for (const Trial& trial : all) texts.insert(DisturbanceText(trial));
-      return Error("no fault that applies to it matches; expected one of " +
-                   JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())));
+      const std::vector<std::string_view> known(texts.begin(), texts.end());
+      const auto near = NearestWord(options_.faults->text(), known);
+      return Error("no fault that applies to it matches; " +
+                   (near ? "did you mean " + Quoted(*near) + "? " : "") + "expected one of " +
+                   JoinWords(known));
     }
     if (!baseline_.daemon || !options_.bounded || !options_.trials.empty()) return trials;
     const Sample sample = KeepSample(baseline_, trials);

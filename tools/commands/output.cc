@@ -10,6 +10,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/process/files.h"
+#include "tools/commands/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -39,7 +40,9 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
   const size_t slash = path.rfind('/');
   const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
   if (access(directory.c_str(), W_OK | X_OK) != 0) {
-    return SystemError(said + "cannot be written: directory " + directory);
+    const std::string problem =
+        SystemError(said + "cannot be written: directory " + directory).value();
+    return Error(problem + NearestPathHint(directory));
   }
   return {};
 }

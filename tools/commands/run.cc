@@ -9,7 +9,6 @@
 
 #include "conformance/debug/crash_keeper.h"
 #include "conformance/debug/unwind.h"
-#include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
@@ -25,6 +24,8 @@
 #include "tools/commands/debug/debugger.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/led_service.h"
+#include "tools/commands/options/nearest.h"
+#include "tools/commands/options/option_rules.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
@@ -137,40 +138,9 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   return options.pass_status ? OwnStatus(run, bounds) : StatusOfEnding(run, bounds);
 }
 
-// The first given option that does not apply to a test program. Empty if there is none.
-std::string ForOneRunOnly(const RunOptions& options) {
-  if (!options.plan.empty()) return "--plan";
-  if (options.seed) return "--seed";
-  if (!options.trace.empty()) return "--trace";
-  if (options.dump_keys) return "--dump-keys";
-  if (options.real_time) return "--real-time";
-  if (!options.bounds.until.empty()) return "--until";
-  if (!options.world_log.empty()) return "--world-log";
-  if (!options.same_as.empty()) return "--same-as";
-  if (!options.debug.core.empty()) return "--core";
-  return {};
-}
-
 // Runs a test program that uses cmapsim/test.h.
 int RunOwnTests(const RunOptions& options, const std::string& program,
                 std::vector<std::string> variables) {
-  if (!options.debug.place.empty()) {
-    return FailWith(
-        "--gdb: " + program +
-        " has tests with a world each; expected CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS "
-        "noprint' --args PROGRAM");
-  }
-  if (const std::string option = ForOneRunOnly(options); !option.empty()) {
-    return FailWith(option + ": " + program +
-                    " has tests with a world each, and this option is for a single run; leave it "
-                    "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
-  }
-  if (const BoundOptions& given = options.bounds;
-      options.strict || given.call_limit ||
-      !(given.cpu_limit + given.real_limit + given.output_limit).empty()) {
-    Inform("cmapsim: note: --strict and the limits of a single run do not apply to " + program +
-           ", which has tests with a world each");
-  }
   const auto takes = TakesPreload(program);
   if (!takes) return FailWith(program + " " + takes.error());
   if (!*takes)
@@ -242,7 +212,7 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
   return differs.empty() ? status : FailWith("--same-as=" + options.same_as + ": " + differs);
 }
 
-int Run(const RunOptions& options) {
+int Run(const CommandLine& line, const RunOptions& options) {
   auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan);
   if (!plan) return FailWith(plan.error());
   if (options.seed) plan->seed = *options.seed;
@@ -250,15 +220,15 @@ int Run(const RunOptions& options) {
   if (!bounds) return FailWith(bounds.error());
   auto variables = VariablesOf(options);
   if (!variables) return FailWith(variables.error());
-  if (options.list_calls && options.trace.empty()) {
-    return FailWith("--nth: numbers the calls in a trace; expected --trace=PATH as well");
-  }
   if (auto ready = CheckOutput("--trace", options.trace, {options.plan}); !ready) {
     return FailWith(ready.error());
   }
-  const auto file = FindExecutable(options.program.front());
+  const auto file = FindProgram(options.program.front());
   if (!file) return FailWith(file.error());
-  if (HasTests(*file, *variables)) return RunOwnTests(options, *file, std::move(*variables));
+  const bool has_tests = HasTests(*file, *variables);
+  if (auto kept = line.CheckRules({{kWithTestProgram, has_tests}}); !kept)
+    return FailWith(kept.error());
+  if (has_tests) return RunOwnTests(options, *file, std::move(*variables));
   return RunProgram(options, *plan, *bounds, std::move(*variables));
 }
 
@@ -267,7 +237,7 @@ int Run(const RunOptions& options) {
 Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
   CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
-  run.AddOption("--plan", takes::kFile, options->plan,
+  run.AddOption("--plan", takes::kInputFile, options->plan,
                 "Plan with faults, initial keys, and the steps of others; - reads standard input");
   run.AddOption("--seed", "N", options->seed, "Seed, instead of the plan's");
   run.AddOption("--trace", takes::kPath, options->trace,
@@ -289,19 +259,20 @@ Command AddRun(CommandLine& line) {
   run.Ignore({"--world", "--virtual-host"});
   run.AddOption("--world-log", takes::kPath, options->world_log,
                 "Write each system call of a world to PATH");
-  run.AddOption("--same-as", takes::kFile, options->same_as,
+  run.AddOption("--same-as", takes::kInputFile, options->same_as,
                 "Name the first system call that differs from an earlier --world-log");
   AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", "PROGRAM ARG...", options->program,
                 "After --: the program and its arguments")
       .Required();
+  DeclareRunRules(run);
   run.SetFooter(
       "Standard error says how the run ended.\n\n"
       "Examples:\n"
       "  cmapsim run -- corosync-cmapctl\n"
       "  cmapsim run --plan=PLAN --trace=trace.txt --until=36h -- corosync-cmapctl -t test.a");
-  return {&run, [options] { return Run(*options); }};
+  return {&run, [&run, options] { return Run(run, *options); }};
 }
 
 }  // namespace tools

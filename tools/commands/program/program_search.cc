@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "conformance/programs/findings/source_places.h"
-#include "conformance/programs/runner/executable.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
@@ -17,8 +16,10 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/environment.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/options/nearest.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/search/known_ids.h"
 #include "tools/commands/search/plan_directory.h"
 #include "tools/commands/target/identity.h"
 #include "tools/commands/writable_option.h"
@@ -79,7 +80,7 @@ std::string FormatText(const ProgramSearch& search, const ProgramFindings& found
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
   line.OnlyFor(kSweepProgram | kFuzzProgram);
-  line.AddOption("--plan", takes::kFile, options.plan,
+  line.AddOption("--plan", takes::kInputFile, options.plan,
                  "For programs: initial keys, steps of others, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
                "For programs: also faults that no correct kernel and service show");
@@ -92,7 +93,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   AddWritableOption(line);
   line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable"});
   AddExpectationOptions(line, options.expectations);
-  line.AddOption("--baseline", takes::kDirectory, options.known,
+  line.AddOption("--baseline", takes::kInputDirectory, options.known,
                  "For programs: an earlier directory of findings; only new ones are findings");
   line.AddOption("--snapshot", "PLACE", options.snapshot,
                  "For programs: where runs fork, so that what comes before is done once: main, "
@@ -116,7 +117,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   if (options.program.empty()) {
     return Error("a program is required: expected it after --, with its arguments");
   }
-  const auto file = FindExecutable(options.program.front());
+  const auto file = FindProgram(options.program.front());
   if (!file) return Error(file.error());
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
@@ -131,6 +132,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.expected = std::move(expectations->every_run);
   search.baseline.ignored.patterns = std::move(expectations->ignored);
   search.known = std::move(expectations->known);
+  search.expected_ids = std::move(expectations->known_ids);
   if (!options.known.empty()) {
     const auto ids = ReadFindingIds(options.known);
     if (!ids) return Error("--baseline=" + ids.error());
@@ -183,6 +185,8 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
     }
   }
   NameCauses(found.sorted.causes, search.known);
+  for (const std::string& note : UnmatchedIdNotes(search.expected_ids, found.sorted.causes))
+    Inform("cmapsim: note: " + search.options.expectations.file + ": " + note);
   const PlanDirectory directory(common.findings + "/" +
                                     search.command.Name(found.baseline.run.trace) +
                                     found.directory_suffix,

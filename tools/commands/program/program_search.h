@@ -53,6 +53,7 @@ struct ProgramSearch {
   std::string plan_hash;  // for PlanDirectory
   BaselineOptions baseline;
   KnownFindings known;
+  std::vector<std::string> expected_ids;  // those of `known` that --expectations names
   std::vector<std::unique_ptr<WorldProgram>> worlds;
   std::optional<CorosyncSetup> corosync;
 

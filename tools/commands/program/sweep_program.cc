@@ -60,8 +60,8 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport t
       trials.push_back(TrialIn(*plan));
       continue;
     }
-    Inform("cmapsim: --again: " + id + " is left out: expected a --plan with transport: " +
-           std::string(TransportName(plan->transport)));
+    Inform("cmapsim: --again: " + id +
+           " is left out: expected --transport=" + std::string(TransportName(plan->transport)));
   }
   if (!trials.empty()) return trials;
   return Error("--again=" + directory +
@@ -70,13 +70,14 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport t
 }
 
 ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
+  if (IsFinding(options.again) && options.program.plan.empty()) {
+    auto earlier = ReadBaselinePlan(options.again);
+    if (!earlier) return Error("--again: " + earlier.error());
+    plan = std::move(*earlier);
+  }
   if (options.transport != "both") {
     plan.transport = options.transport == "socket" ? Transport::kSocket : Transport::kShm;
   }
-  if (!IsFinding(options.again) || !options.program.plan.empty()) return {};
-  auto earlier = ReadBaselinePlan(options.again);
-  if (!earlier) return Error("--again: " + earlier.error());
-  plan = std::move(*earlier);
   return {};
 }
 
@@ -149,7 +150,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
-  line.AddOption("--again", takes::kDirectory, options.again,
+  line.AddOption("--again", takes::kInputDirectory, options.again,
                  "For programs: inject only the faults of a finding, or of a directory of them, to "
                  "check a fix");
   line.AddOption(

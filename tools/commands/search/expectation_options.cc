@@ -5,6 +5,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "tools/commands/search/known_ids.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -57,7 +58,7 @@ void ReadList(FieldReader& fields, const List& list, ExpectationOptions& options
 }
 
 // Adds the file's expectations to the options.
-ErrorOr<void> ReadFileOf(ExpectationOptions& options, KnownFindings& known) {
+ErrorOr<void> ReadFileOf(ExpectationOptions& options, GivenExpectations& given) {
   if (options.file.empty()) return {};
   const auto text = ReadFile(options.file);
   if (!text) return Error("--expectations=" + options.file + ": " + text.error());
@@ -70,7 +71,10 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, KnownFindings& known) {
   for (const YamlNode* const node : fields.Maps("known")) {
     FieldReader one(*node, options.file);
     const std::string finding = one.Text("finding");
-    known.AddId(finding, one.Text("reason"));
+    if (const std::string problem = ProblemOfFindingId(finding); !problem.empty())
+      one.Refuse("finding", problem);
+    given.known.AddId(finding, one.Text("reason"));
+    given.known_ids.push_back(finding);
     if (auto error = one.Finish()) return Error(*error);
   }
   if (auto error = fields.Finish()) return Error(*error);
@@ -104,7 +108,7 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
       return Error(std::string(list.option).append("=").append(text).append(": ").append(problem));
     }
   }
-  if (auto read = ReadFileOf(options, given.known); !read) return Error(read.error());
+  if (auto read = ReadFileOf(options, given); !read) return Error(read.error());
   for (const std::string& text : options.output) {
     given.every_run.output.push_back({text, *Pattern::Parse(text)});
   }

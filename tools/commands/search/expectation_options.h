@@ -44,6 +44,7 @@ struct GivenExpectations {
   ProgramExpectations every_run;
   std::vector<Pattern> ignored;
   KnownFindings known;
+  std::vector<std::string> known_ids;
 };
 
 [[nodiscard]] ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options);

@@ -21,6 +21,7 @@ sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
 sweep 2 'the check ended with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
 sweep 2 'expected exit 3' --expect-exit=3 -- "${version[@]}"
 sweep 2 'expected KEY=VALUE' --expect-key=a.b -- "${version[@]}"
+faults='service.reply.dealy*' sweep 2 'did you mean "service.reply.delay' -- "${version[@]}"
 faults='no*' sweep 2 'no fault that applies to it matches' -- "${version[@]}"
 
 # --- every other run must meet them too
@@ -41,6 +42,15 @@ END
 sweep 0 'no finding' --expectations="$work/expected.yaml" -- "${version[@]}"
 sed -i '/output/d' "$work/expected.yaml"
 sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
+cat >"$work/mistyped.yaml" <<'END'
+known:
+  - {finding: lost-change-cmap_set_uint32-service.reply.eror-CS_ERR_NO_MEMORY, reason: it is so}
+  - {finding: crash-cmap_get-host.malloc.errno-ENOMEM-in-print_kye, reason: it is so}
+END
+sweep 1 'has the known id crash-cmap_get-host.malloc.errno-ENOMEM-in-print_kye' --expectations="$work/mistyped.yaml" -- $wrong
+prints 'did you mean "lost-change-cmap_set_uint32-service.reply.error-CS_ERR_NO_MEMORY"?'
+sed -i 's/lost-change/lost-chnage/' "$work/mistyped.yaml"
+sweep 2 'did you mean "lost-change"?' --expectations="$work/mistyped.yaml" -- $wrong
 echo 'knwon: []' >>"$work/expected.yaml"
 sweep 2 'unknown field "knwon"' --expectations="$work/expected.yaml" -- $wrong
 
@@ -59,7 +69,9 @@ faults='*' sweep 1 '1 faults, 1 runs' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
 faults='*' sweep 2 'cmapsim-findings/PROGRAM' --again="$work/findings" -- $wrong
 one=$(echo "$work"/again/lost-change-*)
-faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
+faults='*' sweep 1 'finding: lost change' --again="$one" --unfair -- $wrong
+prints 'note: --unfair has no effect'
+faults='*' sweep 2 'is left out: expected --transport=shm' --again="$one" --transport=socket -- $wrong
 faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
 
 # --- JSON and JUnit reports; two shards together have the faults of the whole sweep

@@ -76,7 +76,7 @@ while [[ ! -e $work/marks/removed ]] && kill -0 $!; do sleep 0.05; done
 kill -KILL $! || fail 'a sweep that is killed' 'it ended before it had removed anything'
 wait 2>/dev/null
 is_as_before
-search 2 'is not a directory' sweep --writable="$work/missing" -- sh -c "$read_key"
+search 2 'missing: No such file or directory' sweep --writable="$work/missing" -- sh -c "$read_key"
 
 # --- a file of any size
 truncate -s 20G "$work/huge"

@@ -1,0 +1,49 @@
+#include "tools/commands/search/known_ids.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "conformance/programs/judges/judge_program.h"
+#include "sim/core/words.h"
+#include "tools/commands/options/nearest.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+std::string ProblemOfFindingId(const std::string& id) {
+  std::vector<std::string> kinds;
+  for (const FindingKind kind : AllFindingKinds()) {
+    kinds.push_back(FileNameOf(FindingKindName(kind)));
+    if (id.starts_with(kinds.back() + "-")) return {};
+  }
+  // A kind has one word or several.
+  const std::vector<std::string_view> known(kinds.begin(), kinds.end());
+  std::string hint;
+  for (size_t end = id.find('-'); end != id.npos && hint.empty(); end = id.find('-', end + 1))
+    hint = NearestIdHint(std::string_view(id).substr(0, end), known);
+  return Quoted(id) + " does not begin with a kind of finding" +
+         (hint.empty() ? "; expected the name of a finding's directory" : hint);
+}
+
+std::vector<std::string> UnmatchedIdNotes(const std::vector<std::string>& ids,
+                                          const std::vector<ProgramCause>& causes) {
+  std::vector<std::string_view> of_new;
+  for (const ProgramCause& cause : causes) {
+    if (cause.known.empty()) of_new.push_back(cause.id);
+  }
+  std::vector<std::string> notes;
+  for (const std::string& id : ids) {
+    const auto has_it = [&](const ProgramCause& cause) {
+      return cause.id == id || cause.id == id + cause.function_in_id;
+    };
+    if (std::ranges::any_of(causes, has_it)) continue;
+    const std::string hint = NearestIdHint(id, of_new);
+    const bool names_function = id.starts_with("crash-") && id.find("-in-") != id.npos;
+    if (names_function || !hint.empty())
+      notes.push_back("no finding of this search has the known id " + id + hint);
+  }
+  return notes;
+}
+
+}  // namespace tools
+}  // namespace cmapsim
