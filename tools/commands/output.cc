@@ -14,6 +14,7 @@
 #include "sim/core/process/files.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -43,7 +44,9 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
   const size_t slash = path.rfind('/');
   const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
   if (access(directory.c_str(), W_OK | X_OK) != 0) {
-    return SystemError(said + "cannot be written: directory " + directory);
+    const std::string problem =
+        SystemError(said + "cannot be written: directory " + directory).value();
+    return Error(problem + NearestPathHint(directory));
   }
   return {};
 }

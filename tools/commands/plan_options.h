@@ -10,9 +10,11 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "tools/commands/program/plan_notes.h"
 #include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
@@ -39,8 +41,10 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 [[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options,
                                         const Plan& plan);
 
-// Whether OpenTargetOf gives a real service.
-[[nodiscard]] bool IsLive(const TestSetup& bench, const PlanOptions& options);
+// Says which parts of the plan in `file` had no effect in the run with this trace.
+void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
+                  const PlanUse& use);
+[[nodiscard]] PlanUse UseByLibrary(const TestSetup& bench, const Target& target, TraceLevel level);
 
 }  // namespace tools
 }  // namespace cmapsim

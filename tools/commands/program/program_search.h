@@ -54,6 +54,7 @@ struct ProgramSearch {
   std::string owner;
   BaselineOptions baseline;
   KnownFindings known;
+  std::vector<std::string> expected_ids;  // those of `known` that --expectations names
   std::vector<std::unique_ptr<WorldProgram>> worlds;
   std::optional<CorosyncSetup> corosync;
 

@@ -45,6 +45,7 @@ struct GivenExpectations {
   std::vector<Pattern> ignored;
   KnownFindings known;
   std::string words;  // all but `known` as options, each after a blank
+  std::vector<std::string> known_ids;
 };
 
 [[nodiscard]] ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options);
