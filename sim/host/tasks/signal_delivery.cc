@@ -9,16 +9,48 @@ namespace cmapsim {
 inline namespace host {
 
 void SignalDelivery::Raise(int signal) {
+  NoteSent(signal);
   if (!signals_.Ignored(signal, tasks_.first())) signals_.Raise(signal);
 }
 
 void SignalDelivery::RaiseFor(ClientThread& task, int signal) {
+  NoteSent(signal);
   if (!signals_.Ignored(signal, task)) Signals::RaiseFor(task, signal);
 }
 
 void SignalDelivery::RaiseHere(int signal) {
   ClientThread& me = tasks_.current();
-  (me.blocked_signals & SignalBit(signal)) == 0 ? RaiseFor(me, signal) : signals_.Raise(signal);
+  if ((me.blocked_signals & SignalBit(signal)) == 0) return RaiseFor(me, signal);
+  NoteSent(signal);
+  signals_.Raise(signal);
+}
+
+// What a signal does when it is sent, even if it is blocked or ignored. SIGCONT and the signals
+// that stop a process discard each other (POSIX, "Signal Generation and Delivery").
+void SignalDelivery::NoteSent(int signal) {
+  if (signal == SIGCONT || signal == SIGKILL) stopped_ = false;
+  const uint64_t discarded = signal == SIGCONT                         ? kStopSignals
+                             : (SignalBit(signal) & kStopSignals) != 0 ? SignalBit(SIGCONT)
+                                                                       : 0;
+  signals_.Discard(discarded);
+  for (const auto& task : tasks_.all()) task->pending_signals &= ~discarded;
+}
+
+// No task runs until SIGCONT or SIGKILL comes. The service and the steps of others go on.
+void SignalDelivery::Stop(int signal) {
+  for (stopped_ = true; stopped_; time_.HappenDue()) {
+    if (time_.has_only_statistics()) EndBy(EndingKind::kDeadlock, signal);
+    time_.AdvanceTo(time_.NextEvent());
+  }
+  if ((signals_.PendingFor(tasks_.current()) & SignalBit(SIGKILL)) != 0) {
+    EndBy(EndingKind::kCrash, SIGKILL);
+  }
+}
+
+void SignalDelivery::EndBy(EndingKind kind, int signal) {
+  char name[32];  // End runs no destructors
+  const size_t size = SignalName(signal).copy(name, sizeof name);
+  run_.End(kind, {name, size});
 }
 
 bool SignalDelivery::Deliver(OnSignal on_signal) {
@@ -27,9 +59,8 @@ bool SignalDelivery::Deliver(OnSignal on_signal) {
     const struct sigaction action = signals_.action(signal);
     if (signals_.Ignored(signal)) continue;
     if (action.sa_handler == SIG_DFL) {
-      char name[32];  // End runs no destructors
-      const size_t size = SignalName(signal).copy(name, sizeof name);
-      run_.End(EndingKind::kCrash, {name, size});
+      (SignalBit(signal) & kStopSignals) != 0 ? Stop(signal) : EndBy(EndingKind::kCrash, signal);
+      continue;
     }
     const bool restarts = on_signal == OnSignal::kRestart && (action.sa_flags & SA_RESTART) != 0;
     if (on_signal != OnSignal::kResume && !restarts) ends_wait = true;

@@ -30,12 +30,16 @@ class SignalDelivery {
   bool Deliver(OnSignal on_signal = OnSignal::kResume);
 
  private:
+  void NoteSent(int signal);
+  void Stop(int signal);
+  void EndBy(EndingKind kind, int signal);
   void RunHandler(int signal, const struct sigaction& action);
 
   HostRun& run_;
   Timeline& time_;
   Tasks& tasks_;
   Signals& signals_;
+  bool stopped_ = false;  // it has a meaning only during Stop
 };
 
 }  // namespace host

@@ -24,6 +24,9 @@ inline constexpr int kSignalMax = 64;
 inline constexpr int kClientPid = 4242;
 
 [[nodiscard]] constexpr uint64_t SignalBit(int signal) { return uint64_t{1} << (signal - 1); }
+// Without a handler, these signals stop the process.
+inline constexpr uint64_t kStopSignals =
+    SignalBit(SIGSTOP) | SignalBit(SIGTSTP) | SignalBit(SIGTTIN) | SignalBit(SIGTTOU);
 // The kernel's form of a set of signals: the first word of the C library's.
 [[nodiscard]] uint64_t MaskOf(const sigset_t& set);
 void SetMask(uint64_t mask, sigset_t& set);
@@ -51,6 +54,8 @@ class Signals {
   }
   // Takes the lowest signal that the task must handle, or returns 0.
   [[nodiscard]] int Take(ClientThread& task);
+  // Discards these signals where they are pending for the process.
+  void Discard(uint64_t mask) { pending_ &= ~mask; }
   // Whether the signal has no effect.
   [[nodiscard]] bool Ignored(int signal) const;
   // Whether the signal does not even become pending. A task that blocks an ignored signal may still

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <deque>
 #include <string>
 
 #include "sim/host/machine/test_host.h"
@@ -167,8 +168,17 @@ class DeliveredSignals : public testing::Test {
     return how + std::string(" ") + std::to_string(host_->Now() / kSecond);
   }
 
+  void SendAfter(Nanos after_ns, int signal) {
+    Step& step = sent_.emplace_back();
+    step.op = Op::kSignal;
+    step.signal = signal;
+    step.after_ns = after_ns;
+    host_->OtherStep(step);
+  }
+
   TestHost& host_ = TestHost::Get();
   Step alarm_;
+  std::deque<Step> sent_;
 };
 
 TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
@@ -320,6 +330,40 @@ TEST_F(DeliveredSignals, OneThatIsIgnoredInterruptsNothing) {
 TEST_F(DeliveredSignals, WithoutAHandlerTheRunEnds) {
   EXPECT_EQ(host_.Run([&] { WaitBesideAlarm(OnSignal::kResume); }), EndingKind::kCrash);
   EXPECT_EQ(host_.ending(), "crash SIGALRM");
+}
+
+TEST_F(DeliveredSignals, AStoppedProcessRunsNoHandlerUntilItIsContinued) {
+  for (const int signal : {SIGSTOP, SIGTSTP, SIGTTIN, SIGTTOU}) {
+    g_told.clear();
+    const EndingKind ending = host_.Run([&] {
+      Set(SIGALRM, [](int) { g_told += std::to_string(TestHost::Get()->Now() / kSecond); });
+      SendAfter(kMillisecond, signal);
+      SendAfter(7 * kSecond, SIGCONT);
+      EXPECT_EQ(WaitBesideAlarm(OnSignal::kResume), "timeout 7");
+    });
+    EXPECT_EQ(ending, EndingKind::kFinished) << signal;
+    EXPECT_EQ(g_told, "7") << signal;
+  }
+}
+
+TEST_F(DeliveredSignals, AStopWithoutSigcontIsADeadlockThatOnlySigkillEnds) {
+  host_.Run([&] { Deliver(SIGTSTP); });
+  EXPECT_EQ(host_.ending(), "deadlock SIGTSTP");
+  host_.Run([&] {
+    SendAfter(kSecond, SIGHUP);
+    SendAfter(2 * kSecond, SIGKILL);
+    Deliver(SIGSTOP);
+  });
+  EXPECT_EQ(host_.ending(), "crash SIGKILL");
+}
+
+TEST_F(DeliveredSignals, SigcontDiscardsAPendingStop) {
+  const EndingKind ending = host_.Run([&] {
+    host_->delivery().Raise(SIGTSTP);
+    host_->delivery().RaiseHere(SIGSTOP);
+    Deliver(SIGCONT);
+  });
+  EXPECT_EQ(ending, EndingKind::kFinished);
 }
 
 }  // namespace
