@@ -27,6 +27,7 @@
 #include "sim/kernel/checkpoint/checkpoint.h"
 #include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/files/landlock.h"
@@ -245,6 +246,7 @@ void EnterMachine() {
 void BeginWorld(int pid) {
   EnterMachine();
   NoteInheritedDescriptors();
+  NoteInheritedChannels();
   RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);

@@ -137,15 +137,35 @@ int Close(WorldEnd end, int from) {
   return NextToClose();
 }
 
-// No thread is due: picks one that waits for input from outside, or else reports a deadlock.
-int NextByOutside(int from) {
-  for (int i = 0; i < TheScheduler().top; ++i) {
-    Thread& thread = ThreadAt(i);
-    if (thread.state != State::kWaits || (thread.awaits & kOutside) == 0) continue;
-    thread.waits_really = true;
-    return i;
+bool AwaitsOutside(const Thread& thread, Awaited way) {
+  return thread.state == State::kWaits && (thread.awaits & way) != 0 && !IsHeld(thread);
+}
+
+// The next thread after `from` that waits for the outside, or -1. It gets the turn for a wait in
+// real time, which has an end if it is `brief`, or if another thread waits so too.
+int NextByOutside(int from, bool brief) {
+  const int top = TheScheduler().top;
+  int next = -1;
+  for (int i = 1; i <= top; ++i) {
+    const Thread& thread = ThreadAt((from + i) % top);
+    if (!AwaitsOutside(thread, kOutside)) continue;
+    brief = brief || next >= 0;
+    if (next < 0) next = IndexOf(thread);
   }
-  return Close(WorldEnd::kDeadlock, from);
+  if (next >= 0) ThreadAt(next).really_ms = brief ? kOutsideSliceMs : -1;
+  return next;
+}
+
+// The thread that runs before time moves to this instant, or -1. Closes the world at a deadlock.
+int NextBefore(Nanos instant, int from) {
+  if (instant == kNever) {
+    const int next = NextByOutside(from, /*brief=*/false);
+    return next >= 0 ? next : Close(WorldEnd::kDeadlock, from);
+  }
+  const auto holds = [](const Thread& thread) { return AwaitsOutside(thread, kHoldsTime); };
+  const bool is_held = TheFiles().channel_count > 0 && instant > TheClock().now &&
+                       std::ranges::any_of(UsedThreads(), holds);
+  return is_held ? NextByOutside(from, /*brief=*/true) : -1;
 }
 
 void MoveTo(Nanos instant) {
@@ -211,7 +231,7 @@ int Next(int from) {
                                                                    : TheInit().program_start;
     const Nanos until =
         TheInit().program == 0 ? kNever : since + std::min(TheScheduler().until, kNever - since);
-    if (timer == kNever && due == kNever) return NextByOutside(from);
+    if (const int next = NextBefore(std::min(timer, due), from); next >= 0) return next;
     if (std::min(timer, due) > until) {
       MoveTo(until);
       return Close(WorldEnd::kUntil, from);

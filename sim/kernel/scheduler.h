@@ -22,8 +22,9 @@
 // 4. The service, if it still waits at the gate (snapshot/gate.h).
 // 5. Time moves to the next deadline, timer or datagram. Timers and datagrams come before a
 //    deadline at the same instant, and of equal deadlines the lowest index. If that instant is
-//    beyond the bound, the world closes at the bound.
-// 6. A thread that waits for input from outside does so in real time.
+//    beyond the bound, the world closes at the bound. But first a thread that holds time waits
+//    in real time (descriptors/outside.h).
+// 6. The threads that wait for the outside do so in real time, in turns.
 // 7. Otherwise it is a deadlock, and the world closes.
 //
 // Threads of a stopped process or a frozen node are left out. Their deadlines wait for them.
@@ -52,6 +53,9 @@
 
 namespace cmapsim {
 inline namespace kernel {
+
+// How long a thread waits for the outside in one turn, if others wait for it too.
+inline constexpr int kOutsideSliceMs = 10;
 
 // All that is ready in an epoll instance, in Linux's order: indices of NetworkState::watches.
 struct ReadyWatches {

@@ -110,6 +110,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.simulates_users = cluster != nullptr && cluster->simulates_users;
   config.can_halt = cluster != nullptr;
   config.has_disks = cluster != nullptr && !cluster->disks.empty();
+  config.shares_pipes = exec != nullptr && spec.files.changes == FileSpec::kMachine;
   config.real_time = spec.real_time;
   config.large_pages = config.outlives_program = HasDaemons(spec);
   // Only clusters need the kernel's lazy zeros (calls/zeros.h), for knet's large buffers. For the

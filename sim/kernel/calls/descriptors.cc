@@ -27,6 +27,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/descriptors/locks.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
@@ -81,10 +82,11 @@ class Nonblocking {
 
 // Lets other threads run until the descriptor is ready. Returns 0, -EAGAIN or -EINTR.
 long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
+  DescriptorWait wait(fd, events);
   do {
     if (TheClock().now >= deadline) return -EAGAIN;
     ExpectWakeup(fd, events);
-    if (WaitInterrupted(call, events == POLLIN ? kData : kRoom, deadline, true)) return -EINTR;
+    if (wait.IsInterrupted(call, deadline)) return -EINTR;
   } while (!IsReady(fd, events));
   return 0;
 }
@@ -126,6 +128,7 @@ long WriteFrom(int fd, std::span<const iovec> parts, uint64_t done) {
 long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size) {
   const int fd = call.Int(0);
   std::optional<Nanos> deadline;
+  DescriptorWait wait(fd, POLLOUT);
   for (uint64_t written = 0;;) {
     const long result = WriteFrom(fd, parts, written);
     if (result == -EPIPE) ++TheScheduler().signals;
@@ -141,7 +144,7 @@ long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size)
     if (result <= 0 && result != -EAGAIN) return so_far_or(result);
     if (!deadline) deadline = SocketDeadline(fd, SO_SNDTIMEO);
     if (TheClock().now >= *deadline) return so_far_or(-EAGAIN);
-    if (WaitInterrupted(call, kRoom, *deadline, true)) return so_far_or(-EINTR);
+    if (wait.IsInterrupted(call, *deadline)) return so_far_or(-EINTR);
   }
 }
 

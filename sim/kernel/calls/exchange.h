@@ -9,6 +9,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/scheduler.h"
@@ -23,6 +24,7 @@ template <typename Try>
 long Exchange(const Call& call, int flags, bool sends, Try attempt) {
   const int fd = call.Int(0);
   Nanos deadline = 0;
+  DescriptorWait wait(fd, sends ? POLLOUT : POLLIN);
   for (bool first = true;; first = false) {
     const long result = attempt();
     if (result != -EAGAIN || (flags & MSG_DONTWAIT) != 0 || IsNonblocking(fd)) return result;
@@ -37,7 +39,7 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
       return result;
     }
     if (!sends && FindSocket(fd) == nullptr) ExpectWakeup(fd, POLLIN);
-    if (WaitInterrupted(call, sends ? kRoom : kData, deadline, true)) return -EINTR;
+    if (wait.IsInterrupted(call, deadline)) return -EINTR;
   }
 }
 

@@ -17,6 +17,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network/readiness.h"
 #include "sim/kernel/proc/process_table.h"
@@ -29,6 +30,7 @@ namespace {
 
 // The kinds of events (Awaited) that any epoll instance of this process has watched.
 uint32_t epoll_awaits = kData;
+bool epoll_has_led_outside = false;
 
 // Charges time for repeated polls with timeout 0 that find nothing. libqb polls like that through
 // the last millisecond of a timer, which would otherwise hardly pass.
@@ -52,17 +54,21 @@ using IdleDescriptors = std::optional<std::span<const pollfd>>;
 
 // Repeats `look`, which polls Linux with a real timeout in milliseconds, until it finds something.
 // It may set `idle` to descriptors that Linux found not ready, if only they can end the wait.
-template <typename Look>
-long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
+// `leads_outside` is asked before each wait, since another thread may change an epoll instance.
+template <typename Look, typename LeadsOut>
+long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
+               LeadsOut leads_outside) {
   const bool waits = deadline > TheClock().now;
   for (;;) {
     IdleDescriptors idle;
-    const long result = look(std::exchange(Me().waits_really, false) ? -1 : 0, idle);
+    const long result = look(std::exchange(Me().really_ms, 0), idle);
     if (result != 0 || waits) Own().empty_looks = 0;
     if (result != 0) return result;
     if (TheClock().now >= deadline) break;
-    if (idle && (awaits & kOutside) == 0) ExpectWakeup(*idle);
-    if (WaitInterrupted(call, awaits, deadline, false)) return -EINTR;
+    // The program's waits with a timeout see only what is there.
+    const bool outside = (deadline == kNever || !Me().of_program) && leads_outside();
+    if (idle && !outside) ExpectWakeup(*idle);
+    if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
   }
   if (!waits) CountEmptyLook();
   return 0;
@@ -88,13 +94,22 @@ long PollUntil(const Call& call, Nanos deadline) {
   for (uint64_t i = 0; i < count; ++i) {
     if (polled[i].fd >= 0 && (polled[i].events & POLLIN) == 0) all_read = false;
     if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
-    if (polled[i].fd >= 0 && polled[i].fd < 3 && IsOutside(polled[i].fd)) awaits |= kOutside;
   }
-  return LookUntil(call, awaits, deadline, [&](int really_ms, IdleDescriptors& idle) {
+  const auto look = [&](int really_ms, IdleDescriptors& idle) {
     const long ready = Syscall(SYS_poll, polled, count, really_ms);
     if (ready == 0 && all_read) idle = {polled, count};
     return CorrectPoll({polled, count}, ready);
+  };
+  return LookUntil(call, awaits, deadline, look, [&] {
+    return std::ranges::any_of(std::span(polled, count), &LeadsOutside, &pollfd::fd);
   });
+}
+
+bool AnyLeadsOutside(int count, const std::array<fd_set, 3>& sets) {
+  for (int fd = 0; fd < count; ++fd) {
+    if ((FD_ISSET(fd, &sets[0]) || FD_ISSET(fd, &sets[1])) && LeadsOutside(fd)) return true;
+  }
+  return false;
 }
 
 long SelectUntil(const Call& call, Nanos deadline) {
@@ -107,20 +122,17 @@ long SelectUntil(const Call& call, Nanos deadline) {
     sets[i] = call.Pointer<fd_set>(static_cast<int>(i) + 1);
     if (sets[i] != nullptr) std::memcpy(&wanted[i], sets[i], size);
   }
-  uint32_t awaits = sets[1] != nullptr ? kData | kRoom : kData;
-  for (int fd = 0; fd < std::min(count, 3); ++fd) {
-    if (FD_ISSET(fd, &wanted[0]) && IsOutside(fd)) awaits |= kOutside;
-  }
   std::array<fd_set, 3> found = wanted;
-  const long result =
-      LookUntil(call, awaits, deadline, [&](int really_ms, IdleDescriptors& /*idle*/) {
-        found = wanted;
-        timeval at_once = {};
-        const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
-        return CorrectSelect(
-            count, wanted, found,
-            Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once));
-      });
+  const auto look = [&](int really_ms, IdleDescriptors& /*idle*/) {
+    found = wanted;
+    timeval timeout = {0, suseconds_t{really_ms} * 1000};
+    const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
+    return CorrectSelect(
+        count, wanted, found,
+        Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &timeout));
+  };
+  const long result = LookUntil(call, sets[1] != nullptr ? kData | kRoom : kData, deadline, look,
+                                [&] { return AnyLeadsOutside(count, wanted); });
   // After an error the sets are as before: Python uses them again after EINTR.
   for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
     if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
@@ -133,7 +145,7 @@ long SelectUntil(const Call& call, Nanos deadline) {
 TakenEvents TakeEventsIfAny(const Call& call, int really_ms) {
   OwnThread& own = Own();
   const int epoll = call.Int(0);
-  const uint64_t stamp = (epoll_awaits & kOutside) != 0 || call.Int(2) <= 0 ? 0 : StampOfEvents();
+  const uint64_t stamp = epoll_has_led_outside || call.Int(2) <= 0 ? 0 : StampOfEvents();
   auto* const events = call.Pointer<epoll_event>(1);
   if (stamp != 0 && stamp == own.last_stamp && epoll == own.last_epoll) {
     if (const auto same = RepeatEvents(own.last_ready, events, call.Int(2))) return *same;
@@ -202,7 +214,7 @@ long EpollControl(Call& call) {
   const int fd = call.Int(2);
   if (call.Int(1) != EPOLL_CTL_DEL && event != nullptr) {
     if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kRoom;
-    if (fd < 3 && IsOutside(fd)) epoll_awaits |= kOutside;
+    if (LeadsOutside(fd)) epoll_has_led_outside = true;
   }
   if (call.Int(1) == EPOLL_CTL_ADD) NoteAddedToEpoll(fd);
   const long result = ChangeWatch(call);
@@ -224,7 +236,9 @@ long EpollWait(Call& call) {
     if (taken.is_idle) idle = {&instance, 1};
     return taken.count;
   };
-  const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
+  const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look, [&] {
+    return epoll_has_led_outside && (!TheConfig().shares_pipes || LeadsOutside(call.Int(0)));
+  });
   Me().epoll = 0;
   return result;
 }

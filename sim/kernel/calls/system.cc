@@ -14,6 +14,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/named_pipes.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/devices/devices.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
@@ -77,8 +78,9 @@ long Open(Call& call) {
   }
   if (const long error = PrepareOpening(entry, flags, status); error != 0) return error;
   call.arguments[flags_at - 1] = reinterpret_cast<uint64_t>(entry.name);
+  if (S_ISFIFO(status.st_mode)) NoteOpeningOfPipe(entry, status, flags);
   const bool may_wait = (flags & (O_NONBLOCK | O_PATH)) == 0 && (flags & O_ACCMODE) != O_RDWR;
-  if (may_wait && S_ISFIFO(status.st_mode)) return OpenPipe(call, flags_at);
+  if (may_wait && S_ISFIFO(status.st_mode)) return OpenPipe(call, flags_at, status);
   const std::string_view text = entry.name == nullptr ? "" : entry.name;
   if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
   if (const long translated = OpenProcFile(text); translated != 0) return translated;

@@ -7,10 +7,12 @@
 #include <sys/vfs.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -33,8 +35,16 @@ bool HasNoName(int fd) {
 bool HasOtherEnd(int fd, bool writes) {
   // Without a reader, poll gives POLLERR. Without a writer, a read of an empty pipe gives 0.
   if (writes) return !IsReady(fd, 0);
+  if (IsReady(fd, POLLIN)) return true;
+  // A writer outside may write at any moment. tee(2) answers like a read, but takes nothing away.
+  std::array<int, 2> copy = {};
+  if (LeadsOutside(fd) && Syscall(SYS_pipe2, copy.data(), O_CLOEXEC) == 0) {
+    const long result = Syscall(SYS_tee, fd, copy[1], 1, SPLICE_F_NONBLOCK);
+    for (const int end : copy) Syscall(SYS_close, end);
+    return result != 0;
+  }
   char byte = 0;
-  return IsReady(fd, POLLIN) || Syscall(SYS_read, fd, &byte, 1) == -EAGAIN;
+  return Syscall(SYS_read, fd, &byte, 1) == -EAGAIN;
 }
 
 // Opens the write end before there is a reader, so that one that comes sees no end of file. Linux
@@ -53,14 +63,15 @@ long OpenWithoutReader(Call& call, int flags_at) {
 
 }  // namespace
 
-long OpenPipe(Call& call, int flags_at) {
+long OpenPipe(Call& call, int flags_at, const struct stat& status) {
   const int flags = call.Int(flags_at);
   const bool writes = (flags & O_ACCMODE) == O_WRONLY;
   call.arguments[flags_at] |= O_NONBLOCK;
   long opened = 0;
+  DescriptorWait wait;
   while ((opened = call.Pass()) == -ENXIO &&
          (opened = OpenWithoutReader(call, flags_at)) == -ENXIO) {
-    if (WaitInterrupted(call, kData | kRoom, kNever, true)) return -EINTR;
+    if (wait.IsOpeningInterrupted(call, status)) return -EINTR;
   }
   if (opened < 0) return opened;
   const auto fd = static_cast<int>(opened);
@@ -70,7 +81,7 @@ long OpenPipe(Call& call, int flags_at) {
   me.writes_pipe = writes;
   bool interrupted = false;
   while (!interrupted && me.pipe != 0 && !HasOtherEnd(fd, writes)) {
-    interrupted = WaitInterrupted(call, kData | kRoom, kNever, true);
+    interrupted = wait.IsOpeningInterrupted(call, status);
   }
   me.pipe = 0;
   Syscall(interrupted ? SYS_close : SYS_fcntl, fd, F_SETFL, flags);

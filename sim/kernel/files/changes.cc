@@ -9,6 +9,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
@@ -255,7 +256,9 @@ long MakeEntry(Call& call) {
     TheSnapshot().used_directories |= kUsedOtherDirectories;
   }
   const long result = MakeInWorld(call);
-  if (result == 0) NoteEntryChange(call.files[0], /*is_new=*/true);
+  if (result != 0) return result;
+  NoteEntryChange(call.files[0], /*is_new=*/true);
+  if (call.number == SYS_mknod || call.number == SYS_mknodat) NoteMadePipe(call.files[0]);
   return result;
 }
 

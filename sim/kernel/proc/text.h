@@ -4,6 +4,7 @@
 #include <fcntl.h>
 
 #include <algorithm>
+#include <cstring>
 #include <string_view>
 
 #include "sim/kernel/syscall.h"
@@ -25,6 +26,25 @@ using Contents = Text<16384>;
   Syscall(SYS_close, fd);
   contents.Cut(static_cast<size_t>(std::max(size, 0L)));
   return contents;
+}
+
+// Gives `take` the file's lines, a few at a time. Returns 0, or the error of open(2).
+long ReadLines(const Path& path, const auto& take) {
+  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return fd;
+  Contents lines;
+  constexpr size_t kPart = 4096;
+  for (long size = 1; size > 0;) {
+    const size_t before = lines.size();
+    size = Syscall(SYS_read, fd, lines.data() + before, kPart);
+    lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
+    const std::string_view left = lines.view().substr(lines.view().rfind('\n') + 1);
+    take(lines.view().substr(0, lines.size() - left.size()));
+    std::memmove(lines.data(), left.data(), left.size());
+    lines.Cut(left.size());
+  }
+  Syscall(SYS_close, fd);
+  return 0;
 }
 
 [[nodiscard]] inline bool IsNumber(std::string_view text) {

@@ -81,7 +81,8 @@ struct WorldConfig {
   bool simulates_users;  // sim/kernel/nodes/users.h
   bool can_halt;         // a program may switch its node off
   bool has_disks;
-  bool real_time;  // virtual time passes no faster than real time
+  bool shares_pipes;  // programs may wait for the machine (sim/kernel/descriptors/outside.h)
+  bool real_time;     // virtual time passes no faster than real time
 
   // How some calls are answered.
   bool large_pages;           // for large memory of the service

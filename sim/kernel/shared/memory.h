@@ -132,6 +132,14 @@ struct ProcessTable {
   return inode ^ (device << 40) ^ (uint64_t{1} << 63);
 }
 
+// A pipe, socket or terminal that the world shares with the machine (descriptors/outside.h).
+struct SharedChannel {
+  uint64_t device;
+  uint64_t inode;
+  bool is_read;  // which ends of a pipe the world has had
+  bool is_written;
+};
+
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
   uint64_t written;                 // bytes written, other than to sockets
@@ -151,6 +159,11 @@ struct FileState {
   std::array<uint16_t, 8192> by_copy;
   std::array<uint16_t, 8192> by_original;
   bool has_opaque;  // a layer may have a directory with kOpaque
+  // Each array has the last ones of those that were counted.
+  uint32_t channel_count;
+  uint32_t own_pipe_count;
+  std::array<SharedChannel, 256> channels;
+  std::array<uint64_t, 1024> own_pipes;  // identities of the named pipes that programs have made
 };
 
 // One system call. `data` is a hash of the bytes that it read or wrote.

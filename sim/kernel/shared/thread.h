@@ -62,6 +62,7 @@ enum Awaited : uint32_t {
   kOutside = 32,  // data from outside the world
   kBusy = 64,     // the thread has not asked to wait: it was preempted for spinning
   kGate = 128,
+  kHoldsTime = 256,  // with kOutside: time stands still meanwhile (descriptors/outside.h)
   kAnything = ~0U,
 };
 
@@ -132,7 +133,7 @@ struct ThreadWait {
   uint32_t awaits;
   Nanos deadline;
   Nanos waited;       // when it last waited for something
-  bool waits_really;  // only data from outside can help: it waits in real time
+  int really_ms;      // its turn is for a wait in real time of this length, as in poll(2), or 0
   bool aside;         // it wakes, and is woken by, only threads with this flag (class Aside)
   bool unconnected;   // what the program sends cannot reach it, so it need not poll then
   bool only_listens;  // nothing but a signal or a new connection can end its next wait

@@ -86,6 +86,62 @@ else
   skipped+=('a terminal (no script)')
 fi
 
+# --- other pipes and sockets may lead outside too
+
+# Runs a script, and answers its questions from outside. Each answer comes only when the script is
+# about to wait for it, and a little later.
+ends 0 python3 -c 'import os, socket, subprocess, sys, time
+script = """import os, select, socket, sys, threading
+data, room, stream, ask = map(int, sys.argv[1:5])
+def wait(what, call):
+    os.write(ask, what.encode().ljust(8))
+    print(what, call())
+def epoll():
+    with select.epoll() as watched:
+        watched.register(data, select.EPOLLIN)
+        return len(watched.poll()), os.read(data, 9)
+wait("read", lambda: os.read(data, 9))
+wait("read", lambda: (len(select.select([data], [], [])[0]), os.read(data, 9)))
+wait("read", epoll)
+wait("write", lambda: os.write(room, bytes(200000)))
+idle = threading.Thread(target=select.select, args=([data], [], []), daemon=True)
+idle.start()
+wait("recv", lambda: socket.socket(fileno=stream).recv(9))
+wait("to", lambda: open(sys.argv[5]).read())
+wait("from", lambda: open(sys.argv[5] + "2", "w").write("x"))"""
+fifo = sys.argv[2]
+os.mkfifo(fifo), os.mkfifo(fifo + "2")
+data, room, asked, (ours, theirs) = os.pipe(), os.pipe(), os.pipe(), socket.socketpair()
+given = [data[0], room[1], theirs.fileno(), asked[1]]
+run = subprocess.Popen([sys.argv[1], "run", "--real-limit=60s", "--", "python3", "-c", script,
+                        *map(str, given), fifo], pass_fds=given)
+os.close(room[1]), os.close(asked[1])
+answers = {"read": lambda: os.write(data[1], b"a"), "recv": lambda: ours.send(b"b"),
+           "write": lambda: os.fdopen(room[0], "rb", closefd=False).read(200000),
+           "to": lambda: open(fifo, "w").write("c"), "from": lambda: open(fifo + "2").read()}
+while what := os.read(asked[0], 8):
+    time.sleep(0.03)
+    answers[what.decode().strip()]()
+sys.exit(run.wait())' "$cmapsim" "$work/outside"
+prints_just "read b'a'
+read (1, b'a')
+read (1, b'a')
+write 200000
+recv b'b'
+to c
+from 1"
+# Virtual time stands still for such a read.
+run 0 -- timeout 1 cat <(sleep 0.3 && echo hello)
+prints_just hello
+# Nobody outside knows the pipes that the program has made.
+run 1 -- sh -c "mkfifo '$work/own'; cat '$work/own'"
+says 'cmapsim: deadlock open'
+run 1 -- python3 -c 'import os, select
+watched = select.epoll()
+watched.register(3), watched.unregister(3), watched.register(os.pipe()[0])
+watched.poll()' 3< <(:)
+says 'cmapsim: deadlock epoll_wait'
+
 # --- sanitizers
 for compiler in gcc clang; do
   compiled "sanitized-$compiler" $compiler -g -fsanitize=address,undefined $others/heap_overflow.c -lcmap || continue
