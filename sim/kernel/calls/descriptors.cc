@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <linux/close_range.h>
+#include <linux/fs.h>
 #include <linux/magic.h>
 #include <poll.h>
 #include <sys/signalfd.h>
@@ -163,6 +164,32 @@ void CountOutput(uint64_t bytes) {
   }
 }
 
+// One call can copy gigabytes, so it stops right behind the limit of the output.
+void LimitCopy(uint64_t& size) {
+  const uint64_t limit = TheConfig().output_limit;
+  if (limit != 0) size = std::min(size, limit - std::min(limit, TheFiles().written) + 1);
+}
+
+// The bytes that an ioctl(2) has copied by sharing their blocks, as cp does where it can.
+uint64_t ClonedBytes(const Call& call) {
+  const auto request = static_cast<uint32_t>(call.arguments[1]);
+  if (request != FICLONE && request != FICLONERANGE) return 0;
+  file_clone_range range = {};
+  range.src_fd = call.Int(2);
+  if (request == FICLONERANGE) range = *call.Pointer<file_clone_range>(2);
+  if (range.src_length != 0) return range.src_length;
+  return static_cast<uint64_t>(StatusOfDescriptor(range.src_fd).st_size) - range.src_offset;
+}
+
+// The indices of arguments. Flags follow the size.
+struct TransferArguments {
+  int from, to, size;
+};
+TransferArguments ArgumentsOfTransfer(long number) {
+  if (number == SYS_sendfile) return {1, 0, 3};
+  return number == SYS_splice ? TransferArguments{0, 2, 4} : TransferArguments{0, 1, 2};
+}
+
 bool IsRandomDevice(const struct stat& status) {
   return S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 &&
          (minor(status.st_rdev) == 8 || minor(status.st_rdev) == 9);
@@ -316,28 +343,45 @@ long ReadAt(Call& call) {
   return result;
 }
 
+// pwrite64, pwritev, and pwritev2 with an offset
+long WriteAt(Call& call) {
+  const long result = TransferAt(call);
+  if (result > 0) CountOutput(static_cast<uint64_t>(result));
+  return result;
+}
+
+long CopyRange(Call& call) {
+  LimitCopy(call.arguments[4]);
+  const long result = UseOffset(call);
+  if (result > 0) CountOutput(static_cast<uint64_t>(result));
+  return result;
+}
+
 // preadv2 and pwritev2. With the offset -1 they are readv and writev, and may wait.
 long TransferParts(Call& call) {
   if (call.arguments[3] != ~uint64_t{0} || (call.Int(5) & RWF_NOWAIT) != 0)
-    return call.number == SYS_preadv2 ? ReadAt(call) : TransferAt(call);
+    return call.number == SYS_preadv2 ? ReadAt(call) : WriteAt(call);
   return call.number == SYS_preadv2 ? Read(call) : Write(call);
 }
 
 // sendfile, splice and tee
 long Transfer(Call& call) {
-  const int from = call.Int(call.number == SYS_sendfile ? 1 : 0);
-  const int to = call.Int(call.number == SYS_sendfile ? 0 : call.number == SYS_splice ? 2 : 1);
+  const TransferArguments at = ArgumentsOfTransfer(call.number);
+  const int from = call.Int(at.from);
+  const int to = call.Int(at.to);
   // Not supported for these descriptors. On EINVAL, programs fall back to read and write.
   if (IsOutside(from) || IsOutside(to) || FindSocket(from) != nullptr ||
       FindSocket(to) != nullptr) {
     return -EINVAL;
   }
-  const bool waits = call.number == SYS_sendfile ||
-                     (call.Int(call.number == SYS_splice ? 5 : 3) & SPLICE_F_NONBLOCK) == 0;
+  const bool waits =
+      call.number == SYS_sendfile || (call.Int(at.size + 1) & SPLICE_F_NONBLOCK) == 0;
+  const bool is_output = !S_ISSOCK(FactsOf(to).type);
+  if (is_output) LimitCopy(call.arguments[at.size]);
   const auto attempt = [&] {
     const Nonblocking reader(from);
     const Nonblocking writer(to);
-    const std::optional<long> of_copy = PassToCopy(call, call.number == SYS_sendfile ? 1 : 0);
+    const std::optional<long> of_copy = PassToCopy(call, at.from);
     return of_copy ? *of_copy : call.Pass();
   };
   long result = attempt();
@@ -349,6 +393,7 @@ long Transfer(Call& call) {
   }
   if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0) NoteChange(StatusOfDescriptor(to));
+  if (result > 0 && is_output) CountOutput(static_cast<uint64_t>(result));
   Wake(kData | kRoom);
   return result;
 }
@@ -414,7 +459,10 @@ long Control(Call& call) {
   if (WouldChangeMachine(call.Int(0), call.arguments[1])) return -EROFS;
   if (IsAboutOwner(call)) return OnOwner(call);
   if (const std::optional<long> done = ControlDevice(call)) return *done;
-  return IsAboutInterfaces(call.arguments[1]) ? ControlInterface(call) : call.Pass();
+  if (IsAboutInterfaces(call.arguments[1])) return ControlInterface(call);
+  const long result = call.Pass();
+  if (result == 0) CountOutput(ClonedBytes(call));
+  return result;
 }
 
 long Fcntl(Call& call) {

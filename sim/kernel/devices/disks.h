@@ -19,6 +19,8 @@ inline constexpr long kDiskSize = 64 << 20;
 [[nodiscard]] Nanos EndOfRequest(const DiskPath& path, Nanos begin);
 // Waits until `end`, but at most 100 ms: a change of a path wakes nobody, so callers must poll.
 void WaitForDisk(Nanos end);
+// Carries out a read or write with an offset, after AwaitDisk.
+[[nodiscard]] long TransferAt(Call& call);
 
 }  // namespace kernel
 }  // namespace cmapsim

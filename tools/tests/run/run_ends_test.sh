@@ -174,6 +174,20 @@ says 'cmapsim: limit output after '
 says 'it wrote more than 4 MiB; --output-limit=SIZE'
 run 1 --output-limit=4MiB -- $clocks prints-by-child
 says 'cmapsim: limit output after '
+# Copies count too, and end right behind the limit.
+head -c 100000 /dev/zero >"$work/big"
+run 1 --output-limit=1KiB -- cp --sparse=never "$work/big" "$work/copy"
+says 'cmapsim: limit output after '
+for way in 'copy_file_range(big, to, 9999)' 'sendfile(to, big, 0, 9999)' 'pwrite(to, bytes(1025), 0)' \
+  'splice(big, os.pipe()[1], 9999)'; do
+  run 1 --output-limit=1KiB -- python3 -IS -c "import os
+big, to = os.open('$work/big', os.O_RDONLY), os.open('$work/copy', os.O_WRONLY | os.O_TRUNC)
+os.$way"
+  says 'cmapsim: limit output after '
+  (($(stat -c %s "$work/copy") <= 1025)) || fail "$last" 'the copy goes on behind the limit'
+done
+run 0 --output-limit=98KiB -- cp "$work/big" "$work/copy"
+same_files 'the copy differs' "$work/big" "$work/copy"
 
 # --- wrong use
 run 2 --until=2x -- true
