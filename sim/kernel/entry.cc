@@ -34,6 +34,7 @@
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
@@ -336,6 +337,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
               me.program.data());
   Syscall(SYS_prctl, PR_SET_NAME, me.program.data());
+  me.peaks.all = me.peaks.resident = 0;
   me.exit_handler = 0;
   me.libc_call = 0;
   me.of_init = !me.of_program &&

@@ -21,6 +21,7 @@
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/scheduling/run_queue.h"
 #include "sim/kernel/signals.h"
 #include "sim/kernel/snapshot/gate.h"
@@ -513,6 +514,7 @@ void Forget(int pid) {
 void Leave(bool process, int status) {
   Thread& me = Me();
   if (process) StopBeforeExit(status);
+  if (me.process != TheInit().program) KeepPeaks();  // for its parent
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);
   ReturnMemory(me);

@@ -16,6 +16,7 @@
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/nodes/command_events.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
@@ -432,6 +433,7 @@ long SendSignal(int pid, int signal) {
     return 0;
   }
   if (signal == SIGKILL && own) Leave(true, signal);
+  if (signal == SIGKILL && !IsOwn(Me())) SizesOfMappings(pid);  // for its parent
   if (signal == SIGCONT) ContinueThreadsOf(pid);
   const long sent = Syscall(SYS_kill, pid, signal);
   if (sent != 0 || signal == 0) return sent;

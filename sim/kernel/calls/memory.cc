@@ -10,6 +10,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/imports.h"
 #include "sim/kernel/checkpoint/borrowed.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -50,6 +51,8 @@ bool IsInHeap(uint64_t address) { return address >= kHeap && address < heap; }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
+  if ((flags & MAP_FIXED) != 0 && protection == PROT_NONE) KeepPeaks();
+  NoteGrowth(size);
   if ((flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0 || size == 0) return call.Pass();
   // Leaves a gap below a stack, so that a frame that overflows it crashes, as it mostly does on
   // Linux. The frame of cmap_dispatch has 1 MiB.
@@ -73,13 +76,20 @@ long Map(Call& call) {
   return result;
 }
 
+long Unmap(Call& call) {
+  KeepPeaks();
+  return call.Pass();
+}
+
 long Protect(Call& call) {
+  call.Int(2) == PROT_NONE ? KeepPeaks() : NoteGrowth(call.arguments[1]);
   if (call.Int(2) == PROT_READ) ReplaceImports(call.arguments[0]);
   return call.Pass();
 }
 
 long Remap(Call& call) {
   const auto& [address, old_size, size, flags, target, unused] = call.arguments;
+  size < old_size ? KeepPeaks() : NoteGrowth(size - old_size);
   if (size <= old_size || flags != MREMAP_MAYMOVE) return call.Pass();
   const long result =
       Syscall(call.number, address, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, next_mapping);
@@ -112,10 +122,12 @@ long SetHeapEnd(Call& call) {
     const long mapped =
         Syscall(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE, kOwn | MAP_FIXED, -1, 0);
     if (mapped < 0) return static_cast<long>(heap);
+    NoteGrowth(end - old_end);
     // With lazy zeros, most pages of a heap are never used.
     const int advice = TheConfig().lazy_zeros ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
     if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, advice);
   } else if (end < old_end) {
+    KeepPeaks();
     CopyBorrowed(end, old_end - end, /*keeps_bytes=*/false);
     Syscall(SYS_munmap, end, old_end - end);
   }

@@ -32,6 +32,7 @@
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/snapshot.h"
@@ -72,6 +73,7 @@ uint64_t HandlerStackOf(int index) {
   const long mapped = Syscall(SYS_mmap, TakeAddresses(kBoth), kBoth, PROT_READ | PROT_WRITE,
                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
   if (mapped == -ENOMEM) GiveUpIfShortOfMemory(kBoth);
+  NoteGrowth(kBoth);
   if (mapped > 0) stack = static_cast<uint64_t>(mapped) + kShortcutStack;
   return stack;
 }
@@ -151,6 +153,7 @@ long Begin(const Call& call, Wanted wanted) {
   const int number = child.number = ++TheProcesses().last_number;
   child.process = is_thread ? me.process : number;
   static_cast<ThreadInheritance&>(child) = me;
+  if (is_thread) child.peaks = me.peaks;
   ChangeState(child, State::kReady);
   if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
   const uint64_t flags = wanted.flags;
@@ -261,6 +264,12 @@ long FindInterpreter(const char* name, Interpreter& found) {
 void NoteIfLost(int pid) {
   if (pid > 0 && LivingThread(pid) != nullptr && IsOver(pid, pid))
     TheScheduler().lost_process = true;
+}
+
+// After a wait for a child. One that has only stopped is not reaped.
+void TellUsage(int pid, bool reaps, rusage* out) {
+  const rusage usage = UsageOfChild(pid, reaps && LivingThread(pid) == nullptr);
+  if (out != nullptr) *out = usage;
 }
 
 // The thread with this number, if it is one of the parent whose memory this process shares. Or -1.
@@ -412,7 +421,7 @@ long WaitForChild(Call& call) {
     const long result =
         Syscall(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {
-      if (auto* const usage = call.Pointer<rusage>(3)) *usage = {};  // real usage would not repeat
+      TellUsage(static_cast<int>(result), /*reaps=*/true, call.Pointer<rusage>(3));
       NoteIfLost(static_cast<int>(result));
       return NumberOrError(result);
     }
@@ -435,8 +444,8 @@ long WaitForId(Call& call) {
         Syscall(call.number, call.Int(0), pid, &information, options | WNOHANG, call.arguments[4]);
     if (result != 0 || information.si_pid != 0 || (options & WNOHANG) != 0) {
       NoteIfLost(information.si_pid);
+      TellUsage(information.si_pid, (options & WNOWAIT) == 0, call.Pointer<rusage>(4));
       if (information.si_pid != 0) information.si_pid = NumberOf(information.si_pid);
-      if (auto* const usage = call.Pointer<rusage>(4)) *usage = {};
       return result;
     }
     if (WaitInterrupted(call, kChild, kNever, true)) return -EINTR;

@@ -13,6 +13,7 @@
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
@@ -46,6 +47,7 @@ long WithWorldsNumbers(const Call& call, long result) {
 long OnSharedObject(Call& call) {
   NeedNamespace(call);
   NoteLastingObstacle("a program has used objects of System V, or queues");
+  if (call.number == SYS_shmdt) KeepPeaks();
   const long result = WithWorldsNumbers(call, call.Pass());
   Wake(kData | kRoom);
   return result;
@@ -55,6 +57,7 @@ long AttachMemory(Call& call) {
   shmid_ds status = {};
   if (call.arguments[1] == 0 && Syscall(SYS_shmctl, call.Int(0), IPC_STAT, &status) == 0) {
     call.arguments[1] = TakeAddresses(status.shm_segsz);
+    NoteGrowth(status.shm_segsz);
   }
   return OnSharedObject(call);
 }

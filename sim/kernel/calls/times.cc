@@ -11,6 +11,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/work.h"
 
@@ -80,10 +81,11 @@ long GetTime(Call& call) {
   return now;
 }
 
-// Real processor time would not repeat, so the usage is zero but for the node's head start.
+// Real processor time would not repeat, so the times are zero but for the node's head start.
 long GetUsage(Call& call) {
   rusage usage = {};
   usage.ru_utime.tv_usec = MachineAt(Me().node).head_start / kMicrosecond;
+  usage.ru_maxrss = LargestResidentKib(call.Int(0));
   *call.Pointer<rusage>(1) = usage;
   return 0;
 }

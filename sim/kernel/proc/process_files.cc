@@ -11,6 +11,7 @@
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/machine_files.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
@@ -34,47 +35,11 @@ std::string_view ShownState(int tid, std::string_view real) {
   return waits ? "S (sleeping)" : "R (running)";
 }
 
-// `line` is of /proc/PID/maps. The world's memory lies from kKernelAddress to kFirstMapping.
-bool IsMappingOfWorld(std::string_view line) { return line.starts_with("7e8"); }
-
-// In pages. Which pages are really resident depends on the machine's load, so all accessible ones
-// count, as after mlockall(2).
-struct MappedSizes {
-  uint64_t all = 0;
-  uint64_t resident = 0;
-  uint64_t shared = 0;
-  uint64_t code = 0;
-  uint64_t data = 0;
-
-  void Add(std::string_view line) {
-    // Linux chooses the sizes of [stack] and [vvar].
-    if (IsMappingOfWorld(line) || line.ends_with(']')) return;
-    const uint64_t begin = TakeNumber(line, 16);
-    const uint64_t pages = (TakeNumber(line, 16) - begin) / kPage;
-    all += pages;
-    if (line.starts_with("---")) return;
-    resident += pages;
-    if (line[3] == 's') shared += pages;
-    if (line[2] == 'x') code += pages;
-    if (line[1] == 'w' && line[3] == 'p') data += pages;
-  }
-};
-
-// cmapsim's own processes have none, because theirs depend on the rest of the plan.
-MappedSizes SizesOfMappings(int pid) {
-  MappedSizes sizes;
-  const Thread* const thread = LivingThread(pid);
-  if (thread == nullptr || thread->runs_init) return sizes;
-  ReadLines(Path("/proc/") << static_cast<uint64_t>(pid) << "/maps", [&](std::string_view lines) {
-    while (!lines.empty()) sizes.Add(TakeTo(lines, "\n"));
-  });
-  return sizes;
-}
-
 long OpenSizes(int pid) {
-  const auto [all, resident, shared, code, data] = SizesOfMappings(pid);
+  const MappedSizes sizes = SizesOfMappings(pid);
   Text<128> text;
-  text << all << " " << resident << " " << shared << " " << code << " 0 " << data << " 0\n";
+  text << sizes.all << " " << sizes.resident << " " << sizes.resident - sizes.data << " "
+       << sizes.code << " 0 " << sizes.data << " 0\n";
   return FileOf(text.view());
 }
 
@@ -131,10 +96,11 @@ long OpenStatus(int pid, std::string_view text) {
   const Thread* const simulated = TheConfig().simulates_users ? LivingThread(pid) : nullptr;
   const MappedSizes sizes = SizesOfMappings(pid);
   using Size = std::pair<std::string_view, uint64_t>;
-  const Size pages[] = {{"VmSize:", sizes.all},
-                        {"VmRSS:", sizes.resident},
-                        {"RssShmem:", sizes.shared},
-                        {"VmData:", sizes.data}};
+  const Size pages[] = {
+      {"VmPeak:", sizes.peaks.all},     {"VmSize:", sizes.all},
+      {"VmHWM:", sizes.peaks.resident}, {"VmRSS:", sizes.resident},
+      {"RssAnon:", sizes.data},         {"RssFile:", sizes.resident - sizes.data - sizes.shared},
+      {"RssShmem:", sizes.shared},      {"VmData:", sizes.data}};
   Contents changed;
   while (!text.empty()) {
     std::string_view value = TakeTo(text, "\n");

@@ -90,7 +90,8 @@ void NameProcess(const Thread& thread, int parent) {
             .is_own = IsOwn(thread),
             .is_gone = false,
             .program = own_place,
-            .uptime = UptimeOf(thread.node)};
+            .uptime = UptimeOf(thread.node),
+            .most_resident = 0};
   ++table.named;
 }
 
@@ -122,7 +123,7 @@ int NumberOf(int pid) {
   return name == nullptr ? 0 : name->number;
 }
 
-const ProcessName* NameOfPid(int pid) { return FindPid(pid); }
+ProcessName* NameOfPid(int pid) { return FindPid(pid); }
 
 int PidFor(int number) {
   if (IsOwn(Me())) return PidOf(number);

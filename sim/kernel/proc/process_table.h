@@ -39,7 +39,7 @@ void NoteProgram();
 // Translate between the world's numbers and Linux's pids, for all nodes. 0 or null: unknown.
 [[nodiscard]] int PidOf(int number);
 [[nodiscard]] int NumberOf(int pid);
-[[nodiscard]] const ProcessName* NameOfPid(int pid);
+[[nodiscard]] ProcessName* NameOfPid(int pid);
 // As NumberOf, for the result of a call: 0 and -errno stay as they are.
 [[nodiscard]] inline long NumberOrError(long pid) {
   return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid;

@@ -110,10 +110,11 @@ struct ProcessName {
   int process;
   int parent;  // the number of the process that has started it
   int node;
-  bool is_own;       // it is one of cmapsim's own (IsOwn in proc/process_table.h)
-  bool is_gone;      // it has ended, and is no zombie
-  uint32_t program;  // where its file is named in ProcessTable::programs
-  Nanos uptime;      // of its node, when it began
+  bool is_own;             // it is one of cmapsim's own (IsOwn in proc/process_table.h)
+  bool is_gone;            // it has ended, and is no zombie
+  uint32_t program;        // where its file is named in ProcessTable::programs
+  Nanos uptime;            // of its node, when it began
+  uint64_t most_resident;  // pages, of the process or of a child that it has reaped
 };
 
 struct ProcessTable {

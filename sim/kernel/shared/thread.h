@@ -87,6 +87,13 @@ struct CredentialIds {
 // What Linux has said about the descriptors that a thread waits for (descriptors/wakeups.h).
 enum class Wakeup : uint8_t { kNotAsked, kNoneYet, kHasCome };
 
+// The most pages that a process has had (proc/memory_sizes.h).
+struct MemoryPeaks {
+  uint64_t all;
+  uint64_t resident;
+  uint64_t of_children;  // resident in the largest child that it has reaped
+};
+
 // Which thread of which process this is (calls/processes.cc, proc/process_table.h).
 struct ThreadIdentity {
   int pid;  // Linux's numbers
@@ -97,6 +104,7 @@ struct ThreadIdentity {
   bool borrows;        // a child that runs in its parent's memory until it executes a program
   int lender;          // whose memory a child borrows: an index
   uint64_t clear_tid;  // Linux clears this word when the thread ends
+  MemoryPeaks peaks;   // equal in all threads of the process
 };
 
 // What a new thread or process inherits from the thread that starts it.

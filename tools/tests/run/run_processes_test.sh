@@ -27,6 +27,32 @@ run 0 -- bash -c 'for pid in 1 100 101 103; do kill -KILL $pid; done 2>/dev/null
 pkill -KILL "cmapsim|init"; corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
 
+# --- the sizes of a process agree with each other, and its peaks stay
+
+sizes='import mmap, os, resource
+def sizes():
+    lines = (line.split() for line in open("/proc/self/status"))
+    return {words[0][:-1]: int(words[1]) for words in lines if words[-1] == "kB"}
+first = sizes()
+mmap.mmap(-1, 64 << 20, mmap.MAP_PRIVATE).close()
+now = sizes()
+print(now["VmRSS"] == now["RssAnon"] + now["RssFile"] + now["RssShmem"], now["RssFile"] > 0,
+      resource.getrusage(resource.RUSAGE_SELF).ru_maxrss == now["VmHWM"])
+print([round((now[peak] - first[size]) / 1024, -1) for peak, size in
+       (("VmHWM", "VmRSS"), ("VmPeak", "VmSize"), ("VmRSS", "VmRSS"))])
+if (child := os.fork()) == 0:
+    kept = mmap.mmap(-1, 128 << 20, mmap.MAP_PRIVATE)
+    os._exit(round((sizes()["RssAnon"] - now["RssAnon"]) / 10240))
+_, status, usage = os.wait4(child, 0)
+print(status >> 8, round((usage.ru_maxrss - now["VmRSS"]) / 10240),
+      resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss == usage.ru_maxrss)
+print(now)'
+run 0 -- python3 -IS -c "$sizes"
+prints $'True True True\n[60.0, 60.0, 0.0]\n13 13 True\n'
+first=$out
+run 0 -- python3 -IS -c "$sizes"
+prints_just "$first"
+
 # --- the machine
 
 machine='head -n 2 /proc/meminfo; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo

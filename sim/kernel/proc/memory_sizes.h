@@ -1,0 +1,50 @@
+// How much memory a process has, and has had at most: for /proc and for getrusage(2).
+//
+// Which pages are really resident depends on the machine's load, so all accessible ones count, as
+// after mlockall(2). Private writable pages count as anonymous, whatever file they began with.
+//
+// The sizes come from Linux's list of mappings, which is slow to read. So the peaks are measured
+// when somebody asks, and before memory is released if the process has grown by 256 KiB since.
+#pragma once
+
+#include <sys/resource.h>
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/kernel/shared/thread.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// `line` is of /proc/PID/maps. The world's memory lies from kKernelAddress to kFirstMapping.
+[[nodiscard]] inline bool IsMappingOfWorld(std::string_view line) {
+  return line.starts_with("7e8");
+}
+
+// In pages.
+struct MappedSizes {
+  uint64_t all = 0;
+  uint64_t resident = 0;
+  uint64_t shared = 0;
+  uint64_t code = 0;
+  uint64_t data = 0;  // private and writable
+  MemoryPeaks peaks = {};
+};
+
+// Also raises the peaks. cmapsim's own processes have no sizes, because theirs depend on the rest
+// of the plan.
+MappedSizes SizesOfMappings(int pid);
+
+// This process may grow by so many bytes.
+void NoteGrowth(uint64_t bytes);
+// Before this process releases memory, or ends.
+void KeepPeaks();
+
+// ru_maxrss for RUSAGE_SELF, RUSAGE_THREAD or RUSAGE_CHILDREN.
+[[nodiscard]] long LargestResidentKib(int who);
+// What wait4(2) tells about a child. `is_reaped`: it counts for RUSAGE_CHILDREN from now on.
+rusage UsageOfChild(int pid, bool is_reaped);
+
+}  // namespace kernel
+}  // namespace cmapsim
