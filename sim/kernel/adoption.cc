@@ -153,11 +153,10 @@ void KeepWorld() {
   Syscall(SYS_close_range, STDERR_FILENO + 1, kFirstOwnFd - 1, 0);
   Syscall(SYS_close_range, kMemoryFd + 1, ~0U, 0);
   Syscall(SYS_prctl, PR_SET_CHILD_SUBREAPER, 1);
-  SignalMask before = 0;
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, &before, kMaskSize);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
   const long first = Syscall(SYS_clone, SIGCHLD, 0, 0, 0, 0);
   if (first == 0) {
-    Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &before, nullptr, kMaskSize);
+    Syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &kAllSignals, nullptr, kMaskSize);
     Syscall(SYS_dup2, STDERR_FILENO, STDIN_FILENO);
     return;
   }

@@ -22,7 +22,7 @@ inline namespace world {
 namespace {
 
 // `resets_signals`: the caller is a user's program, and what it does with signals is not for a
-// world.
+// world. The keeper begins with all of them blocked, so that none ends it before its work is done.
 ErrorOr<pid_t> SpawnFirst(const IsolatedStart& first, int input, bool resets_signals) {
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
@@ -33,9 +33,8 @@ ErrorOr<pid_t> SpawnFirst(const IsolatedStart& first, int input, bool resets_sig
   posix_spawnattr_init(&attributes);
   if (resets_signals) {
     sigset_t signals;
-    sigemptyset(&signals);
-    posix_spawnattr_setsigmask(&attributes, &signals);
     sigfillset(&signals);
+    posix_spawnattr_setsigmask(&attributes, &signals);
     posix_spawnattr_setsigdefault(&attributes, &signals);
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   }
@@ -76,7 +75,9 @@ ChildHost::~ChildHost() {
 }
 
 ErrorOr<void> ChildHost::Prepare() {
-  return MakeWorldDirectory().map([this](const std::string& path) { facts_.directory = path; });
+  // A sandbox has a /dev/shm of its own, which ends with it.
+  const auto made = has_keeper() ? remover_.Start() : MakeWorldDirectory();
+  return made.map([this](const std::string& path) { facts_.directory = path; });
 }
 
 ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
@@ -90,6 +91,7 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
   if (has_keeper()) close(ends[1]);
   if (!child) return Error(child.error());
   child_ = *child;
+  remover_.Dismiss();
   if (!has_keeper()) end_ = static_cast<int>(syscall(SYS_pidfd_open, child_, 0));
   return {};
 }

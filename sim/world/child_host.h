@@ -33,6 +33,7 @@ class ChildHost final : public WorldHost {
  private:
   [[nodiscard]] bool has_keeper() const { return input_ < 0; }
 
+  DirectoryRemover remover_;  // until the keeper runs
   int input_ = -1;
   int end_ = -1;  // can be read at the child's end: the socket to the keeper, or a pidfd
   pid_t child_ = -1;

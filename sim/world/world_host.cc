@@ -1,16 +1,82 @@
 #include "sim/world/world_host.h"
 
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include <array>
 #include <filesystem>
+#include <utility>
 
 #include "sim/kernel/shared/capacity.h"
 
 namespace cmapsim {
 inline namespace world {
+namespace {
+
+// Says the path, or why there is none. A message in return dismisses it. All signals are blocked.
+[[noreturn]] void MakeAndRemove(int link) {
+  setsid();
+  prctl(PR_SET_NAME, "world-remover");
+  dup2(link, 0);
+  close_range(1, ~0U, 0);
+  const auto path = MakeWorldDirectory();
+  const std::string& said = path ? *path : path.error();
+  send(0, said.data(), said.size(), MSG_NOSIGNAL);
+  char byte = 0;
+  if (!path || TEMP_FAILURE_RETRY(read(0, &byte, 1)) > 0) _exit(0);
+  // Processes of the world may still run and make files.
+  constexpr int kTries = 1000;
+  constexpr useconds_t kPauseUs = 10'000;
+  for (int i = 0; i < kTries && !RemoveTree(*path); ++i) usleep(kPauseUs);
+  _exit(0);
+}
+
+}  // namespace
+
+ErrorOr<std::string> DirectoryRemover::Start() {
+  constexpr char kStarting[] = "starting the process that removes a world's files";
+  std::array<int, 2> ends = {-1, -1};
+  if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    return SystemError(kStarting);
+  }
+  sigset_t all;
+  sigset_t before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_SETMASK, &all, &before);
+  pid_ = fork();
+  if (pid_ == 0) {
+    close(ends[0]);
+    MakeAndRemove(ends[1]);
+  }
+  const auto refusal = SystemError(kStarting);
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  close(ends[1]);
+  link_ = ends[0];
+  if (pid_ < 0) return refusal;
+  std::array<char, 1024> text;
+  const ssize_t size = TEMP_FAILURE_RETRY(recv(link_, text.data(), text.size(), 0));
+  if (size <= 0) return Error(std::string(kStarting) + ": it was killed");
+  const std::string said(text.data(), static_cast<size_t>(size));
+  if (!said.starts_with('/')) return Error(said);
+  return said;
+}
+
+void DirectoryRemover::Dismiss() {
+  if (link_ >= 0) send(link_, ".", 1, MSG_NOSIGNAL);
+  End();
+}
+
+void DirectoryRemover::End() {
+  if (link_ >= 0) close(std::exchange(link_, -1));
+  if (pid_ > 0) TEMP_FAILURE_RETRY(waitpid(pid_, nullptr, 0));
+  pid_ = -1;
+}
 
 ErrorOr<std::string> MakeWorldDirectory() {
   std::string path = "/dev/shm/cmapsim-XXXXXX";

@@ -2,6 +2,8 @@
 // (sandboxed/sandbox_host.h), or for those who cannot have one, this process (child_host.h).
 #pragma once
 
+#include <sys/types.h>
+
 #include <string>
 
 #include "sim/core/error_or.h"
@@ -55,6 +57,28 @@ class WorldHost {
 
 // Makes a directory in /dev/shm for the files of a world, and returns its path.
 [[nodiscard]] ErrorOr<std::string> MakeWorldDirectory();
+
+// A process that makes such a directory, and removes it when this object or its process has ended.
+// So no signal, however early, leaves the directory behind.
+class DirectoryRemover {
+ public:
+  DirectoryRemover() = default;
+  ~DirectoryRemover() { End(); }
+  DirectoryRemover(const DirectoryRemover&) = delete;
+  DirectoryRemover& operator=(const DirectoryRemover&) = delete;
+
+  // Returns the path of the directory.
+  [[nodiscard]] ErrorOr<std::string> Start();
+  // Ends the process and leaves the directory, because another one removes it from now on.
+  void Dismiss();
+
+ private:
+  void End();
+
+  int link_ = -1;  // its end tells the process
+  pid_t pid_ = -1;
+};
+
 // Also where a program has taken the rights away. Returns whether it is gone.
 bool RemoveTree(const std::string& path);
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.

@@ -1,14 +1,7 @@
 #include "sim/world/sandboxed/sandbox_host.h"
 
-#include <fcntl.h>
 #include <seccomp.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-#include <array>
-#include <cerrno>
 #include <cstdlib>
 #include <filesystem>
 #include <utility>
@@ -27,47 +20,7 @@ std::string NameOfCall(int number) {
   return name == nullptr ? std::to_string(number) : name.get();
 }
 
-// Processes of the world may still run and make files.
-[[noreturn]] void RemoveAtEnd(const std::string& path, int link) {
-  setsid();
-  prctl(PR_SET_NAME, "world-remover");
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) ::signal(signal, SIG_IGN);
-  dup2(link, 0);
-  close_range(1, ~0U, 0);
-  char byte = 0;
-  TEMP_FAILURE_RETRY(read(0, &byte, 1));
-  constexpr int kTries = 1000;
-  constexpr useconds_t kPauseUs = 10'000;
-  for (int i = 0; i < kTries && !RemoveTree(path); ++i) usleep(kPauseUs);
-  _exit(0);
-}
-
 }  // namespace
-
-ErrorOr<void> SandboxHost::MakeDirectory() {
-  const auto made = MakeWorldDirectory();
-  if (!made) return Error(made.error());
-  const std::string& path = facts_.directory = *made;
-  std::array<int, 2> pipe = {-1, -1};
-  if (pipe2(pipe.data(), O_CLOEXEC) == 0) remover_ = fork();
-  if (remover_ == 0) {
-    close(pipe[1]);
-    RemoveAtEnd(path, pipe[0]);
-  }
-  const int error = errno;
-  close(pipe[0]);
-  link_ = pipe[1];
-  if (remover_ > 0) return {};
-  rmdir(path.c_str());
-  errno = error;
-  return SystemError("starting the process that removes " + path);
-}
-
-SandboxHost::~SandboxHost() {
-  isolation_.reset();  // it ends before the directory is removed
-  if (link_ >= 0) close(link_);
-  if (remover_ > 0) waitpid(remover_, nullptr, 0);
-}
 
 ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
   auto host = std::make_shared<SandboxHost>();
@@ -77,7 +30,9 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
     if (!found) return Error(found.error());
     *file = std::move(*found);
   }
-  if (auto made = host->MakeDirectory(); !made) return Error(made.error());
+  const auto directory = host->remover_.Start();
+  if (!directory) return Error(directory.error());
+  facts.directory = *directory;
   auto isolation = Isolation::Enter({.filters_calls = false});
   if (!isolation) return Error(isolation.error());
   host->isolation_ = std::move(*isolation);

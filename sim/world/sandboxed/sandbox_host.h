@@ -18,7 +18,6 @@ class SandboxHost final : public WorldHost {
   // Call this while the command has one thread. The worlds of the nth `job` keep to the nth
   // processor; -1: to the one on which they begin.
   [[nodiscard]] static ErrorOr<std::shared_ptr<SandboxHost>> Make(int job = -1);
-  ~SandboxHost() override;
 
   [[nodiscard]] ErrorOr<void> Prepare() override;
   [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override {
@@ -30,12 +29,8 @@ class SandboxHost final : public WorldHost {
   void Kill() override { isolation_->Kill(); }
 
  private:
-  // Makes the directory in the machine's /dev/shm, and starts the process that removes it.
-  [[nodiscard]] ErrorOr<void> MakeDirectory();
-
-  int link_ = -1;  // its end tells the remover
-  pid_t remover_ = -1;
-  std::unique_ptr<Isolation> isolation_;
+  DirectoryRemover remover_;
+  std::unique_ptr<Isolation> isolation_;  // it ends before the directory is removed
 };
 
 // One run, in a sandbox of its own.

@@ -66,4 +66,21 @@ for surroundings in with_namespaces without_namespaces; do
   done
 done
 
+# A signal that comes just as the directory of the world appears leaves nothing in /dev/shm.
+early='import os, signal, subprocess, sys, time
+for name in ("SIGTERM", "SIGHUP", "SIGUSR1", "SIGALRM") * 5:
+    run = subprocess.Popen([sys.argv[1], "run", "--real-time", "--", "sleep", "1h"],
+                           start_new_session=True)
+    while run.poll() is None and not os.listdir("/dev/shm"):
+        pass
+    os.killpg(run.pid, signal.Signals[name])
+    run.wait()
+    end = time.monotonic() + 30
+    while os.listdir("/dev/shm") and time.monotonic() < end:
+        time.sleep(0.001)
+    if os.listdir("/dev/shm"):
+        sys.exit(name + " leaves " + str(os.listdir("/dev/shm")))'
+ends 0 unshare --map-root-user --mount sh -c 'mount -t tmpfs tmpfs /dev/shm && exec "$@"' sh \
+  python3 -c "$early" "$cmapsim"
+
 finish
