@@ -421,7 +421,9 @@ void CatchFaults() {
 
 void ContinueThreadsOf(int pid) {
   for (Thread& thread : UsedThreads()) {
-    if (thread.pid == pid) thread.stopped = false;
+    if (thread.pid != pid) continue;
+    thread.stopped = false;
+    thread.stop_signal = 0;
   }
 }
 

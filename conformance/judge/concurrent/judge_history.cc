@@ -409,6 +409,7 @@ class HistoryJudge {
   void OnEnding() {
     const EndingKind kind = *history_.ending;
     if (kind == EndingKind::kFinished) return;
+    if (kind == EndingKind::kDeadlock && EndedBySignal(history_)) return;
     if (kind != EndingKind::kDeadlock && kind != EndingKind::kStall) return OnBreakdown(kind);
     for (const Operation& operation : history_.operations) {
       if (IsOpen(history_, operation)) OnBlocked(operation);

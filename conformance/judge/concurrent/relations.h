@@ -44,7 +44,8 @@ void RelateOperations(History& history);
 // Without an open request it is `last`, the newest call.
 [[nodiscard]] const Operation& Suspect(const History& history, Index<Operation> last);
 
-// Tells whether the run ended by a signal that the plan sends and does not handle. That is correct.
+// Tells whether a signal that the plan sends and does not handle has ended the client, or stopped
+// it for good. That is correct.
 [[nodiscard]] bool EndedBySignal(const History& history);
 
 }  // namespace judge

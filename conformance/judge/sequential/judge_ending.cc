@@ -85,7 +85,8 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     JudgeServiceEnd(state, detail, last_call);
     return state.calls.empty();
   }
-  if (kind == EndingKind::kCrash && EndedBySignal(history)) return true;
+  const bool may_be_signal = kind == EndingKind::kCrash || kind == EndingKind::kDeadlock;
+  if (may_be_signal && EndedBySignal(history)) return true;
   const Operation* const open = state.calls.empty() ? last_call : state.calls.back().operation;
   if (open == nullptr) return false;
   const StepObserver said(state.observations, *open);

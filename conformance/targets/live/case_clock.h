@@ -46,6 +46,8 @@ struct RunningCase {
   [[nodiscard]] std::string_view Trace() const { return {text(), shared.trace_size}; }
   // Tells whether a step of the peer or of the service is still to come.
   [[nodiscard]] bool OthersPending() const;
+  // The ending if this signal has stopped the client. Empty: a step may still continue it.
+  [[nodiscard]] std::string EndingOfStop(int signal) const;
   // Until the next step of others, or what a fault has put off. kNoTime: nothing is to come.
   [[nodiscard]] Nanos TimeUntilOthers() const;
 };

@@ -57,6 +57,10 @@ bool RunningCase::OthersPending() const {
   });
 }
 
+std::string RunningCase::EndingOfStop(int signal) const {
+  return OthersPending() ? "" : "deadlock " + SignalName(signal);
+}
+
 Nanos RunningCase::TimeUntilOthers() const {
   const Nanos now_ns = MonotonicNow();
   Nanos left_ns = kNoTime;
@@ -422,7 +426,9 @@ ErrorOr<void> LiveCase::Advance() {
     const Other other = *next;
     if (other.step->op == Op::kSignal) {
       case_.others.erase(next);
-      if (case_.client > 0) kill(case_.client, other.step->signal);
+      // No mask holds SIGSTOP back until the next call, so the client raises this one itself.
+      const bool is_left_to_client = other.awaited && other.step->signal == SIGSTOP;
+      if (case_.client > 0 && !is_left_to_client) kill(case_.client, other.step->signal);
       Publish(other, 0);
       next = case_.others.begin();
       continue;

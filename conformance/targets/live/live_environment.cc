@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/forked_children.h"
@@ -79,8 +80,10 @@ LiveEnvironment::LiveEnvironment(const Parts& parts)
   MaskSignals(SIG_BLOCK);
 }
 
-void LiveEnvironment::MaskSignals(int how) const {
-  if (sigisemptyset(&signals_) == 0) pthread_sigmask(how, &signals_, nullptr);
+void LiveEnvironment::MaskSignals(int how) {
+  if (sigisemptyset(&signals_) != 0) return;
+  if (how == SIG_UNBLOCK && std::exchange(has_stop_pending_, false)) RaiseReally(SIGSTOP);
+  pthread_sigmask(how, &signals_, nullptr);
 }
 
 int LiveEnvironment::PollWithSignals(struct pollfd* fds, int count, Nanos timeout_ns) {
@@ -134,16 +137,27 @@ void LiveEnvironment::OtherStep(const Step& step) {
   if (!worker_.Send(message)) _exit(1);
   if (step.after_ns) return;
   if (!worker_.Receive(message)) _exit(1);
+  if (step.op == Op::kSignal && (step.signal == SIGSTOP || step.signal == SIGCONT)) {
+    has_stop_pending_ = step.signal == SIGSTOP;
+  }
   WriteOtherSteps();
 }
 
+// As on the virtual host, a handler runs during the sleep, and does not end it.
 void LiveEnvironment::Sleep(Nanos duration_ns) {
+  const bool gets_signals = sigisemptyset(&signals_) == 0;
   {
     const Doing doing(state_, LiveActivity::kWaiting);
     const Waiting waiting(*this, duration_ns);
-    SleepReally(duration_ns);
+    const Nanos until_ns = MonotonicNow() + duration_ns;
+    if (!gets_signals) SleepReally(duration_ns);
+    for (Nanos left_ns = duration_ns; gets_signals && left_ns > 0;
+         left_ns = until_ns - MonotonicNow()) {
+      PollWithSignals(nullptr, 0, left_ns);
+    }
   }
   AwaitDue();
+  if (gets_signals) PollWithSignals(nullptr, 0, 0);  // those that were due at the very end
   WriteOtherSteps();
 }
 

@@ -66,7 +66,7 @@ class LiveEnvironment : public ClientEnvironment {
   void AwaitDue();
   // The signals of the plan's steps are blocked while the harness runs, because a handler writes to
   // the trace.
-  void MaskSignals(int how) const;
+  void MaskSignals(int how);
   // Like ppoll, but these signals can come meanwhile.
   int PollWithSignals(struct pollfd* fds, int count, Nanos timeout_ns);
   void WriteOtherSteps();
@@ -77,6 +77,7 @@ class LiveEnvironment : public ClientEnvironment {
   const MessageChannel& worker_;
   const ServiceOrders* orders_;
   sigset_t signals_;
+  bool has_stop_pending_ = false;  // a step has sent SIGSTOP, which no mask can hold back
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
 };
 

@@ -152,7 +152,10 @@ class WorldClock final : public CaseClock {
     if (TimeUntilRoundEnds() > 0) return "";
     if (case_.state.activity == LiveActivity::kLivelock) return "livelock calls";
     const GroupLook client = LookAtGroup(case_.client);
-    if (client.stopped) return "hang";
+    if (client.stopped && client.stop_signal == 0) return "hang";
+    if (std::string end = client.stopped ? case_.EndingOfStop(client.stop_signal) : "";
+        !end.empty())
+      return end;
     const Nanos wakes_ns = case_.state.wakes_ns;
     const bool pending = case_.OthersPending() || wakes_ns != 0;
     const bool only_wakes = ++rounds_ >= kRoundsOfAStall;
@@ -162,7 +165,7 @@ class WorldClock final : public CaseClock {
     // Skip the time until something is due. If the client only wakes to wait again, that time may
     // span many of its timeouts.
     Nanos left_ns = case_.TimeUntilOthers();
-    if (wakes_ns != 0) left_ns = std::min(left_ns, wakes_ns - MonotonicNow());
+    if (wakes_ns != 0 && !client.stopped) left_ns = std::min(left_ns, wakes_ns - MonotonicNow());
     if (!only_wakes && client.left_ns >= 0) left_ns = std::min(left_ns, client.left_ns);
     if (left_ns > kLead && left_ns != RunningCase::kNoTime) {
       const Nanos skipped_ns = (left_ns - kLead) / kMillisecond * kMillisecond;

@@ -110,6 +110,7 @@ GroupLook LookAtGroup(pid_t group) {
   for (const Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || getpgid(thread.process) != group) continue;
     if (thread.process == group) (thread.stopped ? some_stand : some_go_on) = true;
+    if (thread.process == group) look.stop_signal = thread.stop_signal;
     if (thread.stopped) continue;
     const bool waits = thread.state == State::kWaits && !thread.needs_poll;
     const bool goes_on = thread.awaits == kNothing || (thread.awaits & kBusy) != 0;

@@ -71,6 +71,7 @@ struct GroupLook {
   Nanos left_ns = -1;    // until one of its threads wakes by itself; -1: none does
   bool busy = false;     // a thread makes calls and does not wait
   bool stopped = false;  // the group's leader is stopped, by a signal or for computing too long
+  int stop_signal = 0;   // the signal, if it was one
 };
 [[nodiscard]] GroupLook LookAtGroup(pid_t group);
 

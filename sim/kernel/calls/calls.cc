@@ -144,7 +144,12 @@ long Call::Pass() const {
 }
 
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
-  if (const int signal = std::exchange(Me().raises, 0)) {
+  const int signal = std::exchange(Me().raises, 0);
+  if (signal == SIGSTOP) {
+    StopHere(signal);  // Linux would stop the thread while it has the turn
+    return Me().closes;
+  }
+  if (signal != 0) {
     Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
     ++TheScheduler().signals;
   }

@@ -2,6 +2,7 @@
 
 #include <poll.h>
 #include <signal.h>
+#include <sys/wait.h>
 
 #include <algorithm>
 #include <string>
@@ -168,8 +169,9 @@ class RealClock final : public CaseClock {
       return {};
     }
     if (cpu_ns - cpu_at_last_line_ns_ > ToNanos(patience_.cpu_limit)) return "hang";
-    // The client is stopped, and nothing will continue it.
-    if (ReadProcess(case_.state.proc_id).state == 'T') return "hang";
+    siginfo_t stop = {};
+    waitid(P_PID, static_cast<id_t>(case_.client), &stop, WSTOPPED | WNOHANG | WNOWAIT);
+    if (stop.si_pid != 0) return case_.EndingOfStop(stop.si_status);
     if (activity == LiveActivity::kLivelock) return "livelock calls";
     const bool in_call = activity == LiveActivity::kInCall || activity == LiveActivity::kPolling;
     const Nanos daemon_cpu_ns = DaemonCpuTime() - daemon_cpu_at_last_line_ns_;
