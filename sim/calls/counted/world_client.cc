@@ -242,6 +242,7 @@ InjectedFaults CountInWorld(LibcCall call) {
   const int signal = std::exchange(injected.signal, 0);
   if (!Allocates(call)) RunningThread().raises = signal;
   SetClient(Caller::kClient);
+  if (Allocates(call) && signal != 0) RaiseReally(signal);  // it has no line, and so no end
   errno = before;
   return injected;
 }

@@ -34,11 +34,17 @@ void* FromClientArena(void* block, size_t size) {
   return OrNoMemory(block);
 }
 
-// Counts an allocation of client code. Returns whether a fault makes it fail.
+// Counts an allocation of client code, and injects its faults. Returns whether it fails. A handler
+// runs before the arena is touched, so it may allocate too.
 bool Fails(LibcCall id) {
   if (!InClient() || !g_host->injector().Count(id)) return false;
   const AsHarness harness;
-  return g_host->injector().Take(id, g_host->Now()).error != 0;
+  const int client_errno = errno;
+  InjectedFaults injected;
+  g_host->Take(id, injected);
+  if (injected.signal != 0) g_host->OnReturn();
+  errno = client_errno;
+  return injected.error != 0;
 }
 
 bool FromArena() { return InClient() && TargetArena() != nullptr; }

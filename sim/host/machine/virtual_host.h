@@ -89,6 +89,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void OnReturn() {
     if (delivery_.IsDue(tasks_.current())) delivery_.Deliver();
   }
+  // The part of OnCall that injects the faults of a counted call. An allocation needs no more.
+  void Take(LibcCall call, InjectedFaults& injected);
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
   // A thread of the library. Null if the machine has no more.
@@ -120,7 +122,6 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
   void EndEndlessCalls();
-  void Take(LibcCall call, InjectedFaults& injected);
   bool Happen(const Scheduler::Entry& event) override;
   void CarryOut(const Step& step);
 
