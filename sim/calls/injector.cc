@@ -54,6 +54,7 @@ void Injector::ReplaceFaults() {
 
 void Injector::BeginAddedFaults() {
   injections_.resize(plan_->faults.size(), 0);
+  due_.reserve(plan_->faults.size());
   for (size_t i = names_.size(); i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     names_.push_back(FaultName(fault));
@@ -101,25 +102,45 @@ void Injector::Note(size_t index, int64_t occurrence, Nanos now_ns) {
   if (on_injection_ != nullptr) on_injection_();
 }
 
+// Whether another fault of the same call leaves this one without effect. Of several errnos the
+// first counts, and of other faults of one kind the last. Delays and jumps add up.
+bool Injector::IsOutdone(size_t index) const {
+  const FaultKind kind = plan_->faults[index].kind;
+  if (MeaningOf(kind) == FaultMeaning::kDelays) return plan_->faults[index].delay_ns == 0;
+  return std::ranges::any_of(due_, [&](size_t other) {
+    const FaultKind its = plan_->faults[other].kind;
+    if (its == kind) return kind == FaultKind::kHostErrno ? other < index : other > index;
+    if (its == FaultKind::kHostErrno) return kind != FaultKind::kHostSignal;
+    return its == FaultKind::kHostEnd && kind == FaultKind::kHostShort;
+  });
+}
+
 InjectedFaults Injector::Take(LibcCall call, Nanos now_ns) {
-  InjectedFaults injected;
+  due_.clear();
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !Concerns(fault, call)) {
       continue;
     }
-    const int64_t occurrence = Occurred(fault);
-    if (!IsDue(i, occurrence)) continue;
-    Note(i, occurrence, now_ns);
+    if (IsDue(i, Occurred(fault))) due_.push_back(i);
+  }
+  InjectedFaults injected;
+  for (const size_t i : due_) {
+    if (IsOutdone(i)) continue;
+    const Fault& fault = plan_->faults[i];
+    if (fault.kind != FaultKind::kHostShort) Note(i, Occurred(fault), now_ns);
     switch (fault.kind) {
       case FaultKind::kHostErrno:
-        if (injected.error == 0) injected.error = fault.number;
+        injected.error = fault.number;
         break;
       case FaultKind::kHostDelay:
         injected.delay_ns += fault.delay_ns;
         break;
       case FaultKind::kHostShort:
         injected.most = fault.size;
+        injected.short_of = this;
+        injected.short_index = i;
+        injected.short_occurrence = Occurred(fault);
         break;
       case FaultKind::kHostEnd:
         injected.end = true;
@@ -141,10 +162,12 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns) {
   return injected;
 }
 
-const Fault* Injector::Inject(FaultKind kind, int64_t occurrence, Nanos now_ns) {
+const Fault* Injector::Inject(FaultKind kind, int64_t occurrence, Nanos now_ns,
+                              const std::function<bool(const Fault&)>& changes) {
   reached_[static_cast<size_t>(kind)] = occurrence;
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     if (plan_->faults[i].kind != kind || !IsDue(i, occurrence)) continue;
+    if (changes && !changes(plan_->faults[i])) continue;
     Note(i, occurrence, now_ns);
     return &plan_->faults[i];
   }

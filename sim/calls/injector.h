@@ -8,7 +8,8 @@
 //   if (const Fault* f = injector.Inject(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
 //
 // Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so
-// that a trace shows what was broken, and when. The same object serves the virtual host and a
+// that a trace shows what was broken, and when. A fault that would change nothing is not injected:
+// a delay of 0, or a second errno for one call. The same object serves the virtual host and a
 // client beside a real service. Counting is one increment and one load: it happens in every
 // interposed call. Nothing here allocates between Begin and the end of the run.
 #pragma once
@@ -18,6 +19,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <string>
 #include <vector>
@@ -28,6 +30,8 @@
 
 namespace cmapsim {
 inline namespace calls {
+
+class Injector;
 
 // What faults do to one interposed call.
 struct InjectedFaults {
@@ -40,9 +44,18 @@ struct InjectedFaults {
   int signal = 0;      // is raised while it waits, or at its end
   Nanos jump_ns = 0;   // the real-time clock first jumps by this
 
+  // A short call counts as injected only when it has moved less than was asked for (NoteCut).
+  Injector* short_of = nullptr;
+  size_t short_index = 0;
+  int64_t short_occurrence = 0;
+
   // How many of `size` bytes the call may move.
   [[nodiscard]] size_t Most(size_t size) const {
     return most < 0 ? size : std::min(size, static_cast<size_t>(most));
+  }
+  // After a call that was asked for `size` bytes, and has this result.
+  [[nodiscard]] bool HasCut(size_t size, int64_t result) const {
+    return Most(size) < size && result == most;
   }
   // What poll(2) does if it is `ready`.
   [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
@@ -74,8 +87,14 @@ class Injector {
   }
   // For the occurrence that was counted last.
   [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns);
+  // Call this if the call HasCut.
+  void NoteCut(const InjectedFaults& injected, Nanos now_ns) {
+    Note(injected.short_index, injected.short_occurrence, now_ns);
+  }
   // Which fault of the service, if any, is injected at this occurrence, from 1, of its operation.
-  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence, Nanos now_ns);
+  // `changes` tells whether one that is due would change anything; empty: it always does.
+  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence, Nanos now_ns,
+                                    const std::function<bool(const Fault&)>& changes = {});
 
   // The number of occurrences so far of what this fault's `nth` counts. For a fault of the service,
   // see reached().
@@ -100,6 +119,7 @@ class Injector {
 
  private:
   [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
+  [[nodiscard]] bool IsOutdone(size_t index) const;
   void Note(size_t index, int64_t occurrence, Nanos now_ns);
 
   TraceWriter& trace_;
@@ -115,6 +135,7 @@ class Injector {
   std::vector<std::string> names_;   // by fault
   std::vector<Random> chances_;      // by fault
   std::vector<int64_t> injections_;  // by fault
+  std::vector<size_t> due_;          // during Take: indices of faults
 };
 
 }  // namespace calls

@@ -126,7 +126,7 @@ TEST_F(InjectorTest, ClocksAreCountedTogether) {
   EXPECT_EQ(Call(LibcCall::gettimeofday).jump_ns, -kHour);
 }
 
-TEST_F(InjectorTest, SeveralFaultsOfOneCallAreInjectedTogether) {
+TEST_F(InjectorTest, OfSeveralFaultsOfOneCallOnlyThoseWithAnEffectAreInjected) {
   Add("host.recv.delay").delay_ns = kSecond;
   Add("host.recv.short").size = 3;
   Add("host.recv.errno").number = EINTR;
@@ -134,8 +134,9 @@ TEST_F(InjectorTest, SeveralFaultsOfOneCallAreInjectedTogether) {
   injector_.Begin(plan_);
   const InjectedFaults injected = Call(LibcCall::recv);
   EXPECT_EQ(injected.delay_ns, kSecond);
-  EXPECT_EQ(injected.most, 3);
+  EXPECT_EQ(injected.most, -1);
   EXPECT_EQ(injected.error, EINTR);  // the first in the plan
+  EXPECT_EQ(trace_.text(), "7 * 0 host.recv.delay nth=1\n7 * 2 host.recv.errno nth=1\n");
 }
 
 TEST_F(InjectorTest, TheServicesFaultsHitTheirOwnOccurrences) {

@@ -24,6 +24,12 @@ struct Occurrences {
   return {.kind = FaultKind::kServiceReplyDelay, .nth = INT64_MAX, .delay_ns = 1};
 }
 
+// Whether the fault may find nothing to change at a point that a run reaches, as a truncation of a
+// shorter message. It is then not injected.
+[[nodiscard]] inline bool MayChangeNothing(const Fault& fault) {
+  return fault.kind == FaultKind::kHostShort || RowOf(fault.kind).Lies();
+}
+
 // Reads fields such as "poll=3 service.reply.delay=2".
 void ReadOccurrences(std::string_view fields, Occurrences& out);
 

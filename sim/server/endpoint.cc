@@ -21,6 +21,11 @@ constexpr End kEnds[] = {{FaultKind::kServiceProcessKill, SIGKILL, false},
                          {FaultKind::kServiceProcessStop, SIGSTOP, false},
                          {FaultKind::kServiceProcessPause, SIGSTOP, true}};
 
+// For a message that is sent so many times.
+wire::Changes Delays(int copies = 1) {
+  return [copies](const Fault& fault) { return copies > 0 && fault.delay_ns > 0; };
+}
+
 std::string Join(Parts parts) {
   size_t size = 0;
   for (const std::string_view part : parts) size += part.size();
@@ -52,7 +57,7 @@ int64_t Endpoint::Counts::Of(FaultCounts counted) const {
 
 std::optional<Nanos> Endpoint::Accept(ClientId client) {
   const int64_t connection = ++counts_.connections;
-  const Fault* const delay = inject_(FaultKind::kServiceAcceptDelay, connection);
+  const Fault* const delay = inject_(FaultKind::kServiceAcceptDelay, connection, Delays());
   if (delay == nullptr) return std::nullopt;
   begun_[client] = connection;
   return delay->delay_ns;
@@ -61,7 +66,7 @@ std::optional<Nanos> Endpoint::Accept(ClientId client) {
 int Endpoint::Refusal(ClientId client) {
   const auto begun = begun_.extract(client);
   const int64_t connection = begun.empty() ? counts_.connections : begun.mapped();
-  const Fault* const fault = inject_(FaultKind::kServiceAcceptRefuse, connection);
+  const Fault* const fault = inject_(FaultKind::kServiceAcceptRefuse, connection, {});
   return fault != nullptr ? fault->number : 0;
 }
 
@@ -73,14 +78,15 @@ bool Endpoint::Admit(ClientId client) {
   const auto begun = begun_.extract(client);
   request_ = begun ? begun.mapped() : ++counts_.requests;
   if (!begun && !GoesOn(client)) return false;
-  if (inject_(FaultKind::kServiceConnectionClose, request_) == nullptr) return true;
+  if (inject_(FaultKind::kServiceConnectionClose, request_, {}) == nullptr) return true;
   below_.Close(client);
   return false;
 }
 
 bool Endpoint::GoesOn(ClientId client) {
   for (const End& end : kEnds) {
-    const Fault* const fault = inject_(end.kind, request_);
+    const bool pauses = end.kind == FaultKind::kServiceProcessPause;
+    const Fault* const fault = inject_(end.kind, request_, pauses ? Delays() : wire::Changes());
     if (fault == nullptr) continue;
     begun_[client] = request_;
     const bool goes_on =
@@ -92,7 +98,7 @@ bool Endpoint::GoesOn(ClientId client) {
 }
 
 bool Endpoint::AnswerWithError(ClientId client, int32_t operation) {
-  const Fault* const fault = inject_(FaultKind::kServiceReplyError, request_);
+  const Fault* const fault = inject_(FaultKind::kServiceReplyError, request_, {});
   if (fault == nullptr) return false;
   std::string reply;
   wire::EncodeErrorReply(operation, static_cast<cmap::CsError>(fault->number), reply);
@@ -100,7 +106,15 @@ bool Endpoint::AnswerWithError(ClientId client, int32_t operation) {
   return true;
 }
 
+// The reply can overtake only an event that comes before it.
+void Endpoint::DecideOrder(bool event_is_first) {
+  if (!std::exchange(may_hold_, false)) return;
+  const auto changes = [event_is_first](const Fault&) { return event_is_first; };
+  holding_ = inject_(FaultKind::kServiceReplyReorder, request_, changes) != nullptr;
+}
+
 void Endpoint::SendHeld() {
+  DecideOrder(/*event_is_first=*/false);
   holding_ = false;
   for (auto& [client, bytes] : std::exchange(held_, {})) BreakAndSend(client, bytes);
 }
@@ -108,8 +122,9 @@ void Endpoint::SendHeld() {
 void Endpoint::Reply(ClientId client, std::string& bytes) {
   const auto seed = below_.SeedOfFaults();
   if (!seed) return below_.SendReply(client, bytes);
+  DecideOrder(/*event_is_first=*/false);
   const int copies = wire::BreakReply(inject_, *seed, request_, bytes);
-  const Fault* const delay = inject_(FaultKind::kServiceReplyDelay, request_);
+  const Fault* const delay = inject_(FaultKind::kServiceReplyDelay, request_, Delays(copies));
   const auto found = waiting_.find(client);
   const bool waits =
       delay != nullptr || (found != waiting_.end() && !found->second.replies.empty());
@@ -128,6 +143,7 @@ void Endpoint::Event(ClientId client, Parts parts) {
     return SendOrQueue(client, parts, nullptr);
   }
   std::string bytes = Join(parts);
+  DecideOrder(/*event_is_first=*/true);
   if (holding_) {
     held_.emplace_back(client, std::move(bytes));
   } else {
@@ -138,8 +154,9 @@ void Endpoint::Event(ClientId client, Parts parts) {
 void Endpoint::BreakAndSend(ClientId client, std::string& bytes) {
   const int64_t event = ++counts_.events;
   const int copies = wire::BreakEvent(inject_, *below_.SeedOfFaults(), event, bytes);
-  const Fault* const delay = inject_(FaultKind::kServiceEventDelay, event);
-  if (inject_(FaultKind::kServiceEventReorder, event) != nullptr) {
+  const Fault* const delay = inject_(FaultKind::kServiceEventDelay, event, Delays(copies));
+  const auto is_sent = [copies](const Fault&) { return copies > 0; };
+  if (inject_(FaultKind::kServiceEventReorder, event, is_sent) != nullptr) {
     for (int i = 0; i < copies; ++i) overtaken_[client].push_back(bytes);
     return;
   }
@@ -212,7 +229,7 @@ void Endpoint::ForgetAll() {
 bool Endpoint::SpoilsChunk() {
   ++counts_.chunks;
   return below_.SeedOfFaults() &&
-         inject_(FaultKind::kServiceRingGarbage, counts_.chunks) != nullptr;
+         inject_(FaultKind::kServiceRingGarbage, counts_.chunks, {}) != nullptr;
 }
 
 std::optional<Nanos> Endpoint::NextDue() const {

@@ -83,7 +83,7 @@ class Endpoint {
   void CarryOut(ClientId client, int32_t operation, Answer answer) {
     if (!below_.SeedOfFaults()) return answer();
     if (AnswerWithError(client, operation)) return;
-    holding_ = inject_(FaultKind::kServiceReplyReorder, request_) != nullptr;
+    may_hold_ = true;
     answer();
     SendHeld();
   }
@@ -123,6 +123,7 @@ class Endpoint {
   // Whether the process goes on with the request, and no fault ends or stops it.
   [[nodiscard]] bool GoesOn(ClientId client);
   [[nodiscard]] bool AnswerWithError(ClientId client, int32_t operation);
+  void DecideOrder(bool event_is_first);
   void SendHeld();
   void BreakAndSend(ClientId client, std::string& bytes);
   void SendOrQueue(ClientId client, Parts parts, const Fault* delay);
@@ -140,6 +141,7 @@ class Endpoint {
   std::map<ClientId, std::vector<std::string>> overtaken_;  // events, sent after the next one
   size_t queued_bytes_ = 0;
   // The fault reply.reorder: events wait here until the reply is sent.
+  bool may_hold_ = false;  // the request that is carried out has sent nothing yet
   bool holding_ = false;
   std::vector<std::pair<ClientId, std::string>> held_;
 };

@@ -44,9 +44,10 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
     }
   }
 
-  const Fault* Inject(FaultKind kind, int64_t occurrence) {
+  const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes) {
     for (const Fault& fault : faults_) {
-      if (fault.kind == kind && InjectsAt(fault, occurrence)) return &fault;
+      if (fault.kind != kind || !InjectsAt(fault, occurrence)) continue;
+      if (!changes || changes(fault)) return &fault;
     }
     return nullptr;
   }
@@ -81,7 +82,7 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
   bool goes_on_ = true;
   std::vector<std::pair<Endpoint::ClientId, Nanos>> wakes_;
   std::string done_;
-  const wire::InjectFn inject_ = [this](FaultKind kind, int64_t nth) { return Inject(kind, nth); };
+  const wire::InjectFn inject_ = std::bind_front(&EndpointTest::Inject, this);
   Endpoint::Counts counts_;
   Endpoint endpoint_{*this, inject_, counts_};
 };

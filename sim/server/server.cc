@@ -69,9 +69,9 @@ Server::Server(ServerOptions options)
       spare_(options_.transport == Transport::kShm ? options_.spare_directory : "", options_.name),
       state_(options_.state != nullptr ? *options_.state : own_state_),
       faults_(options_.faults, options_.seed, state_),
-      inject_([this](FaultKind kind, int64_t nth) {
+      inject_([this](FaultKind kind, int64_t nth, const wire::Changes& changes) {
         if (options_.surroundings != nullptr) options_.surroundings->OnPoint(kind, nth);
-        return faults_.Inject(kind, nth);
+        return faults_.Inject(kind, nth, changes);
       }),
       endpoint_(*this, inject_, state_.counts),
       service_(*options_.first_keys) {

@@ -29,9 +29,11 @@ bool ServerFaults::IsDue(size_t index, int64_t occurrence) {
   return chances_[index].Below(static_cast<uint64_t>(armed.fault.one_in)) == 0;
 }
 
-const Fault* ServerFaults::Inject(FaultKind kind, int64_t occurrence) {
+const Fault* ServerFaults::Inject(FaultKind kind, int64_t occurrence,
+                                  const wire::Changes& changes) {
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (faults_[i].fault.kind != kind || !IsDue(i, occurrence)) continue;
+    if (changes && !changes(faults_[i].fault)) continue;
     ++state_.injections[i];
     if (told_) told_(i, occurrence);
     return &faults_[i].fault;

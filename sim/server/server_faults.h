@@ -47,8 +47,9 @@ class ServerFaults {
   ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed, LastingState& state);
 
   [[nodiscard]] bool empty() const { return faults_.empty(); }
-  // The fault that hits this occurrence, or null. Counts the injection.
-  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence);
+  // The fault that hits this occurrence and changes something, or null. Counts the injection.
+  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence,
+                                    const wire::Changes& changes = {});
   // `told` gets each injection: the fault's index in the list, and the occurrence.
   void OnInjection(std::function<void(size_t fault, int64_t occurrence)> told) {
     told_ = std::move(told);

@@ -1,6 +1,5 @@
 #include "sim/wire/message_faults.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "sim/core/random.h"
@@ -34,30 +33,36 @@ void FillWithGarbage(uint64_t seed, FaultKind kind, int64_t occurrence, std::str
   for (char& byte : bytes) byte = static_cast<char>(random.Next());
 }
 
+// Puts the fault's number into a field of the message, unless that has it already.
+template <typename Field>
+void Falsify(const InjectFn& inject, FaultKind kind, int64_t occurrence, char* field) {
+  const auto differs = [field](const Fault& f) {
+    return Load<Field>(field, 0) != static_cast<Field>(f.size);
+  };
+  if (const Fault* f = inject(kind, occurrence, differs))
+    Store(field, 0, static_cast<Field>(f->size));
+}
+
 int Break(const InjectFn& inject, uint64_t seed, const MessageKinds& kinds, int64_t occurrence,
           std::optional<size_t> length_offset, std::string& bytes) {
-  if (const Fault* f = inject(kinds.id, occurrence)) {
-    Store<int32_t>(bytes.data(), kIdOffset, static_cast<int32_t>(f->size));
-  }
-  if (const Fault* f = inject(kinds.size, occurrence)) {
-    Store<int32_t>(bytes.data(), kSizeOffset, static_cast<int32_t>(f->size));
-  }
+  Falsify<int32_t>(inject, kinds.id, occurrence, bytes.data() + kIdOffset);
+  Falsify<int32_t>(inject, kinds.size, occurrence, bytes.data() + kSizeOffset);
   if (length_offset && *length_offset + sizeof(uint64_t) <= bytes.size()) {
-    if (const Fault* f = inject(kinds.length, occurrence)) {
-      Store<uint64_t>(bytes.data(), *length_offset, static_cast<uint64_t>(f->size));
-    }
+    Falsify<uint64_t>(inject, kinds.length, occurrence, bytes.data() + *length_offset);
   }
-  if (const Fault* f = inject(kinds.truncate, occurrence)) {
-    bytes.resize(std::min(bytes.size(), static_cast<size_t>(f->size)));
+  const auto shortens = [&](const Fault& f) { return f.size < std::ssize(bytes); };
+  const auto lengthens = [&](const Fault& f) { return f.size > std::ssize(bytes); };
+  if (const Fault* f = inject(kinds.truncate, occurrence, shortens)) {
+    bytes.resize(static_cast<size_t>(f->size));
   }
-  if (const Fault* f = inject(kinds.oversize, occurrence)) {
-    bytes.resize(std::max(bytes.size(), static_cast<size_t>(f->size)), '\0');
+  if (const Fault* f = inject(kinds.oversize, occurrence, lengthens)) {
+    bytes.resize(static_cast<size_t>(f->size), '\0');
   }
-  if (inject(kinds.garbage, occurrence) != nullptr) {
+  if (inject(kinds.garbage, occurrence, [&](const Fault&) { return !bytes.empty(); }) != nullptr) {
     FillWithGarbage(seed, kinds.garbage, occurrence, bytes);
   }
-  if (inject(kinds.drop, occurrence) != nullptr) return 0;
-  return inject(kinds.duplicate, occurrence) != nullptr ? 2 : 1;
+  if (inject(kinds.drop, occurrence, {}) != nullptr) return 0;
+  return inject(kinds.duplicate, occurrence, {}) != nullptr ? 2 : 1;
 }
 
 }  // namespace

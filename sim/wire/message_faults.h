@@ -18,9 +18,12 @@
 
 namespace cmapsim::wire {
 
-// Returns the fault of this kind that hits the nth occurrence, or null. The call counts as the
-// injection.
-using InjectFn = std::function<const Fault*(FaultKind kind, int64_t occurrence)>;
+// Whether a fault that is due would change anything. Empty: it always does.
+using Changes = std::function<bool(const Fault&)>;
+// Returns the fault of this kind that hits the nth occurrence and `changes` something, or null. The
+// call counts as the injection.
+using InjectFn =
+    std::function<const Fault*(FaultKind kind, int64_t occurrence, const Changes& changes)>;
 
 // Return how often to send the message. A length is changed only if the reply holds a value.
 [[nodiscard]] int BreakReply(const InjectFn& inject, uint64_t seed, int64_t request,

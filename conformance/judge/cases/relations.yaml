@@ -174,6 +174,13 @@ cases:
       > 9 dec task=2
       = crash SIGSEGV
     departs: cmap_inc.returns [concurrent.handle] crash SIGSEGV
+  - name: a signal without a handler may stop the client for good
+    steps: |
+      {op: initialize}
+      {op: signal, signal: SIGTSTP}
+    trace: |
+      > 0 initialize
+      = deadlock SIGTSTP
   - name: a signal without a handler may end the run
     steps: |
       {op: initialize}

@@ -33,13 +33,14 @@ std::string CallsOf(std::string_view trace) {
   return calls;
 }
 
-// Adds a delay of 0 to every interposed call, so that each call leaves a line in the trace.
+// Adds a tiny delay to every interposed call, so that each call leaves a line in the trace.
 Plan WithEveryCallNoted(Plan plan) {
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     Fault fault;
     fault.kind = FaultKind::kHostDelay;
     fault.call = static_cast<LibcCall>(i);
     fault.nth = 0;
+    fault.delay_ns = 1;
     plan.faults.push_back(fault);
   }
   return plan;
@@ -80,6 +81,25 @@ TEST_P(FaultsMatchLiveTest, TheSameCallsAreCountedInTheSameOrder) {
   for (const char* text : plans) {
     const Plan plan = WithEveryCallNoted(PlanOf(text));
     EXPECT_EQ(CallsOf(Live(plan)), CallsOf(Simulated(plan))) << text;
+  }
+}
+
+TEST_P(FaultsMatchLiveTest, SignalsComeDuringASleepAndStopTheClientAlike) {
+  const std::pair<std::string, std::string> plans[] = {
+      {"{op: sigaction, signal: SIGUSR1, on_signal: [{steps: [{op: set, key: test.a, value: "
+       "uint8:1}]}]},"
+       "{op: signal, signal: SIGUSR1, after: 1s}",
+       "finished"},
+      {"{op: signal, signal: SIGTSTP, after: 1s}, {op: signal, signal: SIGCONT, after: 1h}",
+       "finished"},
+      {"{op: signal, signal: SIGSTOP}, {op: signal, signal: SIGCONT, after: 1m}", "finished"},
+      {"{op: signal, signal: SIGTTIN, after: 1s}", "deadlock SIGTTIN"}};
+  for (const auto& [steps, ending] : plans) {
+    const Plan plan = PlanOf("steps: [{op: initialize}, " + steps +
+                             ", {op: sleep, duration: 10s}, {op: get_uint8, key: test.a}]");
+    const std::string live = Live(plan);
+    EXPECT_EQ(Comparable(live), Comparable(Simulated(plan))) << steps;
+    EXPECT_EQ(EndingOf(live).value().words, ending) << live;
   }
 }
 

@@ -91,8 +91,8 @@ void ServiceShim::Begin(uint32_t round) {
   }
 }
 
-const Fault* ServiceShim::Inject(FaultKind kind, int64_t occurrence) {
-  const Fault* fault = injector_.Inject(kind, occurrence, 0);
+const Fault* ServiceShim::Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes) {
+  const Fault* fault = injector_.Inject(kind, occurrence, 0, changes);
   PublishLines();
   return fault;
 }

@@ -67,7 +67,7 @@ class ServiceShim : protected server::Endpoint::Below {
   static constexpr size_t kLinesSize = size_t{64} << 10;
 
   void Begin(uint32_t round);
-  virtual const Fault* Inject(FaultKind kind, int64_t occurrence);
+  virtual const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes);
   void PublishLines();
   void NoteNextDue();
   void CloseLater(server::Endpoint::ClientId client);
@@ -95,8 +95,9 @@ class ServiceShim : protected server::Endpoint::Below {
   std::vector<char> lines_;
   TraceWriter writer_;
   Injector injector_{writer_};
-  const wire::InjectFn inject_ = [this](FaultKind kind, int64_t occurrence) {
-    return Inject(kind, occurrence);
+  const wire::InjectFn inject_ = [this](FaultKind kind, int64_t occurrence,
+                                        const wire::Changes& changes) {
+    return Inject(kind, occurrence, changes);
   };
   server::Endpoint::Counts no_counts_;  // without orders
   server::Endpoint::Counts& counts_;

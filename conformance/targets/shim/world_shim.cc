@@ -178,10 +178,10 @@ class WorldShim : public ServiceShim {
     }
   }
 
-  const Fault* Inject(FaultKind kind, int64_t occurrence) override {
+  const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes) override {
     trace_.OnPoint(kind, occurrence);
     if (TheAdopted().expected) TakeAddedFaults();
-    return faults_->Inject(kind, occurrence);
+    return faults_->Inject(kind, occurrence, changes);
   }
 
   // Traces a reply that has an error, unless the error only says that nothing was found.

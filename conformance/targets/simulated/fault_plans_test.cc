@@ -104,6 +104,29 @@ TEST_P(FaultPlansTest, EveryPlanInjectsAndGivesWhatIsRecorded) {
   }
 }
 
+TEST_P(FaultPlansTest, AFaultThatChangesNothingIsNotInjected) {
+  const std::string steps = "steps: [{op: initialize}, {op: get, key: totem.version, buffer: 4}]";
+  const std::string plain = TraceOf(*target_, PlanOf(steps));
+  for (const std::string fault :
+       {"host.send.short, size: 99999, nth: 0", "host.recvmsg.short, size: 99999",
+        "host.connect.delay, delay: 0", "service.reply.delay, delay: 0", "service.reply.reorder",
+        "service.reply.truncate, size: 99999", "service.reply.oversize, size: 1",
+        "service.reply.length, size: 4", "service.reply.id, number: 2"}) {
+    EXPECT_EQ(TraceOf(*target_, PlanOf("faults: [{fault: " + fault + "}]\n" + steps)), plain)
+        << fault;
+  }
+}
+
+TEST_P(FaultPlansTest, AnAllocationCanBeLateAndGetASignal) {
+  const auto ending = [this](const std::string& fault) {
+    const std::string trace =
+        TraceOf(*target_, PlanOf("faults: [" + fault + "]\nsteps: [{op: initialize}]"));
+    return trace.substr(WithoutEnding(trace).size());
+  };
+  EXPECT_EQ(ending("{fault: host.calloc.delay, delay: 1s}"), "1000000000 = finished\n");
+  EXPECT_EQ(ending("{fault: host.signal, signal: SIGTERM, call: malloc}"), "0 = crash SIGTERM\n");
+}
+
 // What the service has of the plan in a world (fixtures/programs/plan_client.cc).
 Plan OfService(const Plan& plan, Transport transport) {
   Plan of_service = plan;

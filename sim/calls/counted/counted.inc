@@ -59,8 +59,8 @@ COUNTED(ByHand, fcntl)
 COUNTED(ByHand, ioctl)
 
 // Waiting for descriptors.
-COUNTED(Plain, select, (count, read, write, except, timeout))
-COUNTED(Plain, pselect, (count, read, write, except, timeout, mask))
+COUNTED(ByHand, select)
+COUNTED(ByHand, pselect)
 COUNTED(Always, epoll_create, (size), size)
 COUNTED(Always, epoll_create1, (flags), flags)
 COUNTED(OnDescriptor, epoll_ctl, (epoll, operation, fd, event))

@@ -2,11 +2,9 @@
 // counted.inc, and need none of this by hand.
 //
 //   extern "C" ssize_t write(int fd, const void* bytes, size_t size) {
-//     return OnDescriptor(LibcCall::write, fd,
-//                         [&](size_t most) { return Real().write(fd, bytes, min(size, most)); });
+//     return Moving(LibcCall::write, fd, size,
+//                   [&](size_t most) { return Real().write(fd, bytes, most); });
 //   }
-//
-// A fault can cut a call short, so the function gets the number of bytes that it may move.
 #pragma once
 
 #include <cerrno>
@@ -21,19 +19,20 @@
 namespace cmapsim {
 inline namespace calls {
 
-inline constexpr size_t kNoLimit = SIZE_MAX;
+using Faults = const InjectedFaults&;
 
-// `argument` is for the trace: a number or a path. Null: it shows none.
+// `argument` is for the trace: a number or a path. Null: it shows none. `real` gets the faults that
+// are left to it: short and ready.
 template <typename RealCall, typename Argument = int64_t>
 auto Counted(LibcCall id, RealCall real, const Argument* argument = nullptr) {
-  if (!InClient()) return real(kNoLimit);
+  if (!InClient()) return real({});
   const InjectedFaults injected = CountRealCall(id);
-  decltype(real(kNoLimit)) result = 0;
+  decltype(real({})) result = 0;
   if (injected.error != 0) {
     errno = injected.error;
     result = static_cast<decltype(result)>(-1);
   } else if (!injected.end) {
-    result = real(injected.Most(kNoLimit));
+    result = real(injected);
   }
   if (InWorld()) {
     const auto told = static_cast<int64_t>(result);
@@ -49,7 +48,18 @@ auto Always(LibcCall id, int64_t argument, RealCall real) {
 
 template <typename RealCall>
 auto OnDescriptor(LibcCall id, int fd, RealCall real) {
-  return InWorld() && !IsCounted(fd) ? real(kNoLimit) : Always(id, fd, real);
+  return InWorld() && !IsCounted(fd) ? real({}) : Always(id, fd, real);
+}
+
+// A read or write of `size` bytes. A fault can cut it short, so `real` gets the number of bytes
+// that it may move.
+template <typename RealCall>
+ssize_t Moving(LibcCall id, int fd, size_t size, RealCall real) {
+  return OnDescriptor(id, fd, [&](Faults injected) {
+    const ssize_t result = real(injected.Most(size));
+    if (injected.HasCut(size, result)) NoteRealCut(injected);
+    return result;
+  });
 }
 
 // Whether client code runs and the path is virtual. `at` gets its plain form.
@@ -58,7 +68,7 @@ auto OnDescriptor(LibcCall id, int fd, RealCall real) {
 template <typename RealCall>
 int OnPath(LibcCall id, int directory, const char* path, RealCall real) {
   VirtualPath at;
-  return IsCountedPath(directory, path, at) ? Counted(id, real, at.text) : real(kNoLimit);
+  return IsCountedPath(directory, path, at) ? Counted(id, real, at.text) : real({});
 }
 
 // A call that returns its error and leaves errno alone, as the functions of pthreads do.

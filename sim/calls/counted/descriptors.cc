@@ -1,8 +1,8 @@
 // Calls that make, close, read and write descriptors, and map files: see counted.inc.
 #include <algorithm>
+#include <array>
+#include <climits>
 #include <span>
-#include <string>
-#include <utility>
 
 #include "sim/calls/call_lines.h"
 #include "sim/calls/counted/counting.h"
@@ -12,18 +12,45 @@ namespace cmapsim {
 inline namespace calls {
 namespace {
 
-// The first `most` bytes of a message.
-std::string Joined(std::span<const iovec> parts, size_t most) {
-  std::string bytes;
-  for (const iovec& part : parts)
-    bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);
-  bytes.resize(std::min(bytes.size(), most));
-  return bytes;
+using Parts = std::span<const iovec>;
+
+// Calls `real` with the parts that hold the first `most` bytes. It has a large frame.
+template <typename RealCall>
+[[gnu::noinline]] ssize_t WithFirstBytes(Parts parts, size_t most, RealCall real) {
+  std::array<iovec, IOV_MAX> first;
+  std::ranges::transform(parts, first.begin(), [&most](iovec part) {
+    most -= part.iov_len = std::min(part.iov_len, most);
+    return part;
+  });
+  return real(Parts(first.data(), parts.size()));
+}
+
+// As Moving. Without a fault the parts are not read here, since Linux must judge their address.
+template <typename RealCall>
+ssize_t MoveParts(Faults injected, Parts parts, RealCall real) {
+  if (injected.most < 0 || parts.size() > IOV_MAX) return real(parts);
+  size_t size = 0;
+  for (const iovec& part : parts) size += part.iov_len;
+  const ssize_t result = WithFirstBytes(parts, injected.Most(size), real);
+  if (injected.HasCut(size, result)) NoteRealCut(injected);
+  return result;
+}
+
+// sendmsg or recvmsg, which `real` makes with the header that it gets.
+template <typename RealCall>
+ssize_t MoveMessage(Faults injected, msghdr& message, RealCall real) {
+  iovec* const given = message.msg_iov;
+  const ssize_t result = MoveParts(injected, {given, message.msg_iovlen}, [&](Parts parts) {
+    message.msg_iov = const_cast<iovec*>(parts.data());
+    return real(&message);
+  });
+  message.msg_iov = given;
+  return result;
 }
 
 template <typename RealCall>
 int DuplicateAt(LibcCall id, int fd, int at, RealCall real) {
-  if (InWorld() && !IsCounted(fd) && !IsCounted(at)) return real(0);
+  if (InWorld() && !IsCounted(fd) && !IsCounted(at)) return real({});
   const int result = Always(id, fd, real);
   if (result >= 0 && InWorld()) SetCounted(at, IsCounted(fd));
   return result;
@@ -38,9 +65,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 extern "C" {
 
 int socket(int domain, int type, int protocol) noexcept {
-  const auto real = [&](size_t) { return Real().socket(domain, type, protocol); };
+  const auto real = [&](Faults) { return Real().socket(domain, type, protocol); };
   if (domain == AF_UNIX || !InWorld()) return Always(LibcCall::socket, type, real);
-  const int fd = real(0);
+  const int fd = real({});
   SetCounted(fd, false);
   return fd;
 }
@@ -63,16 +90,16 @@ int close(int fd) {
 }
 
 int dup2(int fd, int at) noexcept {
-  return DuplicateAt(LibcCall::dup2, fd, at, [&](size_t) { return Real().dup2(fd, at); });
+  return DuplicateAt(LibcCall::dup2, fd, at, [&](Faults) { return Real().dup2(fd, at); });
 }
 
 int dup3(int fd, int at, int flags) noexcept {
-  return DuplicateAt(LibcCall::dup3, fd, at, [&](size_t) { return Real().dup3(fd, at, flags); });
+  return DuplicateAt(LibcCall::dup3, fd, at, [&](Faults) { return Real().dup3(fd, at, flags); });
 }
 
 int fcntl(int fd, int command, ...) {
   const long argument = CMAPSIM_ARGUMENT_AFTER(command, long);
-  return OnDescriptor(LibcCall::fcntl, fd, [&](size_t) {
+  return OnDescriptor(LibcCall::fcntl, fd, [&](Faults) {
     const int result = Real().fcntl(fd, command, argument);
     const bool duplicates = command == F_DUPFD || command == F_DUPFD_CLOEXEC;
     if (duplicates && result >= 0 && InWorld()) SetCounted(result, IsCounted(fd));
@@ -83,58 +110,51 @@ int fcntl(int fd, int command, ...) {
 int ioctl(int fd, unsigned long request, ...) noexcept {
   void* const argument = CMAPSIM_ARGUMENT_AFTER(request, void*);
   return OnDescriptor(LibcCall::ioctl, fd,
-                      [&](size_t) { return Real().ioctl(fd, request, argument); });
+                      [&](Faults) { return Real().ioctl(fd, request, argument); });
 }
 
 ssize_t sendmsg(int fd, const msghdr* message, int flags) {
-  return OnDescriptor(LibcCall::sendmsg, fd, [&](size_t most) {
-    if (most == kNoLimit) return Real().sendmsg(fd, message, flags);
-    const std::string bytes = Joined({message->msg_iov, message->msg_iovlen}, most);
-    return Real().send(fd, bytes.data(), bytes.size(), flags);
+  return OnDescriptor(LibcCall::sendmsg, fd, [&](Faults injected) {
+    const auto real = [&](const msghdr* header) { return Real().sendmsg(fd, header, flags); };
+    if (injected.most < 0) return real(message);
+    msghdr copy = *message;
+    return MoveMessage(injected, copy, real);
   });
 }
 
 ssize_t writev(int fd, const iovec* parts, int count) {
-  return OnDescriptor(LibcCall::writev, fd, [&](size_t most) {
+  return OnDescriptor(LibcCall::writev, fd, [&](Faults injected) {
     if (InClient()) NoteRealRequest();
-    if (most == kNoLimit) return Real().writev(fd, parts, count);
-    const std::string bytes = Joined({parts, static_cast<size_t>(count)}, most);
-    return Real().write(fd, bytes.data(), bytes.size());
+    return MoveParts(injected, {parts, static_cast<unsigned>(count)},
+                     [&](Parts first) { return Real().writev(fd, first.data(), count); });
   });
 }
 
 ssize_t recv(int fd, void* out, size_t size, int flags) {
-  return OnDescriptor(LibcCall::recv, fd, [&](size_t most) {
+  return Moving(LibcCall::recv, fd, size, [&](size_t most) {
     if (InClient()) AwaitReplyToRequest(fd);
-    return Real().recv(fd, out, std::min(size, most), flags);
+    return Real().recv(fd, out, most, flags);
   });
 }
 
-// A call that a fault cuts short uses only its first part.
 ssize_t recvmsg(int fd, msghdr* message, int flags) {
-  return OnDescriptor(LibcCall::recvmsg, fd, [&](size_t most) {
+  return OnDescriptor(LibcCall::recvmsg, fd, [&](Faults injected) {
     if (InClient()) AwaitReplyToSetup(fd);
-    if (most == kNoLimit || message->msg_iovlen == 0) return Real().recvmsg(fd, message, flags);
-    iovec first = {message->msg_iov->iov_base, std::min(message->msg_iov->iov_len, most)};
-    iovec* const parts = std::exchange(message->msg_iov, &first);
-    const size_t count = std::exchange(message->msg_iovlen, 1);
-    const ssize_t result = Real().recvmsg(fd, message, flags);
-    message->msg_iov = parts;
-    message->msg_iovlen = count;
-    return result;
+    const auto real = [&](msghdr* header) { return Real().recvmsg(fd, header, flags); };
+    return injected.most < 0 ? real(message) : MoveMessage(injected, *message, real);
   });
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
-  return OnDescriptor(LibcCall::readv, fd, [&](size_t most) {
-    if (most == kNoLimit || count < 1) return Real().readv(fd, parts, count);
-    return Real().read(fd, parts[0].iov_base, std::min(parts[0].iov_len, most));
+  return OnDescriptor(LibcCall::readv, fd, [&](Faults injected) {
+    return MoveParts(injected, {parts, static_cast<unsigned>(count)},
+                     [&](Parts first) { return Real().readv(fd, first.data(), count); });
   });
 }
 
 int posix_fallocate(int fd, off_t offset, off_t size) {
   return AsError([&] {
-    return OnDescriptor(LibcCall::posix_fallocate, fd, [&](size_t) {
+    return OnDescriptor(LibcCall::posix_fallocate, fd, [&](Faults) {
       errno = Real().posix_fallocate(fd, offset, size);
       return errno == 0 ? 0 : -1;
     });
@@ -142,7 +162,7 @@ int posix_fallocate(int fd, off_t offset, off_t size) {
 }
 
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {
-  auto* const mapped = reinterpret_cast<void*>(Counted(LibcCall::mmap, [&](size_t) {
+  auto* const mapped = reinterpret_cast<void*>(Counted(LibcCall::mmap, [&](Faults) {
     return reinterpret_cast<intptr_t>(Real().mmap(address, size, protection, flags, fd, offset));
   }));
   if (InWorld() && mapped != MAP_FAILED)

@@ -68,6 +68,14 @@ InjectedFaults CountRealCall(LibcCall call, bool waits) {
   return injected;
 }
 
+void NoteRealCut(const InjectedFaults& injected) {
+  const AsHarness harness;
+  const int before = errno;
+  injected.short_of->NoteCut(injected,
+                             g_world_client != nullptr ? FollowWorld() : g_real_client.now());
+  errno = before;
+}
+
 void RaiseReally(int signal) {
   syscall(SYS_tgkill, syscall(SYS_getpid), syscall(SYS_gettid), signal);
 }

@@ -43,6 +43,8 @@ void EnterRealClient();
 // of the clock and signals have already happened when this returns. With `waits`, the caller raises
 // the signal itself during its wait.
 [[nodiscard]] InjectedFaults CountRealCall(LibcCall call, bool waits = false);
+// After a call that HasCut. Leaves errno alone.
+void NoteRealCut(const InjectedFaults& injected);
 // These two make the first receive after a request wait a while for the reply, as on the virtual
 // host. Otherwise the speed of the processors would decide how often the client polls, and so which
 // call is the nth. They act only if the plan has faults.

@@ -40,12 +40,12 @@ extern "C" {
 
 int openat(int directory, const char* path, int flags, ...) {
   const auto mode = CMAPSIM_ARGUMENT_AFTER(flags, mode_t);
-  const auto real = [&](size_t) { return Real().openat(directory, path, flags, mode); };
+  const auto real = [&](Faults) { return Real().openat(directory, path, flags, mode); };
   VirtualPath at;
   if (IsCountedPath(directory, path, at) && (flags & O_TMPFILE) != O_TMPFILE) {
     return Counted(LibcCall::open, real, at.text);
   }
-  const int fd = real(0);
+  const int fd = real({});
   if (InWorld()) SetCounted(fd, false);
   return fd;
 }
@@ -54,12 +54,12 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
   if ((flags & AT_EMPTY_PATH) != 0 && directory >= 0 && IsEmptyPath(path))
     return fstat(directory, out);
   return OnPath(LibcCall::stat, directory, path,
-                [&](size_t) { return Real().fstatat(directory, path, out, flags); });
+                [&](Faults) { return Real().fstatat(directory, path, out, flags); });
 }
 
 int renameat2(int old_directory, const char* old_path, int directory, const char* path,
               unsigned flags) noexcept {
-  const auto real = [&](size_t) {
+  const auto real = [&](Faults) {
     return Real().renameat2(old_directory, old_path, directory, path, flags);
   };
   VirtualPath from;
@@ -72,7 +72,7 @@ DIR* opendir(const char* path) {
   VirtualPath at;
   if (!IsCountedPath(AT_FDCWD, path, at)) return Real().opendir(path);
   DIR* stream = nullptr;
-  const auto real = [&](size_t) { return (stream = Real().opendir(path)) == nullptr ? -1 : 0; };
+  const auto real = [&](Faults) { return (stream = Real().opendir(path)) == nullptr ? -1 : 0; };
   if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld()) SetCounted(dirfd(stream), true);
   return stream;
 }
@@ -80,14 +80,14 @@ DIR* opendir(const char* path) {
 DIR* fdopendir(int fd) {
   if (!InWorld() || !IsCounted(fd)) return Real().fdopendir(fd);
   DIR* stream = nullptr;
-  Counted(LibcCall::opendir, [&](size_t) { return (stream = Real().fdopendir(fd)) ? 0 : -1; });
+  Counted(LibcCall::opendir, [&](Faults) { return (stream = Real().fdopendir(fd)) ? 0 : -1; });
   return stream;
 }
 
 dirent* readdir(DIR* stream) {
   if (!IsCountedStream(stream)) return Real().readdir(stream);
   dirent* entry = nullptr;
-  Counted(LibcCall::readdir, [&](size_t) { return (entry = Real().readdir(stream)) ? 1 : 0; });
+  Counted(LibcCall::readdir, [&](Faults) { return (entry = Real().readdir(stream)) ? 1 : 0; });
   return entry;
 }
 
@@ -95,7 +95,7 @@ int closedir(DIR* stream) {
   if (!IsCountedStream(stream)) return Real().closedir(stream);
   SetCounted(dirfd(stream), false);
   const int result = Real().closedir(stream);
-  return Counted(LibcCall::closedir, [result](size_t) { return result; });
+  return Counted(LibcCall::closedir, [result](Faults) { return result; });
 }
 
 }  // extern "C"

@@ -11,8 +11,8 @@ namespace cmapsim {
 inline namespace calls {
 namespace {
 
-// Passes on the result of a real call. In a world, remembers two descriptors that it has opened,
-// what an epoll waits for, and the end of a mapping.
+// Passes on the result of a real call. Remembers what an epoll waits for, and in a world two
+// descriptors that it has opened, and the end of a mapping.
 template <typename Result, typename... Given>
 Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {
@@ -21,7 +21,7 @@ Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] 
     if (opens && result == 0 && InWorld()) NotePair(std::get<int*>(std::tuple(given...)));
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {
-    if (result == 0 && InWorld()) NoteWatched(given...);
+    if (result == 0 && (InWorld() || (InClient() && g_real_client.faults))) NoteWatched(given...);
   }
   if constexpr (std::is_same_v<std::tuple<Given...>, std::tuple<void*, size_t>>) {
     if (call == LibcCall::munmap && result == 0 && InWorld()) NoteMapping(given..., false);
@@ -52,7 +52,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 // NOLINTBEGIN(bugprone-macro-parentheses): names, and lists of them
 #define CMAPSIM_REAL(name, parameters)                                                 \
-  [&](size_t = 0) {                                                                    \
+  [&](Faults = {}) {                                                                   \
     return Remember(counted_as::name, Real().name parameters CMAPSIM_MORE parameters); \
   }
 #define CMAPSIM_RETURNS(name, parameters, ...) \
@@ -70,8 +70,8 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
       name, parameters,                        \
       OnDescriptor(counted_as::name, CMAPSIM_FIRST parameters, CMAPSIM_REAL(name, parameters)))
 #define CMAPSIM_Moves(name, parameters)                                                   \
-  CMAPSIM_RETURNS(name, parameters, OnDescriptor(counted_as::name, fd, [&](size_t most) { \
-                    size = std::min(size, most);                                          \
+  CMAPSIM_RETURNS(name, parameters, Moving(counted_as::name, fd, size, [&](size_t most) { \
+                    size = most;                                                          \
                     return Real().name parameters;                                        \
                   }))
 #define CMAPSIM_OnPath(name, parameters, directory, path) \

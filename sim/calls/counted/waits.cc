@@ -1,5 +1,6 @@
 // Calls that wait, read clocks, and begin threads: see counted.inc.
 #include <algorithm>
+#include <array>
 #include <span>
 
 #include "sim/calls/call_lines.h"
@@ -69,15 +70,32 @@ int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, con
 template <typename RealCall>
 int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeout_ns,
                  RealCall real) {
-  if (!InWorld()) return Counted(id, real);
+  if (!InClient()) return real({});
   const InjectedFaults injected = CountRealCall(id);
   if (injected.error != 0) errno = injected.error;
   const int result = injected.error != 0 ? -1
                      : injected.ready    ? PretendWatched(fd, events, most, injected.revents)
-                                         : real(0);
+                                         : real({});
   const int told = result < 0 ? -errno : result;
-  TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
+  if (InWorld()) TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
   return result;
+}
+
+// What a fault makes of a select: all descriptors are ready for `revents`, as Linux maps them.
+int PretendSelected(int count, const std::array<fd_set*, 3>& sets, short revents) {
+  constexpr std::array<int, 3> kOfSet = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
+  if ((revents & POLLNVAL) != 0) {
+    errno = EBADF;
+    return -1;
+  }
+  int ready = 0;
+  for (size_t i = 0; i < sets.size(); ++i) {
+    for (int fd = 0; sets[i] != nullptr && fd < std::min(count, FD_SETSIZE); ++fd) {
+      if ((revents & kOfSet[i]) == 0) FD_CLR(fd, sets[i]);
+      if (FD_ISSET(fd, sets[i])) ++ready;
+    }
+  }
+  return ready;
 }
 
 // How far faults have moved the real-time clock of a client beside a real service.
@@ -102,13 +120,28 @@ int ppoll(pollfd* fds, nfds_t count, const timespec* timeout, const sigset_t* ma
   return CountedPoll(LibcCall::ppoll, {fds, count}, timeout, mask);
 }
 
+int select(int count, fd_set* read, fd_set* write, fd_set* except, timeval* timeout) {
+  return Counted(LibcCall::select, [&](Faults injected) {
+    return injected.ready ? PretendSelected(count, {read, write, except}, injected.revents)
+                          : Real().select(count, read, write, except, timeout);
+  });
+}
+
+int pselect(int count, fd_set* read, fd_set* write, fd_set* except, const timespec* timeout,
+            const sigset_t* mask) {
+  return Counted(LibcCall::pselect, [&](Faults injected) {
+    return injected.ready ? PretendSelected(count, {read, write, except}, injected.revents)
+                          : Real().pselect(count, read, write, except, timeout, mask);
+  });
+}
+
 int epoll_wait(int fd, epoll_event* events, int most, int timeout_ms) {
   return CountedEpoll(LibcCall::epoll_wait, fd, events, most, TimeoutOf(timeout_ms),
-                      [&](size_t) { return Real().epoll_wait(fd, events, most, timeout_ms); });
+                      [&](Faults) { return Real().epoll_wait(fd, events, most, timeout_ms); });
 }
 
 int epoll_pwait(int fd, epoll_event* events, int most, int timeout_ms, const sigset_t* mask) {
-  return CountedEpoll(LibcCall::epoll_pwait, fd, events, most, TimeoutOf(timeout_ms), [&](size_t) {
+  return CountedEpoll(LibcCall::epoll_pwait, fd, events, most, TimeoutOf(timeout_ms), [&](Faults) {
     return Real().epoll_pwait(fd, events, most, timeout_ms, mask);
   });
 }
@@ -116,23 +149,23 @@ int epoll_pwait(int fd, epoll_event* events, int most, int timeout_ms, const sig
 int epoll_pwait2(int fd, epoll_event* events, int most, const timespec* timeout,
                  const sigset_t* mask) {
   return CountedEpoll(LibcCall::epoll_pwait2, fd, events, most, TimeoutOf(timeout),
-                      [&](size_t) { return Real().epoll_pwait2(fd, events, most, timeout, mask); });
+                      [&](Faults) { return Real().epoll_pwait2(fd, events, most, timeout, mask); });
 }
 
 int sem_timedwait(sem_t* semaphore, const timespec* until) {
-  return Counted(LibcCall::sem_timedwait, [&](size_t) {
+  return Counted(LibcCall::sem_timedwait, [&](Faults) {
     return WaitEndably(-1, [&] { return Real().sem_timedwait(semaphore, until); });
   });
 }
 
 int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* until) {
-  return Counted(LibcCall::sem_timedwait, [&](size_t) {
+  return Counted(LibcCall::sem_timedwait, [&](Faults) {
     return WaitEndably(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
   });
 }
 
 int clock_gettime(clockid_t clock, timespec* out) noexcept {
-  return Always(LibcCall::clock_gettime, clock, [&](size_t) {
+  return Always(LibcCall::clock_gettime, clock, [&](Faults) {
     const int result = Real().clock_gettime(clock, out);
     if (result == 0 && Jump() != 0 && IsRealtime(clock)) *out = ToTimespec(ToNanos(*out) + Jump());
     return result;
@@ -140,7 +173,7 @@ int clock_gettime(clockid_t clock, timespec* out) noexcept {
 }
 
 int gettimeofday(timeval* out, void* zone) noexcept {
-  return Always(LibcCall::gettimeofday, 0, [&](size_t) {
+  return Always(LibcCall::gettimeofday, 0, [&](Faults) {
     const int result = Real().gettimeofday(out, zone);
     if (result != 0 || Jump() == 0) return result;
     *out = ToTimeval(out->tv_sec * kSecond + out->tv_usec * kMicrosecond + Jump());
@@ -149,7 +182,7 @@ int gettimeofday(timeval* out, void* zone) noexcept {
 }
 
 time_t time(time_t* out) noexcept {
-  return Always(LibcCall::time, 0, [&](size_t) {
+  return Always(LibcCall::time, 0, [&](Faults) {
     const time_t now = Real().time(nullptr) + Jump() / kSecond;
     if (out != nullptr) *out = now;
     return now;
@@ -161,7 +194,7 @@ int clock_nanosleep(clockid_t clock, int flags, const timespec* when, timespec* 
     timespec now = {};
     if (InWorld() && (flags & TIMER_ABSTIME) != 0) Real().clock_gettime(clock, &now);
     const Nanos duration_ns = std::max<Nanos>(TimeoutOf(when) - ToNanos(now), 0);
-    return Always(LibcCall::clock_nanosleep, duration_ns, [&](size_t) {
+    return Always(LibcCall::clock_nanosleep, duration_ns, [&](Faults) {
       errno = Real().clock_nanosleep(clock, flags, when, left);
       return errno == 0 ? 0 : -1;
     });

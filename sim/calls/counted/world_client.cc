@@ -120,10 +120,14 @@ void CountWork(LibcCall call) {
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
-  g_world_client->trace.Follow();
-  const InjectedFaults injected = injector.Take(call, TheClock().now - TheInit().program_start);
+  const InjectedFaults injected = injector.Take(call, FollowWorld());
   if (all.error == 0) all.error = injected.error;
-  if (injected.most >= 0) all.most = injected.most;
+  if (injected.most >= 0) {
+    all.most = injected.most;
+    all.short_of = injected.short_of;
+    all.short_index = injected.short_index;
+    all.short_occurrence = injected.short_occurrence;
+  }
   all.end = all.end || injected.end;
   if (injected.ready) all.revents = injected.revents;
   all.ready = all.ready || injected.ready;
@@ -247,13 +251,17 @@ InjectedFaults CountInWorld(LibcCall call) {
   return injected;
 }
 
+Nanos FollowWorld() {
+  g_world_client->trace.Follow();
+  return TheClock().now - TheInit().program_start;
+}
+
 bool InjectsInClient(FaultKind kind) {
   const AsHarness harness;
   WorldClient& client = *g_world_client;
   if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
-  client.trace.Follow();
   const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
-  return client.of_program.Inject(kind, nth, TheClock().now - TheInit().program_start) != nullptr;
+  return client.of_program.Inject(kind, nth, FollowWorld()) != nullptr;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {

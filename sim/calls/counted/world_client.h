@@ -112,6 +112,8 @@ void WorkInWorld();
 // Before a call: counts it, and returns what hits it. Delays, jumps of the clock and signals are
 // taken care of.
 [[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
+// Before an injector writes a line: catches up with the trace, and returns the line's time.
+[[nodiscard]] Nanos FollowWorld();
 // Counts a point of a fault of the service that only the client sees. Tells whether it is injected.
 [[nodiscard]] bool InjectsInClient(FaultKind kind);
 

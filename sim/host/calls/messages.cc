@@ -26,10 +26,14 @@ ssize_t Persist(VirtualHost& host, ServiceSocket& socket, int flags, Nanos timeo
   return woken == Woken::kInterrupted ? -EINTR : result;
 }
 
-// A call that a fault cuts short uses only its first part.
+void NoteIfCut(HostCall& call, size_t size, ssize_t result) {
+  if (call.injected.HasCut(size, result))
+    call.host.injector().NoteCut(call.injected, call.host.Now());
+}
+
 ssize_t ReceiveParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts,
                      int flags) {
-  if (parts.size() == 1 || (call.injected.most >= 0 && !parts.empty())) {
+  if (parts.size() == 1) {
     return Receive(call, socket, parts[0].iov_base, parts[0].iov_len, flags);
   }
   std::string& bytes = call.host.tasks().current().gathered;
@@ -61,6 +65,7 @@ ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t si
   const ssize_t result = Persist(
       call.host, socket, flags, socket.options.send_timeout_ns, "write",
       [&] { return socket.Write(message); }, [&] { return socket.CanWrite(); });
+  NoteIfCut(call, size, result);
   if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && socket.As<ServiceStream>() != nullptr) {
     call.host.delivery().RaiseHere(SIGPIPE);
   }
@@ -81,6 +86,7 @@ ssize_t Receive(HostCall& call, ServiceSocket& socket, void* out, size_t size, i
       call.host, socket, flags, socket.options.receive_timeout_ns, "recv",
       [&] { return socket.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
       [&] { return (socket.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
+  NoteIfCut(call, size, result);
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -115,7 +121,9 @@ extern "C" {
 ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnSocket(LibcCall::read, fd, [&](HostCall& call, ServiceSocket& socket) {
-    return call.injected.Most(size) == 0 ? 0 : Receive(call, socket, out, size, 0);
+    if (call.injected.Most(size) != 0) return Receive(call, socket, out, size, 0);
+    NoteIfCut(call, size, 0);
+    return ssize_t{0};
   });
 }
 

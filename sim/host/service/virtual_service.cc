@@ -23,8 +23,8 @@ VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injec
     : time_(time),
       lines_(lines),
       service_(cmap::FreshCorosyncKeys()),
-      inject_([this, &injector](FaultKind kind, int64_t nth) {
-        return plan_->faults.empty() ? nullptr : injector.Inject(kind, nth, time_.Now());
+      inject_([this, &injector](FaultKind kind, int64_t nth, const wire::Changes& changes) {
+        return plan_->faults.empty() ? nullptr : injector.Inject(kind, nth, time_.Now(), changes);
       }),
       refusal_(wire::kSetupResponseSize, '\0') {
   service_.SetNotify([this](cmap::ConnectionId to, const cmap::Notification& n) {

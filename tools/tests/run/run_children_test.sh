@@ -73,6 +73,11 @@ prints_just on
 write_plan 'steps: [{op: signal, signal: SIGSTOP, after: 10ms}, {op: signal, signal: SIGCONT, after: 1h}]'
 run 0 --plan="$work/plan.yaml" -- $programs/ends sleep
 says 'cmapsim: exit 0 after 1h'
+# A fault stops the program while it waits.
+write_plan 'faults: [{fault: host.signal, signal: SIGSTOP, call: nanosleep}]
+steps: [{op: signal, signal: SIGCONT, after: 1h}]'
+run 0 --real-limit=60s --plan="$work/plan.yaml" -- sleep 1
+says 'cmapsim: exit 0 after 1h'
 # A child kills its parent, its parent's parent, and all processes.
 run 1 -- sh -c 'sh -c "kill -9 \$PPID"; echo on'
 says 'cmapsim: crash SIGKILL'
@@ -87,6 +92,21 @@ says 'cmapsim: crash SIGKILL'
 chmod +x "$work/empty"
 run 2 -- "$work/empty"
 says 'it is not a program: expected an ELF file, or a script that begins with #!'
+
+# --- faults that a trace shows have their effect
+
+write_plan 'faults: [{fault: host.signal, signal: SIGTERM, call: malloc}]'
+run 1 --plan="$work/plan.yaml" -- sleep 1
+says 'cmapsim: crash SIGTERM after 0 '
+write_plan 'faults: [{fault: host.select.ready, revents: [IN]}, {fault: host.write.short, size: 3, nth: 0},
+  {fault: host.readv.short, size: 4}]'
+run 0 --plan="$work/plan.yaml" --trace="$work/trace" -- python3 -IS -c 'import os, select
+out, into = os.pipe()
+print(select.select([out], [], [], 1)[0] == [out], os.write(into, b"abc"), os.write(into, b"defg"),
+      os.readv(out, [bytearray(2), bytearray(9)]))'
+prints_just 'True 3 3 4'
+[[ $(grep -o 'host.write.short.*' "$work/trace") == 'host.write.short nth=2' ]] ||
+  fail "$last" 'expected only the second write to be short' "$(grep ' \* ' "$work/trace")"
 
 # --- standard input, and many connections
 
