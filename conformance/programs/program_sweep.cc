@@ -23,6 +23,7 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"
+#include "sim/plan/occurrences.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -115,7 +116,9 @@ class ProgramSubject : public SweepSubject {
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverInjected(run->trace, faults).empty()) {
-      tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(plan.faults.back().nth);
+      const Fault& last = plan.faults.back();
+      if (!MayChangeNothing(last))
+        tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
       if (options_.pairs && Repetitions(trial) == 0 &&

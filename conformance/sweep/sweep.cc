@@ -10,6 +10,7 @@
 
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/repeated_points.h"
+#include "sim/plan/occurrences.h"
 
 namespace cmapsim {
 inline namespace sweep {
@@ -113,8 +114,9 @@ class PlanSubject : public SweepSubject {
     if (!run) return Error(run.error());
     const Fault& last = trial.faults.back();
     const bool injected = AllInjected(trial.faults, *run);
-    TrialResult tried = {.takes_point = injected, .costly = run->ending == EndingKind::kHang};
-    if (!injected) {
+    TrialResult tried = {.takes_point = injected || MayChangeNothing(last),
+                         .costly = run->ending == EndingKind::kHang};
+    if (!tried.takes_point) {
       tried.not_taken = scenario_.name + ": " + TextOf(trial) + " nth=" + std::to_string(last.nth);
     }
     for (RunFinding& finding : baseline_.Judge(*run)) {

@@ -55,7 +55,7 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
   std::vector<std::string> notes;
   for (const size_t i : NeverInjected(trace, plan.faults.size())) {
     notes.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
-                    ", never injected: the run did not reach it");
+                    ", never injected: the run did not reach it, or it would change nothing");
   }
   Shorten(notes, "faults never injected");
   const std::map<int64_t, std::string_view> results = ResultsOfOthers(trace);
