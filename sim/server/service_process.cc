@@ -34,8 +34,9 @@ void RemoveFilesOf(pid_t service) {
 
 [[noreturn]] void Serve(ServerOptions options, pid_t leader) {
   setsid();  // signals of the terminal are for the leader
-  // Whatever ends the leader, this process then removes its clients' files.
-  prctl(PR_SET_PDEATHSIG, SIGTERM);
+  // Whatever ends the leader, this process then finds the control socket closed, and removes its
+  // clients' files. If it is stopped, it must go on for that.
+  prctl(PR_SET_PDEATHSIG, SIGCONT);
   if (getppid() != leader) _exit(1);
   prctl(PR_SET_NAME, "cmapsim-cmap");
   const int control = options.control = KeepOnly(options.control);
