@@ -27,12 +27,14 @@
 #include "sim/kernel/checkpoint/checkpoint.h"
 #include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/outside.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/files/landlock.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/memory_sizes.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
@@ -245,6 +247,7 @@ void EnterMachine() {
 void BeginWorld(int pid) {
   EnterMachine();
   NoteInheritedDescriptors();
+  NoteInheritedChannels();
   RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);
@@ -334,6 +337,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
               me.program.data());
   Syscall(SYS_prctl, PR_SET_NAME, me.program.data());
+  me.peaks.all = me.peaks.resident = 0;
   me.exit_handler = 0;
   me.libc_call = 0;
   me.of_init = !me.of_program &&

@@ -122,10 +122,14 @@ void CountWork(LibcCall call) {
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
-  g_world_client->trace.Follow();
-  const InjectedFaults injected = injector.Take(call, TheClock().now - TheInit().program_start);
+  const InjectedFaults injected = injector.Take(call, FollowWorld());
   if (all.error == 0) all.error = injected.error;
-  if (injected.most >= 0) all.most = injected.most;
+  if (injected.most >= 0) {
+    all.most = injected.most;
+    all.short_of = injected.short_of;
+    all.short_index = injected.short_index;
+    all.short_occurrence = injected.short_occurrence;
+  }
   all.end = all.end || injected.end;
   if (injected.ready) all.revents = injected.revents;
   all.ready = all.ready || injected.ready;
@@ -244,17 +248,22 @@ InjectedFaults CountInWorld(LibcCall call) {
   const int signal = std::exchange(injected.signal, 0);
   if (!Allocates(call)) RunningThread().raises = signal;
   SetClient(Caller::kClient);
+  if (Allocates(call) && signal != 0) RaiseReally(signal);  // it has no line, and so no end
   errno = before;
   return injected;
+}
+
+Nanos FollowWorld() {
+  g_world_client->trace.Follow();
+  return TheClock().now - TheInit().program_start;
 }
 
 bool InjectsInClient(FaultKind kind) {
   const AsHarness harness;
   WorldClient& client = *g_world_client;
   if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
-  client.trace.Follow();
   const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
-  return client.of_program.Inject(kind, nth, TheClock().now - TheInit().program_start) != nullptr;
+  return client.of_program.Inject(kind, nth, FollowWorld()) != nullptr;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {

@@ -33,9 +33,13 @@ ssize_t Persist(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_n
   return woken == Woken::kInterrupted ? -EINTR : result;
 }
 
-// A call that a fault cuts short uses only its first part.
+void NoteIfCut(HostCall& call, size_t size, ssize_t result) {
+  if (call.injected.HasCut(size, result))
+    call.host.injector().NoteCut(call.injected, call.host.Now());
+}
+
 ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
-  if (parts.size() == 1 || (call.injected.most >= 0 && !parts.empty())) {
+  if (parts.size() == 1) {
     return Receive(call, file, parts[0].iov_base, parts[0].iov_len, flags);
   }
   std::string& bytes = call.host.tasks().current().gathered;
@@ -78,7 +82,9 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
   if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && raises) {
     call.host.delivery().RaiseHere(SIGPIPE);
   }
-  return done > 0 ? static_cast<ssize_t>(done) : result;
+  const ssize_t moved = done > 0 ? static_cast<ssize_t>(done) : result;
+  NoteIfCut(call, size, moved);
+  return moved;
 }
 
 ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
@@ -95,6 +101,7 @@ ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int f
       call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
       [&] { return file.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
       [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
+  NoteIfCut(call, size, result);
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -129,7 +136,9 @@ extern "C" {
 ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
-    return call.injected.Most(size) == 0 && file.IsSocket() ? 0 : Receive(call, file, out, size, 0);
+    if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
+    NoteIfCut(call, size, 0);
+    return ssize_t{0};
   });
 }
 

@@ -110,10 +110,11 @@ struct ProcessName {
   int process;
   int parent;  // the number of the process that has started it
   int node;
-  bool is_own;       // it is one of cmapsim's own (IsOwn in proc/process_table.h)
-  bool is_gone;      // it has ended, and is no zombie
-  uint32_t program;  // where its file is named in ProcessTable::programs
-  Nanos uptime;      // of its node, when it began
+  bool is_own;             // it is one of cmapsim's own (IsOwn in proc/process_table.h)
+  bool is_gone;            // it has ended, and is no zombie
+  uint32_t program;        // where its file is named in ProcessTable::programs
+  Nanos uptime;            // of its node, when it began
+  uint64_t most_resident;  // pages, of the process or of a child that it has reaped
 };
 
 struct ProcessTable {
@@ -131,6 +132,14 @@ struct ProcessTable {
 [[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
   return inode ^ (device << 40) ^ (uint64_t{1} << 63);
 }
+
+// A pipe, socket or terminal that the world shares with the machine (descriptors/outside.h).
+struct SharedChannel {
+  uint64_t device;
+  uint64_t inode;
+  bool is_read;  // which ends of a pipe the world has had
+  bool is_written;
+};
 
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
@@ -151,6 +160,11 @@ struct FileState {
   std::array<uint16_t, 8192> by_copy;
   std::array<uint16_t, 8192> by_original;
   bool has_opaque;  // a layer may have a directory with kOpaque
+  // Each array has the last ones of those that were counted.
+  uint32_t channel_count;
+  uint32_t own_pipe_count;
+  std::array<SharedChannel, 256> channels;
+  std::array<uint64_t, 1024> own_pipes;  // identities of the named pipes that programs have made
 };
 
 // One system call. `data` is a hash of the bytes that it read or wrote.

@@ -62,6 +62,7 @@ enum Awaited : uint32_t {
   kOutside = 32,  // data from outside the world
   kBusy = 64,     // the thread has not asked to wait: it was preempted for spinning
   kGate = 128,
+  kHoldsTime = 256,  // with kOutside: time stands still meanwhile (descriptors/outside.h)
   kAnything = ~0U,
 };
 
@@ -86,6 +87,13 @@ struct CredentialIds {
 // What Linux has said about the descriptors that a thread waits for (descriptors/wakeups.h).
 enum class Wakeup : uint8_t { kNotAsked, kNoneYet, kHasCome };
 
+// The most pages that a process has had (proc/memory_sizes.h).
+struct MemoryPeaks {
+  uint64_t all;
+  uint64_t resident;
+  uint64_t of_children;  // resident in the largest child that it has reaped
+};
+
 // Which thread of which process this is (calls/processes.cc, proc/process_table.h).
 struct ThreadIdentity {
   int pid;  // Linux's numbers
@@ -96,6 +104,7 @@ struct ThreadIdentity {
   bool borrows;        // a child that runs in its parent's memory until it executes a program
   int lender;          // whose memory a child borrows: an index
   uint64_t clear_tid;  // Linux clears this word when the thread ends
+  MemoryPeaks peaks;   // equal in all threads of the process
 };
 
 // What a new thread or process inherits from the thread that starts it.
@@ -132,7 +141,7 @@ struct ThreadWait {
   uint32_t awaits;
   Nanos deadline;
   Nanos waited;       // when it last waited for something
-  bool waits_really;  // only data from outside can help: it waits in real time
+  int really_ms;      // its turn is for a wait in real time of this length, as in poll(2), or 0
   bool aside;         // it wakes, and is woken by, only threads with this flag (class Aside)
   bool unconnected;   // what the program sends cannot reach it, so it need not poll then
   bool only_listens;  // nothing but a signal or a new connection can end its next wait

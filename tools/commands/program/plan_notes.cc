@@ -215,7 +215,7 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, con
   Notes never;
   for (const size_t i : NeverInjected(trace, plan.faults.size())) {
     never.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
-                    ", never injected: the run did not reach it");
+                    ", never injected: the run did not reach it, or it would change nothing");
   }
   const std::map<int64_t, std::string_view> results = ResultsOfOthers(trace);
   Notes failed;
