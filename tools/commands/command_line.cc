@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
+#include <stdexcept>
 #include <string_view>
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/words.h"
+#include "tools/commands/commands.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {
@@ -92,7 +94,7 @@ CLI::Validator Between(Number least, Number most) {
 }  // namespace
 
 CommandOption& CommandOption::NotRepeated() {
-  values_ = {};
+  is_repeated_ = false;
   return *this;
 }
 
@@ -232,7 +234,7 @@ unsigned CommandLine::form() const {
 std::vector<GivenOption> CommandLine::Given() const {
   std::vector<GivenOption> given;
   for (const CommandOption& one : options_) {
-    if (!one.values_ || (one.forms_ & form()) == 0 || one.values_() == one.defaults_) continue;
+    if (!one.is_repeated_ || (one.forms_ & form()) == 0 || one.values_() == one.defaults_) continue;
     const CLI::Option& option = *one.option_;
     for (const std::string& value : one.values_()) {
       std::error_code error;
@@ -274,6 +276,85 @@ std::string CommandLine::DescribeOtherForm() const {
       return option + " is only for " + name() + "s of plans; expected no program with it";
     return option + " is only for clusters; expected --cluster with it";
   }
+  return {};
+}
+
+OptionRule& CommandLine::Needs(OptionRule::Terms options, OptionRule::Terms one_of,
+                               std::string_view reason) {
+  rules_.push_back({std::move(options), /*needs=*/true, std::move(one_of), reason, adding_});
+  return rules_.back();
+}
+
+OptionRule& CommandLine::Excludes(OptionRule::Terms options, OptionRule::Terms others,
+                                  std::string_view reason) {
+  rules_.push_back({std::move(options), /*needs=*/false, std::move(others), reason, adding_});
+  return rules_.back();
+}
+
+const CommandOption* CommandLine::OptionOf(std::string_view term) const {
+  const auto found = std::ranges::find(options_, term.substr(0, term.find('=')),
+                                       [](const auto& one) { return one.option_->get_name(); });
+  return found == options_.end() ? nullptr : &*found;
+}
+
+bool CommandLine::IsFact(std::string_view term) const {
+  return !term.starts_with('-') && OptionOf(term) == nullptr;
+}
+
+bool CommandLine::Holds(std::string_view term, const std::vector<CommandFact>& facts,
+                        bool by_default) const {
+  if (term == kWithProgram) return program_ != nullptr && !program_->empty();
+  if (const auto fact = std::ranges::find(facts, term, &CommandFact::term); fact != facts.end())
+    return fact->holds;
+  const CommandOption* const option = OptionOf(term);
+  if (option == nullptr) throw std::logic_error("a rule names the unknown " + std::string(term));
+  const size_t equals = term.find('=');
+  if (equals == term.npos) return option->parsed_ != option->defaults_;
+  return (by_default || option->option_->count() > 0) &&
+         std::ranges::count(option->parsed_, term.substr(equals + 1)) > 0;
+}
+
+std::vector<std::string> CommandLine::Breaches(const OptionRule& rule,
+                                               const std::vector<CommandFact>& facts) const {
+  if ((rule.forms & form()) == 0) return {};
+  const auto other = std::ranges::find_if(
+      rule.others, [&](std::string_view term) { return Holds(term, facts, /*by_default=*/true); });
+  if (rule.needs == (other != rule.others.end())) return {};
+  // An argument has its name in the help, such as PLAN.
+  const auto name_of = [this](std::string_view term) {
+    const CommandOption* const option = term.starts_with('-') ? nullptr : OptionOf(term);
+    return option == nullptr ? std::string(term) : option->option_->get_type_name();
+  };
+  std::vector<std::string> names;
+  for (const std::string_view term : rule.needs ? rule.others : OptionRule::Terms{*other})
+    names.push_back(name_of(term));
+  const char* const refusal = rule.needs ? "needs" : "cannot be used with";
+  const char* const note = rule.needs ? "has no effect without" : "has no effect with";
+  std::vector<std::string> messages;
+  for (const std::string_view term : rule.options) {
+    if (!Holds(term, facts, /*by_default=*/false)) continue;
+    messages.push_back(fmt::format("{} {} {}: {}", name_of(term), rule.is_note ? note : refusal,
+                                   fmt::join(names, " or "), rule.reason));
+  }
+  return messages;
+}
+
+ErrorOr<void> CommandLine::CheckRules(const std::vector<CommandFact>& facts) const {
+  std::vector<std::string> notes;
+  for (const OptionRule& rule : rules_) {
+    OptionRule::Terms named = rule.options;
+    named.insert(named.end(), rule.others.begin(), rule.others.end());
+    std::erase_if(named, [this](std::string_view term) { return !IsFact(term); });
+    const auto is_given = [&](std::string_view term) {
+      return std::ranges::count(facts, term, &CommandFact::term) > 0;
+    };
+    if (named.empty() != facts.empty() || !std::ranges::all_of(named, is_given)) continue;
+    for (std::string& message : Breaches(rule, facts)) {
+      if (!rule.is_note) return Error(std::move(message));
+      notes.push_back(std::move(message));
+    }
+  }
+  for (const std::string& note : notes) Inform(g_speaker + (": note: " + note));
   return {};
 }
 
@@ -357,6 +438,8 @@ std::optional<int> CommandLine::Parse(
        {DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
     if (!problem.empty()) return refuse(problem);
   }
+  for (CommandOption& option : named->options_) option.parsed_ = option.values_();
+  if (const auto kept = named->CheckRules({}); !kept) return refuse(kept.error());
   return std::nullopt;
 }
 

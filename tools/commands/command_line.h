@@ -4,6 +4,7 @@
 //   CommandLine& run = line.AddSubcommand("run", "run a program in a world");
 //   run.AddOption("--plan", takes::kFile, options.plan, "faults and first keys");
 //   run.AddOption("program", "PROGRAM ARG...", options.program, "the program").Required();
+//   run.Needs({"--nth"}, {"--trace"}, "it numbers the calls in a trace");
 //   if (const auto status = line.Parse(argc, argv)) return *status;
 //   if (run.parsed()) ...
 //
@@ -17,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -69,6 +71,34 @@ struct GivenOption {
   OptionType::Kind kind = OptionType::kText;  // a path that does not exist counts as text
 };
 
+// Each of `options` needs one of `others`, or excludes all of them. A term is one of these:
+//
+//   "--trace", "-v", "plan"   an option or an argument, with another value than its default
+//   "--service=sim"           an option with this value; among `others` also by default
+//   kWithProgram              a program after --
+//   "a test program"          any other words: a fact that the command gives to CheckRules
+struct OptionRule {
+  using Terms = std::vector<std::string_view>;
+
+  Terms options;
+  bool needs = false;
+  Terms others;
+  std::string_view reason;
+  unsigned forms = ~0U;
+  bool is_note = false;
+
+  // The command goes on after a note that the option has no effect. This is for a released use that
+  // may be meant.
+  void OnlyNote() { is_note = true; }
+};
+inline constexpr std::string_view kWithProgram = "-- PROGRAM";
+
+// What a command learns only from its files, or from several options together.
+struct CommandFact {
+  std::string_view term;
+  bool holds = false;
+};
+
 // One option, which the command line owns.
 class CommandOption {
  public:
@@ -88,8 +118,10 @@ class CommandOption {
   CLI::Option* option_;
   OptionType::Kind kind_ = OptionType::kText;
   unsigned forms_ = ~0U;
-  std::function<std::vector<std::string>()> values_;  // empty: it is not repeated
+  bool is_repeated_ = true;
+  std::function<std::vector<std::string>()> values_;
   std::vector<std::string> defaults_;
+  std::vector<std::string> parsed_;  // the values before the command changes them
 };
 
 class CommandLine {
@@ -137,6 +169,19 @@ class CommandLine {
   // The options that repeat the command, with the present values of their variables.
   [[nodiscard]] std::vector<GivenOption> Given() const;
 
+  // Rules for the forms of OnlyFor. Their texts must outlive the line. Parse checks the rules that
+  // name no fact, in this order.
+  OptionRule& Needs(OptionRule::Terms options, OptionRule::Terms one_of, std::string_view reason);
+  OptionRule& Excludes(OptionRule::Terms options, OptionRule::Terms others,
+                       std::string_view reason);
+  // After Parse: checks the rules that name some of these facts and no others, and prints the notes.
+  [[nodiscard]] ErrorOr<void> CheckRules(const std::vector<CommandFact>& facts) const;
+  [[nodiscard]] const std::deque<OptionRule>& rules() const { return rules_; }
+  // One message for each option that breaks the rule.
+  [[nodiscard]] std::vector<std::string> Breaches(const OptionRule& rule,
+                                                  const std::vector<CommandFact>& facts) const;
+  [[nodiscard]] bool IsFact(std::string_view term) const;
+
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
 
@@ -169,6 +214,10 @@ class CommandLine {
   void CompleteAlone(std::vector<std::string>& words) const;
   void HideOtherForms(bool of_clusters);
   [[nodiscard]] std::string DescribeOtherForm() const;
+  // Null if the term names no option.
+  [[nodiscard]] const CommandOption* OptionOf(std::string_view term) const;
+  [[nodiscard]] bool Holds(std::string_view term, const std::vector<CommandFact>& facts,
+                           bool by_default) const;
 
   std::unique_ptr<CLI::App> own_;  // null for a subcommand, whose parent owns it
   CLI::App* app_;
@@ -178,6 +227,7 @@ class CommandLine {
   bool has_cluster_ = false;
   unsigned adding_ = ~0U;
   std::deque<CommandOption> options_;
+  std::deque<OptionRule> rules_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 
