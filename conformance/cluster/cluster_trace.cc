@@ -23,6 +23,11 @@ constexpr std::string_view kTraceHead = "cmapsim: trace of a cluster, format 1";
 std::string RemarkIn(const ClusterEvent& event) {
   if (const auto* remark = event.If<ev::Remark>()) return remark->text;
   if (const auto* allowed = event.If<ev::Allowed>()) return allowed->text;
+  if (const auto* idle = event.If<ev::NoEffect>()) {
+    if (idle->step < 0) return idle->why;
+    return fmt::format("{}step {} has no effect: {}", idle->is_partial ? "a part of " : "",
+                       idle->step + 1, idle->why);
+  }
   const auto* const left = event.If<ev::LeftOut>();
   if (left == nullptr || left->omission == Omission::kInapplicable) return {};
   return left->what + " is not judged: " + left->why;

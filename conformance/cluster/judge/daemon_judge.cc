@@ -160,7 +160,7 @@ class DaemonJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
-    if (step.reloads()) reloads_ = true;
+    if (step.reloads()) reloading_step_ = static_cast<int>(event.As<ev::Step>().index);
     bool has_daemon = false;
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
@@ -188,7 +188,7 @@ class DaemonJudge : public EventJudge {
   void OnEffect(const ev::Effect& done, DaemonHome& home) {
     using enum CommandEffect;
     // A command's own reload is not judged here: its step can say which result it expects.
-    if (done.effect == kReloads) reloads_ = false;
+    if (done.effect == kReloads) reloading_step_.reset();
     if (done.effect == kWritesFile) home.has_edited_files = true;
     if (done.effect == kStartsDaemon) home.has_other_daemon = true;
     if (done.effect == kSignalsDaemon) home.daemon.signals.insert(done.signal);
@@ -211,9 +211,10 @@ class DaemonJudge : public EventJudge {
     if (says.meaning == kLacksLink && !home.daemon.was_down)
       verdicts_.GiveUp(
           {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
-    if (reloads_ && says.meaning == kIgnoresSetting) verdicts_.Remark(at, message);
+    if (reloading_step_ && says.meaning == kIgnoresSetting)
+      verdicts_.Note({at, ev::NoEffect{*reloading_step_, true, message}});
     // Only the daemon that was asked answers, but each one reads its own file.
-    if (reloads_ && says.meaning == kRefusesReload) {
+    if (reloading_step_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
                      PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +
                          "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
@@ -320,7 +321,7 @@ class DaemonJudge : public EventJudge {
   std::vector<DaemonHome> homes_ = std::vector<DaemonHome>(plan_.nodes.size());
   std::deque<ClusterEvent> refusals_;
   bool formed_ = false;
-  bool reloads_ = false;  // the last reload came from a step, and not from a command
+  std::optional<int> reloading_step_;  // nothing: the last reload came from a command
 };
 
 }  // namespace

@@ -319,8 +319,12 @@ class Picture {
   }
 
   void RenderStep(const ClusterEvent& event, const ev::Step& step) {
-    const std::string text = step.verb + ": " + step.details;
-    if (ChangesLinks(event)) {
+    const bool is_idle = std::ranges::any_of(trace_.events, [&](const ClusterEvent& one) {
+      const auto* const idle = one.If<ev::NoEffect>();
+      return idle != nullptr && !idle->is_partial && std::cmp_equal(idle->step, step.index);
+    });
+    const std::string text = step.verb + ": " + step.details + (is_idle ? " (no effect)" : "");
+    if (ChangesLinks(event) && !is_idle) {
       EndLinks(event.at);
       if (step.verb != "heal" || step.details != "all") links_ = text;
     }
@@ -330,7 +334,7 @@ class Picture {
     above_ += fmt::format(R"(<line class="step" x1="{0:.1f}" x2="{0:.1f}" y1="{1}" y2="{2}"/>)", x,
                           kTop - 18, Bottom() - 8);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
-      if (!Has(step.nodes, node)) continue;
+      if (is_idle || !Has(step.nodes, node)) continue;
       above_ += fmt::format(R"(<circle class="step" cx="{:.1f}" cy="{}" r="3"/>)", x, Y(node));
     }
     // Labels of steps that come close together stand side by side, and name only their numbers.

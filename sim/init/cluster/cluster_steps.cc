@@ -24,6 +24,7 @@
 #include "sim/init/cluster/power_control.h"
 #include "sim/init/cluster/probes/daemon_size.h"
 #include "sim/init/cluster/recorder.h"
+#include "sim/init/cluster/step_effects.h"
 #include "sim/init/corosync_library.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/cluster/cluster_scenario.h"
@@ -94,6 +95,13 @@ class ClusterSteps {
       Await([&] { return node.held_until() <= WorldTime(); }, node.held_until());
     }
     End();
+    effects_.Finish();
+    for (size_t i = 0; i < plan_.once.size(); ++i) {
+      if (!has_existed_[i])
+        Note(kNoNode,
+             ev::NoEffect{-1, false,
+                          "no node has had the file " + plan_.once[i] + " of `once` at any check"});
+    }
     SwitchOff();
   }
 
@@ -201,6 +209,7 @@ class ClusterSteps {
       });
     };
     NodeSet with = look();
+    if (with != 0) has_existed_[index] = true;
     if (with != with_file_[index] && std::popcount(with) > 1) {
       // Real nodes may hand the file over between two looks, so look again with all of them halted.
       for (int node = 0; node < plan_.size(); ++node) Backend().Halt(node);
@@ -222,6 +231,7 @@ class ClusterSteps {
         !std::exchange(is_overdue_, true))
       Note(kNoNode, ev::NotIdle());
     AskForReload();
+    effects_.GoOn();
     for (NodeSteps& node : nodes_) {
       node.AttendToServices();
       node.LookForSpinning();
@@ -295,6 +305,7 @@ class ClusterSteps {
 
   void Take(const ClusterStep& step, int number) {
     Note(kNoNode, ev::Step{static_cast<size_t>(number)});
+    effects_.Examine(step, number);
     TheCluster().steps_taken = static_cast<size_t>(number) + 1;
     noticed_by_ = std::max(noticed_by_, WorldTime() + TimeToNotice(step));
     failed_before_ = TheCluster().failed_operations;
@@ -532,7 +543,9 @@ class ClusterSteps {
   std::deque<Node> machines_ = AllNodes();
   std::deque<NodeSteps> nodes_;
   PowerControl power_{plan_, nodes_};
+  StepEffects effects_{plan_, nodes_};
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
+  std::vector<bool> has_existed_ = std::vector<bool>(plan_.once.size());
   NodeSet unlisted_ = plan_.unlisted();
   int relisting_step_ = 0;  // the last step that has changed the nodelist
   Nanos formed_ = 0;

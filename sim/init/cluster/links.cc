@@ -1,6 +1,7 @@
 #include "sim/init/cluster/links.h"
 
 #include <algorithm>
+#include <tuple>
 #include <vector>
 
 #include "sim/init/cluster/recorder.h"
@@ -45,23 +46,57 @@ int RingsOf(int one, int other) {
   return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
 }
 
-}  // namespace
-
-void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
+// Calls `visit` with the two ends of each link on the step's rings, and the link.
+void ForEachLink(const ClusterPlan& plan, const ClusterStep& step, const auto& visit) {
   const std::vector<int> numbers = plan.links();
   const auto named = std::ranges::find(numbers, step.ring) - numbers.begin();
   for (int from = 0; from < plan.size(); ++from) {
-    if (step.is_on(from)) {
-      if (step.verb == Verb::kDown) MachineAt(from).down = true;
-      if (step.verb == Verb::kHeal) MachineAt(from).down = false;
-    }
     for (int to = 0; to < plan.size(); ++to) {
       for (int ring = 0; ring < MachineAt(to).addresses; ++ring) {
-        if (step.ring >= 0 && named != ring) continue;
-        Change(plan, step, step.Concerns(from, to), LinkAt(from, to, ring));
+        if (step.ring < 0 || named == ring) visit(from, to, LinkAt(from, to, ring));
       }
     }
   }
+}
+
+bool IsDownAfter(const ClusterStep& step, int node) {
+  if (!step.is_on(node)) return MachineAt(node).down;
+  return step.verb == Verb::kDown || (MachineAt(node).down && step.verb != Verb::kHeal);
+}
+
+auto BehaviourOf(const Link& link) {
+  return std::tuple(link.cut, link.latency, link.jitter, link.loss, link.rate,
+                    link.mtu < kMtu ? link.mtu : 0);
+}
+
+}  // namespace
+
+const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step) {
+  if (plan.Where([&](int node) { return IsDownAfter(step, node) != MachineAt(node).down; }) != 0)
+    return nullptr;
+  if (step.verb == Verb::kDown) return "the interface is down already";
+  bool has_links = false;
+  bool changes = false;
+  ForEachLink(plan, step, [&](int from, int to, const Link& link) {
+    if (from == to) return;
+    Link changed = link;
+    Change(plan, step, step.Concerns(from, to), changed);
+    has_links = has_links || step.Concerns(from, to);
+    changes = changes || BehaviourOf(changed) != BehaviourOf(link);
+  });
+  if (changes) return nullptr;
+  if (!has_links) return "it names no link between two nodes";
+  if (step.verb == Verb::kCut) return "its links are cut already";
+  if (step.verb == Verb::kHeal) return "its links have no fault";
+  return step.mtu_bytes >= kMtu ? "no packet exceeds 1500 bytes"
+                                : "its links have that value already";
+}
+
+void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
+  for (int node = 0; node < plan.size(); ++node) MachineAt(node).down = IsDownAfter(step, node);
+  ForEachLink(plan, step, [&](int from, int to, Link& link) {
+    Change(plan, step, step.Concerns(from, to), link);
+  });
   TheNetwork().changed = true;
   for (int node = 0; node < plan.size(); ++node) {
     Backend().FollowMachine(node);

@@ -8,6 +8,8 @@ inline namespace init {
 
 // Applies a step that changes the network, and records which nodes each node then reaches.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
+// Why that step would change nothing. nullptr: it changes a link or an interface.
+[[nodiscard]] const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);

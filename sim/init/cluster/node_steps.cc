@@ -30,6 +30,12 @@
 
 namespace cmapsim {
 inline namespace init {
+namespace {
+
+constexpr std::string_view kIsOff = "the power is off";
+constexpr std::string_view kNoDaemon = "corosync does not run";
+
+}  // namespace
 
 NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& probe_state)
     : scenario_(scenario),
@@ -101,6 +107,75 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
     default:
       return;
   }
+}
+
+std::string_view NodeSteps::WhyNoEffect(const ClusterStep& step) const {
+  const ClusterPlan& plan = scenario_.plan;
+  switch (step.verb) {
+    case Verb::kKill:
+      // It also cancels a boot, and with a CIB it silences a `later` node for pings and fencing.
+      return is_off() && StatusOfNode(index_).boots_at == 0 && (!has_power() || plan.cib.empty())
+                 ? kIsOff
+                 : "";
+    case Verb::kReset:
+      return is_off() && plan.boot == kNeverBoots ? kIsOff : "";
+    case Verb::kRun:
+    case Verb::kCall:
+      return is_reset_ ? kIsOff : "";
+    case Verb::kStart:
+      return WhyNoStart();
+    case Verb::kStop:
+      return WhyNoStop();
+    case Verb::kRemove:
+      return Has(unlisted_, index_) ? "corosync is removed already" : "";
+    case Verb::kFreeze:
+      return node_.machine().frozen_until >= WorldTime() + step.duration ? "a longer freeze lasts"
+                                                                         : "";
+    case Verb::kKillProgram:
+      return due_programs_.contains(step.program - 1) || ProcessOfProgram(step.program - 1)
+                 ? ""
+                 : "the program does not run";
+    default:
+      return WhyNoEffectOnDaemon(step);
+  }
+}
+
+std::string_view NodeSteps::WhyNoStart() const {
+  if (planned_.member) {
+    const bool has_all = !served_ || (killed_programs_.empty() && services_.has_all());
+    return runs_on() && has_all ? "corosync is running already" : "";
+  }
+  for (int index = 0; index < std::ssize(planned_.programs); ++index) {
+    if (!ProcessOfProgram(index)) return {};
+  }
+  return !is_off() && services_.has_all() ? "everything is running already" : "";
+}
+
+std::string_view NodeSteps::WhyNoStop() const {
+  if (runs_on() || next_start_) return {};
+  if (stops_ || services_.shuts_down()) return "corosync is stopping already";
+  const bool stops_more =
+      scenario_.plan.cib.empty() ? services_.is_starting() : services_.has_any();
+  return stops_more ? "" : kNoDaemon;
+}
+
+std::string_view NodeSteps::WhyNoEffectOnDaemon(const ClusterStep& step) const {
+  const bool needs_daemon =
+      step.has(StepRow::kNeedsTalk) || step.has(StepRow::kKillsDaemon) || step.verb == Verb::kPause;
+  if (!needs_daemon) return {};
+  if (!runs()) return kNoDaemon;
+  if (step.verb == Verb::kPause)
+    return held_until() >= WorldTime() + step.duration ? "a longer pause or freeze lasts" : "";
+  if (step.has(StepRow::kChangesGroup)) {
+    const bool joins = step.verb == Verb::kJoin;
+    if (joins != group_members_.HasJoined(step)) return {};
+    return joins ? "the process is in the group already" : "the process is not in the group";
+  }
+  return step.has(StepRow::kNeedsTalk) && !served_ ? "corosync is not ready yet" : "";
+}
+
+bool NodeSteps::Runs(const PlannedResource& resource) const {
+  return RunsResource(node_, resource.id);
 }
 
 void NodeSteps::InjectIntoParts(const ClusterStep& step) {
@@ -200,6 +275,7 @@ void NodeSteps::Start(const ClusterStep& step) {
 
 void NodeSteps::StartWanted(const ClusterStep& step) {
   node_.PowerOn();
+  has_started_ = true;
   is_reset_ = StatusOfNode(index_).is_killed = false;
   if (!planned_.member) return StartPrograms();
   if (stops_ || services_.shuts_down()) {

@@ -33,6 +33,8 @@ class NodeSteps {
 
   // `number`: the step's index in the plan.
   void Take(const ClusterStep& step, int number);
+  // Why Take would change nothing, in words that "on NODE" can follow. Empty: it would, or it may.
+  [[nodiscard]] std::string_view WhyNoEffect(const ClusterStep& step) const;
   // Asks this node's daemon to reload corosync.conf, which makes its whole membership reload.
   void Reload(int number);
   // Leaves `nodes` out of this node's corosync.conf. A node that is left out starts no corosync.
@@ -67,6 +69,13 @@ class NodeSteps {
   [[nodiscard]] ReloadedKeys& reloaded_keys() { return reloaded_keys_; }
   [[nodiscard]] bool runs() const { return node_.corosync().running(); }
   [[nodiscard]] bool has_power() const { return node_.has_power(); }
+  // Whether it has lost its power, or is `later` and has not been used yet.
+  [[nodiscard]] bool is_off() const {
+    return !has_power() || (planned_.later && !has_started_ && !has_commands_);
+  }
+  // Whether its corosync runs, and has not been asked to end.
+  [[nodiscard]] bool runs_on() const { return runs() && !stops_ && !services_.shuts_down(); }
+  [[nodiscard]] bool Runs(const PlannedResource& resource) const;
   [[nodiscard]] const NodeServices& services() const { return services_; }
   [[nodiscard]] bool stops() const { return stops_; }
   [[nodiscard]] bool has_probe() const { return probe_ > 0; }
@@ -83,6 +92,9 @@ class NodeSteps {
   [[nodiscard]] bool HasForeignDaemon() const;
 
  private:
+  [[nodiscard]] std::string_view WhyNoStart() const;
+  [[nodiscard]] std::string_view WhyNoStop() const;
+  [[nodiscard]] std::string_view WhyNoEffectOnDaemon(const ClusterStep& step) const;
   void Start(const ClusterStep& step);
   // Starts corosync and the programs, but unlike Start only the services that are already wanted.
   void StartWanted(const ClusterStep& step);
@@ -120,6 +132,7 @@ class NodeSteps {
   // The keys of corosync.conf when last read. Nothing: no command has run that could edit it.
   std::optional<std::map<std::string, std::string>> settings_;
   bool has_agents_ = false;
+  bool has_started_ = false;
   bool is_reset_ = false;
   bool was_coordinator_ = false;  // at the last tick
   int build_ = planned_.build;

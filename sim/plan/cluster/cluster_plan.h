@@ -181,6 +181,12 @@ struct ClusterPlan {
   [[nodiscard]] bool loses_unsynced() const {
     return std::ranges::any_of(steps, &ClusterStep::loses_unsynced);
   }
+  // Whether code of the user's runs on a node: a program, a `run`, an oracle or a real agent.
+  [[nodiscard]] bool has_commands() const {
+    return Where([this](int i) { return !ProgramsOf(i).empty(); }) != 0 || !oracles.empty() ||
+           std::ranges::count(steps, Verb::kRun, &ClusterStep::verb) != 0 ||
+           std::ranges::any_of(resources, &PlannedResource::is_real);
+  }
   // The commands that start on a node.
   [[nodiscard]] std::vector<std::string> ProgramsOf(int node) const {
     const PlannedNode& planned = nodes.at(static_cast<size_t>(node));

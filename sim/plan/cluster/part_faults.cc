@@ -1,7 +1,5 @@
 #include "sim/plan/cluster/part_faults.h"
 
-#include <span>
-
 namespace cmapsim {
 inline namespace plan {
 
@@ -17,16 +15,22 @@ bool CrashesResource(const ClusterPlan& plan, const ClusterStep& step, std::stri
          !resource->is_fence_device() && resource->IsNamedBy(step.part);
 }
 
+std::optional<size_t> StepOfFault(const ClusterPlan& plan, size_t steps, std::string_view part,
+                                  std::string_view operation, int node) {
+  while (steps-- > 0) {
+    const ClusterStep& step = plan.steps[steps];
+    if (!NamesPart(plan, step, part) || CrashesResource(plan, step, part)) continue;
+    if (step.is_on(node) && (step.operation.empty() || step.operation == operation)) return steps;
+  }
+  return std::nullopt;
+}
+
 PartFault FaultAfter(const ClusterPlan& plan, size_t steps, std::string_view part,
                      std::string_view operation, int node) {
-  PartFault fault;
-  for (const ClusterStep& step : std::span(plan.steps).first(steps)) {
-    if (!NamesPart(plan, step, part) || CrashesResource(plan, step, part)) continue;
-    if (step.is_on(node) && (step.operation.empty() || step.operation == operation)) {
-      fault = {step.verb == Verb::kFail, step.verb == Verb::kHang, step.duration};
-    }
-  }
-  return fault;
+  const std::optional<size_t> index = StepOfFault(plan, steps, part, operation, node);
+  if (!index) return {};
+  const ClusterStep& step = plan.steps[*index];
+  return {step.verb == Verb::kFail, step.verb == Verb::kHang, step.duration};
 }
 
 }  // namespace plan

@@ -3,6 +3,7 @@
 //   FaultAfter(plan, steps_taken, "db", "stop", node).hangs
 #pragma once
 
+#include <optional>
 #include <string_view>
 
 #include "sim/plan/cluster/cluster_plan.h"
@@ -23,7 +24,11 @@ struct PartFault {
 // Whether it makes a resource fail once, and leaves its operations as they are.
 [[nodiscard]] bool CrashesResource(const ClusterPlan& plan, const ClusterStep& step,
                                    std::string_view part);
-// The last one that the first `steps` have injected into the operation on the node.
+// The last of the first `steps` that injects a fault into the operation on the node, or repairs it.
+[[nodiscard]] std::optional<size_t> StepOfFault(const ClusterPlan& plan, size_t steps,
+                                                std::string_view part, std::string_view operation,
+                                                int node);
+// The fault of that step.
 [[nodiscard]] PartFault FaultAfter(const ClusterPlan& plan, size_t steps, std::string_view part,
                                    std::string_view operation, int node);
 

@@ -122,8 +122,10 @@ int RunAgent(std::span<char* const> words) {
 
 PartFault AwaitFault(const ClusterPlan& plan, std::string_view id, std::string_view operation) {
   for (;; Sleep(kSecond)) {
-    const PartFault fault =
-        FaultAfter(plan, TheCluster().steps_taken, id, operation, Backend().OwnNode());
+    const size_t steps = TheCluster().steps_taken;
+    const std::optional<size_t> step = StepOfFault(plan, steps, id, operation, Backend().OwnNode());
+    if (step && *step < TheCluster().has_struck.size()) TheCluster().has_struck[*step] = true;
+    const PartFault fault = FaultAfter(plan, steps, id, operation, Backend().OwnNode());
     if (!fault.hangs) return fault;
   }
 }

@@ -20,6 +20,8 @@ inline constexpr char kAgentProgram[] = "/usr/libexec/cmapsim-agent";
 
 // Writes the agents' scripts. With a CIB, they also replace each fence agent that is not kept real.
 void InstallAgents(const ClusterPlan& plan, const Node& node);
+// Whether an instance of the resource has started on the node, and has not failed since.
+[[nodiscard]] bool RunsResource(const Node& node, const std::string& id);
 // For a step `fail`. The next monitor finds that the resource does not run.
 void CrashResource(const Node& node, const std::string& id);
 

@@ -55,6 +55,18 @@ int InstanceIn(std::string_view name) {
   return ParseNumber<int>(name).value_or(0);
 }
 
+// The files of the resource's started instances on this node. They are sorted, because the order of
+// a directory differs between machines.
+std::set<std::string> StateFilesOf(const std::string& id) {
+  std::error_code error;
+  std::set<std::string> files;
+  for (const auto& entry : std::filesystem::directory_iterator(kStateDirectory, error)) {
+    const std::string file = entry.path().filename();
+    if (ResourceOfInstance(file) == id && !file.ends_with('=')) files.insert(file);
+  }
+  return files;
+}
+
 class ResourceAgent {
  public:
   ResourceAgent(const ClusterPlan& plan, const PlannedResource& resource)
@@ -251,14 +263,16 @@ int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
   return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);
 }
 
+bool RunsResource(const Node& node, const std::string& id) {
+  const OnNode here(node.index());
+  return std::ranges::any_of(StateFilesOf(id), [](const std::string& file) {
+    return FirstLineOf(kStateDirectory + file) != kFailed;
+  });
+}
+
 void CrashResource(const Node& node, const std::string& id) {
   const OnNode here(node.index());
-  std::error_code error;
-  std::set<std::string> files;  // sorted, because the order of a directory differs between machines
-  for (const auto& entry : std::filesystem::directory_iterator(kStateDirectory, error))
-    files.insert(entry.path().filename());
-  for (const std::string& file : files) {
-    if (ResourceOfInstance(file) != id || file.ends_with('=')) continue;
+  for (const std::string& file : StateFilesOf(id)) {
     std::ofstream(kStateDirectory + file) << kFailed << "\n";
     Note(node.index(), ev::Resource{ResourceChange::kCrashed, InstanceIn(file), 0, 0, id});
   }

@@ -159,11 +159,23 @@ void GroupMembers::Take(const ClusterStep& step) {
     member.pid = node_.Fork();
     if (member.pid == 0) MemberProcess::The().Run(node_.index(), member.pipe[0]);
   }
+  member.groups.erase(step.group);
+  if (step.verb == Verb::kJoin) member.groups.insert(step.group);
   const Request request = {GroupName::Of(step.group), step.verb == Verb::kJoin,
                            step.by_cpg_finalize};
   if (write(member.pipe[1], &request, sizeof request) != sizeof request)
     Note(node_.index(),
          ev::Remark{"the process has too many steps to catch up on, and skips this one"});
+}
+
+bool GroupMembers::HasJoined(const ClusterStep& step) const {
+  const auto member = members_.find(step.process);
+  bool has_joined = member != members_.end() && member->second.groups.contains(step.group);
+  for (const ClusterStep& earlier : postponed_) {
+    if (earlier.process == step.process && earlier.group == step.group)
+      has_joined = earlier.verb == Verb::kJoin;
+  }
+  return has_joined;
 }
 
 void GroupMembers::NoteChild(pid_t pid) {

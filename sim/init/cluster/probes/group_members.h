@@ -9,6 +9,8 @@
 
 #include <array>
 #include <map>
+#include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -29,6 +31,8 @@ class GroupMembers {
   void TakePostponed() {
     for (const ClusterStep& step : std::exchange(postponed_, {})) Take(step);
   }
+  // Whether the earlier steps have asked the step's process to be in its group.
+  [[nodiscard]] bool HasJoined(const ClusterStep& step) const;
   void NoteChild(pid_t pid);
   // When their daemon has ended.
   void EndAll();
@@ -38,6 +42,7 @@ class GroupMembers {
     pid_t pid = -1;
     // For its requests. This process keeps both ends, so it never gets SIGPIPE.
     std::array<int, 2> pipe = {};
+    std::set<std::string> groups = {};
   };
 
   Node& node_;

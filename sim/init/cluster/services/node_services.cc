@@ -173,6 +173,20 @@ bool NodeServices::is_starting() const {
          std::ranges::any_of(states_, [](const State& state) { return state.restart_at != 0; });
 }
 
+bool NodeServices::has_all() const {
+  return std::ranges::all_of(kUnits, [this](const SystemdUnit& unit) {
+    const State& state = states_.at(static_cast<size_t>(unit.service));
+    return state.process != 0 || state.is_wanted || !HasService(plan_, node_.index(), unit.service);
+  });
+}
+
+bool NodeServices::has_any() const {
+  return is_starting() || !ProcessesOf(std::nullopt).empty() ||
+         std::ranges::any_of(kUnits, [this](const SystemdUnit& unit) {
+           return !ProcessesOf(unit.service).empty();
+         });
+}
+
 bool NodeServices::TakeEndOfShutdown() {
   if (stage_ != Stage::kDown) return false;
   stage_ = Stage::kUp;

@@ -48,6 +48,10 @@ class NodeServices {
   [[nodiscard]] const SystemdUnit* TakeRestart();
 
   [[nodiscard]] bool shuts_down() const { return stage_ != Stage::kUp; }
+  // Whether WantAll and Start would find nothing to start.
+  [[nodiscard]] bool has_all() const;
+  // Whether a shutdown would find something to stop: a service, its restart, or a program.
+  [[nodiscard]] bool has_any() const;
   // Whether a service still waits for sbd or for its restart.
   [[nodiscard]] bool is_starting() const;
 
