@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/findings/shrinker.h"
 #include "sim/core/text.h"
@@ -36,6 +37,9 @@ void RemoveLastNode(ClusterPlan& plan) {
   fewer.nodes.pop_back();
   fewer.first &= fewer.all();
   if ((fewer.members() & ~fewer.unlisted()) == 0) return;
+  for (const ClusterGlob& glob : fewer.allow) {
+    if (!glob.is_of_rows && !CheckIdGlob(glob.text, &fewer)) return;
+  }
   for (ClusterStep& step : fewer.steps) {
     for (NodeSet* const set : {&step.nodes, &step.others, &step.at}) {
       if (*set != 0 && (*set &= fewer.all()) == 0) return;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/plan_text.h"
 
@@ -72,6 +73,9 @@ class MadeUpCluster {
     judge.Finish(RunEnding::Parse("exit 0"));
     ClusterTrace trace = judge.trace();
     std::ranges::stable_sort(trace.events, {}, &ClusterEvent::at);
+    // Users must be able to name each id that a judge makes.
+    for (const ev::Finding& finding : trace.findings())
+      EXPECT_TRUE(CheckIdGlob(finding.id, &*plan)) << finding.id << " is not in finding_ids.cc";
     return trace;
   }
   // The ids of the findings that start with `begin`, separated by spaces.

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/search/lists.h"
@@ -20,16 +21,6 @@
 namespace cmapsim {
 inline namespace cluster {
 namespace {
-
-// The first word that names a program, without its directory.
-std::string ProgramIn(std::string_view command) {
-  while (!command.empty()) {
-    const std::string_view word = TakeTo(command, " \t\n;&|()");
-    if (word.empty() || word == "exec" || word.find('=') != word.npos) continue;
-    return std::string(word.substr(word.rfind('/') + 1));
-  }
-  return "sh";
-}
 
 // Quotes only the first line of a command, because the run's last line repeats the remark.
 std::string PartOf(std::string_view command) {
@@ -336,8 +327,7 @@ class CommandJudge : public EventJudge {
   void Blame(const ClusterEvent& event) {
     const auto& [source, index, status] = event.As<ev::Status>();
     const std::string text = TextOf(KeyOf<ev::Status>(event));
-    verdicts_.FindIn(FailedCommand(source, index, status), event,
-                     "program.exit/" + WordForId(ProgramIn(text)),
+    verdicts_.FindIn(FailedCommand(source, index, status), event, "program.exit/" + ProgramIn(text),
                      fmt::format("{} ends with status {}", Quoted(text), status),
                      /*names_function=*/false, LastErrorsOn(event.node));
   }

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/sections_parse.h"
@@ -263,13 +264,13 @@ Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
 }
 
 Unit<std::vector<ClusterGlob>> Globs() {
-  const auto read = [](const YamlNode& node) {
+  const auto read = [](const YamlNode& node, const PlanReading& reading) {
     std::vector<ClusterGlob> globs;
     for (const std::string& text : ReadTexts(&node, "a clause")) {
       const YamlNode& place = node.children.empty() ? node : node.children[globs.size()];
       if (globs.emplace_back(ReadClusterGlob(text)).is_of_rows) {
         if (const auto parsed = Glob::Parse(text); !parsed) Fail(place, parsed.error());
-      } else if (const auto known = CheckClauseGlob(text); !known) {
+      } else if (const auto known = CheckIdGlob(text, &reading.plan); !known) {
         Fail(place, known.error());
       }
     }
@@ -280,7 +281,7 @@ Unit<std::vector<ClusterGlob>> Globs() {
     std::ranges::transform(globs, texts.begin(), &ClusterGlob::text);
     return FormatScalars(std::move(texts));
   };
-  return {"TEXTS", kTextsSchema, Alone(read), Alone(format)};
+  return {"TEXTS", kTextsSchema, read, Alone(format)};
 }
 
 }  // namespace units

@@ -108,6 +108,12 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
 
 }  // namespace
 
+std::vector<std::string> CallFunctions() {
+  std::vector<std::string> functions;
+  for (std::string_view form : kCallForms) functions.emplace_back(TakeTo(form, " "));
+  return functions;
+}
+
 std::string_view MistakeOfGroup(std::string_view name) {
   if (name == "cmapsim") return "another group than that of `talk`";
   if (name.find_first_of(" \t\r\n") != name.npos) return "one word";

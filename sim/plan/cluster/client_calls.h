@@ -26,6 +26,8 @@ struct ClientCall {
   [[nodiscard]] std::string text() const;
 };
 
+[[nodiscard]] std::vector<std::string> CallFunctions();
+
 // What the name of a CPG group should have been. Empty: it is right.
 [[nodiscard]] std::string_view MistakeOfGroup(std::string_view name);
 

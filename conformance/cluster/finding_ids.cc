@@ -1,0 +1,201 @@
+#include "conformance/cluster/finding_ids.h"
+
+#include <signal.h>
+
+#include <algorithm>
+
+#include "conformance/cluster/clauses.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+#include "sim/plan/cluster/client_calls.h"
+#include "sim/plan/cluster/services.h"
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// The words that the judges put after a clause and a slash.
+struct Circumstances {
+  std::string_view clauses;  // for NamesClause
+  std::string_view words;
+};
+constexpr Circumstances kCircumstances[] = {
+    {"quorum.split,quorum.agreed,quorum.majority",
+     "tie-breaker tie-list last-man tie-breaker-last-man tie-list-last-man"},
+    {"quorum.split", "old-vote unfenced"},
+    {"quorum.agreed", "wait-for-all"},
+    {"quorum.votes",
+     "majority minority last_man_standing never_decreases override override-tracking tie_breaker "
+     "tie_loser wait_for_all two_node two_node_disabled"},
+    {"quorum.stale,members.stable,members.return", "failed-list old-count join-storm"},
+    {"members.prompt", "death leave merge"},
+    {"members.stable", "no-reason late-pings hasty endless"},
+    {"members.return", "forming forming-alone interface-unchecked synchronising stale apart"},
+    {"members.answers", "quorum_getquorate flag voters votes"},
+    {"links.traffic", "passive active rr"},
+    {"reload.keys", "ignored logging nodelist quorum runtime totem uidgid"},
+    {"group.ghost", "of-no-member late-list node-left never-joined never-left ended"},
+    {"group.absent,group.whole,group.once,group.change,group.flow", "several"},
+    {"group.whole", "before-join"},
+    {"group.gap,group.same",
+     "nobody-got-it were-apart not-told fragments released-early old-count unknown-sender "
+     "together"},
+    {"group.same", "ended in-parts"},
+    {"group.leave", "settled unasked still-hears"},
+    {"group.change", "refused"},
+    {"group.flow", "in-parts refused lost"},
+    {"daemon.sanitizer,program.sanitizer", "leak"},
+    {"daemon.hang", "at-stop no-answer"},
+    {"daemon.spin", "client-waits no-client"},
+    {"daemon.storm", "settled"},
+    {"resource.once", "running promoted"},
+    {"resource.nowhere", "fencing no-quorum unstable blocked failed-stop failed-start unnoticed"},
+    {"fencing.all-off", "race"},
+    {"command.expected", "step ends reload key"}};
+
+// Their ids may end in a name that only a run tells: that of a function, a file or a child process.
+constexpr std::string_view kOpenClauses =
+    "daemon.crash,daemon.sanitizer,program.crash,program.sanitizer";
+constexpr std::string_view kOfResources = "resource.place,resource.outage";
+
+std::vector<std::string> WaysToEnd(bool with_statuses) {
+  constexpr int kStatuses = 256;
+  std::vector<std::string> ways;
+  for (const std::string when : {"", "-at-stop"}) {
+    for (int signal = 1; signal < NSIG; ++signal) ways.push_back(SignalName(signal) + when);
+    for (int status = 0; with_statuses && status < kStatuses; ++status)
+      ways.push_back("status-" + std::to_string(status) + when);
+  }
+  return ways;
+}
+
+std::vector<std::string> ProgramsIn(const ClusterPlan& plan) {
+  std::vector<std::string> names;
+  for (int node = 0; node < plan.size(); ++node) {
+    for (const std::string& command : plan.ProgramsOf(node)) names.push_back(ProgramIn(command));
+  }
+  for (const ServiceCommand& service : kServices) names.emplace_back(service.program);
+  return names;
+}
+
+// The circumstances that follow from the plan, or from other tables.
+std::vector<std::string> DerivedCircumstances(std::string_view clause, const ClusterPlan& plan) {
+  if (clause == "daemon.crash" || clause == "daemon.exit")
+    return WaysToEnd(clause == "daemon.exit");
+  if (clause == "program.crash" || clause == "program.exit") return ProgramsIn(plan);
+  std::vector<std::string> words;
+  if (NamesClause(kOfResources, clause)) {
+    for (const PlannedResource& resource : plan.resources) {
+      if (!resource.is_fence_device()) words.push_back(WordForId(resource.id));
+    }
+  } else if (clause == "daemon.growth") {
+    for (const std::string quantity : {"descriptors/", "mappings/", "memory/"}) {
+      for (const StepRow& row : StepRows()) words.push_back(quantity + std::string(row.name()));
+    }
+  } else if (clause == ClauseOfId(kOracleId)) {
+    words = CallFunctions();
+    for (size_t i = 0; i < plan.oracles.size(); ++i)
+      words.push_back(IdOfOracle(plan, i).substr(clause.size() + 1));
+  }
+  return words;
+}
+
+// All ids of the glob's clauses that are known before a run.
+std::set<std::string> KnownIds(const std::string& glob, const ClusterPlan& plan) {
+  std::set<std::string> ids;
+  for (const ClusterClause& clause : ClausesMatching(glob)) {
+    std::vector<std::string> words = DerivedCircumstances(clause.id, plan);
+    for (auto [clauses, more] : kCircumstances) {
+      while (NamesClause(clauses, clause.id) && !more.empty())
+        words.emplace_back(TakeTo(more, " "));
+    }
+    ids.emplace(clause.id);
+    for (const std::string& word : words) {
+      ids.insert(std::string(clause.id) + "/" + word);
+      ids.insert(std::string(clause.id) + "/" + word.substr(0, word.find('/')));
+    }
+  }
+  return ids;
+}
+
+bool MatchesAny(const std::string& glob, const std::set<std::string>& ids) {
+  return std::ranges::any_of(ids, [&](const std::string& id) { return MatchesId(glob, id); });
+}
+
+bool SelectsOneOf(const std::string& glob, std::string_view clauses) {
+  return std::ranges::any_of(ClausesMatching(glob), [&](const ClusterClause& clause) {
+    return NamesClause(clauses, clause.id);
+  });
+}
+
+// Whether a run may give an id that the glob matches, though none of the `known` ones does.
+bool IsOpen(const std::string& glob, const std::set<std::string>& known) {
+  // The function follows the signal, which is known. Only a failed assertion has none.
+  if (glob.starts_with("daemon.crash/SIG"))
+    return MatchesAny(glob.substr(0, glob.find('/', ClauseOfId(glob).size() + 1)), known);
+  return SelectsOneOf(glob, kOpenClauses);
+}
+
+}  // namespace
+
+std::string ProgramIn(std::string_view command) {
+  while (!command.empty()) {
+    const std::string_view word = TakeTo(command, " \t\n;&|()");
+    if (word.empty() || word == "exec" || word.find('=') != word.npos) continue;
+    return WordForId(word.substr(word.rfind('/') + 1));
+  }
+  return "sh";
+}
+
+ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
+  if (auto checked = CheckClauseGlob(glob); !checked) return checked;
+  const std::set<std::string> known = KnownIds(glob, plan != nullptr ? *plan : ClusterPlan());
+  if (MatchesAny(glob, known)) return {};
+  // In their clause, only the ids of oracles have three parts.
+  const bool has_name =
+      ClauseOfId(glob) == ClauseOfId(kOracleId) && std::ranges::count(glob, '/') > 1;
+  const bool is_of_oracles = has_name || glob.find("/oracle") != glob.npos;
+  const bool is_of_resources = SelectsOneOf(glob, kOfResources);
+  if (plan == nullptr && (is_of_oracles || is_of_resources || SelectsOneOf(glob, "program.exit")))
+    return {};
+  if (!is_of_oracles && IsOpen(glob, known)) return {};
+  const char* const why = is_of_oracles     ? ": the plan has no such oracle"
+                          : is_of_resources ? ": the CIB has no such primitive"
+                                            : "";
+  std::vector<std::string_view> ids(known.begin(), known.end());
+  // If the plan names nothing of that kind, no other id is what the user means.
+  std::erase_if(ids, [&](std::string_view id) {
+    return is_of_oracles ? !id.starts_with(kOracleId) : is_of_resources && id == ClauseOfId(id);
+  });
+  return Error("unknown id " + Quoted(glob) + why +
+               (ids.empty() ? "" : "; " + Suggestion(glob, ids)));
+}
+
+void AddIdsOfRun(const ClusterTrace& trace, std::set<std::string>& ids) {
+  for (const ClusterEvent& event : trace.events) {
+    if (const auto* const finding = event.If<ev::Finding>()) ids.insert(finding->id);
+    if (const auto* const allowed = event.If<ev::Allowed>()) ids.insert(allowed->id);
+  }
+}
+
+std::vector<std::string> NotesOnUnmatched(const std::string& clause, const ClusterPlan& plan,
+                                          const std::set<std::string>& seen) {
+  std::vector<std::string> notes;
+  const auto check = [&](const std::string& given, const std::string& glob) {
+    if (MatchesAny(glob, seen) || MatchesAny(glob, KnownIds(glob, plan))) return;
+    std::string& note = notes.emplace_back(given + glob);
+    note += " has matched no finding, so the name at its end may be mistyped";
+    const std::vector<std::string_view> ids(seen.begin(), seen.end());
+    if (const auto nearest = NearestWord(glob, ids))
+      note += "; did you mean " + Quoted(*nearest) + "?";
+  };
+  check("--clause=", clause);
+  for (const ClusterGlob& glob : plan.allow) {
+    if (!glob.is_of_rows) check("allow: ", glob.text);
+  }
+  return notes;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
