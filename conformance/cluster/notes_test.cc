@@ -28,8 +28,9 @@ std::string NotesOn(const std::string& text) {
   const std::string first = ClusterConfigurationOf({"a", "b", "c", "d"}, plan.rings, "");
   std::string all;
   const auto is_new = [](const std::string& key) { return key == "totem.newer"; };
-  for (const Lines& notes : {NotesOnSettings(source, is_new), NotesOnCuts(plan, source),
-                             NotesOnNodelist(plan, source, first)}) {
+  for (const Lines& notes :
+       {NotesOnSettings(source, is_new), NotesOnCuts(plan, source),
+        NotesOnNodelist(plan, source, first), NotesOnFields(plan, source, /*gets_steps=*/false)}) {
     for (const std::string& note : notes) all += note + "\n";
   }
   return all;
@@ -109,10 +110,8 @@ TEST(ClusterCuts, AListOfListsIsAPartition) {
   EXPECT_EQ(cut_links("[[a, b]]"), cut_links("[a, b]"));
 }
 
-TEST(ClusterCuts, GetANoteIfTheyHaveNoEffect) {
+TEST(ClusterCuts, GetANoteIfTheyLastNoTime) {
   const std::pair<std::string, std::string> cases[] = {
-      {"{cut: a, and: a}", "has no effect: it names no link"},
-      {"{cut: a}, {wait: 1s, cut: a, and: b}", "has no effect: its links are cut already"},
       {"{after: 2s, cut: a}, {after: 2s, heal: all}", "lasts no time, because the heal"},
       {"{wait: 2s, cut: a}, {kill: b}, {after: 2s, heal: a}", "lasts no time, because the heal"},
       {"{cut: a}, {cut: b}", "lasts no time, because the next partition"}};
@@ -122,9 +121,53 @@ TEST(ClusterCuts, GetANoteIfTheyHaveNoEffect) {
   }
   for (const std::string steps :
        {"{cut: a}, {wait: 1ms, heal: all}", "{cut: a}, {when: gather, heal: all}",
-        "{cut: all}, {heal: a}", "{cut: a}, {cut: b, and: c}", "{cut: a}, {wait: 1s, cut: b}"}) {
+        "{cut: all}, {heal: a}", "{cut: a}, {cut: b, and: c}", "{cut: a}, {wait: 1s, cut: b}",
+        "{cut: a}, {settled: true, heal: all}", "{cut: a}, {measure: b}, {heal: all}"}) {
     EXPECT_EQ(NotesOn("steps: [" + steps + "]"), "") << steps;
   }
+}
+
+TEST(ClusterNotes, NameOtherFaultsOfLinksThatLastNoTime) {
+  EXPECT_TRUE(NotesOn("steps: [{loss: 5%}, {heal: all}]").starts_with("p:3: this loss lasts no"));
+  EXPECT_TRUE(NotesOn("steps: [{down: a}, {heal: a}]").starts_with("p:3: this down lasts no"));
+  EXPECT_EQ(NotesOn("steps: [{loss: 5%}, {heal: a}]"), "");
+  EXPECT_EQ(NotesOn("steps: [{down: a}, {heal: b}]"), "");
+  EXPECT_EQ(NotesOn("steps: [{loss: 5%}, {wait: 1s, heal: all}]"), "");
+}
+
+TEST(ClusterNotes, NameFieldsThatNothingUses) {
+  EXPECT_EQ(NotesOn("first: all"),
+            "p: `first` has no effect: it names all nodes that start at once\n");
+  EXPECT_TRUE(NotesOn("boot: 5s\nsteps: [{kill: a}]").starts_with("p: `boot` has no effect"));
+  EXPECT_EQ(NotesOn("hosts: [{name: h, later: true, programs: x}]"),
+            "p: the fields of h have no effect: no step starts it\n");
+  for (const std::string right :
+       {"first: a", "boot: 5s\nsteps: [{reset: a}]", "boot: 5s\nwatchdog: 9s",
+        "hosts: [{name: h, later: true, programs: x}]\nsteps: [{start: h}]"}) {
+    EXPECT_EQ(NotesOn(right), "") << right;
+  }
+}
+
+TEST(ClusterNotes, NameSettingsThatSbdIgnores) {
+  EXPECT_EQ(NotesOn("sbd:\n  SBD_DELAY_START: 1\n  SBD_WATCHDOG_TIMOUT: 30"),
+            "p:5: sbd does not know the variable SBD_WATCHDOG_TIMOUT; did you mean "
+            "SBD_WATCHDOG_TIMEOUT?\n");
+  EXPECT_TRUE(NotesOn("sbd: {msgwait: 40}").starts_with("p:3: `msgwait` and `watchdog` have no"));
+  EXPECT_EQ(NotesOn("sbd: {msgwait: 40, SBD_DEVICE: /dev/sdb}"), "");
+}
+
+TEST(ClusterNotes, NameTheUsersStepsThatARunShowsToBeIdle) {
+  PlanSource source;
+  const ClusterPlan plan =
+      PlanOf("steps:\n- heal: all\n- cut: a\n- {measure: a, rounds: 2}", &source);
+  const auto notes = [&](std::initializer_list<int> steps) {
+    ClusterTrace trace;
+    for (const int step : steps) trace.events.push_back({{}, ev::NoEffect{step, false, "why"}});
+    return NotesOnRun(plan, source, trace);
+  };
+  EXPECT_EQ(notes({0, 3}), Lines{"p:4: this heal has no effect: why"});
+  EXPECT_EQ(notes({0}), Lines()) << "it acts in the second round";
+  EXPECT_EQ(notes({6}), Lines()) << "a search has added it";
 }
 
 }  // namespace

@@ -21,7 +21,8 @@ struct PlanSource {
   std::string sbd_file = {};  // the file with sbd's settings
   std::string sbd_dump = {};  // the report that has the timeouts of the disks
   bool assumes_msgwait = false;
-  std::vector<std::string> notes = {};  // notes on the files that the plan names
+  std::vector<std::string> notes = {};   // notes on the files that the plan names
+  std::vector<std::string> unused = {};  // notes on the settings of sbd that have no effect
   // Who starts the daemons of a quorum device. The parser takes kCommands if a command seems to,
   // unless it is given kCmapsim.
   enum : uint8_t { kUnknown, kCommands, kCmapsim } device_starter = kUnknown;

@@ -157,5 +157,26 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   return notes;
 }
 
+std::vector<std::string> UnreadAttributes(const ClusterPlan& plan, Cib cib) {
+  constexpr std::string_view kOfPacemaker[] = {"standby",   "maintenance",
+                                               "terminate", "shutdown",
+                                               "site-name", "resource-discovery-enabled",
+                                               "#",         "master-",
+                                               kFailCount,  "last-failure-"};
+  const std::map<std::string, int> read = AttributesInRules(cib.root);
+  std::vector<std::string> unread;
+  for (const PlannedNode& node : plan.nodes) {
+    for (const PlannedKey& attribute : node.attributes) {
+      const auto is_it = [&](std::string_view own) {
+        const bool is_prefix = own == "#" || own.ends_with('-');
+        return is_prefix ? attribute.key.starts_with(own) : attribute.key == own;
+      };
+      if (!read.contains(attribute.key) && std::ranges::none_of(kOfPacemaker, is_it))
+        AddIfNew(attribute.key, unread);
+    }
+  }
+  return unread;
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

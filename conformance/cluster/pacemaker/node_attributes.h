@@ -27,6 +27,8 @@ struct FailCount {
 // Notes on attributes that rules read and nothing sets, and on the status: its fail counts, and its
 // attributes that are left out and may matter.
 [[nodiscard]] std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib);
+// The names in the plan's `attributes` that neither pacemaker nor the CIB reads.
+[[nodiscard]] std::vector<std::string> UnreadAttributes(const ClusterPlan& plan, Cib cib);
 
 }  // namespace cluster
 }  // namespace cmapsim

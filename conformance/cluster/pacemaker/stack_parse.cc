@@ -37,6 +37,20 @@ std::map<std::string, std::string> UsualSbd() {
           {"SBD_TIMEOUT_ACTION", "flush,reboot"}};
 }
 
+// From sbd(8), and two more that the daemon reads.
+constexpr std::string_view kSbdVariables[] = {"SBD_DEVICE",
+                                              "SBD_PACEMAKER",
+                                              "SBD_STARTMODE",
+                                              "SBD_DELAY_START",
+                                              "SBD_WATCHDOG_DEV",
+                                              "SBD_WATCHDOG_TIMEOUT",
+                                              "SBD_TIMEOUT_ACTION",
+                                              "SBD_MOVE_TO_ROOT_CGROUP",
+                                              "SBD_SYNC_RESOURCE_STARTUP",
+                                              "SBD_OPTS",
+                                              "SBD_WATCHDOG",
+                                              "SBD_PIDFILE"};
+
 // A guess: whether a text below the node starts this daemon, and not only its tool or its `pkill`.
 bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
   std::string_view before;
@@ -193,6 +207,14 @@ class StackReader {
                    Quoted(plan_.nodes[0].name) + "; expected the same names in both");
   }
 
+  void CheckSbdVariable(const std::string& place, const std::string& name) const {
+    if (FindWord(name, kSbdVariables)) return;
+    std::string& note =
+        source_.unused.emplace_back(place + "sbd does not know the variable " + name);
+    if (const auto meant = NearestWord(name, kSbdVariables))
+      note.append("; did you mean ").append(*meant).append("?");
+  }
+
   void ReadSbdFile(const YamlNode& node, std::map<std::string, std::string>& variables) const {
     const std::string path =
         BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
@@ -212,8 +234,9 @@ class StackReader {
       if (line.starts_with("export ")) line = Trimmed(line.substr(line.find(' ')));
       if (line.find('=') == line.npos || std::isupper(static_cast<unsigned char>(line[0])) == 0)
         Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
-      if (!line.starts_with("SBD_")) continue;
       const std::string name(Trimmed(TakeTo(line, "=")));
+      CheckSbdVariable(path + ":" + std::to_string(number) + ": ", name);
+      if (!name.starts_with("SBD_")) continue;
       line = Trimmed(line);
       const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
       variables[name] = is_quoted ? line.substr(1, line.find(line[0], 1) - 1)
@@ -262,6 +285,7 @@ class StackReader {
           const auto seconds = ParseNumber<uint32_t>(value.text);
           variables[name] = std::to_string(seconds ? *seconds : ReadTime(value) / kSecond);
         } else if (name.starts_with("SBD_") && name.find('=') == name.npos) {
+          CheckSbdVariable(source_.Place(node.children[i].line), name);
           variables[name] = IsNull(value) ? "" : ReadScalar(value, "a value");
         } else {
           FailExpected(node.children[i],
@@ -298,6 +322,12 @@ class StackReader {
       for (std::string_view left = list; !left.empty();) {
         if (const std::string path(TakeTo(left, ",; ")); !path.empty()) AddDisk(place, path);
       }
+    }
+    if (devices.empty() &&
+        (variables.contains(kSbdMsgwait) || variables.contains(kSbdDiskWatchdog))) {
+      source_.unused.push_back(source_.Place(place.line) +
+                               "`msgwait` and `watchdog` have no effect without a disk; expected "
+                               "SBD_DEVICE, or SBD_WATCHDOG_TIMEOUT in their place");
     }
     // A node's watchdog is always /dev/watchdog, whatever the user's machines call theirs.
     if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
