@@ -158,22 +158,8 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
 }
 
 ClusterGlob ReadClusterGlob(const std::string& text) {
-  // In kOracleId's clause, only the ids of oracles have three parts. No id has a space.
-  const bool has_name =
-      ClauseOfId(text) == ClauseOfId(kOracleId) && std::ranges::count(text, '/') > 1;
-  return {.text = text,
-          .is_of_rows = text == "none" || text.find(' ') != text.npos,
-          .is_of_oracles = has_name || text.find("/oracle") != text.npos};
-}
-
-ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan) {
-  if (!glob.is_of_oracles) return {};
-  std::string ids;
-  for (size_t i = 0; i < plan.oracles.size(); ++i) {
-    if (MatchesId(glob.text, IdOfOracle(plan, i))) return {};
-    ids += (i == 0 ? "; expected " : " or ") + IdOfOracle(plan, i);
-  }
-  return Error("--clause=" + glob.text + ": the plan has no such oracle" + ids);
+  // No id has a space.
+  return {.text = text, .is_of_rows = text == "none" || text.find(' ') != text.npos};
 }
 
 }  // namespace cluster

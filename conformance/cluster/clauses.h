@@ -45,9 +45,9 @@ struct ClusterClause {
 [[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);
 // `list`: ids of clauses with commas between them. Each may end with a star, as "group.*" does.
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
-// Fails if the glob can match no finding.
+// Fails if the glob can match no clause. CheckIdGlob (finding_ids.h) also checks the rest.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
-// Classifies a user's glob as one of rows or of oracles. No other code inspects its text for that.
+// Classifies a user's glob as one of rows or of ids. No other code inspects its text for that.
 [[nodiscard]] ClusterGlob ReadClusterGlob(const std::string& text);
 
 // Makes the text safe as a part of an id. Ids are also used as file names.
@@ -61,8 +61,6 @@ struct ClusterClause {
 inline constexpr char kOracleId[] = "command.expected/oracle";
 // kOracleId plus the oracle's name or number. A plan's only oracle, if unnamed, gets no suffix.
 [[nodiscard]] std::string IdOfOracle(const ClusterPlan& plan, size_t index);
-// Fails if the glob is about oracles with certain names, and the plan has none of them.
-[[nodiscard]] ErrorOr<void> CheckOracleGlob(const ClusterGlob& glob, const ClusterPlan& plan);
 
 // Whether the id is of a daemon's crash or sanitizer report, which counts without being repeated.
 [[nodiscard]] inline bool IsIdOfCrash(std::string_view id) {

@@ -31,6 +31,7 @@ TESTS = {
         "//fixtures/clusters",
     ],
     "cluster_network_test": ["cluster/network_peer.py"],
+    "cluster_no_effect_test": ["//fixtures/clusters"],
     "cluster_power_test": [],
     "cluster_processes_test": [],
     "cluster_test": [

@@ -182,8 +182,6 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     builds.words += " --other-library-dir=" + ShellWord(other->libraries);
   builds.words += WritableWords();
   if (options.real_time) {
-    if (!WritableDirectories().empty())
-      return Error("--real-time changes no file of the machine; expected no --writable");
     if (const auto why = SandboxUnavailable(Tenant::kCluster)) return Error("--real-time: " + *why);
     builds.real_time = true;
     builds.has_coverage = false;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
@@ -47,7 +48,7 @@ class Searcher {
       }
     }
     if (WasInterrupted()) results_.problem = kInterrupted;
-    return {results_, last_ + 1};
+    return {results_, last_ + 1, !notes_.empty(), ids_, last_trace_};
   }
 
  private:
@@ -108,6 +109,14 @@ class Searcher {
     if (!left.empty()) results_.problem = left;
   }
 
+  void SayNotes(int64_t number, const ClusterTrace& trace) {
+    if (!search_.notes_on) return;
+    for (const std::string& note : search_.notes_on(trace)) {
+      if (notes_.insert(note).second)
+        progress_.Say("cmapsim: note: " + note + " (in run " + std::to_string(number + 1) + ")");
+    }
+  }
+
   // Returns whether the search goes on.
   bool Take(int64_t number, const std::string& result) {
     last_ = number;
@@ -121,6 +130,9 @@ class Searcher {
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);
     }
+    last_trace_ = TraceIn(result);
+    AddIdsOfRun(*trace, ids_);
+    SayNotes(number, *trace);
     const FixedPlan* const fixed = number < std::ssize(search_.fixed_plans)
                                        ? &search_.fixed_plans[static_cast<size_t>(number)]
                                        : nullptr;
@@ -221,6 +233,9 @@ class Searcher {
   Progress progress_{stderr};
   std::map<std::string, ExampleRun> examples_;  // by id
   std::set<std::string> excused_;
+  std::set<std::string> ids_;
+  std::set<std::string> notes_;
+  std::string last_trace_;
   int64_t unjudged_ = 0;
   int64_t last_ = 0;  // the number of the last run among those of all shards
   RecordedTarget results_ = NewClusterRecord(search_.seed, settings_.clause);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,8 @@ struct ClusterSearch {
   std::vector<FixedPlan> fixed_plans = {};  // the first plans, which are not generated
   bool expects_known = false;               // known defects do not count
   std::optional<ClusterPlan> given = {};    // the user's plan, with which all others begin
+  // The notes on the user's plan that follow from a run. The search prints each of them once.
+  std::function<std::vector<std::string>(const ClusterTrace&)> notes_on = {};
 };
 
 struct ClusterSearchSettings {
@@ -53,8 +56,11 @@ struct ClusterSearchSettings {
 };
 
 struct ClusterSearchEnd {
-  RecordedTarget results;  // the counts, findings and a problem
-  int64_t begun = 0;       // a search of this many runs includes all that were made
+  RecordedTarget results;          // the counts, findings and a problem
+  int64_t begun = 0;               // a search of this many runs includes all that were made
+  bool has_notes = false;          // of ClusterSearch::notes_on
+  std::set<std::string> ids = {};  // of all findings, even allowed ones
+  std::string last_trace = {};     // of the last run that was judged
 };
 
 // Makes the shard's runs among `runs`, each in a process, and gives `take` their results in order,

@@ -5,14 +5,18 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/notes.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/output/table_text.h"
@@ -32,6 +36,7 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/each_failure.h"
 #include "tools/commands/cluster/plan_file.h"
@@ -229,8 +234,31 @@ DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& cra
           [trace](const DebugStop& place) { return PlaceInTrace(trace, place); }, crashes};
 }
 
+// `has_unused`: a note has said that a part of the plan has no effect.
+ErrorOr<int> TellRun(const ClusterOptions& options, const ClusterPlanFile& file,
+                     const ClusterRun& run, const Builds& builds, bool has_unused) {
+  const SearchOptions& search = options.search;
+  has_unused |= SayNotes(NotesOnRun(file.plan, file.source, run.trace));
+  std::set<std::string> ids;
+  AddIdsOfRun(run.trace, ids);
+  SayNotes(NotesOnUnmatched(search.clause, file.plan, ids));
+  const bool fails_strictly = options.table.strict && has_unused;
+  const Replay replay = {
+      builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
+      options.files[0]};
+  ErrorOr<int> told = kConforms;
+  if (search.wants_records()) {
+    RecordedTarget results = ResultsOfRun(options, file.plan, run, builds, replay);
+    if (fails_strictly && results.problem.empty()) results.problem = kNotesAreStrict;
+    told = TellClusters(search, results, "");
+  }
+  const auto status = Conclude(options, file.plan, run, builds, replay);
+  if (told && fails_strictly && status == kConforms) return Error(kNotesAreStrict);
+  return told ? status : told;
+}
+
 ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
-                     const Builds& builds) {
+                     const Builds& builds, bool has_unused) {
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
   const bool has_gdb = !options.debug.place.empty();
@@ -265,16 +293,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   if (!run) return Error(run.error());
   if (!debugged) return Error(debugged.error());
   if (!written) return Error(written.error());
-  const SearchOptions& search = options.search;
-  const Replay replay = {
-      builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
-      options.files[0]};
-  const auto told =
-      search.wants_records()
-          ? TellClusters(search, ResultsOfRun(options, file.plan, *run, builds, replay), "")
-          : kConforms;
-  const auto status = Conclude(options, file.plan, *run, builds, replay);
-  return told ? status : told;
+  return TellRun(options, file, *run, builds, has_unused);
 }
 
 // Saves the plan of the run with this number, which has its variation.
@@ -322,8 +341,8 @@ ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, Recor
 }
 
 // A simulation stops at the first run with a finding or a problem, and shows only that one.
-ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
-                        const Builds& builds) {
+ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, const Builds& builds,
+                        bool has_unused) {
   const SearchOptions& search = options.search;
   const auto configuration = ConfigurationFor(file.plan, builds);
   if (!configuration) return Error(configuration.error());
@@ -348,9 +367,18 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
                         .runs = search.runs == 0 ? usual : search.runs,
                         .is_open_ended = true,
                         .source = file.source,
-                        .plan_of = plan_of};
+                        .plan_of = plan_of,
+                        .notes_on = std::bind_front(&NotesOnRun, file.plan, file.source)};
   ClusterSearchEnd end = RunClusterSearch(settings, builds, runs);
   RecordedTarget& results = end.results;
+  SayNotes(NotesOnUnmatched(search.clause, file.plan, end.ids));
+  if (!options.trace.empty() && !end.last_trace.empty()) {
+    if (auto written = WriteOutput(options.trace, end.last_trace); !written)
+      return Error(written.error());
+  }
+  const bool has_problem = !results.problem.empty();
+  if (options.table.strict && (has_unused || end.has_notes) && !has_problem)
+    results.problem = kNotesAreStrict;
   if (search.wants_records()) {
     if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
       results.problem = kept.error();
@@ -361,13 +389,14 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file,
     settings.directory += "-reference";
     settings.limits.duration = 0;
     runs.runs = end.begun;
+    runs.notes_on = {};
     return TellCounts(search, builds, results, &*reference,
                       RunClusterSearch(settings, *reference, runs).results);
   }
   if (builds.real_time) return TellCounts(search, builds, results);
   auto status = TellClusters(search, results, "");
   const bool is_found = !results.clusters.findings.empty();
-  const bool has_stopped = !Interrupted() && (is_found || !results.problem.empty());
+  const bool has_stopped = !Interrupted() && (is_found || has_problem);
   if (end.begun > 0 && (has_stopped || !options.log.empty())) {
     // Once more, for what only one run tells: the logs of its daemons and its system calls.
     const ClusterPlan plan = plan_of(end.begun - 1);
@@ -404,38 +433,24 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
                           (search.runs == 1 || search.limits.duration == 0);
   const bool is_table = file->is_of_files || options.table.each_failure;
-  if (is_table && !(options.trace + options.log).empty())
-    return Error("--trace and --world-log are for one plan; each row of the table gets its own");
-  if (!is_table && (options.table.strict || options.table.margins)) {
-    return Error(
-        "--strict and --margins are for the table of failures; expected --each-failure, too");
-  }
-  if (options.debug.any() && (is_table || !is_one_run)) {
-    return Error(
-        "--gdb and --core are for one run; expected a plan, without --runs, --for and --shard");
-  }
-  if (!search.reference.empty() && (is_table || is_one_run || search.limits.shard.total > 1 ||
-                                    search.verbose || !(options.trace + options.log).empty())) {
-    return Error(
-        "--reference counts the runs of one plan; expected --runs=N, such as 24, without --shard, "
-        "--trace, --world-log and -v");
-  }
+  const auto kept =
+      search.line->CheckRules({{kTableOfFailures, is_table},
+                               {kSeveralRuns, !is_one_run},
+                               {kSeveralRealRuns, !is_one_run && search.builds.real_time},
+                               {kOtherBuildInPlan, NeedsOtherBuild(plan)}});
+  if (!kept) return Error(kept.error());
   if (search.builds.real_time) {
-    if (is_table || options.debug.any() || !options.log.empty()) {
-      return Error(
-          "--real-time runs one plan; the table of failures, --gdb, --core and --world-log need "
-          "the simulator");
-    }
     if (auto able = CheckRealTime(plan, file->source); !able) return Error(able.error());
   }
   if (!builds) return Error(builds.error());
-  if (auto named = CheckOracleGlob(ReadClusterGlob(search.clause), plan); !named)
-    return Error(named.error());
-  SayNotes(*file, *builds, is_table && IsTableBrief(search));
+  if (auto named = CheckSelectedIds(search.clause, plan); !named) return Error(named.error());
+  const PlanUse of_table = IsTableBrief(search) ? PlanUse::kBriefTable : PlanUse::kTable;
+  const bool has_unused = SayNotes(*file, *builds, is_table ? of_table : PlanUse::kAsWritten);
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();
-  if (is_table) return TryEachFailure(*file, *builds, search, options.table);
-  return is_one_run ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
+  if (is_table) return TryEachFailure(*file, *builds, search, options.table, has_unused);
+  return is_one_run ? RunOnce(options, *file, *builds, has_unused)
+                    : RunSeveral(options, *file, *builds, has_unused);
 }
 
 }  // namespace
@@ -455,9 +470,9 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   AddSearchOptions(cluster, options->search);
   cluster.AddFlag("--each-failure", options->table.each_failure,
                   "Make the table of failures for the plan's cluster, in place of its steps");
-  cluster.AddFlag(
-      "--strict", options->table.strict,
-      "Exit with 1 if a row of the table is down, degraded or unstable, unless the plan allows it");
+  cluster.AddFlag("--strict", options->table.strict,
+                  "Exit with 1 if a row of the table is down, degraded or unstable, unless the "
+                  "plan allows it; and with 2 if a step or a setting has no effect");
   cluster.AddFlag(
       "--margins", options->table.margins,
       "With the table, find the longest pause and cut, and the slowest sbd disk, that end "
@@ -465,7 +480,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   AddWritableOption(cluster);
   cluster
       .AddOption("--trace", takes::kPath, options->trace,
-                 "Write the events to PATH, for `cmapsim report`")
+                 "Write the events to PATH, for `cmapsim report`; of several runs, the last one's")
       .NotRepeated();
   cluster
       .AddOption("--world-log", takes::kPath, options->log,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/gate/expected_defects.h"
 #include "conformance/cluster/runner/gate/repeats.h"
@@ -20,6 +21,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
 #include "sim/corosync/build.h"
+#include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
@@ -159,10 +161,6 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   };
   settings.is_sure = [&](const ClusterFinding& finding) { return expected.IsSure(finding); };
   const bool has_reference = search.expects_known && options.bisect != "mended";
-  if (!has_reference && !options.reference.empty())
-    return Error(
-        "--bisect=mended needs the findings that an unfixed build has, too; expected no "
-        "--reference");
   const auto reference =
       has_reference ? ChooseReference(options.reference, builds, old) : std::nullopt;
   if (!reference) return Error(reference.error());
@@ -172,6 +170,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   settings.names_old_findings = options.verbose;
   TakeInterrupt();
   ClusterSearchEnd end = RunClusterSearch(settings, builds, search);
+  SayNotes(NotesOnUnmatched(options.clause, plan, end.ids));
   RecordedTarget& results = end.results;
   for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);
   if (search.expects_known && !Interrupted()) {

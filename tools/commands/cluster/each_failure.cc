@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/table_text.h"
@@ -125,9 +126,11 @@ bool IsTableBrief(const SearchOptions& options) {
 }
 
 ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
-                            const SearchOptions& options, const TableOptions& table_options) {
+                            const SearchOptions& options, const TableOptions& table_options,
+                            bool has_unused) {
   const ClusterPlan& plan = file.plan;
-  if (!plan.steps.empty()) Inform("cmapsim: note: the table leaves the plan's own steps out");
+  if (!plan.steps.empty()) SayNotes({"the table leaves the plan's own steps out"});
+  if (plan.until != 0) SayNotes({"the table leaves the plan's `until` out"});
   const auto files = FilesOfTable(plan, file.is_of_files, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
@@ -153,6 +156,9 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
     print(RemediesOf(table));
     return Error("not judged: " + end->problem->line);
   }
+  SayNotes(NotesOnUnmatched(options.clause, plan, end->ids));
+  if (table_options.strict && has_unused && results.problem.empty())
+    results.problem = kNotesAreStrict;
   table.is_strict = table_options.strict;
   table.lacks_cib = plan.cib.empty();
   table.notes = NotesOnReplacing(plan);

@@ -16,9 +16,10 @@ struct TableOptions {
 // Whether the table is for a screen.
 [[nodiscard]] bool IsTableBrief(const SearchOptions& options);
 
-// Returns the exit status.
+// Returns the exit status. `has_unused`: a note has said that a part of the plan has no effect.
 [[nodiscard]] ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
-                                          const SearchOptions& options, const TableOptions& table);
+                                          const SearchOptions& options, const TableOptions& table,
+                                          bool has_unused);
 
 }  // namespace tools
 }  // namespace cmapsim

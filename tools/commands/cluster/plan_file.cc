@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
@@ -34,11 +35,6 @@ namespace {
 constexpr char kExpectedFiles[] =
     "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and optionally sbd's "
     "settings, or an archive of them";
-
-bool NeedsOtherBuild(const ClusterPlan& plan) {
-  return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
-         std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
-}
 
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
@@ -165,11 +161,24 @@ ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory
   return WriteFindingFile(paths.front(), text);
 }
 
-void SayNotes(const ClusterPlanFile& file, const Builds& builds, bool is_brief) {
+bool NeedsOtherBuild(const ClusterPlan& plan) {
+  return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
+         std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
+}
+
+ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan) {
+  return CheckIdGlob(glob, &plan).map_error([](const std::string& why) {
+    return "--clause: " + why;
+  });
+}
+
+bool SayNotes(const std::vector<std::string>& notes) {
+  for (const std::string& note : notes) Inform("cmapsim: note: " + note);
+  return !notes.empty();
+}
+
+bool SayNotes(const ClusterPlanFile& file, const Builds& builds, PlanUse use) {
   const ClusterPlan& plan = file.plan;
-  const auto say = [](const std::vector<std::string>& notes) {
-    for (const std::string& note : notes) Inform("cmapsim: note: " + note);
-  };
   // A daemon has the name of each key that it reads among its strings.
   const auto build_knows = [&](const std::string& key) {
     return std::ranges::any_of(std::array{&builds.first, &builds.other}, [&](const auto* build) {
@@ -181,18 +190,23 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds, bool is_brief) 
     own.settings =
         ConfigurationFile(ReadClusterFile(own.file, ClusterFileKind::kConfiguration).value_or(""))
             .settings();
-  say(NotesOnSettings(own, build_knows));
-  say(NotesOnSettings(file.source, build_knows));
+  bool has_unused = SayNotes(NotesOnSettings(own, build_knows));
+  has_unused |= SayNotes(NotesOnSettings(file.source, build_knows));
   const std::string configuration = ConfigurationFor(plan, builds).value_or("");
   if (const auto setup = SetupFor(plan, builds, configuration))
-    say(NotesOnOverridden(configuration, setup->configuration));
-  if (!is_brief) say(NotesOnReplacing(plan));
-  say(file.notes);
-  say(NotesOnCuts(plan, file.source));
-  say(NotesOnNodelist(plan, file.source, configuration));
-  if (NeedsOtherBuild(plan) && !builds.has_other) {
-    say({"without --other=BUILD, the other build is the first one"});
+    SayNotes(NotesOnOverridden(configuration, setup->configuration));
+  if (use != PlanUse::kBriefTable) SayNotes(NotesOnReplacing(plan));
+  SayNotes(file.notes);
+  has_unused |= SayNotes(NotesOnFields(plan, file.source, use != PlanUse::kAsWritten));
+  if (use == PlanUse::kAsWritten || use == PlanUse::kExtended) {
+    has_unused |= SayNotes(NotesOnCuts(plan, file.source));
+    has_unused |= SayNotes(NotesOnNodelist(plan, file.source, configuration));
   }
+  if (NeedsOtherBuild(plan) && !builds.has_other)
+    has_unused |= SayNotes({"without --other=BUILD, the other build is the first one"});
+  if (builds.real_time && plan.clock_offset != 0)
+    has_unused |= SayNotes({"`clock_offset` has no effect: real nodes have the machine's date"});
+  return has_unused;
 }
 
 }  // namespace tools

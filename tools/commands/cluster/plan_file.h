@@ -1,9 +1,10 @@
 // A cluster's plan as the user gave it.
 //
 //   const auto file = ReadClusterPlan({"a.yaml"}, builds);
-//   SayNotes(*file, builds);
+//   SayNotes(*file, builds, PlanUse::kAsWritten);
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -31,9 +32,23 @@ struct ClusterPlanFile {
 [[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
                                          std::vector<std::string>& paths);
 
-// Prints a note for each part of the plan that will not have its likely intended effect.
-// `is_brief`: without the list of replaced agents.
-void SayNotes(const ClusterPlanFile& file, const Builds& builds, bool is_brief = false);
+[[nodiscard]] bool NeedsOtherBuild(const ClusterPlan& plan);
+
+// Fails if the glob of --clause can match no finding of the plan.
+[[nodiscard]] ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan);
+
+// Returns whether there are any.
+bool SayNotes(const std::vector<std::string>& notes);
+
+// What runs: the plan, the plan with further steps, or the rows of a table. A brief table has no
+// list of replaced agents.
+enum class PlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable };
+// Prints a note for each part of the plan that will not have its likely intended effect. Returns
+// whether one has no effect at all, for which --strict gives the status 2.
+bool SayNotes(const ClusterPlanFile& file, const Builds& builds, PlanUse use);
+
+inline constexpr char kNotesAreStrict[] =
+    "--strict: the notes on what has no effect make the status 2";
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -5,8 +5,8 @@
 #include <cstdio>
 #include <span>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/notes.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
@@ -15,6 +15,7 @@
 #include "sim/core/random.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/exit_status.h"
@@ -89,13 +90,18 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
-                                       const std::vector<std::string>& paths,
-                                       const Builds& builds) {
+                                       const std::vector<std::string>& paths, const Builds& builds,
+                                       PlanUse use) {
   auto file = ReadClusterPlan(paths, builds);
   if (!file) return file;
-  if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), file->plan); !named)
+  if (auto named = CheckSelectedIds(options.clause, file->plan); !named)
     return Error(named.error());
-  SayNotes(*file, builds);
+  // Without a CIB, generated steps start nodes with either build.
+  const bool uses_other =
+      NeedsOtherBuild(file->plan) || (use == PlanUse::kExtended && file->plan.cib.empty());
+  if (auto kept = options.line->CheckRules({{kOtherBuildInPlan, uses_other}}); !kept)
+    return Error(kept.error());
+  SayNotes(*file, builds, use);
   return file;
 }
 
@@ -104,6 +110,7 @@ ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFi
                                const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});
   if (!run) return Error(run.error());
+  SayNotes(NotesOnRun(file.plan, file.source, run->trace));
   if (!run->problem || !run->trace.findings(options.clause).empty()) return run->trace;
   if (!run->problem->details.empty())
     std::fputs(("cmapsim: " + run->problem->details).c_str(), stderr);
@@ -117,16 +124,14 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
   if (files.empty()) {
-    if (faults != "*") return Error("--faults: expected your plan beside it");
-    if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), {}); !named)
-      return Error(named.error());
+    if (auto named = CheckSelectedIds(options.clause, {}); !named) return Error(named.error());
   }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
   GeneratorOptions generation = GeneratorOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
-    const auto file = ReadWithNotes(options, files, *builds);
+    const auto file = ReadWithNotes(options, files, *builds, PlanUse::kExtended);
     if (!file) return Error(file.error());
     const auto configuration = ConfigurationFor(file->plan, *builds);
     if (!configuration) return Error(configuration.error());
@@ -141,14 +146,16 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
   }
+  const ClusterPlan given = generation.base.value_or(ClusterPlan());
   return SearchClusters(
-      options, *builds, generation.base.value_or(ClusterPlan()),
+      options, *builds, given,
       {.seed = seed,
        .runs = runs,
        .is_open_ended = true,
        .source = source,
        .plan_of = [&](int64_t run) { return NthGenerated(seed, run, generation); },
-       .given = generation.base});
+       .given = generation.base,
+       .notes_on = [&](const ClusterTrace& trace) { return NotesOnRun(given, source, trace); }});
 }
 
 ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
@@ -156,7 +163,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, files, *builds);
+  const auto file = ReadWithNotes(options, files, *builds, PlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
   TakeInterrupt();
@@ -178,8 +185,6 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
 ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  if (auto named = CheckOracleGlob(ReadClusterGlob(options.clause), {}); !named)
-    return Error(named.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = GeneratorOptionsFor(*builds);
   std::vector<ClusterPlan> fixed;
@@ -189,6 +194,12 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
     described.push_back(DescriptionOf(text));
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }
+  const auto has_id = [&](const ClusterPlan& plan) {
+    return CheckSelectedIds(options.clause, plan).has_value();
+  };
+  if (auto named = CheckSelectedIds(options.clause, {});
+      !named && std::ranges::none_of(fixed, has_id))
+    return Error(named.error());
   const auto plan_of = [&](int64_t run) {
     return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
                                    : NthGenerated(seed, run - std::ssize(fixed), generation);
@@ -208,7 +219,7 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
                            const std::string& plan) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, {plan}, *builds);
+  const auto file = ReadWithNotes(options, {plan}, *builds, PlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const auto trace = FirstRun(options, *file, *builds);
   if (!trace) return Error(trace.error());

@@ -88,7 +88,7 @@ table 0 'allow: "? dies"' "${first[@]}"
 has_row 'a dies +no quorum +lasts +down, allowed'
 table 2 'allow: a dyes' "${first[@]}"
 says 'did you mean "a dies"'
-pair 2 '' --strict
+pair 2 '' --margins
 says 'expected --each-failure'
 
 table 2 '' --margins

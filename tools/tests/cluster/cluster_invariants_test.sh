@@ -13,7 +13,7 @@ in_order 'command.expected/oracle/agree: ' 'values differ' '> first' 'command.ex
 pair 0 "$oracles"$'\nallow: command.expected/oracle'
 pair 1 "$oracles"$'\nallow: command.expected/oracle/agree' --clause=command.expected/oracle
 pair 2 "$oracles" --clause=command.expected/oracle/agre
-says 'the plan has no such oracle; expected command.expected/oracle/agree or'
+says 'the plan has no such oracle; did you mean "command.expected/oracle/agree"'
 for glob in command.expected/oracle command.expected/oracel/agree '*/oracle/agree'; do
   pair 2 'until: 1s' --clause="$glob"
   says 'the plan has no such oracle'

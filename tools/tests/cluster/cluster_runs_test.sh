@@ -32,8 +32,10 @@ for source in 'od -An -N8 -tx8 /dev/urandom' 'date +%s'; do
   says 'found in run 2'
 done
 
-pair 0 'steps: [{after: 1s, cut: a}]' --runs=4 --shard=2/2 --format=json "${runs[@]}"
+pair 0 'steps: [{after: 1s, cut: a}]' --runs=4 --shard=2/2 --format=json "${runs[@]}" \
+  --trace="$work/last.trace"
 says_last 'nothing found in 2 runs'
 prints '"cases": 2'
+grep -q ' step 0 1 : cut' "$work/last.trace" || fail "$last" 'has written no trace'
 
 finish

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/plan_text.h"
@@ -349,6 +350,7 @@ class TableRun {
 
   void Take(RowRuns& runs, RowRun run) {
     runs.all.push_back(run.row);
+    AddIdsOfRun(run.trace, end_.ids);
     runs.lacks_verdict |= run.row.severity == Severity::kNotJudged ||
                           HasClauseWith(Verdict::kSkipped, run.trace, settings_.clause);
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);

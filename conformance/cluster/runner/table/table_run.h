@@ -2,6 +2,7 @@
 // the remedies for what has failed.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,7 @@ struct TableEnd {
   std::vector<SavedRun> saved = {};
   // Why the cluster is not judged even without a failure. The table then has no rows.
   std::optional<ClusterProblem> problem = {};
+  std::set<std::string> ids = {};  // of all findings, even allowed ones
 };
 
 // The plan's own steps are left out. `is_of_files`: the user has given no plan, so a cluster that

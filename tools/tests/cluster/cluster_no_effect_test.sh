@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# A step of a cluster's plan that has no effect gets a note, and one that has an effect gets none.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+# Each line of the plan that ends with "# WORDS" has a note with these words, and no other line has.
+has_its_notes() {
+  local number=0 line note
+  while IFS= read -r line; do
+    ((++number))
+    note=$(grep "note: .*plan.yaml:$number: " <<<"$err")
+    if [[ $line == *' # '* ]]; then
+      [[ $note == *"${line##* # }"* ]] || fail "$last" "expected a note on: $line" "$err"
+    elif [[ -n $note ]]; then
+      fail "$last" "expected no note on: $line" "$note"
+    fi
+  done <"$work/plan.yaml"
+}
+
+cluster 0 "nodes: [a, b, {name: c, later: true}]
+$quick
+programs: sleep 1000
+once: /run/mistyped
+steps:
+  - {heal: all} # its links have no fault
+  - {latency: 200us} # that value already
+  - {mtu: 9000} # no packet exceeds 1500
+  - {wait: 1ms, cut: a, and: a} # names no link
+  - {cut: c}
+  - {cut: c} # cut already
+  - {down: c}
+  - {down: c} # down already
+  - {wait: 1ms, heal: all}
+  - {start: a} # running already on a
+  - {start: b, corosync: {totem.token: 9000}} # keeps its settings
+  - {kill_program: 1, on: a}
+  - {kill_program: 1, on: a} # the program does not run on a
+  - {start: [a, b]}
+  - {join: g, on: a}
+  - {join: g, on: a} # in the group already on a
+  - {leave: g, on: b} # not in the group on b
+  - {leave: g, on: all}
+  - {pause: a, for: 0s} # is 0
+  - {freeze: a, for: 100ms}
+  - {pause: a, for: 50ms} # a longer pause or freeze
+  - {kill: c} # the power is off on c
+  - {freeze: c, for: 1ms} # the power is off on c
+  - {clock: c, by: 1h}
+  - {reload: {totem.join: 60}, on: c}
+  - {stop: c} # corosync does not run on c
+  - {pause: c, for: 1s} # corosync does not run on c
+  - {kill_corosync: c} # corosync does not run on c
+  - {say: 1, on: [a, c]} # a part of this say
+  - {rejoin: c} # corosync does not run on c
+  - {wait: 1s, start: all}
+  - {wait: 3s, reload: {totem.cluster_name: other}} # cannot be changed at run-time
+  - {wait: 1s, stop: b}
+  - {stop: b} # stopping already on b
+  - {wait: 3s, when: commit, at: b, kill: b} # has not come
+  - {clock: b, by: 1h} # the power is off on b" --trace="$work/trace"
+has_its_notes
+says "no node has had the file /run/mistyped of \`once\`"
+in_order '* heal: all' '* step 1 has no effect: its links have no fault'
+call 0 report "$work/trace"
+prints 'heal: all (no effect)'
+
+with_cib 0 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" 'attributes: {alpha: {sight: east, standby: "off"}}
+disks: /dev/sdb
+steps:
+  - {fail: vip, on: beta} # vip does not run on beta
+  - {repair: vip} # vip has no such fault
+  - {hang: vip, operation: promote} # of vip has run while the fault lasted
+  - {fail: /dev/sdb} # neither sbd nor a command
+  - {slow: vip, operation: stop, by: 1s}
+  - {fail: vip}
+  - {wait: 15s, repair: vip}'
+has_its_notes
+says 'the attribute sight has no effect'
+[[ $err != *'attribute standby'* ]] || fail "$last" 'has a wrong note' "$err"
+
+# --- --strict, and searches
+idle='steps:
+  - {start: a} # running already
+  - {stop: b}'
+pair 0 'steps: [{stop: b}]' --strict
+pair 2 "$idle" --strict --junit="$work/junit.xml"
+says_last '--strict: '
+grep -q -- '--strict: ' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
+pair 1 "$idle"$'\n  - {run: "false", status: 0}' --strict
+search=(--jobs=1 --findings="$work/findings")
+pair 2 "$idle" --strict --runs=2 "${search[@]}"
+has_its_notes
+call 0 fuzz --cluster --runs=1 --clause=daemon.exit "${search[@]}" "$work/plan.yaml"
+has_its_notes
+call 0 sweep --cluster --shard=1/99 "${search[@]}" "$work/plan.yaml"
+has_its_notes
+pair 2 'first: all' --each-failure --strict --shard=99/99 "${search[@]}"
+says_last '--strict: '
+
+# --- ids and options
+pair 2 '' --clause=resource.place/vip
+says 'the CIB has no such primitive'
+pair 0 '' --clause=daemon.crash/SIGSEGV/mian --other=/usr/sbin/corosync --jobs=3
+says 'daemon.crash/SIGSEGV/mian has matched no finding'
+says "--other has no effect without \`build: other\`"
+says '--jobs has no effect'
+pair 2 '' --shard=2/2
+says '--shard needs --runs'
+
+finish
