@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/table/remedies.h"
@@ -207,6 +208,8 @@ int Run(const std::string& word) {
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
+  } else if (const auto id = CheckIdGlob(word, nullptr); !id && cluster::CheckClauseGlob(word)) {
+    return FailWith(id.error());
   } else if (text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
                     ListRemedies(word, *glob) + ListProgramFindings(word, *glob) +
                     ListFaults(*glob);

@@ -10,6 +10,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {
@@ -215,6 +216,7 @@ void AddSearchOptions(CommandLine& line, SearchOptions& options) {
     row.add(line, options);
   }
   line.OnlyFor(line.forms().all());
+  AddClusterRules(line);
 }
 
 ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::string> inputs) {

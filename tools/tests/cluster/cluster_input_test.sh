@@ -89,6 +89,8 @@ done
 call 0 explain group.gap/were-apart
 prints 'No message is missing'
 prints 'known in corosync'
+call 2 explain group.gap/were-aprt
+says 'did you mean "group.gap/were-apart"'
 call 0 explain quorum.votes/two_node
 prints 'votequorum(5), SPECIAL FEATURES'
 for command in check fuzz sweep shrink; do
