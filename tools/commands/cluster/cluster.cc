@@ -448,8 +448,10 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   }
   if (!builds) return Error(builds.error());
   if (auto named = CheckSelectedIds(search.clause, plan); !named) return Error(named.error());
-  const PlanUse of_table = IsTableBrief(search) ? PlanUse::kBriefTable : PlanUse::kTable;
-  const bool has_unused = SayNotes(*file, *builds, is_table ? of_table : PlanUse::kAsWritten);
+  const ClusterPlanUse of_table =
+      IsTableBrief(search) ? ClusterPlanUse::kBriefTable : ClusterPlanUse::kTable;
+  const bool has_unused =
+      SayNotes(*file, *builds, is_table ? of_table : ClusterPlanUse::kAsWritten);
   plan.seed = search.seed.value_or(plan.seed);
   TakeInterrupt();
   if (is_table) return TryEachFailure(*file, *builds, search, options.table, has_unused);

@@ -177,7 +177,7 @@ bool SayNotes(const std::vector<std::string>& notes) {
   return !notes.empty();
 }
 
-bool SayNotes(const ClusterPlanFile& file, const Builds& builds, PlanUse use) {
+bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use) {
   const ClusterPlan& plan = file.plan;
   // A daemon has the name of each key that it reads among its strings.
   const auto build_knows = [&](const std::string& key) {
@@ -195,10 +195,10 @@ bool SayNotes(const ClusterPlanFile& file, const Builds& builds, PlanUse use) {
   const std::string configuration = ConfigurationFor(plan, builds).value_or("");
   if (const auto setup = SetupFor(plan, builds, configuration))
     SayNotes(NotesOnOverridden(configuration, setup->configuration));
-  if (use != PlanUse::kBriefTable) SayNotes(NotesOnReplacing(plan));
+  if (use != ClusterPlanUse::kBriefTable) SayNotes(NotesOnReplacing(plan));
   SayNotes(file.notes);
-  has_unused |= SayNotes(NotesOnFields(plan, file.source, use != PlanUse::kAsWritten));
-  if (use == PlanUse::kAsWritten || use == PlanUse::kExtended) {
+  has_unused |= SayNotes(NotesOnFields(plan, file.source, use != ClusterPlanUse::kAsWritten));
+  if (use == ClusterPlanUse::kAsWritten || use == ClusterPlanUse::kExtended) {
     has_unused |= SayNotes(NotesOnCuts(plan, file.source));
     has_unused |= SayNotes(NotesOnNodelist(plan, file.source, configuration));
   }

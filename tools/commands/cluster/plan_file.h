@@ -1,7 +1,7 @@
 // A cluster's plan as the user gave it.
 //
 //   const auto file = ReadClusterPlan({"a.yaml"}, builds);
-//   SayNotes(*file, builds, PlanUse::kAsWritten);
+//   SayNotes(*file, builds, ClusterPlanUse::kAsWritten);
 #pragma once
 
 #include <cstdint>
@@ -42,10 +42,10 @@ bool SayNotes(const std::vector<std::string>& notes);
 
 // What runs: the plan, the plan with further steps, or the rows of a table. A brief table has no
 // list of replaced agents.
-enum class PlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable };
+enum class ClusterPlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable };
 // Prints a note for each part of the plan that will not have its likely intended effect. Returns
 // whether one has no effect at all, for which --strict gives the status 2.
-bool SayNotes(const ClusterPlanFile& file, const Builds& builds, PlanUse use);
+bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use);
 
 inline constexpr char kNotesAreStrict[] =
     "--strict: the notes on what has no effect make the status 2";

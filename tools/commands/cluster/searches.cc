@@ -91,14 +91,14 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
                                        const std::vector<std::string>& paths, const Builds& builds,
-                                       PlanUse use) {
+                                       ClusterPlanUse use) {
   auto file = ReadClusterPlan(paths, builds);
   if (!file) return file;
   if (auto named = CheckSelectedIds(options.clause, file->plan); !named)
     return Error(named.error());
   // Without a CIB, generated steps start nodes with either build.
   const bool uses_other =
-      NeedsOtherBuild(file->plan) || (use == PlanUse::kExtended && file->plan.cib.empty());
+      NeedsOtherBuild(file->plan) || (use == ClusterPlanUse::kExtended && file->plan.cib.empty());
   if (auto kept = options.line->CheckRules({{kOtherBuildInPlan, uses_other}}); !kept)
     return Error(kept.error());
   SayNotes(*file, builds, use);
@@ -131,7 +131,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   GeneratorOptions generation = GeneratorOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
-    const auto file = ReadWithNotes(options, files, *builds, PlanUse::kExtended);
+    const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kExtended);
     if (!file) return Error(file.error());
     const auto configuration = ConfigurationFor(file->plan, *builds);
     if (!configuration) return Error(configuration.error());
@@ -163,7 +163,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, files, *builds, PlanUse::kAsWritten);
+  const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
   TakeInterrupt();
@@ -219,7 +219,7 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
                            const std::string& plan) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, {plan}, *builds, PlanUse::kAsWritten);
+  const auto file = ReadWithNotes(options, {plan}, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const auto trace = FirstRun(options, *file, *builds);
   if (!trace) return Error(trace.error());
