@@ -109,6 +109,10 @@
   given: LASTING; 64x1m RESTART; usual note blocks 10
   breaks: note blocks 74
   keeps: note blocks 73
+- finds: crash [] crash SIGSEGV in app:main
+  given: LASTING; 64x1m RESTART; note crashed app:main
+  breaks: ends crash SIGSEGV
+  keeps: ends exit 1
 
 # ../library_fault_test.cc has the cases in which the blame stays with the program.
 - finds: library's crash [] it crashes in libqb.so.0:qb_array_index
