@@ -1,6 +1,7 @@
 // cmapsim run: runs an unmodified program in a world, with a plan's faults.
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -174,6 +175,10 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
   if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan, options.same_as});
       !ready) {
     return FailWith(ready.error());
+  }
+  if (std::error_code error; !options.trace.empty() && options.trace == options.world_log &&
+                             !std::filesystem::is_other(options.trace, error)) {
+    return FailWith("--trace and --world-log name one file; expected one for each");
   }
   const auto earlier = options.same_as.empty() ? std::string() : ReadWorldLog(options.same_as);
   if (!earlier) return FailWith("--same-as=" + options.same_as + ": " + earlier.error());

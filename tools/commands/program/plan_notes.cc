@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/cmap/store.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
 #include "sim/plan/fault.h"
@@ -128,6 +129,31 @@ Notes IdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
   return notes;
 }
 
+// A real corosync has the keys of its own configuration, which the plan does not show.
+Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
+  const auto deletes = [](const Step& step) { return !step.deleted.empty(); };
+  if (use.service == PlanUse::kRealOfProgram || std::ranges::none_of(plan.steps, deletes))
+    return {};
+  std::set<std::string> keys;
+  const cmap::KeyTable first = cmap::FirstKeysOf(plan);
+  for (const auto& entry : first.entries()) keys.insert(entry.key);
+  for (const Step* const step : StepsById(plan)) {
+    if (step->key) keys.insert(*step->key);
+    for (const FirstKey& added : step->keys) keys.insert(added.key);
+  }
+  Notes notes;
+  for (const Step& step : plan.steps) {
+    for (const std::string& name : step.deleted) {
+      const auto next = keys.lower_bound(name);
+      if (next != keys.end() && (name.ends_with('.') ? next->starts_with(name) : *next == name))
+        continue;
+      notes.push_back(
+          NoEffect(name + " in `deleted` of " + Describe(step) + ",", "there is no such key"));
+    }
+  }
+  return notes;
+}
+
 Notes IdleSwitches(const Schedule& schedule, std::string_view trace) {
   std::multiset<std::pair<int64_t, int64_t>> taken;  // the task, and the call
   bool has_any = false;
@@ -234,6 +260,7 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, con
   Append(notes, never, "faults never injected");
   Append(notes, failed, "steps of others failed");
   Append(notes, IdleSteps(plan, trace, use), "steps of others had no effect");
+  Append(notes, IdleDeletions(plan, use), "deletions had no effect");
   Append(notes, unreached, "steps of others were never reached");
   if (use.shows_switches && plan.schedule != Schedule())
     Append(notes, IdleSwitches(plan.schedule, trace), "switches had no effect");

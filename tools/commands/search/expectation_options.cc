@@ -1,12 +1,13 @@
 #include "tools/commands/search/expectation_options.h"
 
 #include "conformance/fixed/read_file.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
-#include "tools/commands/target/own_command.h"
 #include "tools/commands/search/known_ids.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -69,6 +70,8 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, GivenExpectations& given) 
   for (const List& list : kLists) ReadList(fields, list, options);
   const std::string check = fields.TextOr("check", "");
   if (options.check.empty()) options.check = check;
+  if (!check.empty() && check != options.check)
+    Inform("cmapsim: note: --check takes the place of `check` in " + options.file);
   for (const YamlNode* const node : fields.Maps("known")) {
     FieldReader one(*node, options.file);
     const std::string finding = one.Text("finding");

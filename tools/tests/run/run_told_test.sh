@@ -73,6 +73,10 @@ steps: [{op: member, node: 1, status: joined, address: 10.0.0.9}]'
   write_plan 'steps: [{op: service, action: start, after: 5s}]'
   run 0 --strict --corosync --plan="$work/plan.yaml" -- sh -c 'corosync-cfgtool -H; sleep 6'
 fi
+write_plan 'steps: [{op: reload, deleted: [nodelist.node.0., totem.tokne, totem.version]}]'
+run 2 --strict --plan="$work/plan.yaml" -- sleep 1
+says 'totem.tokne in `deleted` of step 0, reload, had no effect: there is no such key'
+[[ $err != *'version in'* && $err != *'0. in'* ]] || fail "$last" "$err"
 
 # --- services that the simulated one lacks
 run 0 -- corosync-cmapctl -g totem.version

@@ -162,6 +162,8 @@ says ' is the first that differs'
 says " = 3"
 run 2 --same-as="$work/read" -- true
 says 'expected a file that --world-log has written'
+run 2 --world-log="$work/both" --trace="$work/both" -- true
+says 'name one file'
 
 # --- the same calls in each run, also beside busy processes
 

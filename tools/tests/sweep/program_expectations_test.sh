@@ -60,6 +60,8 @@ known:
   - {finding: lost-change-cmap_set_uint32-service.reply.error-CS_ERR_NO_MEMORY, reason: it is so}
 END
 sweep 0 'no finding' --expectations="$work/expected.yaml" -- "${version[@]}"
+echo 'check: "false"' >"$work/check.yaml"
+sweep 0 'takes the place of `check`' --expectations="$work/check.yaml" --check=true -- "${version[@]}"
 sed -i '/output/d' "$work/expected.yaml"
 sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
 cat >"$work/mistyped.yaml" <<'END'
