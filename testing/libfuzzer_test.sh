@@ -30,6 +30,12 @@ ends 0 "$work/right" "$work/crash"
 for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done
 
 for client in glib-thread libqb; do CLIENT=$client fuzz 0 clients 2000; done
+CLIENT=once DEFECT=frees-after-error fuzz 1 clients 100000
+says 'double-free'
+# An empty value and a string each change between the client's two requests.
+printf '\x09\x02\x0b\x00\x1f\x02\x18\x02\x03\x40\x05\x89\x02\x0b\x20' >"$work/grows"
+printf '\x18\x02\x02\x40\x05\x09\x02\x01\x07' >"$work/other-type"
+CLIENT=once ends 0 "$work/clients" "$work/grows" "$work/other-type"
 CLIENT=uses_freed fuzz 1 clients 10
 says 'heap-use-after-free'
 says 'odd_clients.c:'

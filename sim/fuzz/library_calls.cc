@@ -129,8 +129,9 @@ cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* 
   return result == CS_OK && needed > 0 ? CS_ERR_INVALID_PARAM : result;
 }
 
-// The same two requests as libcmap's own function. That one leaves a pointer to freed memory if the
-// second fails, and gives a text without an end if the key has got another type in between.
+// libcmap's own function gives a text without an end if the key gets another type between its two
+// requests. This one is the same otherwise, and also leaves a pointer to freed memory after an error:
+// a client can avoid that, and sweeps blame one that does not.
 cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
   size_t size = 0;
   cmap_value_types_t type = {};
@@ -139,9 +140,9 @@ cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
     return result == CS_OK && type != CMAP_VALUETYPE_STRING ? CS_ERR_INVALID_PARAM : result;
   };
   if (const cs_error_t result = get(nullptr); result != CS_OK) return result;
-  void* const text = std::malloc(size);
-  const cs_error_t result = text == nullptr ? CS_ERR_NO_MEMORY : get(text);
-  result == CS_OK ? void(*out = static_cast<char*>(text)) : std::free(text);
+  *out = static_cast<char*>(std::malloc(size));
+  const cs_error_t result = *out == nullptr ? CS_ERR_NO_MEMORY : get(*out);
+  if (result != CS_OK) std::free(*out);
   return result;
 }
 
