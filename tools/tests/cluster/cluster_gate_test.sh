@@ -51,7 +51,7 @@ fi
 call 2 "${generated[@]}" --reference="$work/absent"
 says "--reference=$work/absent: No such file"
 call 125 "${generated[@]}" --reference="$work/exit" --bisect=mended
-says 'expected no --reference'
+says '--reference cannot be used with --bisect=mended'
 
 # --- the proof of a fix
 
