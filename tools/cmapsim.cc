@@ -119,6 +119,8 @@ int Main(int argc, char** argv) {
     RemoveOldResults(arguments);
     return Refuse(problem);
   };
+  for (const Command& command : commands)
+    command.line->BeforeFailure([&] { RemoveOldResults(arguments); });
   if (const auto status = line.Parse(argc, argv, refuse)) return StatusAfterOutput(*status);
   RemoveOldResults(arguments);
   for (const Command& command : commands) {

@@ -510,7 +510,9 @@ std::optional<int> CommandLine::Parse(
   }
   const auto usable = named->CheckParsed();
   if (usable) return std::nullopt;
-  return named->fail_ ? named->fail_(usable.error()) : refuse(usable.error());
+  if (!named->fail_) return refuse(usable.error());
+  if (named->before_failure_) named->before_failure_();
+  return named->fail_(usable.error());
 }
 
 }  // namespace tools

@@ -204,6 +204,7 @@ class CommandLine {
   // For a subcommand: Parse calls this in place of `refuse` once it has read all options, that is,
   // for a broken rule and for a missing path.
   void SetFailure(std::function<int(const std::string& problem)> fail) { fail_ = std::move(fail); }
+  void BeforeFailure(std::function<void()> prepare) { before_failure_ = std::move(prepare); }
 
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
@@ -256,6 +257,7 @@ class CommandLine {
   std::deque<OptionRule> rules_;
   std::vector<CLI::Option*> ignored_;
   std::function<int(const std::string& problem)> fail_;
+  std::function<void()> before_failure_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <string_view>
@@ -16,23 +17,42 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool NamesResult(std::string_view command, std::string_view option) {
-  if (option == "--output") return command == "check" || command == "report";
-  if (option == "--trace") return command == "cluster";
-  constexpr std::string_view kCommands[] = {"check", "sweep", "fuzz", "cluster"};
-  return (option == "--json" || option == "--junit") && IsListed(command, kCommands);
+// The last one counts.
+std::string FormatAmong(const std::vector<std::string>& words, std::string format) {
+  constexpr std::string_view kOption = "--format=";
+  for (size_t i = 2; i < words.size(); ++i) {
+    if (words[i].starts_with(kOption)) format = words[i].substr(kOption.size());
+    if (words[i - 1] == "--format") format = words[i];
+  }
+  return format;
 }
 
-// A cluster's plan names further inputs, so only its content shows that a file is none of them.
-bool LooksLikeResult(const std::string& path) {
-  constexpr std::string_view kBeginnings[] = {
-      "[", "{", "<testsuite", "<!doctype html", "# cmapsim: ", "cmapsim: trace"};
+// The format of the file that the option names. Empty: it names no result.
+std::string FormatOf(const std::vector<std::string>& words, std::string_view option) {
+  const std::string& command = words[1];
+  if (option == "--output" && command == "check") return FormatAmong(words, "text");
+  if (option == "--output" && command == "report") return FormatAmong(words, "html");
+  if (option == "--trace" && command == "cluster") return "trace";
+  constexpr std::string_view kCommands[] = {"check", "sweep", "fuzz", "cluster"};
+  const bool is_result =
+      (option == "--json" || option == "--junit") && IsListed(command, kCommands);
+  return is_result ? std::string(option.substr(2)) : "";
+}
+
+// The option may have taken an input for its value, and a cluster's plan names further inputs. So
+// only its content shows that a file is a result.
+bool LooksLikeResult(const std::string& path, std::string_view format) {
+  // Without blanks.
+  constexpr std::pair<std::string_view, std::string_view> kBeginnings[] = {
+      {"json", R"([{"format":)"}, {"json", R"([{"identity":)"}, {"junit", "<testsuite"},
+      {"html", "<!doctypehtml"},  {"trace", "cmapsim:trace"},   {"markdown", "#cmapsim:"}};
   std::string head(256, '\0');
   std::ifstream(path).read(head.data(), std::ssize(head));
   if (head.starts_with("<?xml")) head.erase(0, head.find('>') + 1);
-  head.erase(0, head.find_first_not_of(" \t\r\n"));
-  return std::ranges::any_of(kBeginnings,
-                             [&](std::string_view one) { return head.starts_with(one); });
+  std::erase_if(head, [](unsigned char c) { return std::isspace(c) != 0; });
+  return std::ranges::any_of(kBeginnings, [&](const auto& one) {
+    return one.first == format && head.starts_with(one.second);
+  });
 }
 
 void Remove(const std::string& path) {
@@ -52,14 +72,14 @@ void RemoveOldResults(const std::vector<std::string>& words) {
     const size_t equals = words[i].find('=');
     const bool has_value = equals != std::string::npos;
     const std::string value = has_value ? words[i].substr(equals + 1) : words[i];
-    if (!has_options || !NamesResult(words[1], words[i].substr(0, equals)) ||
-        (!has_value && i + 1 == words.size())) {
+    const std::string format = has_options ? FormatOf(words, words[i].substr(0, equals)) : "";
+    if (format.empty() || (!has_value && i + 1 == words.size())) {
       others.insert(others.end(), {words[i], value});
       continue;
     }
     const std::string& path = has_value ? value : words[++i];
-    if (std::error_code error;
-        fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 && LooksLikeResult(path))
+    if (std::error_code error; fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 &&
+                               LooksLikeResult(path, format))
       results.push_back(path);
   }
   for (const std::string& path : results) {

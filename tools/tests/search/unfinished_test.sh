@@ -60,7 +60,8 @@ ends 2 sh -c '"$0" --help >/dev/full' "$cmapsim"
 # A search that fails leaves no earlier results, but its inputs.
 check=(check --service=sim --transport=shm --cases=10 --clause=cmap_dec.decreases --shrink-seconds=0)
 call 0 "${check[@]}" --json=green.json --junit=green.xml
-for failing in 'sweep -- false' 'check --no-such-option' 'fuzz --runs=x' 'cluster none.yaml'; do
+for failing in 'sweep -- false' 'check --no-such-option' 'fuzz --runs=x' 'cluster none.yaml' \
+  'sweep --transport=both -- true' 'check --library=none.so'; do
   cp green.json old.json && cp green.xml old.xml
   read -ra words <<<"$failing"
   call 2 "${words[0]}" --json=old.json --junit old.xml "${words[@]:1}"
@@ -73,7 +74,11 @@ call 0 sweep --json=green.json --help
 call 2 "${check[@]}" --baseline=./green.json --json=green.json
 call 2 report --output=green.json green.json
 call 2 cluster --junit=corosync.conf none.yaml
-[[ -s green.json && -s corosync.conf ]] || fail "$last" 'an input is gone'
+call 2 report --output green.json
+echo '{cmapsim: 1, nodes: 1}' >flow.yaml
+call 2 cluster --trace flow.yaml
+call 2 cluster --json flow.yaml
+[[ -s green.json && -s corosync.conf && -s flow.yaml ]] || fail "$last" 'an input is gone'
 
 # A check keeps the findings of another one, and replaces its own.
 check+=(--findings=checks "--library=$wrong")
