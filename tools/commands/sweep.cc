@@ -181,6 +181,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   std::string given;
   for (const auto& scenario : *scenarios) given += FormatPlan(scenario.plan);
   const PlanDirectory directory(search.findings + "/sweep", OwnerOfSearch(search, given));
+  const auto is_new = [](const auto& one) { return one.second.known.empty(); };
+  if (std::ranges::any_of(report->found, is_new)) directory.Claim();
   const auto kept = WriteFindings(*report, directory.path(), info);
   RecordedSearch record = {.identity = {},
                            .outcome = {},

@@ -212,6 +212,7 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
                                     search.command.Name(found.baseline.run.trace) +
                                     found.directory_suffix,
                                 search.owner);
+  if (std::ranges::count(found.sorted.causes, "", &ProgramCause::known) > 0) directory.Claim();
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
                                             found.whole && found.problem.empty());
   RecordedSearch record = {

@@ -47,12 +47,13 @@ std::string OwnerOfSearch(const SearchOptions& options, const std::string& more,
 PlanDirectory::PlanDirectory(const std::string& usual, const std::string& owner)
     : owner_(owner), path_(usual + "-" + Sha256Hex(owner).substr(0, 8)) {
   if (HasFindings(usual) ? OwnerOf(usual) == owner : !HasFindings(path_)) path_ = usual;
+  had_findings_ = HasFindings(path_);
 }
 
 PlanDirectory::~PlanDirectory() {
   if (std::error_code error; HasFindings(path_)) {
     Claim();
-  } else {
+  } else if (had_findings_) {  // or else another shard may have claimed it just now
     fs::remove(path_ + "/" + kOwnerFile, error);
   }
 }

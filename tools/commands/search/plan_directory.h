@@ -37,6 +37,7 @@ class PlanDirectory {
  private:
   std::string owner_;
   std::string path_;
+  bool had_findings_ = false;
 };
 
 }  // namespace tools
