@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/pacemaker/cib.h"
@@ -27,6 +28,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/corosync/nodelist.h"
+#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -107,6 +109,29 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
          });
 }
 
+// `allow` may name such an id, but it must not be said to hold. Empty: a run can judge it.
+std::string_view WhyNeverJudged(const std::string& id, const ClusterPlan& plan) {
+  for (const PlannedResource& resource : plan.resources) {
+    const std::string name = WordForId(resource.id);
+    if (id == "resource.outage/" + name && !resource.longest_outage)
+      return "gives that resource no `longest_outage`";
+    if (id == "resource.place/" + name && !resource.runs_on && !resource.promoted_on)
+      return "gives that resource neither `runs_on` nor `promoted_on`";
+  }
+  for (const Service service :
+       {Service::kQnetd, Service::kQdevice, Service::kSbd, Service::kPacemaker}) {
+    const std::string name(CommandOf(service).program);
+    if (id != "program.exit/" + name) continue;
+    for (int node = 0; node < plan.size(); ++node) {
+      const auto is_it = [&name](const std::string& command) { return ProgramIn(command) == name; };
+      if (HasService(plan, node, service) || std::ranges::any_of(plan.ProgramsOf(node), is_it))
+        return {};
+    }
+    return "does not start that program";
+  }
+  return {};
+}
+
 }  // namespace
 
 ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
@@ -167,9 +192,11 @@ bool NeedsOtherBuild(const ClusterPlan& plan) {
 }
 
 ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan) {
-  return CheckIdGlob(glob, &plan).map_error([](const std::string& why) {
-    return "--clause: " + why;
-  });
+  if (const auto known = CheckIdGlob(glob, &plan); !known)
+    return Error("--clause: " + known.error());
+  const std::string_view why = WhyNeverJudged(glob, plan);
+  if (why.empty()) return {};
+  return Error("--clause: " + glob + " cannot be judged: the plan " + std::string(why));
 }
 
 bool SayNotes(const std::vector<std::string>& notes) {

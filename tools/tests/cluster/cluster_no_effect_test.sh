@@ -102,6 +102,8 @@ says_last '--strict: '
 # --- ids and options
 pair 2 '' --clause=resource.place/vip
 says 'the CIB has no such primitive'
+pair 2 '' --clause=program.exit/sbd
+says 'cannot be judged: the plan does not start that program'
 pair 0 '' --clause=daemon.crash/SIGSEGV/mian --other=/usr/sbin/corosync --jobs=3
 says 'daemon.crash/SIGSEGV/mian has matched no finding'
 says "--other has no effect without \`build: other\`"
