@@ -31,7 +31,7 @@ SharedChannel* FindChannel(const struct stat& status) {
 }
 
 // Looks at the cached inode first, so that most descriptors cost no system call.
-const SharedChannel* ChannelOf(int fd) {
+SharedChannel* ChannelOf(int fd) {
   const auto channels = UsedChannels();
   if (channels.empty() ||
       std::ranges::count(channels, FactsOf(fd).inode, &SharedChannel::inode) == 0)
@@ -44,8 +44,11 @@ void AddChannel(const struct stat& status, long flags) {
   if (channel == nullptr) {
     FileState& files = TheFiles();
     channel = &files.channels[files.channel_count++ % files.channels.size()];
-    *channel = {
-        .device = status.st_dev, .inode = status.st_ino, .is_read = false, .is_written = false};
+    *channel = {.device = status.st_dev,
+                .inode = status.st_ino,
+                .is_read = false,
+                .is_written = false,
+                .held_ms = 0};
   }
   if (!S_ISFIFO(status.st_mode)) return;
   channel->is_read = channel->is_read || (flags & O_ACCMODE) != O_WRONLY;
@@ -119,17 +122,18 @@ bool DescriptorWait::IsOpeningInterrupted(const Call& call, const struct stat& p
 }
 
 bool DescriptorWait::Await(const Call& call, uint32_t awaits, Nanos deadline,
-                           const SharedChannel* channel) {
+                           SharedChannel* channel) {
   if (channel != nullptr) {
     const bool has_both_ends = channel->is_read && channel->is_written;
-    awaits |= !has_both_ends && held_ms_ < kMostHeldMs ? kOutside | kHoldsTime : kOutside;
+    awaits |= !has_both_ends && channel->held_ms < kMostHeldMs ? kOutside | kHoldsTime : kOutside;
   }
   if (WaitInterrupted(call, awaits, deadline, true)) return true;
   int really_ms = std::exchange(Me().really_ms, 0);
   if (really_ms < 0 && polled_.fd < 0) really_ms = kOutsideSliceMs;
   if (really_ms == 0) return false;
-  Syscall(SYS_poll, &polled_, 1, really_ms);
-  held_ms_ = std::min(held_ms_ + kOutsideSliceMs, kMostHeldMs);
+  const bool is_ready = Syscall(SYS_poll, &polled_, 1, really_ms) > 0;
+  if (channel != nullptr)
+    channel->held_ms = is_ready ? 0 : std::min(channel->held_ms + kOutsideSliceMs, kMostHeldMs);
   return false;
 }
 

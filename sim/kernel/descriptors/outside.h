@@ -49,10 +49,9 @@ class DescriptorWait {
   static constexpr int kMostHeldMs = 10'000;
 
   [[nodiscard]] bool Await(const Call& call, uint32_t awaits, Nanos deadline,
-                           const SharedChannel* channel);
+                           SharedChannel* channel);
 
   pollfd polled_ = {-1, 0, 0};
-  int held_ms_ = 0;
 };
 
 }  // namespace kernel

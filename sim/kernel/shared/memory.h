@@ -139,6 +139,7 @@ struct SharedChannel {
   uint64_t inode;
   bool is_read;  // which ends of a pipe the world has had
   bool is_written;
+  int held_ms;  // for how long virtual time has stood still since the outside last acted
 };
 
 struct FileState {
