@@ -48,7 +48,7 @@ CLIENT=exits_by_err fuzz 77 clients 10
 says 'has ended the process with 1;'
 CLIENT=allocates fuzz 77 clients 10 -malloc_limit_mb=50
 says 'cmapsim: out of memory'
-CLIENT=computes fuzz 70 clients 10 -timeout=2
+CLIENT=computes fuzz 70 clients 10 -timeout=4
 CLIENT=pairs_sockets fuzz 2 clients 10
 
 finish

@@ -115,7 +115,7 @@ run 0 --plan=$plans/tracking-over-days.yaml --trace="$work/trace" -- corosync-cm
 grep -Eq ' ! [0-9]+ handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unset$' "$work/trace" ||
   fail "$last" "the trace has no callback" "$(grep -v ' | ' "$work/trace")"
 run 2 --nth -- true
-says '--trace=PATH'
+says '--nth needs --trace'
 run 0 --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
 # A fault can hit the call with such a number.
 nth=$(sed -n 's/.* | nth poll=//p' "$work/trace" | tail -n 1)

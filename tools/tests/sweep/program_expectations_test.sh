@@ -61,7 +61,7 @@ known:
 END
 sweep 0 'no finding' --expectations="$work/expected.yaml" -- "${version[@]}"
 echo 'check: "false"' >"$work/check.yaml"
-sweep 0 'takes the place of `check`' --expectations="$work/check.yaml" --check=true -- "${version[@]}"
+faults='service.reply.delay*' sweep 0 'takes the place of `check`' --expectations="$work/check.yaml" --check=true -- "${version[@]}"
 sed -i '/output/d' "$work/expected.yaml"
 sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
 cat >"$work/mistyped.yaml" <<'END'
