@@ -1,6 +1,6 @@
 // The functions of libcmap as a program's trace shows them, except cmap_track_add.
 //
-//   TRACED(FUNCTION without cmap_, (parameters), the fields of the call, those of a return with CS_OK)
+//   TRACED(FUNCTION without cmap_, (parameters), fields of the call, fields after CS_OK)
 //
 // The fields go into `line`, with the functions of cmap_lines.h. The file that includes this one
 // has g_handles, g_trackers and g_iterators, which number the handles by their first appearance.

@@ -14,8 +14,9 @@ inline namespace fuzz {
 // which spins without any call.
 void WatchCrashSignals();
 
-// libFuzzer reports too large an allocation from inside the client's malloc. This makes it a finding
-// before that, at the limit that the program's arguments give libFuzzer. It needs a sanitizer.
+// libFuzzer reports too large an allocation from inside the client's malloc. This makes it a
+// finding before that, at the limit that the program's arguments give libFuzzer. It needs a
+// sanitizer.
 void WatchAllocations(std::span<char*> arguments);
 
 }  // namespace fuzz

@@ -52,7 +52,7 @@ Fuzzer& FuzzerFor(const char* function) {
 }  // namespace fuzz
 }  // namespace cmapsim
 
-using namespace cmapsim;  // NOLINT(google-build-using-namespace): the names of the C interface follow
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the names for C follow
 
 // Only this library sees these. The harness keeps out of the sanitizer's heap: libFuzzer looks for
 // leaks, which is slow, after each input that has allocated more blocks than it has freed.

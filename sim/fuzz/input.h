@@ -5,8 +5,8 @@
 //
 // An input is a sequence of actions, such as a change of a key or a fault. Each begins with one
 // byte, which has its kind and the time since the action before. Missing bytes count as zeros, so
-// every input is valid. Values are the input's own bytes, because a fuzzer looks for the operands of
-// the client's comparisons in its input.
+// every input is valid. Values are the input's own bytes, because a fuzzer looks for the operands
+// of the client's comparisons in its input.
 //
 // Users store inputs, so the meaning of the bytes must never change. input_test.cc holds it to
 // fixtures/stored/fuzz.

@@ -123,7 +123,8 @@ TEST(Input, TheTargetChoosesTheKindsOfFaults) {
   }
 }
 
-// If this fails after a change of sim/fairness, see input_faults.h: the lists must stay as they are.
+// If this fails after a change of sim/fairness, see input_faults.h: the lists must stay as they
+// are.
 TEST(Input, ItsFaultsAreTheFairOnes) {
   std::vector<Fault> all;
   for (const auto list : std::initializer_list<std::span<const Fault>>{

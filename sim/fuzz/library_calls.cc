@@ -130,8 +130,8 @@ cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* 
 }
 
 // libcmap's own function gives a text without an end if the key gets another type between its two
-// requests. This one is the same otherwise, and also leaves a pointer to freed memory after an error:
-// a client can avoid that, and sweeps blame one that does not.
+// requests. This one is the same otherwise, and also leaves a pointer to freed memory after an
+// error: a client can avoid that, and sweeps blame one that does not.
 cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
   size_t size = 0;
   cmap_value_types_t type = {};

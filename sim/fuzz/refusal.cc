@@ -15,7 +15,8 @@ inline namespace fuzz {
 namespace {
 
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
-// message goes to its own standard error, and its fork server ends, which is a copy of this program.
+// message goes to its own standard error, and its fork server ends, which is a copy of this
+// program.
 void StopAfl(const std::string& line) {
   const std::string server = "/proc/" + std::to_string(getppid());
   std::error_code error;

@@ -507,10 +507,13 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {
     return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, report};
   }
-  // After many repetitions the output cannot be compared with the baseline's, but a crash is one.
-  const bool crashes = run.ending.kind == EndingKind::kCrash && run.ending != baseline.run.ending &&
-                       IsSignalOfDefect(run.ending.signal.value_or(0));
-  if (Repetitions(trial) > 0 && !IsStream(baseline, trial) && !crashes)
+  // After many repetitions the output cannot be compared with the baseline's, but the ending can.
+  const EndingKind end = run.ending.kind;
+  const bool breaks_down =
+      run.ending != baseline.run.ending &&
+      (end == EndingKind::kLivelock || end == EndingKind::kHang ||
+       (end == EndingKind::kCrash && IsSignalOfDefect(run.ending.signal.value_or(0))));
+  if (Repetitions(trial) > 0 && !IsStream(baseline, trial) && !breaks_down)
     return JudgeGrowth(baseline, trial, run);
   return Judge(baseline, trial, run).Find();
 }

@@ -165,7 +165,7 @@
     - 1h fault host.pause.delay delay=1s; SIGTERM; ends exit 0; check a signal has ended it early
 - finds: not as expected [] expected exit 0
   given: LASTING; both STARTS; expect_exit 0; 1h 256x1s BECOMES_7
-  breaks: [62m ends exit 1, 62m ends crash SIGSEGV, 62m ends livelock calls]
+  breaks: 62m ends exit 1
   keeps: 2h ends exit 0
 - finds: not as expected [] it has printed OVERFLOW
   given: READER; 1s KILL; 1h ends until; check it has printed OVERFLOW

@@ -113,6 +113,10 @@
   given: LASTING; 64x1m RESTART; note crashed app:main
   breaks: ends crash SIGSEGV
   keeps: ends exit 1
+- finds: livelock [] it makes calls without end
+  given: LASTING; 64x1m RESTART
+  breaks: ends livelock calls
+  keeps: ends exit 1
 
 # ../library_fault_test.cc has the cases in which the blame stays with the program.
 - finds: library's crash [] it crashes in libqb.so.0:qb_array_index
