@@ -45,6 +45,7 @@ cc_library(
         "//sim/fuzz:libcmapsim_fuzz_host.so",
     ],
     hdrs = ["//sim/testing:header_files"],
+    linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
     linkstatic = 1,
     deps = [
         "//sim/fuzz:host_header",
@@ -73,6 +74,7 @@ filegroup(
     size = size,
     srcs = [name + ".sh"],
     data = [
+        "cmapsim-fuzz.pc.in",
         "fuzz_testing.sh",
         ":fuzz_files",
         "//:fuzz_example",

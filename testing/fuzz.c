@@ -39,4 +39,12 @@ void __ubsan_on_report(void) {
   cmapsim_fail(file, (int)line, finding);
 }
 
+/* UndefinedBehaviorSanitizer tests the pointer to a table of virtual functions by writing it into a
+ * pipe, with a raw system call. The linker's option --wrap leads the client's checks here. */
+#define OUTSIDE(name)                                                  \
+  __attribute__((weak)) void __real_##name(void* a, void* b, void* c); \
+  void __wrap_##name(void* a, void* b, void* c) { cmapsim_fuzz_outside_1(__real_##name, a, b, c); }
+OUTSIDE(__ubsan_handle_dynamic_type_cache_miss)
+OUTSIDE(__ubsan_handle_dynamic_type_cache_miss_abort)
+
 /* NOLINTEND(bugprone-reserved-identifier) */

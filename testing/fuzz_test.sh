@@ -5,6 +5,8 @@ set -uo pipefail
 source testing/fuzz_testing.sh
 ulimit -c 0
 compile_clients clients gcc fixtures/fuzz/random_inputs.c
+# The allocator of AddressSanitizer reads the clock when it needs more memory.
+compile_clients sanitized gcc -fsanitize=address fixtures/fuzz/random_inputs.c
 readonly aborts=134
 
 # Right clients have no finding, and an input's trace does not depend on the inputs before it.
@@ -13,7 +15,7 @@ for client in once select epoll thread glib glib-thread libqb; do
   (($(cut -d' ' -f2 <<<"$out" | sort -u | wc -l) > 800)) || fail "$last" 'expected different traces'
   later=$(tail -n 10 <<<"$out")
   for number in {991..1000}; do
-    ends 0 env CLIENT=$client "$work/clients" "$number" "$number"
+    ends 0 env CLIENT=$client "$work/$( ((number < 1000)) && echo clients || echo sanitized)" "$number" "$number"
     [[ $later == *"$out"* ]] || fail "$last" 'its trace is another after other inputs'
   done
 done

@@ -6,7 +6,8 @@ source tools/tests/run_testing.sh
 # compile NAME COMPILER ARGUMENT...: builds $work/NAME.
 compile() {
   "${@:2}" -O1 -g -Wall -Wextra -Werror -Isim/testing/include -o "$work/$1" testing/libcmapsim_fuzz.a \
-    -Lsim/fuzz -lcmapsim_fuzz_host -Wl,-rpath,"$PWD/sim/fuzz" -lcmap || exit 1
+    -Lsim/fuzz -lcmapsim_fuzz_host -Wl,-rpath,"$PWD/sim/fuzz" -lcmap \
+    "$(grep -o -- '-Wl,--wrap.*' testing/cmapsim-fuzz.pc.in)" || exit 1
 }
 # compile_clients NAME COMPILER ARGUMENT...: those among which the variable CLIENT chooses.
 compile_clients() {

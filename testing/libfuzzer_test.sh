@@ -7,6 +7,7 @@ example=fixtures/example_workspace/fuzz
 compile right clang -fsanitize=fuzzer,address $example/{limit,limit_fuzzer}.c
 compile wrong clang -fsanitize=fuzzer,address -DWRONG $example/{limit,limit_fuzzer}.c
 compile values clang -fsanitize=fuzzer,address fixtures/fuzz/values.c
+compile virtual clang++ -std=c++20 -fsanitize=fuzzer,address,undefined fixtures/fuzz/virtual_call.cc
 compile_clients clients clang -fsanitize=fuzzer,address,undefined
 
 # fuzz STATUS TARGET RUNS: only a finding may leave a crash file.
@@ -22,6 +23,7 @@ fuzz() {
 }
 
 fuzz 0 right 5000
+fuzz 0 virtual 10
 fuzz 77 wrong 50000
 ends 77 "$work/wrong" "$work/crash"
 ends 0 "$work/right" "$work/crash"

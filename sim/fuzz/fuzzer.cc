@@ -10,6 +10,7 @@
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 
 namespace cmapsim {
@@ -42,6 +43,7 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 Fuzzer::Fuzzer()
     : trace_(&shared_, MapTrace(), kTraceSize), host_(trace_, &shared_, ClientCode::kFuzzTarget) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
+  FindClockInterceptor();
   WatchCrashSignals();
   // err(3) and error(3) call the C library's own exit. This handler runs before the fuzzer's.
   on_exit(

@@ -78,6 +78,11 @@ void cmapsim_fuzz_report_1(const char* finding) {
   if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Report(finding);
 }
 
+void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
+  const AsHarness harness;
+  function(a, b, c);
+}
+
 void cmapsim_fail(const char* file, int line, const char* message) {
   const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
   if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Fail(finding);

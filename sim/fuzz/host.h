@@ -13,6 +13,8 @@ void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
 /* A sanitizer is about to end the process. From now on this thread's calls are real. */
 void cmapsim_fuzz_report_1(const char* finding);
+/* Calls a function of a sanitizer, whose own calls are real. */
+void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c);
 
 #ifdef __cplusplus
 }

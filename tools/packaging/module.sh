@@ -47,6 +47,7 @@ cc_library(
     ],
     hdrs = glob(["include/cmapsim/*"]),
     includes = ["include"],
+    linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
 )
 
 cc_library(

@@ -95,6 +95,10 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal);
 
 // clocks.cc, process.cc
 Nanos ReadClock(VirtualHost& host, clockid_t clock);
+// A sanitizer's allocator reads the clock whenever it likes, and while it holds a lock. After this
+// call, only what the sanitizer passes on from its clock_gettime counts as a call of the client.
+void FindClockInterceptor();
+int GetTime(clockid_t clock, timespec* out);  // as client code, with the result of clock_gettime
 time_t ReadSeconds(VirtualHost& host, time_t* out);
 int GetResolution(clockid_t clock, timespec* out);
 // Times and clocks that do not exist need a world: Linux then answers.

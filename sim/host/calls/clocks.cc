@@ -1,4 +1,6 @@
 // Reads clocks, and sleeps.
+#include <dlfcn.h>
+
 #include <algorithm>
 
 #include "sim/host/calls/carry_out.h"
@@ -6,6 +8,9 @@
 namespace cmapsim {
 inline namespace host {
 namespace {
+
+timespec g_probe;
+const void* g_interceptor = nullptr;  // where a sanitizer passes on the client's clock_gettime
 
 Nanos ClockNow(VirtualHost& host, clockid_t clock) {
   // Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
@@ -20,6 +25,23 @@ Nanos ClockNow(VirtualHost& host, clockid_t clock) {
 Nanos ReadClock(VirtualHost& host, clockid_t clock) {
   if (host.time().reading_ns() != 0) host.waits().Work(host.Now() + host.time().ReadingStep());
   return ClockNow(host, clock);
+}
+
+void FindClockInterceptor() {
+  void* const first = dlsym(RTLD_DEFAULT, "clock_gettime");
+  reinterpret_cast<int (*)(clockid_t, timespec*)>(first)(CLOCK_MONOTONIC, &g_probe);
+  Dl_info caller = {};
+  Dl_info ours = {};
+  if (dladdr(g_interceptor, &caller) == 0 || dladdr(&g_probe, &ours) == 0 ||
+      caller.dli_fbase == ours.dli_fbase)
+    g_interceptor = nullptr;
+}
+
+int GetTime(clockid_t clock, timespec* out) {
+  HostCall call(LibcCall::clock_gettime);
+  return static_cast<int>(call.Return(clock, call.UnlessInjected([&] {
+    return IsClock(clock) ? (*out = ToTimespec(ReadClock(call.host, clock)), 0) : -EINVAL;
+  })));
 }
 
 time_t ReadSeconds(VirtualHost& host, time_t* out) {
@@ -57,6 +79,14 @@ int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 
 extern "C" {
+
+int clock_gettime(clockid_t clock, timespec* out) noexcept {
+  const void* const caller = __builtin_return_address(0);
+  if (out == &g_probe) g_interceptor = caller;
+  if (!InClient() || (g_interceptor != nullptr && caller != g_interceptor))
+    return Real().clock_gettime(clock, out);
+  return GetTime(clock, out);
+}
 
 // Returns the whole seconds that are left of the sleep.
 unsigned sleep(unsigned duration_s) {

@@ -204,10 +204,10 @@ INTERPOSED(World, getitimer, (which, value))
 INTERPOSED(World, timer_create, (clock, event, timer))
 
 // Time.
-INTERPOSED(OnHost, clock_gettime, (clock, out), clock, IsClock(clock) ? (*out = ToTimespec(ReadClock(host, clock)), 0) : -EINVAL)
+INTERPOSED(ByHand, clock_gettime)
 INTERPOSED(OnHost, gettimeofday, (out, zone), 0, *out = ToTimeval(ReadClock(host, CLOCK_REALTIME)), 0)
 INTERPOSED(OnHost, time, (out), 0, ReadSeconds(host, out))
-INTERPOSED(AsClient, timespec_get, (out, base), base == TIME_UTC && clock_gettime(CLOCK_REALTIME, out) == 0 ? base : 0)
+INTERPOSED(AsClient, timespec_get, (out, base), base == TIME_UTC && GetTime(CLOCK_REALTIME, out) == 0 ? base : 0)
 INTERPOSED(AsClient, clock_getres, (clock, out), GetResolution(clock, out))
 INTERPOSED(OnHost, nanosleep, (duration, left), TimeoutOf(duration), Sleep(call, Checked(host, duration), left))
 INTERPOSED(ErrorOnHost, clock_nanosleep, (clock, flags, when, left), DurationOf(host, clock, flags, when), Sleep(call, DurationOf(host, clock, flags, when), (flags & TIMER_ABSTIME) != 0 ? nullptr : left))
