@@ -219,7 +219,7 @@ std::string Fuzzer::Explain(EndingKind ending) const {
   }
   if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall)
     return std::string(EndingName(ending)) + ": " + detail;
-  const std::string text =
+  std::string text =
       ending == EndingKind::kDeadlock
           ? "deadlock: the client waits for what can never come (" + detail + ")"
           : "stall: the client has only waited and woken for an hour (" + detail + ")";
