@@ -1,5 +1,7 @@
 #include "sim/wire/message_faults.h"
 
+#include <algorithm>
+#include <array>
 #include <optional>
 
 #include "sim/core/random.h"
@@ -12,9 +14,20 @@ namespace {
 constexpr size_t kIdOffset = 0;
 constexpr size_t kSizeOffset = 8;
 
-struct MessageKinds {
-  FaultKind id, size, length, truncate, oversize, garbage, drop, duplicate;
+// In the order in which they are applied.
+enum Stage : uint8_t {
+  kId,
+  kSize,
+  kLength,
+  kTruncate,
+  kOversize,
+  kGarbage,
+  kDrop,
+  kDuplicate,
+  kStages
 };
+
+using MessageKinds = std::array<FaultKind, kStages>;
 constexpr MessageKinds kReplyKinds = {
     FaultKind::kServiceReplyId,       FaultKind::kServiceReplySize,
     FaultKind::kServiceReplyLength,   FaultKind::kServiceReplyTruncate,
@@ -33,46 +46,99 @@ void FillWithGarbage(uint64_t seed, FaultKind kind, int64_t occurrence, std::str
   for (char& byte : bytes) byte = static_cast<char>(random.Next());
 }
 
-// Puts the fault's number into a field of the message, unless that has it already.
-template <typename Field>
-void Falsify(const InjectFn& inject, FaultKind kind, int64_t occurrence, char* field) {
-  const auto differs = [field](const Fault& f) {
-    return Load<Field>(field, 0) != static_cast<Field>(f.size);
-  };
-  if (const Fault* f = inject(kind, occurrence, differs))
-    Store(field, 0, static_cast<Field>(f->size));
-}
+// What the client gets. A dropped message has no bytes.
+struct Sent {
+  std::string bytes;
+  int copies = 1;
 
-int Break(const InjectFn& inject, uint64_t seed, const MessageKinds& kinds, int64_t occurrence,
-          std::optional<size_t> length_offset, std::string& bytes) {
-  Falsify<int32_t>(inject, kinds.id, occurrence, bytes.data() + kIdOffset);
-  Falsify<int32_t>(inject, kinds.size, occurrence, bytes.data() + kSizeOffset);
-  if (length_offset && *length_offset + sizeof(uint64_t) <= bytes.size()) {
-    Falsify<uint64_t>(inject, kinds.length, occurrence, bytes.data() + *length_offset);
+  bool operator==(const Sent&) const = default;
+};
+
+class BrokenMessage {
+ public:
+  BrokenMessage(const InjectFn& inject, uint64_t seed, const MessageKinds& kinds,
+                int64_t occurrence, std::optional<size_t> length_offset)
+      : inject_(inject),
+        seed_(seed),
+        kinds_(kinds),
+        occurrence_(occurrence),
+        length_offset_(length_offset) {}
+
+  int Break(std::string& bytes) {
+    if (length_offset_ && *length_offset_ + sizeof(uint64_t) > bytes.size()) length_offset_.reset();
+    sent_.bytes.swap(bytes);
+    LookUpTheRest();
+    sent_.bytes.swap(bytes);
+    return sent_.copies;
   }
-  const auto shortens = [&](const Fault& f) { return f.size < std::ssize(bytes); };
-  const auto lengthens = [&](const Fault& f) { return f.size > std::ssize(bytes); };
-  if (const Fault* f = inject(kinds.truncate, occurrence, shortens)) {
-    bytes.resize(static_cast<size_t>(f->size));
+
+ private:
+  void LookUpTheRest() {
+    while (next_ < kStages && sent_.copies > 0) {
+      const int stage = next_++;
+      if (stage == kLength && !length_offset_) continue;
+      injected_[stage] = inject_(kinds_[stage], occurrence_, [this, stage](const Fault& fault) {
+        return Changes(stage, fault);
+      });
+    }
   }
-  if (const Fault* f = inject(kinds.oversize, occurrence, lengthens)) {
-    bytes.resize(static_cast<size_t>(f->size), '\0');
+
+  // Whether the client gets something else because of this fault. That depends on the later stages,
+  // so they are decided first.
+  bool Changes(int stage, const Fault& fault) {
+    if (next_ != stage + 1) return false;  // they were decided with another fault of this kind
+    Sent without = sent_;
+    Apply(stage, fault, sent_);
+    if (sent_ == without) return false;
+    LookUpTheRest();
+    for (int later = stage + 1; later < kStages; ++later) {
+      if (injected_[later] != nullptr) Apply(later, *injected_[later], without);
+    }
+    return sent_ != without;
   }
-  if (inject(kinds.garbage, occurrence, [&](const Fault&) { return !bytes.empty(); }) != nullptr) {
-    FillWithGarbage(seed, kinds.garbage, occurrence, bytes);
+
+  void Apply(int stage, const Fault& fault, Sent& sent) const {
+    std::string& bytes = sent.bytes;
+    const auto size = static_cast<size_t>(fault.size);
+    switch (stage) {
+      case kId:
+        return Store(bytes.data(), kIdOffset, static_cast<int32_t>(fault.size));
+      case kSize:
+        return Store(bytes.data(), kSizeOffset, static_cast<int32_t>(fault.size));
+      case kLength:
+        return Store(bytes.data(), length_offset_.value_or(0), static_cast<uint64_t>(fault.size));
+      case kTruncate:
+        return bytes.resize(std::min(size, bytes.size()));
+      case kOversize:
+        return bytes.resize(std::max(size, bytes.size()), '\0');
+      case kGarbage:
+        return FillWithGarbage(seed_, fault.kind, occurrence_, bytes);
+      case kDrop:
+        sent = {.bytes = {}, .copies = 0};
+        return;
+      default:
+        sent.copies = 2;
+    }
   }
-  if (inject(kinds.drop, occurrence, {}) != nullptr) return 0;
-  return inject(kinds.duplicate, occurrence, {}) != nullptr ? 2 : 1;
-}
+
+  const InjectFn& inject_;
+  const uint64_t seed_;
+  const MessageKinds& kinds_;
+  const int64_t occurrence_;
+  std::optional<size_t> length_offset_;
+  Sent sent_;
+  int next_ = 0;  // the first stage that was not looked up
+  std::array<const Fault*, kStages> injected_{};
+};
 
 }  // namespace
 
 int BreakReply(const InjectFn& inject, uint64_t seed, int64_t request, std::string& bytes) {
-  return Break(inject, seed, kReplyKinds, request, ReplyLengthOffset(bytes), bytes);
+  return BrokenMessage(inject, seed, kReplyKinds, request, ReplyLengthOffset(bytes)).Break(bytes);
 }
 
 int BreakEvent(const InjectFn& inject, uint64_t seed, int64_t event, std::string& bytes) {
-  return Break(inject, seed, kEventKinds, event, kNotificationLengthOffset, bytes);
+  return BrokenMessage(inject, seed, kEventKinds, event, kNotificationLengthOffset).Break(bytes);
 }
 
 }  // namespace cmapsim::wire

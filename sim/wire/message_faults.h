@@ -7,7 +7,8 @@
 // Each kind of fault is looked up once for each message. The faults are applied in the order of the
 // fault table: first to header fields, then to the size, then to all bytes. Garbage depends only on
 // the plan's seed, the kind of fault and the occurrence. So it does not change when another fault
-// is removed from the plan.
+// is removed from the plan. A fault is not injected if later ones drop or overwrite all that it has
+// changed; so several faults of one message count as injected from the last to the first.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,7 @@ namespace cmapsim::wire {
 // Whether a fault that is due would change anything. Empty: it always does.
 using Changes = std::function<bool(const Fault&)>;
 // Returns the fault of this kind that hits the nth occurrence and `changes` something, or null. The
-// call counts as the injection.
+// call counts as the injection. `changes` may call this function for another kind.
 using InjectFn =
     std::function<const Fault*(FaultKind kind, int64_t occurrence, const Changes& changes)>;
 
