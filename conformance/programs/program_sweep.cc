@@ -117,7 +117,8 @@ class ProgramSubject : public SweepSubject {
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverInjected(run->trace, faults).empty()) {
       const Fault& last = plan.faults.back();
-      if (!MayChangeNothing(last))
+      // A program may ignore a signal for some time.
+      if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal)
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);

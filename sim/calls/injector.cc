@@ -115,14 +115,17 @@ bool Injector::IsOutdone(size_t index) const {
   });
 }
 
-InjectedFaults Injector::Take(LibcCall call, Nanos now_ns) {
+InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
+                              const std::function<bool(int signal)>& ignores) {
   due_.clear();
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !Concerns(fault, call)) {
       continue;
     }
-    if (IsDue(i, Occurred(fault))) due_.push_back(i);
+    if (!IsDue(i, Occurred(fault))) continue;
+    if (fault.kind != FaultKind::kHostSignal || !ignores || !ignores(fault.number))
+      due_.push_back(i);
   }
   InjectedFaults injected;
   for (const size_t i : due_) {

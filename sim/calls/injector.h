@@ -9,9 +9,9 @@
 //
 // Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so
 // that a trace shows what was broken, and when. A fault that would change nothing is not injected:
-// a delay of 0, or a second errno for one call. The same object serves the virtual host and a
-// client beside a real service. Counting is one increment and one load: it happens in every
-// interposed call. Nothing here allocates between Begin and the end of the run.
+// a delay of 0, a second errno for one call, or a signal that is ignored. The same object serves
+// the virtual host and a client beside a real service. Counting is one increment and one load: it
+// happens in every interposed call. Nothing here allocates between Begin and the end of the run.
 #pragma once
 
 #include <poll.h>
@@ -53,7 +53,8 @@ struct InjectedFaults {
   [[nodiscard]] size_t Most(size_t size) const {
     return most < 0 ? size : std::min(size, static_cast<size_t>(most));
   }
-  // After a call that was asked for `size` bytes, and has this result.
+  // After a call that was asked for `size` bytes, and has this result. A read must also have found
+  // more than it got.
   [[nodiscard]] bool HasCut(size_t size, int64_t result) const {
     return Most(size) < size && result == most;
   }
@@ -85,8 +86,10 @@ class Injector {
     ++counts_[static_cast<size_t>(call)];
     return armed_[static_cast<size_t>(call)];
   }
-  // For the occurrence that was counted last.
-  [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns);
+  // For the occurrence that was counted last. `ignores` tells whether a signal for the calling
+  // thread would be discarded; empty: none is.
+  [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns,
+                                    const std::function<bool(int signal)>& ignores = {});
   // Call this if the call HasCut.
   void NoteCut(const InjectedFaults& injected, Nanos now_ns) {
     Note(injected.short_index, injected.short_occurrence, now_ns);

@@ -84,6 +84,12 @@ TEST_P(FaultsMatchLiveTest, TheSameCallsAreCountedInTheSameOrder) {
   }
 }
 
+TEST_P(FaultsMatchLiveTest, AnIgnoredSignalIsNotInjected) {
+  const Plan plan = PlanOf(
+      "faults: [{fault: host.signal, signal: SIGWINCH, call: connect}]\nsteps: [{op: initialize}]");
+  EXPECT_EQ(NeverInjected(Live(plan), 1).size(), 1);
+}
+
 TEST_P(FaultsMatchLiveTest, SignalsComeDuringASleepAndStopTheClientAlike) {
   const std::pair<std::string, std::string> plans[] = {
       {"{op: sigaction, signal: SIGUSR1, on_signal: [{steps: [{op: set, key: test.a, value: "

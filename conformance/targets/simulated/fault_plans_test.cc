@@ -111,10 +111,19 @@ TEST_P(FaultPlansTest, AFaultThatChangesNothingIsNotInjected) {
        {"host.send.short, size: 99999, nth: 0", "host.recvmsg.short, size: 99999",
         "host.connect.delay, delay: 0", "service.reply.delay, delay: 0", "service.reply.reorder",
         "service.reply.truncate, size: 99999", "service.reply.oversize, size: 1",
-        "service.reply.length, size: 4", "service.reply.id, number: 2"}) {
+        "service.reply.length, size: 4", "service.reply.id, number: 2",
+        "host.signal, signal: SIGCHLD, nth: 0"}) {
     EXPECT_EQ(TraceOf(*target_, PlanOf("faults: [{fault: " + fault + "}]\n" + steps)), plain)
         << fault;
   }
+}
+
+TEST_P(FaultPlansTest, AChangeToAReplyThatIsDroppedIsNotInjected) {
+  const std::string trace =
+      TraceOf(*target_,
+              PlanOf("faults: [{fault: service.reply.id, number: 9}, {fault: service.reply.drop}]\n"
+                     "steps: [{op: initialize}, {op: get, key: totem.version, buffer: 4}]"));
+  EXPECT_EQ(NeverInjected(trace, 2), std::vector<size_t>{0}) << trace;
 }
 
 TEST_P(FaultPlansTest, AnAllocationCanBeLateAndGetASignal) {

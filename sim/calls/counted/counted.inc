@@ -9,7 +9,8 @@
 //   Always        traced         `traced` is in the trace's line
 //   Plain                        likewise, and the line has only the result
 //   OnDescriptor                 the first parameter; in a world only if IsCounted
-//   Moves                        likewise, and a fault can lower the parameter `size`
+//   Writes                       likewise, and a fault can lower the parameter `size`
+//   Reads         flags          likewise, with the flags of recv(2)
 //   OnPath        directory, path   if that is a virtual path
 //   OnThreads                    always; it returns its error, and leaves errno alone
 //   InWorld       failed         only in a world; `failed` is the result if a fault is injected
@@ -32,11 +33,11 @@ COUNTED(OnDescriptor, setsockopt, (fd, level, option, value, size))
 COUNTED(OnDescriptor, shutdown, (fd, how))
 
 // Reading and writing.
-COUNTED(Moves, send, (fd, bytes, size, flags))
-COUNTED(Moves, sendto, (fd, bytes, size, flags, address, length))
-COUNTED(Moves, write, (fd, bytes, size))
-COUNTED(Moves, recvfrom, (fd, out, size, flags, address, length))
-COUNTED(Moves, read, (fd, out, size))
+COUNTED(Writes, send, (fd, bytes, size, flags))
+COUNTED(Writes, sendto, (fd, bytes, size, flags, address, length))
+COUNTED(Writes, write, (fd, bytes, size))
+COUNTED(Reads, recvfrom, (fd, out, size, flags, address, length), flags)
+COUNTED(Reads, read, (fd, out, size), 0)
 COUNTED(ByHand, recv)
 COUNTED(ByHand, sendmsg)
 COUNTED(ByHand, writev)

@@ -2,8 +2,9 @@
 // counted.inc, and need none of this by hand.
 //
 //   extern "C" ssize_t write(int fd, const void* bytes, size_t size) {
-//     return Moving(LibcCall::write, fd, size,
-//                   [&](size_t most) { return Real().write(fd, bytes, most); });
+//     return OnDescriptor(LibcCall::write, fd, [&](Faults injected) {
+//       return WriteAtMost(injected, size, [&](size_t n) { return Real().write(fd, bytes, n); });
+//     });
 //   }
 #pragma once
 
@@ -13,6 +14,7 @@
 
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/short_read.h"
 #include "sim/calls/counted/world_client.h"
 #include "sim/calls/virtual_path.h"
 
@@ -51,15 +53,13 @@ auto OnDescriptor(LibcCall id, int fd, RealCall real) {
   return InWorld() && !IsCounted(fd) ? real({}) : Always(id, fd, real);
 }
 
-// A read or write of `size` bytes. A fault can cut it short, so `real` gets the number of bytes
-// that it may move.
+// A write of `size` bytes. A fault can cut it short, so `real` gets the number of bytes that it may
+// write. For reads, see short_read.h.
 template <typename RealCall>
-ssize_t Moving(LibcCall id, int fd, size_t size, RealCall real) {
-  return OnDescriptor(id, fd, [&](Faults injected) {
-    const ssize_t result = real(injected.Most(size));
-    if (injected.HasCut(size, result)) NoteRealCut(injected);
-    return result;
-  });
+ssize_t WriteAtMost(Faults injected, size_t size, RealCall real) {
+  const ssize_t result = real(injected.Most(size));
+  if (injected.HasCut(size, result)) NoteRealCut(injected);
+  return result;
 }
 
 // Whether client code runs and the path is virtual. `at` gets its plain form.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <climits>
+#include <optional>
 #include <span>
 
 #include "sim/calls/call_lines.h"
@@ -25,22 +26,28 @@ template <typename RealCall>
   return real(Parts(first.data(), parts.size()));
 }
 
-// As Moving. Without a fault the parts are not read here, since Linux must judge their address.
+// The descriptor and flags of a read. A write has none.
+struct Source {
+  int fd;
+  int flags;
+};
+
+// Without a fault the parts are not read here, since Linux must judge their address.
 template <typename RealCall>
-ssize_t MoveParts(Faults injected, Parts parts, RealCall real) {
+ssize_t MoveParts(Faults injected, std::optional<Source> source, Parts parts, RealCall real) {
   if (injected.most < 0 || parts.size() > IOV_MAX) return real(parts);
   size_t size = 0;
   for (const iovec& part : parts) size += part.iov_len;
-  const ssize_t result = WithFirstBytes(parts, injected.Most(size), real);
-  if (injected.HasCut(size, result)) NoteRealCut(injected);
-  return result;
+  const auto first = [&](size_t most) { return WithFirstBytes(parts, most, real); };
+  return source ? ReadAtMost(injected, source->fd, size, source->flags, first)
+                : WriteAtMost(injected, size, first);
 }
 
 // sendmsg or recvmsg, which `real` makes with the header that it gets.
 template <typename RealCall>
-ssize_t MoveMessage(Faults injected, msghdr& message, RealCall real) {
+ssize_t MoveMessage(Faults injected, std::optional<Source> source, msghdr& message, RealCall real) {
   iovec* const given = message.msg_iov;
-  const ssize_t result = MoveParts(injected, {given, message.msg_iovlen}, [&](Parts parts) {
+  const ssize_t result = MoveParts(injected, source, {given, message.msg_iovlen}, [&](Parts parts) {
     message.msg_iov = const_cast<iovec*>(parts.data());
     return real(&message);
   });
@@ -118,22 +125,23 @@ ssize_t sendmsg(int fd, const msghdr* message, int flags) {
     const auto real = [&](const msghdr* header) { return Real().sendmsg(fd, header, flags); };
     if (injected.most < 0) return real(message);
     msghdr copy = *message;
-    return MoveMessage(injected, copy, real);
+    return MoveMessage(injected, std::nullopt, copy, real);
   });
 }
 
 ssize_t writev(int fd, const iovec* parts, int count) {
   return OnDescriptor(LibcCall::writev, fd, [&](Faults injected) {
     if (InClient()) NoteRealRequest();
-    return MoveParts(injected, {parts, static_cast<unsigned>(count)},
+    return MoveParts(injected, std::nullopt, {parts, static_cast<unsigned>(count)},
                      [&](Parts first) { return Real().writev(fd, first.data(), count); });
   });
 }
 
 ssize_t recv(int fd, void* out, size_t size, int flags) {
-  return Moving(LibcCall::recv, fd, size, [&](size_t most) {
+  return OnDescriptor(LibcCall::recv, fd, [&](Faults injected) {
     if (InClient()) AwaitReplyToRequest(fd);
-    return Real().recv(fd, out, most, flags);
+    return ReadAtMost(injected, fd, size, flags,
+                      [&](size_t most) { return Real().recv(fd, out, most, flags); });
   });
 }
 
@@ -141,13 +149,14 @@ ssize_t recvmsg(int fd, msghdr* message, int flags) {
   return OnDescriptor(LibcCall::recvmsg, fd, [&](Faults injected) {
     if (InClient()) AwaitReplyToSetup(fd);
     const auto real = [&](msghdr* header) { return Real().recvmsg(fd, header, flags); };
-    return injected.most < 0 ? real(message) : MoveMessage(injected, *message, real);
+    return injected.most < 0 ? real(message)
+                             : MoveMessage(injected, Source{fd, flags}, *message, real);
   });
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
   return OnDescriptor(LibcCall::readv, fd, [&](Faults injected) {
-    return MoveParts(injected, {parts, static_cast<unsigned>(count)},
+    return MoveParts(injected, Source{fd, 0}, {parts, static_cast<unsigned>(count)},
                      [&](Parts first) { return Real().readv(fd, first.data(), count); });
   });
 }

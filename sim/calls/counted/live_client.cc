@@ -10,6 +10,7 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
+#include "sim/calls/signal_actions.h"
 
 namespace cmapsim {
 inline namespace calls {
@@ -59,7 +60,7 @@ InjectedFaults CountRealCall(LibcCall call, bool waits) {
   if (!armed) return {};
   const int before = errno;
   SetClient(Caller::kHarness);
-  const InjectedFaults injected = injector->Take(call, g_real_client.now());
+  const InjectedFaults injected = injector->Take(call, g_real_client.now(), &IgnoresReally);
   g_real_client.jump_ns += injected.jump_ns;
   if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
   SetClient(Caller::kClient);
@@ -74,6 +75,15 @@ void NoteRealCut(const InjectedFaults& injected) {
   injected.short_of->NoteCut(injected,
                              g_world_client != nullptr ? FollowWorld() : g_real_client.now());
   errno = before;
+}
+
+bool IgnoresReally(int signal) {
+  const Unnoticed unnoticed;
+  struct sigaction action = {};
+  sigset_t blocked;
+  if (Real().sigaction(signal, nullptr, &action) != 0) return false;
+  Real().pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
+  return IgnoresSignal(action, signal) && sigismember(&blocked, signal) == 0;
 }
 
 void RaiseReally(int signal) {

@@ -62,6 +62,8 @@ bool HearEndOfWait(bool hear);
 
 // Sleeps for the whole time, whatever signals come.
 void DelayReally(Nanos delay_ns);
+// Whether Linux would discard this signal for this thread. It keeps one that the thread blocks.
+[[nodiscard]] bool IgnoresReally(int signal);
 // Raises a real signal in this thread.
 void RaiseReally(int signal);
 

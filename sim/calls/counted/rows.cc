@@ -69,10 +69,19 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
   CMAPSIM_RETURNS(                             \
       name, parameters,                        \
       OnDescriptor(counted_as::name, CMAPSIM_FIRST parameters, CMAPSIM_REAL(name, parameters)))
-#define CMAPSIM_Moves(name, parameters)                                                   \
-  CMAPSIM_RETURNS(name, parameters, Moving(counted_as::name, fd, size, [&](size_t most) { \
-                    size = most;                                                          \
-                    return Real().name parameters;                                        \
+#define CMAPSIM_WITH_SIZE(name, parameters) \
+  [&](size_t most) {                        \
+    size = most;                            \
+    return Real().name parameters;          \
+  }
+#define CMAPSIM_Writes(name, parameters)                                                      \
+  CMAPSIM_RETURNS(name, parameters, OnDescriptor(counted_as::name, fd, [&](Faults injected) { \
+                    return WriteAtMost(injected, size, CMAPSIM_WITH_SIZE(name, parameters));  \
+                  }))
+#define CMAPSIM_Reads(name, parameters, flags)                                                \
+  CMAPSIM_RETURNS(name, parameters, OnDescriptor(counted_as::name, fd, [&](Faults injected) { \
+                    return ReadAtMost(injected, fd, size, flags,                              \
+                                      CMAPSIM_WITH_SIZE(name, parameters));                   \
                   }))
 #define CMAPSIM_OnPath(name, parameters, directory, path) \
   CMAPSIM_RETURNS(name, parameters,                       \

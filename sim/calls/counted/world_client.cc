@@ -122,7 +122,7 @@ void CountWork(LibcCall call) {
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
-  const InjectedFaults injected = injector.Take(call, FollowWorld());
+  const InjectedFaults injected = injector.Take(call, FollowWorld(), &IgnoresReally);
   if (all.error == 0) all.error = injected.error;
   if (injected.most >= 0) {
     all.most = injected.most;

@@ -106,6 +106,26 @@ TEST(CallsTest, AWriteToAStreamThatHasEndedRaisesSigpipe) {
   }
 }
 
+TEST(CallsTest, AReadIsShortOnlyIfItFindsMore) {
+  Plan plan;
+  plan.faults = {{.kind = FaultKind::kHostShort, .call = LibcCall::read, .nth = 0, .size = 3}};
+  std::array<ssize_t, 2> results = {};
+  TestHost& host = TestHost::Get();
+  host.Run(plan, [&] {
+    host->EnterClient();
+    std::array<int, 2> ends = {};
+    std::array<char, 9> bytes = {};
+    if (pipe(ends.data()) != 0) return;
+    for (size_t i = 0; i < results.size(); ++i) {
+      if (write(ends[1], "abcd", 3 + i) > 0) results[i] = read(ends[0], bytes.data(), bytes.size());
+    }
+    host->LeaveClient();
+  });
+  EXPECT_EQ(results, (std::array<ssize_t, 2>{3, 3}));
+  EXPECT_EQ(host.trace().find("host.read.short nth=1"), std::string::npos) << host.trace();
+  EXPECT_NE(host.trace().find("host.read.short nth=2"), std::string::npos) << host.trace();
+}
+
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {
   EXPECT_NE(FileThatDefines("getgrnam"), FileThatDefines("main"));
 }

@@ -42,10 +42,9 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
     file.closes_on_exec = request == FIOCLEX;
   } else if (request == FIONBIO && argument != nullptr) {
     file.nonblocking = *argument != 0;
-  } else if (request == FIONREAD && argument != nullptr && file.IsSocket()) {
-    *argument = static_cast<ServiceSocket&>(file).BytesToRead();
-  } else if (request == FIONREAD && argument != nullptr && file.As<PipeEnd>() != nullptr) {
-    *argument = file.As<PipeEnd>()->BytesToRead();
+  } else if (request == FIONREAD && argument != nullptr &&
+             (file.IsSocket() || file.As<PipeEnd>() != nullptr)) {
+    *argument = file.BytesToRead();
   } else {
     host.NeedWorld("ioctl with this request");
   }

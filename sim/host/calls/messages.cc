@@ -38,6 +38,12 @@ void NoteIfCut(HostCall& call, size_t size, ssize_t result) {
     call.host.injector().NoteCut(call.injected, call.host.Now());
 }
 
+// Whether a read that takes at most `most` bytes now differs from a longer one.
+bool HasMoreThan(VirtualFile& file, size_t most) {
+  if ((file.Readiness() & (POLLIN | POLLHUP | POLLERR)) == 0) return true;  // that one would wait
+  return static_cast<size_t>(file.BytesToRead()) > most;
+}
+
 ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
   if (parts.size() == 1) {
     return Receive(call, file, parts[0].iov_base, parts[0].iov_len, flags);
@@ -97,11 +103,16 @@ ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> part
 
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
   const bool peek = (flags & MSG_PEEK) != 0;
+  const size_t most = call.injected.Most(size);
+  bool has_more = false;
+  const auto attempt = [&] {
+    has_more = most < size && HasMoreThan(file, most);
+    return file.Read(static_cast<char*>(out), most, peek);
+  };
   const ssize_t result = Persist(
       call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
-      [&] { return file.Read(static_cast<char*>(out), call.injected.Most(size), peek); },
-      [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
-  NoteIfCut(call, size, result);
+      attempt, [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
+  if (has_more) NoteIfCut(call, size, result);
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -137,7 +148,7 @@ ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
     if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
-    NoteIfCut(call, size, 0);
+    if (HasMoreThan(file, 0)) NoteIfCut(call, size, 0);
     return ssize_t{0};
   });
 }

@@ -3,6 +3,7 @@
 #include <sys/signalfd.h>
 #include <unistd.h>
 
+#include <bit>
 #include <cerrno>
 #include <cstring>
 #include <utility>
@@ -78,6 +79,11 @@ short SignalFile::Readiness() {
   const uint64_t pending = signals_.PendingFor(tasks_.asking()) & mask_;
   if ((pending & ~std::exchange(seen_, pending)) != 0) Wake(POLLIN);
   return pending != 0 ? POLLIN : short{0};
+}
+
+int SignalFile::BytesToRead() {
+  return std::popcount(signals_.PendingFor(tasks_.current()) & mask_) *
+         int{sizeof(signalfd_siginfo)};
 }
 
 ssize_t SignalFile::Read(char* out, size_t size, bool /*peek*/) {

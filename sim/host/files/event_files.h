@@ -69,6 +69,7 @@ class SignalFile final : public VirtualFile {
 
   short Readiness() override;
   ssize_t Read(char* out, size_t size, bool peek) override;
+  int BytesToRead() override;
 
  private:
   Signals& signals_;

@@ -19,7 +19,7 @@ std::pair<std::unique_ptr<PipeEnd>, std::unique_ptr<PipeEnd>> PipeEnd::MakePipe(
   return ends;
 }
 
-int PipeEnd::BytesToRead() const {
+int PipeEnd::BytesToRead() {
   size_t size = 0;
   for (const Page& page : pipe_->pages) size += page.bytes.size() - page.read;
   return static_cast<int>(size);

@@ -34,8 +34,8 @@ class PipeEnd final : public VirtualFile {
   explicit PipeEnd(std::shared_ptr<Pipe> pipe) : VirtualFile(kKind), pipe_(std::move(pipe)) {}
 
   [[nodiscard]] bool reads() const { return pipe_->reading == this; }
-  [[nodiscard]] int BytesToRead() const;  // FIONREAD
 
+  int BytesToRead() override;
   short Readiness() override;
   ssize_t Read(char* out, size_t size, bool peek) override;
   // Takes as many bytes as fit. Up to a page, that is all or none.

@@ -49,6 +49,8 @@ class VirtualFile {
   // a pipe takes a part of the bytes, and a write raises no SIGPIPE.
   virtual ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) { return -EINVAL; }
   virtual ssize_t Write(std::string_view /*bytes*/) { return -EINVAL; }
+  // How many bytes a long read would get now. 0 for a file whose reads all have one size.
+  [[nodiscard]] virtual int BytesToRead() { return 0; }
   // Whether a write can begin, after one has returned -EAGAIN.
   [[nodiscard]] virtual bool CanWrite() { return true; }
 

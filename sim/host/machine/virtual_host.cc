@@ -194,7 +194,8 @@ bool VirtualHost::JoinTask(int32_t number) {
 }
 
 void VirtualHost::Take(LibcCall call, InjectedFaults& injected) {
-  injected = injector_.Take(call, Now());
+  injected = injector_.Take(
+      call, Now(), [this](int signal) { return signals_.Ignored(signal, tasks_.current()); });
   time_.JumpRealtime(injected.jump_ns);
   if (injected.signal != 0) delivery_.RaiseHere(injected.signal);
   if (injected.delay_ns <= 0) return;

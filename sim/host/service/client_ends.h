@@ -55,7 +55,6 @@ struct SocketOptions {
 
 class ServiceSocket : public VirtualFile {
  public:
-  [[nodiscard]] virtual int BytesToRead() = 0;  // FIONREAD
   virtual int Shutdown(int how);
   int TakeError() { return std::exchange(error_, 0); }  // SO_ERROR
   // The credentials of the process at the other end.

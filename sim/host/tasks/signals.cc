@@ -3,6 +3,8 @@
 #include <bit>
 #include <cstring>
 
+#include "sim/calls/signal_actions.h"
+
 namespace cmapsim {
 inline namespace host {
 
@@ -22,12 +24,7 @@ void Signals::SetAction(int signal, const struct sigaction& action) {
   touched_ = true;
 }
 
-bool Signals::Ignored(int signal) const {
-  const auto handler = action(signal).sa_handler;
-  if (handler == SIG_IGN) return true;
-  return handler == SIG_DFL &&
-         (signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT);
-}
+bool Signals::Ignored(int signal) const { return IgnoresSignal(action(signal), signal); }
 
 void Signals::Raise(int signal) {
   constexpr int kFirstRealTime = 32;

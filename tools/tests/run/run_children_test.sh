@@ -108,6 +108,34 @@ prints_just 'True 3 3 4'
 [[ $(grep -o 'host.write.short.*' "$work/trace") == 'host.write.short nth=2' ]] ||
   fail "$last" 'expected only the second write to be short' "$(grep ' \* ' "$work/trace")"
 
+# injected FAULT OCCURRENCES: the trace has the fault at just these
+injected() {
+  [[ $(grep -o "$1 nth=[0-9]*" "$work/trace" | cut -d = -f 2 | xargs) == "$2" ]] ||
+    fail "$last" "expected $1 at $2" "$(grep ' \* ' "$work/trace")"
+}
+# A read is short only if it finds more: in a pipe, in a message that it waits for, and with a peek.
+write_plan 'faults: [{fault: host.readv.short, size: 3, nth: 0}, {fault: host.recv.short, size: 3, nth: 0}]'
+run 0 --plan="$work/plan.yaml" --trace="$work/trace" -- python3 -IS -c 'import os, socket, threading
+out, into = os.pipe()
+ours, theirs = socket.socketpair(type=socket.SOCK_DGRAM)
+near, far = socket.socketpair()
+for sent in b"abc", b"abcd":
+    os.write(into, sent), far.send(sent), threading.Timer(1, theirs.send, [sent]).start()
+    print(os.readv(out, [bytearray(9)]), ours.recv(9), near.recv(9, socket.MSG_PEEK), near.recv(9))'
+prints_just "3 b'abc' b'abc' b'abc'
+3 b'abc' b'abc' b'abc'"
+injected host.readv.short 2
+injected host.recv.short '4 5 6'
+# A signal counts unless it is discarded: by default, ignored, blocked, and with a handler.
+write_plan 'faults: [{fault: host.signal, signal: SIGWINCH, call: socketpair, nth: 0}]'
+run 0 --plan="$work/plan.yaml" --trace="$work/trace" -- python3 -IS -c 'from signal import *
+from socket import socketpair
+socketpair(), signal(SIGWINCH, SIG_IGN), socketpair()
+pthread_sigmask(SIG_BLOCK, [SIGWINCH]), socketpair(), sigwait([SIGWINCH])
+pthread_sigmask(SIG_UNBLOCK, [SIGWINCH]), signal(SIGWINCH, lambda *_: print("handled")), socketpair()'
+prints_just handled
+injected host.signal '3 4'
+
 # --- standard input, and many connections
 
 write_plan 'steps:
