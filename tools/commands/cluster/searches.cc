@@ -20,6 +20,7 @@
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/options/nearest.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {
@@ -66,9 +67,11 @@ ErrorOr<void> SelectFaults(std::string_view globs, GeneratorOptions& generation)
     const std::string_view text = TakeTo(globs, ",");
     const auto glob = Glob::Parse(text);
     if (!glob) return Error(glob.error());
-    if (std::ranges::none_of(names, [&](std::string_view name) { return glob->Matches(name); }))
-      return Error("no kind of fault matches " + Quoted(text) + "; expected one of " +
-                   JoinWords(names));
+    if (std::ranges::none_of(names, [&](std::string_view name) { return glob->Matches(name); })) {
+      const std::string hint = NearestIdHint(text, names);
+      return Error("no kind of fault matches " + Quoted(text) +
+                   (hint.empty() ? "; expected one of " + JoinWords(names) : hint));
+    }
     std::erase_if(generation.left_out, [&](Verb verb) { return glob->Matches(name_of(verb)); });
   } while (!globs.empty());
   const std::vector<ClusterStep> steps = GenerateClusterPlan(1, generation).steps;

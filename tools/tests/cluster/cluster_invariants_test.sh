@@ -61,7 +61,9 @@ small=$(grep -v '^#' "$work"/found/*/resource.once.yaml)
 [[ $small == *'b, c'*'token_coefficient'*'run: true'*'until: 100s' && $small != *cut:* ]] ||
   fail "$last" 'the shrunk plan is not the one of the user' "$small"
 call 2 "${fuzz[@]}" --faults=cutt
-says 'no kind of fault matches "cutt"'
+says 'no kind of fault matches "cutt"; did you mean "cut"?'
+call 2 "${fuzz[@]}" --faults=earthquake
+says 'no kind of fault matches "earthquake"; expected one of '
 call 2 "${fuzz[@]}" --faults=rejoin
 says 'none of these is injected into this plan'
 
