@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "sim/core/text.h"
+#include "sim/kernel/calls/memory.h"
+#include "sim/kernel/calls/processes.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
@@ -43,6 +45,11 @@ void MeasureAfterGrowthOf(uint64_t bytes) {
 }
 
 }  // namespace
+
+bool IsMappingOfWorld(std::string_view line) {
+  const uint64_t begin = TakeNumber(line, 16);
+  return begin >= kKernelAddress && begin < kFirstMapping;
+}
 
 MappedSizes SizesOfMappings(int pid) {
   MappedSizes sizes;

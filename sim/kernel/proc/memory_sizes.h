@@ -18,9 +18,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 // `line` is of /proc/PID/maps. The world's memory lies from kKernelAddress to kFirstMapping.
-[[nodiscard]] inline bool IsMappingOfWorld(std::string_view line) {
-  return line.starts_with("7e8");
-}
+[[nodiscard]] bool IsMappingOfWorld(std::string_view line);
 
 // In pages.
 struct MappedSizes {
