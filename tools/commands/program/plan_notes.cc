@@ -62,13 +62,19 @@ std::string Advice(const Step& step, std::string_view result, const PlanUse& use
   return "; clients cannot change " + *step.key + ", `by: service` can";
 }
 
+bool EndsOrStopsService(const FaultRow* row) {
+  using enum FaultMeaning;
+  constexpr FaultMeaning kOfProcess[] = {kKills, kRestarts, kStops, kPauses};
+  return row != nullptr && std::ranges::count(kOfProcess, row->meaning) > 0;
+}
+
 // Follows the service through a trace, while only steps change its state.
 class ServiceLife {
  public:
   explicit ServiceLife(const PlanUse& use) : is_real_(use.service == PlanUse::kRealOfProgram) {}
 
   void Take(const TraceLine& line) {
-    if (line.mark == '*' && line.Word(1).starts_with("service.process.")) is_known_ = false;
+    if (line.mark == '*' && EndsOrStopsService(FindFaultRow(line.Word(1)))) is_known_ = false;
     if (line.mark != '|' || line.Word(0) != "corosync") return;
     const std::string_view word = line.Word(1);
     if ((word == "dies" && state_ != kDead) || (word == "stops" && state_ != kStopped) ||
