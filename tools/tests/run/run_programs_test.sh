@@ -11,6 +11,13 @@ programs=fixtures/programs
 others=$programs/others
 skipped=()
 
+# Virtual time stands still for an idle pipe of the machine, but only once. That takes ten real
+# seconds without work, so the run goes on beside the others.
+mkfifo "$work/idle"
+"$cmapsim" run --real-limit=150s -- \
+  sh -c "for i in \$(seq 20); do timeout 1 cat '$work/idle'; done" </dev/null 2>"$work/idle.err" &
+waits_for_idle=$!
+
 # same NAME PROGRAM ARGUMENT...
 same() {
   local name=$1
@@ -165,6 +172,11 @@ echo 'print("imported")' >"$work/module.py"
 run 0 --env=PYTHONPATH="$work" -- /usr/bin/python3 -c 'import module'
 prints_just 'imported'
 [[ ! -e $work/__pycache__ ]] || fail "$last" 'leaves a cache'
+
+last='twenty waits for an idle pipe'
+wait "$waits_for_idle"
+err=$(<"$work/idle.err")
+says 'cmapsim: exit 124 after 20'
 
 for each in "${skipped[@]}"; do echo "skipped: $each"; done
 finish
