@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "conformance/spec/errno_codes.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -14,37 +15,10 @@ constexpr std::string_view kTryAgain = "CS_ERR_TRY_AGAIN";
 constexpr std::string_view kNoMemory = "CS_ERR_NO_MEMORY";
 constexpr std::string_view kInterrupt = "CS_ERR_INTERRUPT";
 
-struct CodeOfErrno {
-  int number;
-  std::string_view code;
-};
-// The errnos for which a line in the pages' list of errors is true.
-constexpr CodeOfErrno kCodes[] = {{ENOMEM, kNoMemory},
-                                  {ENOBUFS, kNoMemory},
-                                  {EINTR, kInterrupt},
-                                  {EAGAIN, kTryAgain},
-                                  {ENOBUFS, kTryAgain},
-                                  {EMFILE, kTryAgain},
-                                  {ENFILE, kTryAgain},
-                                  {ETIMEDOUT, kTryAgain},
-                                  {ECONNREFUSED, kTryAgain},
-                                  {EACCES, "CS_ERR_ACCESS"},
-                                  {EPERM, "CS_ERR_ACCESS"},
-                                  {EINVAL, "CS_ERR_INVALID_PARAM"},
-                                  {EMSGSIZE, "CS_ERR_INVALID_PARAM"},
-                                  {ENOSYS, "CS_ERR_NOT_SUPPORTED"},
-                                  {EOPNOTSUPP, "CS_ERR_NOT_SUPPORTED"},
-                                  {EPROTONOSUPPORT, "CS_ERR_NOT_SUPPORTED"},
-                                  {EBADMSG, "CS_ERR_MESSAGE_ERROR"}};
-
-bool StandsFor(std::string_view code, int number) {
-  return std::ranges::any_of(
-      kCodes, [&](const CodeOfErrno& one) { return one.number == number && one.code == code; });
-}
-
-// Tells whether the manual page of the call names the fault's errno.
+// Tells whether a real system can give the call the fault's errno.
 bool CanHave(const Fault& fault) {
-  return FailsCall(fault) && std::ranges::count(DocumentedErrnos(fault.call), fault.number) > 0;
+  return FailsCall(fault) && (IsDenial(fault.number) ||
+                              std::ranges::count(DocumentedErrnos(fault.call), fault.number) > 0);
 }
 
 // The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.
@@ -64,7 +38,7 @@ Excuse ExcuseBy(const Fault& fault, std::string_view result) {
   if (StandsFor(result, fault.number) || result == kLibrary) return Excuse::kOpenEffect;
   // These two are statements about the map, which the library does not know to be true.
   const bool of_map = result == "CS_ERR_NOT_EXIST" || result == "CS_ERR_NO_SECTIONS";
-  return CanHave(fault) || of_map ? Excuse::kNone : Excuse::kOpenCode;
+  return HasCode(fault.number) || CanHave(fault) || of_map ? Excuse::kNone : Excuse::kOpenCode;
 }
 
 template <typename Fits>
@@ -136,8 +110,10 @@ DispatchRows Hits::Codes() const {
   if (Has(DispatchRow::kSignal)) rows |= RowOfCode(kInterrupt);
   if (Has(DispatchRow::kDeath)) rows |= RowOfCode(kLibrary);
   for (const Hit& hit : faults) {
-    for (const CodeOfErrno& one : kCodes) {
-      if (FailsCall(*hit.fault) && hit.fault->number == one.number) rows |= RowOfCode(one.code);
+    const bool is_usual = std::ranges::count(kCausesOfDispatchErrors, hit.fault->number) > 0;
+    if (!FailsCall(*hit.fault) || !(is_usual || CanHave(*hit.fault))) continue;
+    for (const CodeOfErrno& one : kCodesOfErrnos) {
+      if (hit.fault->number == one.number) rows |= RowOfCode(one.code);
     }
   }
   return rows;

@@ -76,7 +76,7 @@ enum class Excuse : uint8_t {
   kNone,
   kNoEffect,    // the fault explains the error, and the call has had no effect
   kOpenEffect,  // the fault explains the error, and the call has had its effect once, or not at all
-  kOpenCode,    // the same after an errno that the call cannot have, for which no code is wrong
+  kOpenCode,    // the same after an errno that has no code and that the call cannot have
 };
 [[nodiscard]] Excuse ExcuseFor(const Hits& hits, std::string_view result);
 

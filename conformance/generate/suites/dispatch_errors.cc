@@ -1,17 +1,13 @@
 // Injects faults into a dispatch: while it waits, between two events, and in a callback.
 #include "conformance/spec/dispatch_errors.h"
 
-#include <cerrno>
-
 #include "conformance/generate/suites/registry.h"
+#include "conformance/spec/errno_codes.h"
 
 namespace cmapsim {
 inline namespace generate {
 namespace suite {
 namespace {
-
-// The errnos that stand for the codes of cmap_dispatch(3).
-constexpr int32_t kErrnos[] = {EINVAL, EACCES, ENOMEM, ENOSYS, EBADMSG, EINTR, EAGAIN, ECONNRESET};
 
 Aim Failing(int32_t number) {
   return {.kind = DispatchRow::kError,
@@ -44,11 +40,12 @@ void ReceiveFails(Script& s) {
   constexpr size_t kPerCase = 3;
   s.Connect();
   s.TrackAll();
-  if (s.plan().seed >= 2) return StrikeDispatches(s, [&] { return Failing(s.Pick(kErrnos)); });
+  if (s.plan().seed >= 2)
+    return StrikeDispatches(s, [&] { return Failing(s.Pick(kCausesOfDispatchErrors)); });
   for (size_t i = 0; i < kPerCase; ++i) {
     s.Changes(1, 2, {.by = Actor::kPeer});
     s.Dispatch(1);
-    Aim aim = Failing(kErrnos[s.plan().seed * kPerCase + i]);
+    Aim aim = Failing(kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
     aim.at_first = true;
     s.Strike(aim);
   }
