@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "conformance/judge/sequential/walk.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 
@@ -26,7 +27,8 @@ JudgeOptions JudgeOptionsOf(const CaseOptions& options, const Weighing& weighing
 
 std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
   const auto allocates = [](const Fault& fault) { return Allocates(fault.call); };
-  if (target.info().live() || !plan.tasks.empty() || std::ranges::none_of(plan.faults, allocates))
+  if (target.info().live() || !HasOneCallerAtATime(plan) ||
+      std::ranges::none_of(plan.faults, allocates))
     return {};
   Plan without = plan;
   const auto blocks = [&]() -> std::optional<int64_t> {

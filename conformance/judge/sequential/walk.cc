@@ -19,9 +19,11 @@ bool Asks(const Step& step) {
 bool IsBeyond(const Step* step) {
   const OpEffect effect = EffectOf(step->op);
   const auto takes_steps = [](const Reaction& reaction) { return !reaction.steps.empty(); };
-  return effect == OpEffect::kTasks || !IsModelled(*step) ||
+  return !IsModelled(*step) ||
          (effect == OpEffect::kHandlers && std::ranges::any_of(step->on_callback, takes_steps));
 }
+
+bool StartsOrJoins(const Step* step) { return EffectOf(step->op) == OpEffect::kTasks; }
 
 }  // namespace
 
@@ -29,8 +31,22 @@ bool IsModelled(const Step& step) {
   return step.op != Op::kInput && (!step.value_len || step.value_len == step.buffer_size);
 }
 
+bool HasOneCallerAtATime(const Plan& plan) {
+  for (const Task& task : plan.tasks) {
+    const auto starts_and_joins = [&task](const Step& first, const Step& second) {
+      return first.op == Op::kStart && second.op == Op::kJoin && first.task == task.task &&
+             second.task == task.task;
+    };
+    if (std::ranges::adjacent_find(plan.steps, starts_and_joins) == plan.steps.end() ||
+        std::ranges::any_of(task.steps, &IsOtherStep)) {
+      return false;
+    }
+  }
+  return std::ranges::count_if(StepsById(plan), &StartsOrJoins) == 2 * std::ssize(plan.tasks);
+}
+
 bool WalkFollows(const Plan& plan) {
-  return plan.tasks.empty() && !IsOnlySimulated(plan) &&
+  return HasOneCallerAtATime(plan) && !IsOnlySimulated(plan) &&
          std::ranges::none_of(StepsById(plan), &IsBeyond);
 }
 
@@ -50,9 +66,14 @@ bool Walk::Next(const Moment& moment) {
   state_.service.Reach(now_ns);
   switch (moment.kind) {
     case Moment::Kind::kCall:
+      if (StartsOrJoins(moment.step)) return OnStartOrJoin(history_.operations[moment.operation]);
       return OnCall(history_.operations[moment.operation], now_ns);
     case Moment::Kind::kReturn:
-      OnReturn();
+      if (!StartsOrJoins(moment.step)) {
+        OnReturn();
+      } else if (moment.step->op == Op::kJoin) {
+        Reach(steps_left_);
+      }
       return true;
     case Moment::Kind::kCallback:
       return OnCallback(moment);
@@ -91,12 +112,14 @@ void Walk::Reach(std::span<const Step> steps) {
 }
 
 // Each top-level step comes once, in order. A reaction's steps come within its tracker's callback.
-std::optional<std::span<const Step>> Walk::StepsAfter(const Step& step) {
-  if (state_.calls.empty()) {
-    const auto next = std::find_if_not(steps_left_.begin(), steps_left_.end(), &IsOtherStep);
-    if (next == steps_left_.end() || &*next != &step) return std::nullopt;
-    steps_left_ = {next + 1, steps_left_.end()};
-    return steps_left_;
+std::optional<std::span<const Step>> Walk::StepsAfter(const Operation& call) {
+  const Step& step = *call.step;
+  if (state_.calls.empty() || StartsOrJoins(&step)) {
+    std::span<const Step>& left = call.task == 0 ? steps_left_ : task_steps_left_;
+    const auto next = std::find_if_not(left.begin(), left.end(), &IsOtherStep);
+    if (next == left.end() || &*next != &step) return std::nullopt;
+    left = {next + 1, left.end()};
+    return left;
   }
   const Call& dispatch = state_.calls.back();
   if (!dispatch.in_callback || dispatch.tracked == nullptr) return std::nullopt;
@@ -108,9 +131,17 @@ std::optional<std::span<const Step>> Walk::StepsAfter(const Step& step) {
   return std::nullopt;
 }
 
+// The first task does nothing between the two, so the other task's calls stand in their place.
+bool Walk::OnStartOrJoin(const Operation& call) {
+  if (call.step->op == Op::kStart) {
+    task_steps_left_ = std::ranges::find(state_.plan.tasks, call.step->task, &Task::task)->steps;
+  }
+  return StepsAfter(call).has_value();
+}
+
 bool Walk::OnCall(Operation& operation, Nanos now_ns) {
-  const auto steps_after = StepsAfter(*operation.step);
-  if (!steps_after || operation.task != 0) return false;
+  const auto steps_after = StepsAfter(operation);
+  if (!steps_after) return false;
   Call& call = state_.calls.emplace_back(state_.observations, operation, now_ns);
   call.steps_after = *steps_after;
   if (call.result == kNotOfferedResult) return true;

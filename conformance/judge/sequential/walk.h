@@ -18,7 +18,10 @@ inline namespace judge {
 // The model knows neither input nor a cmap_get that misstates the size of its buffer.
 [[nodiscard]] bool IsModelled(const Step& step);
 
-// Tells whether the plan has one task, and only steps that the model follows.
+// Tells whether the plan has one task, or joins each other task as soon as it has started it.
+[[nodiscard]] bool HasOneCallerAtATime(const Plan& plan);
+
+// Tells whether the plan has one caller at a time, and only steps that the model follows.
 [[nodiscard]] bool WalkFollows(const Plan& plan);
 
 class Walk {
@@ -31,6 +34,7 @@ class Walk {
 
  private:
   bool OnCall(Operation& operation, Nanos now_ns);
+  bool OnStartOrJoin(const Operation& call);
   void OnReturn();
   void OnFault(const Moment& moment);
   bool OnCallback(const Moment& moment);
@@ -39,7 +43,7 @@ class Walk {
   void DoubtLateEvents(Nanos now_ns);
 
   // Returns the steps behind this one of the client. Nothing: the plan does not allow it next.
-  [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Step& step);
+  [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Operation& call);
   // Notes the state of the call's connection, and of the service, when the call is made.
   void NoteBeginning(Call& call);
   void JudgeReturn(Call& call);
@@ -52,8 +56,9 @@ class Walk {
 
   RunState& state_;
   History& history_;
-  std::span<const Step> steps_left_;      // of the top level
-  std::map<int32_t, int64_t> callbacks_;  // count by tracker slot, since its last track_add
+  std::span<const Step> steps_left_;       // of the top level
+  std::span<const Step> task_steps_left_;  // of the task that was started last
+  std::map<int32_t, int64_t> callbacks_;   // count by tracker slot, since its last track_add
   const Operation* last_call_ = nullptr;
   Nanos slow_until_ns_ = -1;  // a delayed reply holds up those behind it
   bool has_delayed_events_ = false;
