@@ -107,12 +107,65 @@ class Aftermath {
              (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
+    if (seen.aspect == Aspect::kMissingEvent && !StaysMissing(seen))
+      outcomes.emplace_back("event late");
     if (std::ranges::any_of(history_.operations, is_slow))
       outcomes.emplace_back("wrong after a slow reply");
     return outcomes;
   }
 
+  // Tells whether the entry's `in` and `after` hold. `wrong`: the calls with a wrong result so far.
+  [[nodiscard]] bool Fits(const Expectation& entry, const FailedCall& failed,
+                          const Observation& seen, const std::set<const Operation*>& wrong) const {
+    const Operation* const call = CallOf(history_, seen);
+    const auto names = [](const std::vector<std::string>& list, std::string_view word) {
+      return std::ranges::count(list, word) > 0;
+    };
+    // A trace does not say which task has crashed.
+    const auto shows = [&](const Operation& other) {
+      return (&other == call ||
+              (call->returned == kNotReturned && other.returned == kNotReturned)) &&
+             names(entry.in, FunctionNameOf(other));
+    };
+    if (!entry.in.empty() &&
+        (call == nullptr || std::ranges::none_of(history_.operations, shows))) {
+      return false;
+    }
+    const auto has_happened = [&](const Operation& other) {
+      if (other.ByOther() || !MayShareConnection(other, *failed.in)) return false;
+      if (call != nullptr && other.called > call->returned) return false;
+      const size_t own_faults = &other == failed.in ? 1 : 0;
+      if (other.hits.faults.size() > own_faults && names(entry.after, kAnotherFault)) return true;
+      return other.returned > failed.hit.line &&
+             (names(entry.after, FunctionNameOf(other)) ||
+              (wrong.contains(&other) && names(entry.after, kWrongResult)));
+    };
+    return entry.after.empty() || std::ranges::any_of(history_.operations, has_happened);
+  }
+
  private:
+  // Tells whether the event did not even come after another request of its connection.
+  [[nodiscard]] bool StaysMissing(const Observation& seen) const {
+    const Operation* const missed_by = CallOf(history_, seen);
+    if (seen.outcome != kNotCalled || missed_by == nullptr) return false;
+    bool has_asked = false;
+    for (const Operation& later : history_.operations) {
+      if (later.called < missed_by->returned || !later.Ok() || !later.hits.faults.empty() ||
+          !MayShareConnection(later, *missed_by)) {
+        continue;
+      }
+      if (has_asked && later.step->op == Op::kDispatch && later.step->mode == kDispatchAll)
+        return true;
+      has_asked = has_asked || SendsRequest(later.step->op);
+    }
+    return false;
+  }
+
+  // A step that polls uses the descriptor of cmap_fd_get.
+  static std::string_view FunctionNameOf(const Operation& call) {
+    return FunctionClauses(call.step->op == Op::kPoll ? Op::kFdGet : call.step->op).function;
+  }
+
   // cmap_finalize needs no reply, so only damaged memory breaks it: a table that got no memory, or
   // the buffer of a read that got a stale reply.
   [[nodiscard]] bool MayBreakFinalize(const FailedCall& failed, const Operation& finalize) const {
@@ -137,7 +190,7 @@ class Aftermath {
       if (!died) return "never returns";
       return call == failed.in ? std::string(kCrashInCall) : "crash";
     }
-    return call == failed.in ? std::string(call->result) : "wrong result";
+    return call == failed.in ? std::string(call->result) : std::string(kWrongResult);
   }
 
   // libqb takes an unchecked handle for a real connection, and a trace does not say for which.
@@ -191,7 +244,19 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   if (of_result) codes = RowOfCode(dispatch.result) | (departs ? dispatch.hits.Codes() : 0);
   if (IsAboutGhosts(seen.situation)) return Bit(DispatchRow::kDeletedTrackers);
   if (seen.situation.id() == SituationId::kErrnoInDispatch) {
-    return Bit(DispatchRow::kError) | (seen.outcome == dispatch.result ? codes : 0);
+    if (!of_result || seen.outcome != dispatch.result) return Bit(DispatchRow::kError);
+    Hits cause = {.faults = {},
+                  .kinds = DispatchRows(dispatch.hits.kinds & Bit(DispatchRow::kDeath))};
+    for (const Hit& hit : dispatch.hits.faults) {
+      if (FailsCall(*hit.fault) && FailedCall{&dispatch, hit}.Met() == seen.situation)
+        cause.faults.push_back(hit);
+    }
+    return Bit(DispatchRow::kError) | RowOfCode(dispatch.result) | cause.Codes();
+  }
+  // Whatever else has hit a call that misses the death, that is not what it fails at.
+  const DispatchRows death = dispatch.hits.kinds & Bit(DispatchRow::kDeath);
+  if (departs && death != 0 && seen.situation.id() == SituationId::kSeveralTasks) {
+    return death | RowOfCode("CS_ERR_LIBRARY");
   }
   if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
   // A call without a fault of its own shows what earlier faults have broken, but is no evidence for
@@ -218,11 +283,22 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
     return !has_fix && accepted(seen.clause, seen.situation, seen.outcome);
   };
   using Harm = std::pair<const FailedCall*, std::string>;
+  std::set<const Operation*> wrong;
+  const auto accepts_harm = [&](const Expectations& file, const FailedCall& cause,
+                                const Observation& seen, std::string_view outcome) {
+    const Situation met = cause.Met();
+    return std::ranges::any_of(file.list(), [&](const Expectation& entry) {
+      return entry.situation.id() == met.id() && entry.Covers(cause.Clause(), met) &&
+             entry.Accepts(outcome) && aftermath.Fits(entry, cause, seen, wrong);
+    });
+  };
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {
     for (const FailedCall* cause : causes) {
       for (std::string& outcome : aftermath.OutcomesOf(*cause, seen)) {
-        if (accepted(cause->Clause(), cause->Met(), outcome))
+        if (accepts_harm(known, *cause, seen, outcome) ||
+            (known.compatible && accepts_harm(CorosyncExpectations(), *cause, seen, outcome))) {
           return Harm(cause, std::move(outcome));
+        }
       }
     }
     return std::nullopt;
@@ -244,6 +320,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
       }
     } else if (!causes.empty() && !is_known_anyway(seen)) {
       if (const auto harm = known_harm(causes, seen)) {
+        if (seen.aspect == Aspect::kResult) wrong.insert(CallOf(history, seen));
         if (!harms[harm->first].insert(harm->second).second) continue;
         Restate(*harm->first, harm->second, seen);
       } else {

@@ -13,10 +13,12 @@
 //   crash in the call          it has ended the process
 //   wrong result               a later call has returned something wrong
 //   wrong callback, event lost, left open, never returns, crash
+//   event late                 the event may still come with the next request; else as event lost
 //   wrong after a slow reply   any of these, once the service has been slow to answer again
 //
 // It covers that connection, and what others see of the keys that it changes. A failed allocation
-// of a connection or a tracker also covers later attempts to make one.
+// of a connection or a tracker also covers later attempts to make one. An expectation can narrow
+// this to some functions (`in`), and to what has happened since the failed call (`after`).
 #pragma once
 
 #include <string_view>
@@ -29,6 +31,8 @@ namespace cmapsim {
 inline namespace judge {
 
 inline constexpr std::string_view kCrashInCall = "crash in the call";
+// The outcome for an event that no dispatch of the run has delivered.
+inline constexpr std::string_view kNotCalled = "not called";
 
 // Restates the departures that `known` or corosync's expectations accept in this way. Others keep
 // their clause, and their detail names the failed call.

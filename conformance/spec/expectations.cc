@@ -122,6 +122,31 @@ std::vector<std::string> ReadWords(FieldReader& fields, std::string_view name,
   return words;
 }
 
+int64_t ReadRevision(FieldReader& fields, std::string_view name) {
+  const auto revision = ParseNumber<int64_t>(fields.TextOr(name, "0"));
+  if (!revision || *revision < 0) fields.Refuse(name, "expected a whole number, such as 2");
+  return revision.value_or(0);
+}
+
+// A typed function, such as cmap_get_int8, counts as the function of its page.
+void ReadLaterCalls(FieldReader& fields, Expectation& e) {
+  std::vector<std::string> functions;
+  for (size_t i = 0; i < kOperations.size(); ++i) {
+    const auto op = static_cast<Op>(i);
+    const bool is_first =
+        std::ranges::find(kOperations, PageOf(op), &OperationRow::page) == kOperations.begin() + i;
+    if (IsOfLibrary(op) && is_first) functions.push_back(FunctionOf(op));
+  }
+  std::vector<std::string_view> words(functions.begin(), functions.end());
+  e.in = ReadWords(fields, "in", words);
+  words.insert(words.end(), {kWrongResult, kAnotherFault});
+  e.after = ReadWords(fields, "after", words);
+  if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
+    fields.Refuse(e.in.empty() ? "after" : "in",
+                  "expected the calls that fail beside it, such as calls: [recv]");
+  }
+}
+
 void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situations,
                      Expectation& e) {
   e.calls = ReadWords(fields, "calls", LibcCallNames());
@@ -150,6 +175,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.clause = fields.Text("clause");
   const std::vector<Situation> situations = ReadSituations(fields, e.clause);
   ReadFailedCalls(fields, situations, e);
+  ReadLaterCalls(fields, e);
   e.accept = ReadOutcomes(fields);
   e.line = node.line;
   e.versions = ReadVersions(fields, "versions");
@@ -159,6 +185,8 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.is_of_service = of == "service";
   if (!e.is_of_service && of != "library") fields.Refuse("of", "expected library or service");
   e.reason = fields.Text("reason");
+  e.effect = fields.TextOr("effect", "");
+  e.added = ReadRevision(fields, "added");
   e.evidence = fields.Text("evidence");
   e.shows = fields.TextsOrNone("shows");
   for (const std::string& place : e.shows) {
@@ -245,13 +273,15 @@ void Expectations::InheritFromService() {
   }
 }
 
-void Expectations::InheritFailedCalls() {
+void Expectations::InheritLaterEntries() {
   const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
-  if (std::ranges::any_of(list_, has_calls)) return;
-  const std::vector<Expectation>& all = CorosyncExpectations().list();
-  for (auto later = std::ranges::find_if(all, has_calls); later != all.end(); ++later) {
-    if (Find(later->clause, later->situation) != nullptr && !has_calls(*later)) continue;
-    Add(*later);
+  const bool knows_failed_calls = std::ranges::any_of(list_, has_calls);
+  bool is_of_failed_calls = false;
+  for (const Expectation& later : CorosyncExpectations().list()) {
+    is_of_failed_calls = is_of_failed_calls || has_calls(later);
+    if (later.added <= revision && (knows_failed_calls || !is_of_failed_calls)) continue;
+    if (!has_calls(later) && Find(later.clause, later.situation) != nullptr) continue;
+    Add(later);
     list_.back().is_inherited = true;
   }
 }
@@ -293,6 +323,7 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
   all.version = ReadVersion(fields, "version");
   all.libqb = ReadVersion(fields, "libqb");
   all.lacks = ReadLacks(fields);
+  all.revision = ReadRevision(fields, "revision");
   const std::vector<const YamlNode*> maps = fields.Maps("expectations");
   if (auto error = fields.Finish()) return Error(*error);
   for (const YamlNode* node : maps) {

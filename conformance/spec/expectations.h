@@ -9,6 +9,7 @@
 //   compatible: yes             # no: the target does not claim to behave as corosync
 //   version: 3.1.7              # optional: the build under test is of this version
 //   libqb: 2.0.6                # optional: the version of its libqb
+//   revision: 2                 # optional: that of corosync's file, of which this is a copy
 //   lacks: [cmap_inc]           # optional: the functions that the library does not have
 //   expectations:
 //     - clause: cmap_dispatch.one
@@ -19,6 +20,8 @@
 //       mended: 3.2.0           # optional: the first version without it, or "libqb 2.1.0"
 //       of: service             # optional: the service causes it, with any library
 //       reason: why it departs, in a sentence
+//       effect: what a caller gets, in a sentence   # optional: shown below the table
+//       added: 2                # optional: copies of earlier revisions inherit the entry
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
 //     - clause: "*.returns"     # a glob, for an entry with `calls`
@@ -26,6 +29,8 @@
 //       calls: [send, recv]     # of the C library
 //       errnos: [EINTR]         # optional: without it, every errno
 //       accept: [wrong result]  # what that does to the connection (conformance/judge/aftermath.h)
+//       in: [cmap_get]          # optional: only in calls of the functions of these pages
+//       after: [cmap_track_add] # optional: only once one of these has happened on the connection
 //
 // The effect depends on the version of the build under test:
 //   `versions` (and `libqb`, if there is one) has it: a conforming outcome that is not accepted is
@@ -35,6 +40,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <string>
@@ -58,18 +64,28 @@ struct TestedVersions {
 // behaviour, so "crash SIGSEGV", "crash SIGBUS" and their like are all "crash".
 [[nodiscard]] std::string_view ExpectedForm(std::string_view outcome);
 
+// What `after` may name besides functions.
+inline constexpr std::string_view kWrongResult = "wrong result";
+inline constexpr std::string_view kAnotherFault = "another fault";
+
 struct Expectation {
   std::string clause;
   Situation situation;
   // Of an entry for several failed calls of the C library. Its situation has no parameter.
   std::vector<std::string> calls = {};
   std::vector<std::string> errnos = {};  // empty: all
-  std::vector<std::string> accept;       // each in its ExpectedForm
+  // Of such an entry: the functions in which it accepts an outcome, and what must have happened
+  // since the failed call. Empty: any.
+  std::vector<std::string> in = {};
+  std::vector<std::string> after = {};
+  std::vector<std::string> accept;  // each in its ExpectedForm
   std::vector<std::string> versions;
   std::vector<std::string> libqb = {};
   std::string mended = {};
   std::string mended_libqb = {};
   std::string reason;
+  std::string effect = {};
+  int64_t added = 0;  // the revision of corosync's file that brought the entry; 0: the first
   std::string evidence;
   // "shm", "socket": simulated, over that transport. "live shm", "live socket": with a real daemon.
   std::vector<std::string> shows;
@@ -90,14 +106,16 @@ struct Expectations {
   std::string version;
   std::string libqb;
   std::vector<std::string> lacks;
+  int64_t revision = 0;
 
   void Add(Expectation expectation);
   // Also accepts what corosync's service is known to do with any library. Corosync's own file
   // stays as it is, so that a departure that it no longer lists fails.
   void InheritFromService();
-  // A file from before failed calls were judged has no entry with `calls`. It inherits corosync's
-  // first such entry, and all after it.
-  void InheritFailedCalls();
+  // Lets a copy of an earlier revision of corosync's file inherit the entries that were added since.
+  // A file from before failed calls were judged has no entry with `calls`. It also inherits
+  // corosync's first such entry, and all after it.
+  void InheritLaterEntries();
   [[nodiscard]] const std::vector<Expectation>& list() const { return list_; }
   // Null: there is no expectation. This must be fast, because each observation needs it.
   // Several entries may cover a failed call. Then it is one that accepts the outcome, if any does.

@@ -210,8 +210,8 @@ TEST(ExpectationsTest, AnEntryForFailedCallsCoversOnlyWhatItNames) {
 TEST(ExpectationsTest, OnlyAFileWithoutFailedCallsInheritsThem) {
   auto older = LoadExpectations("target: corosync\n", "e.yaml").value();
   auto newer = LoadExpectations(kFailedCalls, "e.yaml").value();
-  older.InheritFailedCalls();
-  newer.InheritFailedCalls();
+  older.InheritLaterEntries();
+  newer.InheritLaterEntries();
   EXPECT_TRUE(older.Accepts("cmap_inc.returns", InRequest("send.EINTR"), "wrong result"));
   EXPECT_FALSE(newer.Accepts("cmap_inc.returns", InRequest("send.EINTR"), "wrong result"));
   EXPECT_EQ(older.Find("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers), nullptr);

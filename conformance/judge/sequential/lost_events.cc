@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "conformance/judge/aftermath.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
 
@@ -139,15 +140,16 @@ void LostEvents::Judge() {
   const Survey survey = Look();
   for (const auto& [event, passings] : passed_by_) {
     const Event& e = delivery_.events()[event];
-    if (e.optional || ExplainedByConvicted(passings)) continue;
     Passing& first = passings_[passings.front()];
+    // After a failed system call, an expectation may accept late events but no lost ones.
+    if (e.optional || (!first.connection->shaken && ExplainedByConvicted(passings))) continue;
     if (IsFaultOfCall(e, passings, survey)) {
       first.convicted = true;
       continue;
     }
     const MapChange& change = delivery_.ChangeOf(e);
     first.call.DepartsWith(
-        ClauseOfLost(e, survey), "not called",
+        ClauseOfLost(e, survey), kNotCalled,
         fmt::format("no callback for {} of {} in step {}, tracked by step {}",
                     EventWord(change.event), change.key, change.step, delivery_.TrackerOf(e).step));
   }

@@ -314,6 +314,10 @@ std::string ExpectationsSchema() {
         Described(texts, "For a situation such as errno.in_request: the calls that fail.")},
        {"errnos", Described(texts, "The errnos of these calls; all by default.")},
        {"accept", Described(texts, "The outcomes that are accepted.")},
+       {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
+       {"after", Described(texts,
+                           "With calls: one of these must have happened since the failed call: a "
+                           "function, wrong result, or another fault.")},
        {"versions",
         Described({{"type", {"string", "number", "array"}}},
                   "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
@@ -323,20 +327,24 @@ std::string ExpectationsSchema() {
                             "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
        {"of", Described({{"enum", {"library", "service"}}}, "What causes it.")},
        {"reason", kText},
+       {"effect", Described(kText, "What a caller gets, for the lines below the table.")},
+       {"added", Described({{"type", "integer"}}, "The revision that brought the entry.")},
        {"evidence", Described(kText, "The path of a plan that shows it.")},
        {"shows", Described(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
                            "Where the plan shows it.")}},
       {"clause", "accept", "reason", "evidence"});
   Json schema = Head("expectations", "Where a target departs from the manual pages, and why.");
-  schema.update(Object({{"target", kText},
-                        // YAML 1.1 reads yes and no as booleans.
-                        {"compatible", {{"enum", {"yes", "no", true, false}}}},
-                        {"version", {{"type", {"string", "number"}}}},
-                        {"libqb", {{"type", {"string", "number"}}}},
-                        {"lacks", Described(AnyOf({kText, ArrayOf(kText)}),
-                                            "The functions that the library does not have.")},
-                        {"expectations", ArrayOf(expectation)}},
-                       {"target"}));
+  schema.update(Object(
+      {{"target", kText},
+       // YAML 1.1 reads yes and no as booleans.
+       {"compatible", {{"enum", {"yes", "no", true, false}}}},
+       {"version", {{"type", {"string", "number"}}}},
+       {"libqb", {{"type", {"string", "number"}}}},
+       {"revision", Described({{"type", "integer"}}, "That of corosync's file, in a copy of it.")},
+       {"lacks",
+        Described(AnyOf({kText, ArrayOf(kText)}), "The functions that the library does not have.")},
+       {"expectations", ArrayOf(expectation)}},
+      {"target"}));
   return schema.dump(1) + "\n";
 }
 

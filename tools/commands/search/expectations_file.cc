@@ -14,7 +14,7 @@ ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_servi
   if (!is_of_service) expectations->InheritFromService();
   // The file of a service does not describe the library.
   if (is_of_service || expectations->target == CorosyncExpectations().target) {
-    expectations->InheritFailedCalls();
+    expectations->InheritLaterEntries();
   }
   return expectations;
 }
