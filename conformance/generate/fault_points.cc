@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <span>
 
+#include "conformance/generate/injected_calls.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -12,21 +12,7 @@ namespace suite {
 namespace {
 
 using C = LibcCall;
-constexpr C kWaits[] = {C::poll,       C::ppoll,       C::select,      C::pselect,
-                        C::epoll_wait, C::epoll_pwait, C::epoll_pwait2};
-constexpr C kReceives[] = {C::recv, C::recvfrom, C::recvmsg};
-constexpr C kSends[] = {C::send, C::sendto, C::sendmsg, C::writev};
-constexpr C kSemaphores[] = {C::sem_wait, C::sem_timedwait};
-constexpr C kSleeps[] = {C::nanosleep, C::clock_nanosleep, C::usleep};
-constexpr C kAllocations[] = {C::malloc, C::calloc, C::realloc, C::posix_memalign};
-constexpr C kOpenings[] = {
-    C::socket,    C::connect, C::open, C::mmap,  C::epoll_create,    C::epoll_create1,
-    C::epoll_ctl, C::eventfd, C::pipe, C::pipe2, C::posix_fallocate, C::pthread_create};
-// A real daemon may stop serving if one of these fails between a request and its byte.
-constexpr C kOthers[] = {C::bind, C::setsockopt, C::getsockopt, C::fcntl,      C::stat,
-                         C::read, C::write,      C::sem_post,   C::sem_trywait};
-constexpr int kAnyTime[] = {EINTR,  ENOMEM, EAGAIN, EACCES,     ENOBUFS,     EMFILE,
-                            ENFILE, ENOSPC, EPIPE,  ECONNRESET, ECONNREFUSED};
+using enum CallKind;
 
 class Chooser {
  public:
@@ -47,31 +33,24 @@ class Chooser {
   }
 
  private:
-  [[nodiscard]] std::pair<int64_t, int64_t> RangeOf(const Fault& fault) const {
-    const auto of = [&](const Rehearsal& ran) {
-      return RowOf(fault.kind).OfHost() ? ran.counts.calls[static_cast<size_t>(fault.call)]
-                                        : ran.counts.kinds[static_cast<size_t>(fault.kind)];
-    };
-    return {of(points_.before), of(points_.after) - of(points_.before)};
-  }
-  [[nodiscard]] bool Happens(const Fault& fault) const { return RangeOf(fault).second > 0; }
+  [[nodiscard]] bool Happens(const Fault& fault) const { return points_.RangeOf(fault).second > 0; }
   [[nodiscard]] bool MayAdd(FaultKind of_service) const {
     return s_.options().service_faults && Happens({.kind = of_service});
   }
 
-  [[nodiscard]] std::vector<C> CallsMadeAmong(
-      std::initializer_list<std::span<const C>> groups) const {
+  [[nodiscard]] std::vector<C> CallsMadeAmong(std::initializer_list<CallKind> kinds) const {
     std::vector<C> made;
-    for (const std::span<const C> calls : groups) {
-      std::ranges::copy_if(calls, std::back_inserter(made), [this](C call) {
-        return Happens({.kind = FaultKind::kHostErrno, .call = call});
-      });
+    for (const CallKind kind : kinds) {
+      for (const InjectedCall& row : InjectedCalls()) {
+        if (row.kind == kind && Happens({.kind = FaultKind::kHostErrno, .call = row.call}))
+          made.push_back(row.call);
+      }
     }
     return made;
   }
 
   void Add(Fault fault) {
-    const auto [before, count] = RangeOf(fault);
+    const auto [before, count] = points_.RangeOf(fault);
     if (count <= 0) return;
     // The last occurrence is where the step waits, or has just waited.
     const int64_t any = s_.OneIn(4) ? count - 1 : s_.Below(static_cast<size_t>(count));
@@ -96,7 +75,7 @@ class Chooser {
       if (calls.empty()) return;
       fault.call = aim_.at_first ? calls.front() : s_.Pick(calls);
     } else if (Allocates(fault.call)) {
-      const std::vector<C> calls = CallsMadeAmong({kAllocations});
+      const std::vector<C> calls = CallsMadeAmong({kAllocates});
       if (calls.empty()) return;
       fault.call = s_.Pick(calls);
     }
@@ -118,7 +97,7 @@ class Chooser {
       return;
     }
     std::vector<C> calls =
-        CallsMadeAmong({kWaits, kSemaphores, kReceives, kSends, kSleeps, kOpenings});
+        CallsMadeAmong({kWaits, kWaitsForSemaphore, kReceives, kSends, kSleeps, kOpens});
     if (calls.empty()) return;
     const C call = s_.OneIn(2) ? s_.Pick(calls) : calls.front();
     Add({.kind = FaultKind::kHostSignal, .call = call, .number = kEmptySignal});
@@ -190,7 +169,7 @@ class Chooser {
       faults.push_back({.kind = FaultKind::kServiceAcceptRefuse,
                         .number = s_.Pick({EACCES, EAGAIN, ENOMEM, EMFILE})});
     }
-    if (const std::vector<C> calls = CallsMadeAmong({kAllocations}); !calls.empty()) {
+    if (const std::vector<C> calls = CallsMadeAmong({kAllocates}); !calls.empty()) {
       faults.push_back({.kind = FaultKind::kHostErrno, .call = s_.Pick(calls), .number = ENOMEM});
     }
     if (const auto any = AnyErrno()) faults.push_back(*any);
@@ -198,25 +177,17 @@ class Chooser {
   }
 
   std::optional<Fault> AnyErrno() {
-    const std::vector<C> calls = CallsMadeAmong({kWaits, kReceives, kSends, kSemaphores, kOpenings,
-                                                 s_.live() ? std::span<const C>() : kOthers});
-    if (calls.empty() || step_.op == Op::kFinalize) return std::nullopt;
-    const C call = s_.Pick(calls);
-    return Fault{.kind = FaultKind::kHostErrno, .call = call, .number = ErrnoOf(call)};
-  }
-
-  int ErrnoOf(C call) {
-    // Over shared memory, a real daemon stops serving anybody if a request's byte is missing.
-    const bool sends = std::ranges::count(kSends, call) > 0;
-    if (sends && s_.live() && plan_.transport == Transport::kShm) return EAGAIN;
-    std::vector<int> errnos;
-    std::ranges::copy_if(kAnyTime, std::back_inserter(errnos), [=](int number) {
-      // EAGAIN is how sem_trywait tells its count, and nobody can recover from a wrong count.
-      if (call == C::sem_trywait && number == EAGAIN) return false;
-      // The page of writev has errnos of files too.
-      return std::ranges::count(DocumentedErrnos(call), number) > 0 && !(sends && number == ENOSPC);
-    });
-    return errnos.empty() ? DocumentedErrnos(call).front() : s_.Pick(errnos);
+    std::vector<InjectedCall> rows;
+    std::ranges::copy_if(InjectedCalls(), std::back_inserter(rows),
+                         [this](const InjectedCall& row) {
+                           return row.kind != kAllocates &&
+                                  Happens({.kind = FaultKind::kHostErrno, .call = row.call}) &&
+                                  !UsualErrnosOf(row, s_.options()).empty();
+                         });
+    if (rows.empty() || step_.op == Op::kFinalize) return std::nullopt;
+    const InjectedCall row = s_.Pick(rows);
+    const std::vector<int> errnos = UsualErrnosOf(row, s_.options());
+    return Fault{.kind = FaultKind::kHostErrno, .call = row.call, .number = s_.Pick(errnos)};
   }
 
   Script& s_;
@@ -228,6 +199,14 @@ class Chooser {
 };
 
 }  // namespace
+
+std::pair<int64_t, int64_t> StepPoints::RangeOf(const Fault& fault) const {
+  const auto of = [&](const Rehearsal& ran) {
+    return RowOf(fault.kind).OfHost() ? ran.counts.calls[static_cast<size_t>(fault.call)]
+                                      : ran.counts.kinds[static_cast<size_t>(fault.kind)];
+  };
+  return {of(before), of(after) - of(before)};
+}
 
 std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
                                        const GenerateOptions& options) {

@@ -4,12 +4,10 @@
 //   const auto after = RehearseSteps(plan, aim.step + 1, options);    // 3 polls
 //   const Struck struck = ChooseFault(script, plan, aim, {*before, *after});
 //   // host.poll.errno ENOMEM nth=3
-//
-// Only errnos are chosen that a call can have at any time. A right library need not expect EBADF
-// for a descriptor that it holds.
 #pragma once
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "conformance/generate/script.h"
@@ -22,6 +20,9 @@ namespace suite {
 struct StepPoints {
   Rehearsal before;
   Rehearsal after;
+
+  // Returns how many points of such a fault lie before the step, and how many in it.
+  [[nodiscard]] std::pair<int64_t, int64_t> RangeOf(const Fault& fault) const;
 };
 
 // Rehearses the first `steps` of the plan. Nothing: the run breaks down.

@@ -1,0 +1,52 @@
+// Lists the calls of the C library into which `check` injects faults, and their errnos.
+//
+//   for (const InjectedCall& row : InjectedCalls()) EveryErrnoOf(row, options)
+//
+// Locks, clocks and the calls that release something are left out: a right library need not expect
+// them to fail. For the same reason no call gets EBADF for a descriptor that the library holds.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "conformance/generate/suite.h"
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim {
+inline namespace generate {
+
+enum class CallKind : uint8_t {
+  kWaits,
+  kReceives,
+  kSends,
+  kWaitsForSemaphore,
+  kSleeps,
+  kAllocates,
+  kOpens,
+  // A real daemon may stop serving if one of these fails between a request and its byte.
+  kOther,
+};
+
+struct InjectedCall {
+  LibcCall call;
+  CallKind kind;
+
+  [[nodiscard]] bool MayWait() const { return kind <= CallKind::kSleeps; }
+};
+
+// The rows of one kind are adjacent.
+[[nodiscard]] std::span<const InjectedCall> InjectedCalls();
+
+// Returns the errnos that the call's manual page names, and that it can have at any time.
+[[nodiscard]] std::vector<int> UsualErrnosOf(const InjectedCall& row,
+                                             const GenerateOptions& options);
+
+// Also returns the page's errnos that stand for an error code, and those that seccomp and SELinux
+// can give any system call. A call that waits or receives gets a cause of each code of
+// cmap_dispatch(3).
+[[nodiscard]] std::vector<int> EveryErrnoOf(const InjectedCall& row,
+                                            const GenerateOptions& options);
+
+}  // namespace generate
+}  // namespace cmapsim
