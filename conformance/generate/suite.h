@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,7 @@ inline namespace generate {
 namespace suite {
 class Script;
 }  // namespace suite
+struct SmallPlan;
 
 struct GenerateOptions {
   Transport transport = Transport::kShm;
@@ -30,6 +32,7 @@ struct GenerateOptions {
   // Without it, cases get only the faults that their property writes out (added_faults.h).
   RehearseFn rehearse = {};
   bool service_faults = true;  // false: the service takes none, so none are added to other cases
+  bool tasks = true;           // false: the client has one thread
   WaitLimits waits = {};
 };
 
@@ -44,13 +47,17 @@ struct Property {
   // The first case of each property is as it was written, and the others of a table get faults.
   int64_t table = 0;
   bool in_world = false;  // not `live`, but it can be run beside a daemon in a world
+  // In place of `write`, if the cases are enumerated (enumeration.h).
+  std::function<std::vector<SmallPlan>(const GenerateOptions&)> small_plans = {};
 
   [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
     return !options.live || live || (in_world && options.in_world);
   }
 };
 
+// The properties whose cases are generated from a seed, and those whose cases are enumerated.
 [[nodiscard]] const std::vector<Property>& AllProperties();
+[[nodiscard]] const std::vector<Property>& EnumeratedProperties();
 
 }  // namespace generate
 }  // namespace cmapsim

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 #include <vector>
 
 #include "conformance/fixed/error_codes.h"
@@ -145,7 +146,7 @@ std::string Legend(std::span<const ServiceCells> services, std::span<const size_
     AddListed(words, "known: a known departure", "; ");
   }
   if (any({}, &IsOnlyForged))
-    AddListed(words, "*: only for an errno that the call cannot have", "; ");
+    AddListed(words, "*: only for an errno that no real system gives there", "; ");
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
     AddListed(words, "?: unknown, no evidence", "; ");
   }
@@ -160,6 +161,16 @@ std::string Legend(std::span<const ServiceCells> services, std::span<const size_
                  : "No real signal gave CS_ERR_INTERRUPT.\n";
   }
   return words;
+}
+
+std::string KnownLines(std::span<const TargetReport> reports) {
+  std::set<std::string> effects;
+  for (const TargetReport& report : reports) {
+    effects.insert(report.dispatch_departures.begin(), report.dispatch_departures.end());
+  }
+  std::string lines;
+  for (const std::string& effect : effects) lines += "known: " + effect + "\n";
+  return lines;
 }
 
 const Result* ResultOfPlan(std::span<const TargetReport> reports, std::string_view clause,
@@ -180,7 +191,7 @@ std::string FormatDispatchVerdicts(std::span<const TargetReport> reports, bool f
   if (services.empty()) return {};
   const std::vector<size_t> rows = ShownRows(services, fails);
   return Grid(services, rows, /*counted=*/false, options) +
-         Legend(services, rows, /*counted=*/false);
+         Legend(services, rows, /*counted=*/false) + (fails ? "" : KnownLines(reports));
 }
 
 std::string FormatDispatchCounts(std::span<const TargetReport> reports,
@@ -190,7 +201,7 @@ std::string FormatDispatchCounts(std::span<const TargetReport> reports,
   std::string out;
   for (const ServiceCells& one : services)
     AddListed(out, Grid({&one, 1}, rows, /*counted=*/true, options), "\n");
-  return out + Legend(services, rows, /*counted=*/true);
+  return out + Legend(services, rows, /*counted=*/true) + KnownLines(reports);
 }
 
 std::string FormatDispatchCauses(std::span<const TargetReport> reports) {

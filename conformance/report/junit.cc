@@ -170,6 +170,8 @@ std::string SuitesOfCheck(const RecordedTarget& report) {
   suite.AddIdentity(report.identity);
   suite.AddProperty("seed", std::to_string(report.seed));
   suite.AddProperty("cases", std::to_string(report.cases));
+  if (report.cases_enumerated > 0)
+    suite.AddProperty("cases_enumerated", std::to_string(report.cases_enumerated));
   suite.AddProperty("cases_steered", std::to_string(report.cases_steered));
   suite.AddProperty("cases_left_out", std::to_string(report.cases_left_out));
   suite.AddProperty("outcome", report.outcome.line);

@@ -48,6 +48,7 @@ class Summary {
   std::string Text() {
     if (!check_.identity.files.empty()) out_ += FormatIdentity(check_.identity);
     WriteTargets();
+    WriteEnumerated();
     WriteWaits();
     WriteModes();
     WriteFunctions();
@@ -81,12 +82,20 @@ class Summary {
         ++counts[VerdictFor(report, clause.sum)];
       const std::string text = CountsInWords(counts, &WordOf);
       out_ += fmt::format("{:<{}}  {} cases in {:.1f} s  clauses: {}\n", report.target.name, width,
-                          report.cases + report.cases_steered,
+                          report.cases + report.cases_enumerated + report.cases_steered,
                           static_cast<double>(report.search_time.count()) / 1000, text);
       if (report.cases_left_out == 0) continue;
       out_ += fmt::format("{:<{}}  {} more cases were {}\n", "", width, report.cases_left_out,
                           kLeftOut);
     }
+  }
+
+  void WriteEnumerated() {
+    int64_t cases = 0;
+    for (const TargetReport& report : reports_) cases += report.cases_enumerated;
+    if (cases == 0) return;
+    out_ +=
+        fmt::format("{} of these cases are enumerated, and are the same at every seed\n", cases);
   }
 
   void WriteWaits() {
@@ -119,7 +128,10 @@ class Summary {
       AddListed(lines[worst], page);
       if (worst != Verdict::kPass) lines[worst] += fmt::format(" ({})", clauses.at(worst).size());
     }
-    if (!lines.empty()) out_ += "\n";
+    // The table is followed by the known departures of cmap_dispatch, and -v has the others. Beside
+    // them, a list of the pages that pass would suggest that the rest fail.
+    if (lines.erase(Verdict::kExpectedFail) > 0) lines.erase(Verdict::kPass);
+    if (!pages.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {
       if (lines.contains(verdict)) out_ += fmt::format("{}: {}\n", WordOf(verdict), lines[verdict]);
     }

@@ -134,6 +134,10 @@ class Table {
     out_ += fmt::format("  sha256 {}\n", target.library_sha256);
     out_ += fmt::format("  service {}, seed {}, {} cases in {:.1f} s\n", target.service,
                         report_.seed, report_.cases, seconds);
+    if (report_.cases_enumerated > 0) {
+      out_ += fmt::format("  {} enumerated cases, which are the same at every seed\n",
+                          report_.cases_enumerated);
+    }
     if (report_.cases_steered > 0) {
       out_ += fmt::format("  {} more cases, for clauses that had too little evidence\n",
                           report_.cases_steered);

@@ -62,7 +62,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
   for (size_t i = 0; i < jobs.size(); ++i) {
     const SearchJob& job = jobs[i];
     // A property with a fixed table has no further cases to generate.
-    if (job.property->table > 0) continue;
+    if (job.property->table > 0 || job.enumeration) continue;
     const int64_t met = want.MetBy(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
     const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));

@@ -82,7 +82,7 @@ class CheckRun {
     report.search_time = std::chrono::duration_cast<milliseconds>(searched - begin);
     report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
     for (const SearchJob& job : jobs_) {
-      report.cases += job.cases_run;
+      (job.enumeration ? report.cases_enumerated : report.cases) += job.cases_run;
       report.cases_struck += job.tally.struck();
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
@@ -117,6 +117,7 @@ class CheckRun {
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
     report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob, weighing_);
+    report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
     report.tables = std::move(fixed.tables);
     report.traces = std::move(fixed.traces);
     report.problem = problem_.empty() ? unwritten_ : problem_;
@@ -130,6 +131,7 @@ class CheckRun {
     if (!property.RunsWith(options_.generate)) {
       return property.in_world ? kOnlyVirtual : kOnlySimulated;
     }
+    if (property.small_plans) return {};
     if (info_.no_service_faults.empty() && info_.not_offered().empty()) return {};
     constexpr int64_t kLooks = 4;
     const auto generate = [&](int64_t i, int64_t count) {
@@ -167,35 +169,48 @@ class CheckRun {
   }
 
   ErrorOr<void> Search(const std::vector<Property>& properties) {
+    const std::vector<const Property*> run = Selected(properties);
+    const std::vector<int64_t> counts = SpreadCases(options_.cases, run);
+    for (size_t i = 0; i < run.size(); ++i) {
+      jobs_.push_back({.property = run[i], .cases = counts[i], .tally = {}});
+    }
+    for (const Property* property : Selected(options_.enumerated)) {
+      if (options_.interrupted()) return Error(std::string(kInterrupted));
+      const auto cases = std::make_shared<const Enumeration>(
+          property->small_plans(options_.generate), options_.generate);
+      jobs_.push_back(
+          {.property = property, .cases = cases->size(), .tally = {}, .enumeration = cases});
+    }
+    if (jobs_.empty()) return {};
+    int64_t first = 0;
+    for (SearchJob& job : jobs_) {
+      job.first = std::exchange(first, first + job.cases);
+      job.not_offered = LackingCallOf(job);
+    }
+    return RunSearch(jobs_, targets_, options_, weighing_, announce_);
+  }
+
+  // Returns the properties that were asked for and can run. The report names the skipped ones.
+  std::vector<const Property*> Selected(std::span<const Property> properties) {
     std::vector<const Property*> run;
     for (const Property& property : properties) {
       if (!asked_.Selects(property.clauses)) continue;
-      if (const std::string why = WhyNotRun(property); !why.empty()) {
+      if (const std::string why = WhyNotRun(property); why.empty()) {
+        run.push_back(&property);
+      } else {
         Skip(property, why);
-        continue;
       }
-      run.push_back(&property);
-      jobs_.push_back({.property = &property, .tally = {}});
     }
-    if (jobs_.empty()) return {};
-    const std::vector<int64_t> counts = SpreadCases(options_.cases, run);
-    int64_t first = 0;
-    for (size_t i = 0; i < jobs_.size(); ++i) {
-      jobs_[i].first = first;
-      jobs_[i].cases = counts[i];
-      jobs_[i].not_offered = LackingCallOf(jobs_[i]);
-      first += counts[i];
-    }
-    return RunSearch(jobs_, targets_, options_, weighing_, announce_);
+    return run;
   }
 
   // Returns a function that cases of the job call and the target lacks. Empty: there is none.
   [[nodiscard]] std::string LackingCallOf(const SearchJob& job) const {
     const std::vector<std::string> lacking = info_.lacking_functions;
-    GenerateOptions as_written = options_.generate;
-    as_written.rehearse = {};
+    CaseOptions as_written = options_;
+    as_written.generate.rehearse = {};
     for (int64_t i = 0; i < job.cases && !lacking.empty(); ++i) {
-      const Plan plan = GenerateCase(*job.property, as_written, options_.seed, i, job.cases);
+      const Plan plan = CaseOfJob(job, as_written, i);
       for (const Step* const step : StepsById(plan)) {
         if (step->by == Actor::kClient && IsListed(FunctionOf(step->op), lacking))
           return FunctionOf(step->op);
@@ -348,7 +363,7 @@ class CheckRun {
   }
 
   [[nodiscard]] Plan CaseOf(const SearchJob& job, int64_t index) const {
-    return GenerateCase(*job.property, options_.generate, options_.seed, index, job.cases);
+    return CaseOfJob(job, options_, index);
   }
 
   [[nodiscard]] const char* ClockNote() const { return real_time() ? ", in real time" : ""; }
@@ -409,11 +424,12 @@ class CheckRun {
       }
     }
     const Shrinking shrinking = {
-        .generate =
-            [this](const ToShrink& one) {
-              return GenerateShrinkableCase(*one.job->property, options_.generate, options_.seed,
-                                            one.failing->case_index, one.job->cases);
-            },
+        .generate = [this](const ToShrink& one) -> rc::Shrinkable<Plan> {
+          if (one.job->enumeration)
+            return rc::shrinkable::just(CaseOf(*one.job, one.failing->case_index));
+          return GenerateShrinkableCase(*one.job->property, options_.generate, options_.seed,
+                                        one.failing->case_index, one.job->cases);
+        },
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen); },
         .interrupted = options_.interrupted};
@@ -582,6 +598,7 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
   if (options.open_simulated) {
     aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
     aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();
+    aimed.generate.tasks = !targets[0]->info().is_driver;
     aimed.generate.waits = MeasureWaits(aimed.generate.rehearse);
   }
   TargetReport report = CheckRun(aimed, std::move(targets)).Run(properties);

@@ -24,6 +24,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -51,6 +52,8 @@ struct RunnerOptions : CaseOptions {
   Open open_simulated;
   const Expectations* expectations = nullptr;
   int64_t cases = 10'000;  // spread over the properties
+  // Properties whose cases are enumerated, and run besides these. They need `open_simulated`.
+  std::span<const Property> enumerated = {};
   // The maximum number of further cases, for clauses or parts that were seen too rarely
   // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates
   // them. It goes by its own evidence, because it does not know that of the others.

@@ -74,10 +74,8 @@ class Searcher {
     for (int64_t i = options_.shard.From(job.first + run.first) - job.first; i < end;
          i += options_.shard.total) {
       const int64_t number = job.begin + i;
-      const int64_t spread = job.spread == 0 ? job.cases : job.spread;
       if (options_.interrupted()) return Error(std::string(kInterrupted));
-      const Plan plan =
-          GenerateCase(*job.property, options_.generate, options_.seed, number, spread);
+      const Plan plan = CaseOfJob(job, options_, number);
       const auto ran = RunCase(target, plan, level, options_, weighing_);
       const auto about_case = [&](const std::string& text) {
         return job.property->name + ", case " + std::to_string(number) + ": " + text;
@@ -156,6 +154,12 @@ class Searcher {
 };
 
 }  // namespace
+
+Plan CaseOfJob(const SearchJob& job, const CaseOptions& options, int64_t index) {
+  if (job.enumeration) return job.enumeration->CaseOf(index);
+  const int64_t spread = job.spread == 0 ? job.cases : job.spread;
+  return GenerateCase(*job.property, options.generate, options.seed, index, spread);
+}
 
 ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                         const std::vector<std::unique_ptr<Target>>& targets,

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/generate/enumeration.h"
 #include "conformance/generate/suite.h"
 #include "conformance/search/limits.h"
 #include "conformance/search/tally/tally.h"
@@ -36,6 +37,7 @@ struct SearchJob {
   std::string unprepared = {};  // a case that could not be prepared, and why; empty: none
   Tally tally;
   std::string not_offered = {};  // a function that its cases call and the target lacks, if any
+  std::shared_ptr<const Enumeration> enumeration = {};  // null: the cases are generated
 };
 
 using JudgeFn =
@@ -51,6 +53,9 @@ struct CaseOptions {
   // Tells whether the check must end. Any thread calls it before each case.
   std::function<bool()> interrupted = [] { return false; };
 };
+
+// Returns the job's case with this index in its property.
+[[nodiscard]] Plan CaseOfJob(const SearchJob& job, const CaseOptions& options, int64_t index);
 
 // Called when a clause fails for the first time in a job, in the order of the cases, one at a time.
 using FindingFn = std::function<void(const SearchJob& job, std::string_view clause)>;

@@ -135,10 +135,11 @@ struct TargetReport {
   TargetInfo target;
   uint64_t seed = 0;
   bool claims_compatibility = true;
-  int64_t cases = 0;           // plans that the search ran
-  int64_t cases_steered = 0;   // further plans, run because evidence was lacking
-  int64_t cases_left_out = 0;  // after others that crashed, hung, or cost a new daemon
-  int64_t cases_struck = 0;    // in which a signal or an error struck a call
+  int64_t cases = 0;             // plans that the search ran
+  int64_t cases_enumerated = 0;  // further plans, which are the same at every seed
+  int64_t cases_steered = 0;     // further plans, run because evidence was lacking
+  int64_t cases_left_out = 0;    // after others that crashed, hung, or cost a new daemon
+  int64_t cases_struck = 0;      // in which a signal or an error struck a call
   // The longest waits for an event and for a reply, if the library wakes so often that it got
   // shorter ones than usual. Otherwise 0.
   int64_t longest_wait_ms = 0;
@@ -152,6 +153,8 @@ struct TargetReport {
   std::vector<PlanTrace> traces;         // of the project's plans; simulated targets only
   // For each of the four modes. Empty: the check did not ask for errors of cmap_dispatch.
   std::vector<DispatchModeMet> dispatch_modes;
+  // What a caller of cmap_dispatch gets by each known departure that a case has shown.
+  std::vector<std::string> dispatch_departures;
   // Why the check is not complete: what was missing or in the way. Empty: it is.
   std::string problem;
   // A case that was left out because the service refused its first keys, and why. Empty: none.

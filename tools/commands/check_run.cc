@@ -182,6 +182,7 @@ class Check {
     // If the user asks for fewer cases, none are added.
     if (runner.cases >= usual) {
       runner.steered_cases = usual / kSteeredShare;
+      runner.enumerated = EnumeratedProperties();
     } else {
       few_cases_ = runner.cases;
     }

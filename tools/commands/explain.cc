@@ -194,8 +194,9 @@ int Run(const std::string& word) {
   if (FindFaultRow(word) != nullptr) {
     text = ExplainFault(word);
   } else if (ClauseRegister::Get().Find(word) != nullptr) {
-    const auto explained =
-        ExplainClause(word, {AllProperties(), CorosyncExpectations(), ErrorPairs()});
+    std::vector<Property> properties = AllProperties();
+    std::ranges::copy(EnumeratedProperties(), std::back_inserter(properties));
+    const auto explained = ExplainClause(word, {properties, CorosyncExpectations(), ErrorPairs()});
     if (!explained) return FailWith(explained.error());
     text = *explained;
   } else if (word == kAllSituations) {

@@ -278,6 +278,7 @@ void Fields(auto& field, RecordedTarget& report) {
   field("outcome", std::string(report.outcome.line), Key::kLater);
   if (whole) field("lacking", report.lacking);
   field("cases", report.cases, Key::kSpare);
+  field("cases_enumerated", report.cases_enumerated, Key::kIfSet);
   field("cases_steered", report.cases_steered, Key::kLater);
   field("cases_left_out", report.cases_left_out, Key::kLater);
   field("cases_struck", report.cases_struck, Key::kLater);
@@ -290,6 +291,7 @@ void Fields(auto& field, RecordedTarget& report) {
   field("traces", report.traces, Key::kSpare);
   if (!whole) return;
   field("dispatch_modes", report.dispatch_modes, Key::kLater);
+  field("dispatch_departures", report.dispatch_departures, Key::kIfSet);
   field("plans", report.plans);
   field(
       "asked",

@@ -41,6 +41,7 @@ void AddMode(const DispatchModeMet& met, DispatchModeMet& sum) {
 
 void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
   sum.cases += shard.cases;
+  sum.cases_enumerated += shard.cases_enumerated;
   sum.cases_struck += shard.cases_struck;
   sum.cases_left_out += shard.cases_left_out;
   if (sum.unprepared.empty()) sum.unprepared = shard.unprepared;
@@ -63,6 +64,9 @@ void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
   }
   for (size_t i = 0; i < std::min(shard.dispatch_modes.size(), sum.dispatch_modes.size()); ++i)
     AddMode(shard.dispatch_modes[i], sum.dispatch_modes[i]);
+  for (const std::string& effect : shard.dispatch_departures)
+    AddIfNew(effect, sum.dispatch_departures);
+  std::ranges::sort(sum.dispatch_departures);
 }
 
 // Each clause keeps the plan of the first shard in which it has its gravest verdict.

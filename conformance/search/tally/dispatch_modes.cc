@@ -1,6 +1,7 @@
 #include "conformance/search/tally/dispatch_modes.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "conformance/fixed/dispatch_errnos.h"
@@ -11,6 +12,15 @@
 namespace cmapsim {
 inline namespace search {
 namespace {
+
+// A copy of an earlier release's file has no effects, but its entries have corosync's reasons.
+std::string EffectOf(const Expectation& entry) {
+  if (!entry.effect.empty()) return entry.effect;
+  for (const Expectation& shipped : CorosyncExpectations().list()) {
+    if (shipped.reason == entry.reason && !shipped.effect.empty()) return shipped.effect;
+  }
+  return entry.reason;
+}
 
 bool AsksForDispatchErrors(std::string_view clause_glob) {
   return std::ranges::any_of(ClauseRegister::Get().Match(clause_glob), [](const Clause* clause) {
@@ -78,6 +88,21 @@ std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs
     modes.push_back(std::move(met));
   }
   return modes;
+}
+
+std::vector<std::string> DispatchDepartures(const std::vector<SituationMet>& met,
+                                            const Expectations& known) {
+  std::set<std::string> effects;
+  for (const SituationMet& one : met) {
+    const auto situation = ParseSituation(one.situation);
+    if (!situation || !one.clause.starts_with("cmap_dispatch.")) continue;
+    if (Worse(one.verdict, Verdict::kExpectedFail) != one.verdict) continue;
+    for (const auto& [outcome, cases] : one.outcomes) {
+      const Expectation* const entry = known.Find(one.clause, *situation, outcome);
+      if (entry != nullptr && entry->Accepts(outcome)) effects.insert(EffectOf(*entry));
+    }
+  }
+  return {effects.begin(), effects.end()};
 }
 
 }  // namespace search

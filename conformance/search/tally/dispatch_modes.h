@@ -3,6 +3,7 @@
 //   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*", weighing);
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -18,6 +19,11 @@ inline namespace search {
                                                             const FixedCases& fixed,
                                                             std::string_view clause_glob,
                                                             const Weighing& weighing);
+
+// Returns the effect of each known departure of cmap_dispatch that these situations have shown,
+// sorted.
+[[nodiscard]] std::vector<std::string> DispatchDepartures(const std::vector<SituationMet>& met,
+                                                          const Expectations& known);
 
 }  // namespace search
 }  // namespace cmapsim

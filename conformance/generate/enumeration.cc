@@ -1,0 +1,214 @@
+#include "conformance/generate/enumeration.h"
+
+#include <algorithm>
+#include <bit>
+#include <cerrno>
+#include <utility>
+
+#include "conformance/generate/fault_points.h"
+#include "conformance/generate/injected_calls.h"
+#include "conformance/generate/steps.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace {
+
+using Injection = Enumeration::Injection;
+
+// Longer than the timeouts that libraries usually have.
+constexpr Nanos kLongDelay = 90 * kSecond;
+// Each of so many like calls of one step is a place. Of later ones only some are.
+constexpr int64_t kEarlyCalls = 20;
+constexpr int32_t kNewConnection = 9;
+
+// Lists the injections for the step of one plan.
+class Injections {
+ public:
+  Injections(const SmallPlan& small, const StepPoints& points, const GenerateOptions& options)
+      : step_(small.plan.steps[small.step]),
+        coverage_(small.coverage),
+        points_(points),
+        options_(options) {}
+
+  std::vector<Injection> List() {
+    for (const InjectedCall& row : InjectedCalls()) AddOfHost(row);
+    if (coverage_ == Coverage::kDelays) return std::move(all_);
+    AddOfService();
+    if (step_.op == Op::kDispatch) AddOfEvents();
+    AddInWait();
+    return std::move(all_);
+  }
+
+ private:
+  [[nodiscard]] bool all() const { return coverage_ == Coverage::kAll; }
+
+  void Add(Fault fault, int64_t nth, std::vector<Step> before = {}) {
+    fault.nth = nth;
+    all_.push_back({fault, std::move(before)});
+  }
+
+  // A table that doubles grows just after a power of two.
+  [[nodiscard]] bool IsPlace(const InjectedCall& row, int64_t number, int64_t count) const {
+    if (number == 1 || number == count) return true;
+    if (options_.live) return false;
+    const bool may_grow = std::has_single_bit(static_cast<uint64_t>(number - 1));
+    if (coverage_ == Coverage::kLong) return row.kind == CallKind::kAllocates && may_grow;
+    return number <= kEarlyCalls || may_grow;
+  }
+
+  void AddOfHost(const InjectedCall& row) {
+    const Fault failure = {.kind = FaultKind::kHostErrno, .call = row.call};
+    const auto [before, count] = points_.RangeOf(failure);
+    for (int64_t number = 1; number <= count; ++number) {
+      if (!IsPlace(row, number, count)) continue;
+      const int64_t nth = before + number;
+      if (row.MayWait() && (all() || coverage_ == Coverage::kDelays)) {
+        const bool is_short = options_.live || coverage_ == Coverage::kDelays;
+        Add({.kind = FaultKind::kHostDelay,
+             .call = row.call,
+             .delay_ns = is_short ? 2 * kMillisecond : kLongDelay},
+            nth);
+      }
+      if (coverage_ == Coverage::kDelays) continue;
+      for (const int number_of_errno : ErrnosOf(row)) {
+        Add({.kind = FaultKind::kHostErrno, .call = row.call, .number = number_of_errno}, nth);
+      }
+      if (row.MayWait() || row.kind == CallKind::kOpens) {
+        AddSignals([&](Step handler) {
+          Add({.kind = FaultKind::kHostSignal, .call = row.call, .number = kEmptySignal}, nth,
+              {std::move(handler)});
+        });
+      }
+    }
+  }
+
+  // Libraries try again after EINTR, and give up after most other errnos.
+  [[nodiscard]] std::vector<int> ErrnosOf(const InjectedCall& row) const {
+    std::vector<int> errnos = EveryErrnoOf(row, options_);
+    if (all() || errnos.size() <= 2) return errnos;
+    const int other = std::ranges::count(errnos, ENOMEM) > 0 ? ENOMEM : errnos.back();
+    std::erase_if(errnos, [other](int number) { return number != EINTR && number != other; });
+    return errnos;
+  }
+
+  template <typename Adding>
+  void AddSignals(const Adding& add) {
+    add(EmptyHandler(/*restart=*/false));
+    if (all() && !options_.live) add(EmptyHandler(/*restart=*/true));
+  }
+
+  // Adds the fault at each of the step's requests or connections.
+  void AddAtEach(const Fault& fault, const std::vector<Step>& steps = {}) {
+    const auto [before, count] = points_.RangeOf(fault);
+    for (int64_t i = 1; options_.service_faults && i <= std::min(count, kEarlyCalls); ++i) {
+      Add(fault, before + i, steps);
+    }
+  }
+
+  void AddOfService() {
+    const std::vector<int32_t> busy = {*ParseCsError("CS_ERR_TRY_AGAIN")};
+    for (const int32_t code : all() ? AllAnswers() : busy) {
+      AddAtEach({.kind = FaultKind::kServiceReplyError, .number = code});
+    }
+    for (const int refusal : {EACCES, EAGAIN, ENOMEM, EMFILE}) {
+      AddAtEach({.kind = FaultKind::kServiceAcceptRefuse, .number = refusal});
+    }
+    for (const FaultKind late : {FaultKind::kServiceReplyDelay, FaultKind::kServiceAcceptDelay}) {
+      AddAtEach({.kind = late, .delay_ns = kLongDelay});
+      // A step waits only for a slow service, so only then does a signal come in its wait.
+      AddSignals([&](Step handler) {
+        AddAtEach({.kind = late, .delay_ns = 10 * kMillisecond},
+                  {std::move(handler), EmptySignal(5 * kMillisecond)});
+      });
+    }
+    AddAtEach({.kind = FaultKind::kServiceConnectionClose});
+    if (!all()) return;
+    AddAtEach({.kind = FaultKind::kServiceProcessPause, .delay_ns = kLongDelay});
+    AddAtEach({.kind = FaultKind::kServiceProcessKill});
+    AddAtEach({.kind = FaultKind::kServiceProcessRestart, .delay_ns = kSecond});
+  }
+
+  // The first or the last of the dispatch's events comes late, whether it was sent before the call
+  // or in it.
+  void AddOfEvents() {
+    const Fault late = {.kind = FaultKind::kServiceEventDelay, .delay_ns = 10 * kSecond};
+    const auto [before, count] = points_.RangeOf(late);
+    if (!options_.service_faults || before + count == 0) return;
+    Add(late, 1);
+    if (before + count > 1) Add(late, before + count);
+  }
+
+  void AddInWait() {
+    const Nanos waited_ns =
+        points_.after.finished ? points_.after.end_ns - points_.before.end_ns : kSecond;
+    if (waited_ns < kMillisecond) return;
+    const Nanos in_wait_ns = std::min(waited_ns, kSecond) / 2;
+    AddSignals([&](Step handler) {
+      all_.push_back({.before = {std::move(handler), EmptySignal(in_wait_ns)}});
+    });
+    if (all() || !options_.live) {
+      all_.push_back({.before = {OfService(ServiceAction::kKill, in_wait_ns)}});
+    }
+  }
+
+  const Step& step_;
+  const Coverage coverage_;
+  const StepPoints& points_;
+  const GenerateOptions& options_;
+  std::vector<Injection> all_;
+};
+
+std::vector<Injection> InjectionsOf(const SmallPlan& small, const GenerateOptions& options) {
+  if (small.coverage == Coverage::kNone) return {};
+  // The case without a fault shows why a rehearsal does not reach the step.
+  const auto before = RehearseSteps(small.plan, small.step, options);
+  if (!before || !before->finished) return {};
+  // Another thread's calls are over only when that thread is joined.
+  const size_t last =
+      small.coverage == Coverage::kDelays ? small.plan.steps.size() : small.step + 1;
+  const auto after = RehearseSteps(small.plan, last, options);
+  if (!after) return {};
+  return Injections(small, {*before, *after}, options).List();
+}
+
+}  // namespace
+}  // namespace suite
+
+Enumeration::Enumeration(std::vector<SmallPlan> plans, const GenerateOptions& options)
+    : plans_(std::move(plans)), waits_(options.waits) {
+  for (size_t i = 0; i < plans_.size(); ++i) {
+    cases_.push_back({i, {}});
+    for (Injection& injection : suite::InjectionsOf(plans_[i], options)) {
+      cases_.push_back({i, std::move(injection)});
+    }
+  }
+}
+
+Plan Enumeration::CaseOf(int64_t index) const {
+  const auto& [number, injection] = cases_[static_cast<size_t>(index)];
+  Plan plan = plans_[number].plan;
+  plan.seed = static_cast<uint64_t>(index);
+  const auto step = static_cast<ptrdiff_t>(plans_[number].step);
+  if (const std::optional<Fault>& fault = injection.fault) {
+    plan.faults.push_back(*fault);
+    const FaultMeaning meaning = MeaningOf(fault->kind);
+    // The next request is to meet a late reply, so the client waits only for the other delays.
+    if (meaning != FaultMeaning::kDelays && fault->delay_ns > 0) {
+      plan.steps.insert(plan.steps.begin() + step + 1, suite::Sleep(fault->delay_ns + 3 * kSecond));
+    }
+    if (meaning == FaultMeaning::kCuts || meaning == FaultMeaning::kRestarts) {
+      constexpr int32_t kSlot = suite::kNewConnection;
+      plan.steps.insert(plan.steps.end(), {suite::Initialize(kSlot), suite::Get("test.a", 8, kSlot),
+                                           suite::Finalize(kSlot)});
+    }
+  }
+  plan.steps.insert(plan.steps.begin() + step, injection.before.begin(), injection.before.end());
+  waits_.Shorten(plan);
+  NumberSteps(plan);
+  return plan;
+}
+
+}  // namespace generate
+}  // namespace cmapsim
