@@ -90,6 +90,12 @@ std::string Cell(std::string text) {
   return text;
 }
 
+// ", in cmap_get, after cmap_set or another fault"
+std::string Conditions(const Expectation& e) {
+  return (e.in.empty() ? "" : fmt::format(", in {}", fmt::join(e.in, " or "))) +
+         (e.after.empty() ? "" : fmt::format(", after {}", fmt::join(e.after, " or ")));
+}
+
 std::string AfterFailedCalls(const Expectations& all) {
   std::string rows;
   for (const Expectation& e : all.list()) {
@@ -97,7 +103,7 @@ std::string AfterFailedCalls(const Expectations& all) {
     rows += fmt::format("| `{}`: {} | {} | {} | {} | {} | {} |\n", e.clause, Words(e),
                         fmt::join(e.calls, ", "),
                         e.errnos.empty() ? "any" : fmt::format("{}", fmt::join(e.errnos, ", ")),
-                        Cell(Outcomes(e)), Cell(e.reason), LinkTo(e.evidence));
+                        Cell(Outcomes(e) + Conditions(e)), Cell(e.reason), LinkTo(e.evidence));
   }
   if (rows.empty()) return rows;
   return "## After a failed call of the C library\n\nEach entry covers the call that was hit, and "

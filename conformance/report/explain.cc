@@ -134,6 +134,8 @@ std::string Known(const Clause& clause, const Expectations& expectations) {
     out += ": " + Accepted(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence + "\n";
     if (!e.situation.IsUsual()) out += "  situation: " + e.situation.Id() + "\n";
     if (!e.calls.empty()) out += "  calls: " + FailedCalls(e) + "\n";
+    if (!e.in.empty()) out += fmt::format("  in: {}\n", fmt::join(e.in, ", "));
+    if (!e.after.empty()) out += fmt::format("  after: {}\n", fmt::join(e.after, ", "));
     if (!e.shows.empty()) out += fmt::format("  shows: {}\n", fmt::join(e.shows, ", "));
   }
   return out;

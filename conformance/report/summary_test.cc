@@ -40,9 +40,22 @@ TEST(Summary, NamesFunctionsByTheirVerdictsAndHasNoEmptyTable) {
   const std::string text =
       SummaryOf({Named("libcmap, simulated, shm"), Named("libcmap, live, shm")});
   EXPECT_FALSE(Has(text, "ONE_NONBLOCKING"));
-  EXPECT_TRUE(Has(text, "\npass: cmap_get\n"));
-  EXPECT_TRUE(Has(text, "\nknown departure: cmap_dispatch (1)\n"));
+  EXPECT_FALSE(Has(text, "\npass: ") || Has(text, "\nknown departure: "));
   EXPECT_TRUE(text.ends_with("\nconforms\n"));
+  EXPECT_TRUE(Has(SummaryOf({Report({Of("cmap_get.value", "p/b", kPass, kPass)}, {})}),
+                  "\npass: cmap_get\n"));
+}
+
+TEST(Summary, SaysWhatEachKnownDepartureDoesAndHowManyCasesWereEnumerated) {
+  TargetReport shm = Named("libcmap, simulated, shm");
+  shm.dispatch_modes = {{.mode = "ONE", .cells = {{"error", kKnown, kPass, 3}}}};
+  shm.dispatch_departures = {"An event is lost."};
+  shm.cases_enumerated = 20;
+  TargetReport socket = shm;
+  socket.dispatch_departures.emplace_back("A wait never ends.");
+  const std::string text = SummaryOf({shm, socket});
+  EXPECT_TRUE(Has(text, "\nknown: A wait never ends.\nknown: An event is lost.\n\n")) << text;
+  EXPECT_TRUE(Has(text, "\n40 of these cases are enumerated"));
 }
 
 TEST(Summary, HasACellForEachServiceFromTheCasesThatWereJudgedThere) {

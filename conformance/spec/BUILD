@@ -53,6 +53,7 @@ embed_texts(
 cc_room_tests(
     data = [
         "sentences.py",
+        "//fixtures/stored:expectations-with-calls.yaml",
         "//fixtures/stored:expectations-with-sentences.yaml",
         "@system//:cmap_header",
         "@system//:cmap_man_pages",

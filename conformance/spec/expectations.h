@@ -112,7 +112,7 @@ struct Expectations {
   // Also accepts what corosync's service is known to do with any library. Corosync's own file
   // stays as it is, so that a departure that it no longer lists fails.
   void InheritFromService();
-  // Lets a copy of an earlier revision of corosync's file inherit the entries that were added since.
+  // Lets a copy of an earlier revision of corosync's file inherit the entries added since.
   // A file from before failed calls were judged has no entry with `calls`. It also inherits
   // corosync's first such entry, and all after it.
   void InheritLaterEntries();

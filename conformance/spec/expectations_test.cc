@@ -217,6 +217,37 @@ TEST(ExpectationsTest, OnlyAFileWithoutFailedCallsInheritsThem) {
   EXPECT_EQ(older.Find("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers), nullptr);
 }
 
+TEST(ExpectationsTest, ACopyOfAnEarlierRevisionInheritsOnlyWhatWasAddedSince) {
+  const std::string text = ReadWhole("fixtures/stored/expectations-with-calls.yaml").value();
+  const Situation too_big = {SituationId::kErrnoInDispatch, "poll.EMSGSIZE"};
+  auto earlier = LoadExpectations(text, "e.yaml").value();
+  earlier.InheritLaterEntries();
+  EXPECT_TRUE(earlier.Accepts("cmap_dispatch.returns", too_big, "CS_ERR_TOO_BIG"));
+  EXPECT_FALSE(earlier.Accepts("cmap_set.returns", InRequest("send.EINTR"), "event late"));
+  const Expectation* wide = earlier.Find("cmap_set.returns", InRequest("send.EINTR"), "crash");
+  EXPECT_TRUE(wide->Accepts("crash") && wide->in.empty() && wide->after.empty());
+  const std::string revision = std::to_string(CorosyncExpectations().revision);
+  auto current = LoadExpectations("revision: " + revision + "\n" + text, "e.yaml").value();
+  current.InheritLaterEntries();
+  EXPECT_FALSE(current.Accepts("cmap_dispatch.returns", too_big, "CS_ERR_TOO_BIG"));
+}
+
+TEST(ExpectationsTest, InAndAfterNameFunctionsOfAnEntryWithCalls) {
+  const auto error_of = [](const std::string& fields) {
+    const auto all = LoadExpectations(
+        "target: t\nexpectations:\n  - {clause: cmap_set.returns, accept: crash, reason: r, "
+        "evidence: e, " +
+            fields + "}\n",
+        "e.yaml");
+    return all ? "" : all.error();
+  };
+  const std::string calls = "situation: errno.in_request, calls: [send], ";
+  EXPECT_EQ(error_of(calls + "in: [cmap_get], after: [cmap_inc, another fault]"), "");
+  EXPECT_NE(error_of(calls + "in: [cmap_gte]").find("cmap_get"), std::string::npos);
+  EXPECT_NE(error_of(calls + "in: [another fault]"), "");
+  EXPECT_NE(error_of("after: [cmap_get]").find("calls: [recv]"), std::string::npos);
+}
+
 TEST(VersionsTest, ARangeHasBothItsEnds) {
   const std::vector<std::string> range = {"3.0.0..3.1.10"};
   for (const char* inside : {"3.0.0", "3.0.4", "3.1.7", "3.1.7-1+deb12u2", "3.1.9.12", "3.1.10"}) {

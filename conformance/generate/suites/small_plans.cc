@@ -134,7 +134,7 @@ class Writer {
   uint32_t number_ = 0;
 };
 
-// A row says how many faults a call gets in a state, with the simulated service and with a real one.
+// How many faults a call gets in a state, with the simulated service and with a real one.
 struct Row {
   State state;
   Coverage simulated;

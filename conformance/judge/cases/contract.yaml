@@ -244,7 +244,17 @@ cases:
       < 3 CS_ERR_LIBRARY
       = finished
     conforms: cmap_inc.returns [fault.in_call] an error
-  - name: the code for an errno that the call cannot have is unknown
+  - name: an errno of the table has its own code, also where the page of the call lacks it
+    plan: |
+      faults: [{fault: host.send.errno, errno: ENOSYS, nth: 3}]
+    steps: INC_AND_GET
+    trace: |
+      INC_BEGINS
+      * 0 host.send.errno nth=3
+      < 2 CS_ERR_BUSY
+      READS_1
+    departs: cmap_inc.types.uint8 [] CS_ERR_BUSY
+  - name: the code for another errno that the call cannot have is unknown
     plan: |
       faults: [{fault: host.send.errno, errno: ENOSPC, nth: 3}]
     steps: INC_AND_GET
