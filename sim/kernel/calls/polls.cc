@@ -105,9 +105,9 @@ long PollUntil(const Call& call, Nanos deadline) {
   });
 }
 
-bool AnyLeadsOutside(int count, const std::array<fd_set, 3>& sets) {
+bool AnyLeadsOutside(int count, const SelectedSets& sets) {
   for (int fd = 0; fd < count; ++fd) {
-    if ((FD_ISSET(fd, &sets[0]) || FD_ISSET(fd, &sets[1])) && LeadsOutside(fd)) return true;
+    if ((sets[0][fd] || sets[1][fd]) && LeadsOutside(fd)) return true;
   }
   return false;
 }
@@ -115,14 +115,14 @@ bool AnyLeadsOutside(int count, const std::array<fd_set, 3>& sets) {
 long SelectUntil(const Call& call, Nanos deadline) {
   const int count = call.Int(0);
   const size_t size = static_cast<size_t>(count + 63) / 64 * 8;
-  std::array<fd_set, 3> wanted = {};
+  SelectedSets wanted = {};
   std::array<fd_set*, 3> sets = {};
-  if (count < 0 || size > sizeof(fd_set)) return -EINVAL;
+  if (count < 0 || size > sizeof wanted[0]) return -EINVAL;
   for (size_t i = 0; i < sets.size(); ++i) {
     sets[i] = call.Pointer<fd_set>(static_cast<int>(i) + 1);
-    if (sets[i] != nullptr) std::memcpy(&wanted[i], sets[i], size);
+    if (sets[i] != nullptr) std::memcpy(static_cast<void*>(&wanted[i]), sets[i], size);
   }
-  std::array<fd_set, 3> found = wanted;
+  SelectedSets found = wanted;
   const auto look = [&](int really_ms, IdleDescriptors& /*idle*/) {
     found = wanted;
     timeval timeout = {0, suseconds_t{really_ms} * 1000};

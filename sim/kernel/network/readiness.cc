@@ -159,18 +159,17 @@ long CorrectPoll(std::span<pollfd> polled, long result) {
   return result;
 }
 
-long CorrectSelect(int count, const std::array<fd_set, 3>& wanted, std::array<fd_set, 3>& found,
-                   long result) {
+long CorrectSelect(int count, const SelectedSets& wanted, SelectedSets& found, long result) {
   constexpr std::array<uint32_t, 3> kOfSet = {POLLIN | kAlwaysTold, POLLOUT | POLLERR, POLLPRI};
   if (result < 0 || TheNetwork().socket_top == 0) return result;
   for (int fd = 0; fd < count; ++fd) {
-    if (!FD_ISSET(fd, &found[0]) && !FD_ISSET(fd, &found[1]) && !FD_ISSET(fd, &wanted[2])) continue;
+    if (!found[0][fd] && !found[1][fd] && !wanted[2][fd]) continue;
     const NetworkSocket* const socket = FindSocket(fd);
     for (size_t i = 0; socket != nullptr && i < found.size(); ++i) {
-      if (FD_ISSET(fd, &found[i])) --result;
-      FD_CLR(fd, &found[i]);
-      if (!FD_ISSET(fd, &wanted[i]) || (EventsOf(*socket) & kOfSet[i]) == 0) continue;
-      FD_SET(fd, &found[i]);
+      if (found[i][fd]) --result;
+      found[i][fd] = false;
+      if (!wanted[i][fd] || (EventsOf(*socket) & kOfSet[i]) == 0) continue;
+      found[i][fd] = true;
       ++result;
     }
   }

@@ -8,9 +8,9 @@
 
 #include <poll.h>
 #include <sys/epoll.h>
-#include <sys/select.h>
 
 #include <array>
+#include <bitset>
 #include <optional>
 #include <span>
 
@@ -26,10 +26,13 @@ void Notify(NetworkSocket& socket);
 // After a call on the socket: it has a token if it needs one, and else none.
 void SettleTokens(int fd, NetworkSocket& socket);
 
+// The sets of select(2), with the layout of fd_set. A program may allocate larger sets than that.
+using SelectedSets = std::array<std::bitset<2048>, 3>;
+
 // These get Linux's answer, and return the program's.
 [[nodiscard]] long CorrectPoll(std::span<pollfd> polled, long result);
-[[nodiscard]] long CorrectSelect(int count, const std::array<fd_set, 3>& wanted,
-                                 std::array<fd_set, 3>& found, long result);
+[[nodiscard]] long CorrectSelect(int count, const SelectedSets& wanted, SelectedSets& found,
+                                 long result);
 
 // epoll_ctl(2) and epoll_wait(2), for all descriptors.
 [[nodiscard]] long ChangeWatch(const Call& call);
