@@ -27,18 +27,20 @@ class InLibrary {
   ClientEnvironment& world_;
 };
 
-// Clears the 4 KiB below the current frame, where the library's frame will be. After a broken reply
+// What a library finds in the variables that it has not initialized.
+inline constinit uint64_t g_stack_filling = 0;
+
+// Fills the 4 KiB below the current frame, where the library's frame will be. After a broken reply
 // a library may return uninitialized stack memory. Then the trace must not depend on what the
 // harness left there.
 __attribute__((always_inline)) inline void ForgetBelowHere() {
   asm volatile(
       "leaq -4096(%%rsp), %%rdi\n\t"
-      "xorl %%eax, %%eax\n\t"
       "movl $512, %%ecx\n\t"
       "rep stosq"
       :
-      :
-      : "rdi", "rax", "rcx", "memory", "cc");
+      : "a"(g_stack_filling)
+      : "rdi", "rcx", "memory", "cc");
 }
 
 template <typename Fn, typename... Args>

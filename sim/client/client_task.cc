@@ -49,6 +49,30 @@ std::string_view EventName(int32_t event) {
   }
 }
 
+bool IsReadable(const cmap_notify_value& v, size_t room) {
+  return v.len <= room && (v.data != nullptr || v.len == 0) && static_cast<uint32_t>(v.type) <= 255;
+}
+
+// In the message the old value follows the new one. If the length of the new one is wrong, the old
+// one may lie outside the message.
+size_t LongestOldValue(const cmap_notify_value& new_value) {
+  return kLongestNotified - std::min(new_value.len, kLongestNotified);
+}
+
+std::string_view KeyOfCallback(const char* key) { return {key, strnlen(key, 512)}; }
+
+// The hashes of what a callback's pointers point to, in the order of kPointerNames.
+constexpr std::array<std::string_view, 3> kPointerNames = {"key", "new", "old"};
+std::array<size_t, 3> HashPointedTo(const char* key, const cmap_notify_value& new_value,
+                                    const cmap_notify_value& old_value) {
+  const std::hash<std::string_view> hash;
+  const auto of_value = [&hash](const cmap_notify_value& v, size_t most) {
+    return IsReadable(v, most) ? hash({static_cast<const char*>(v.data), v.len}) : 0;
+  };
+  return {key != nullptr ? hash(KeyOfCallback(key)) : 0, of_value(new_value, kLongestNotified),
+          of_value(old_value, LongestOldValue(new_value))};
+}
+
 // Does not read a value that is longer than `room` bytes.
 void AppendNotifyValue(const cmap_notify_value& v, size_t room, std::string& out) {
   const auto type = static_cast<uint32_t>(v.type);
@@ -56,7 +80,7 @@ void AppendNotifyValue(const cmap_notify_value& v, size_t room, std::string& out
     out += v.data == nullptr ? "unset" : "unset!data";
     return;
   }
-  if (v.len > room || (v.data == nullptr && v.len > 0) || type > 255) {
+  if (!IsReadable(v, room)) {
     out += "invalid(type=" + std::to_string(type) + ",len=" + std::to_string(v.len) +
            (v.data == nullptr ? ",data=null)" : ")");
     return;
@@ -94,6 +118,7 @@ void ClientTask::Reset() {
   address_names_.Clear();
   handlers_.fill({});
   outputs_.Reset();
+  g_stack_filling = 0;
 }
 
 void ClientTask::Run(const Plan& plan) {
@@ -158,6 +183,10 @@ void ClientTask::RunStep(const Step& step) {
       return;
     case Page::kSigaction:
       return Sigaction(step);
+    case Page::kFork:
+      return Fork(step);
+    case Page::kOpenFiles:
+      return OpenFiles(step);
     case Page::kService:
     case Page::kSignal:
     case Page::kInput:
@@ -321,9 +350,9 @@ void ClientTask::IterInit(const Step& step) {
       .Field("prefix", step.key ? std::string_view(scratch_) : std::string_view(kTraceNull))
       .End();
   const Output<cmap_iter_handle_t> iter(outputs_);
-  const int64_t result =
-      Call(world_, api_.cmap_iter_init, handle, step.key ? step.key->c_str() : nullptr,
-           step.null_output ? nullptr : iter.Place());
+  const InputText prefix(outputs_, step.key);
+  const int64_t result = Call(world_, api_.cmap_iter_init, handle, prefix.Place(),
+                              step.null_output ? nullptr : iter.Place());
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && !step.null_output) {
     Slot(iterators_, step.iterator) = iter.Get();
@@ -369,11 +398,11 @@ void ClientTask::TrackAdd(const Step& step) {
   const int32_t slot = step.tracker % kTrackerSlots;
   Slot(trackers_, slot) = Tracker{&step, 0, 0};
   const Output<cmap_track_handle_t> track(outputs_);
-  const int64_t result =
-      Call(world_, api_.cmap_track_add, handle, step.key ? step.key->c_str() : nullptr, step.track,
-           step.null_notify ? nullptr : &Trampoline,
-           static_cast<void*>(&g_cookies[static_cast<size_t>(slot)]),
-           step.null_output ? nullptr : track.Place());
+  const InputText key(outputs_, step.key);
+  const int64_t result = Call(world_, api_.cmap_track_add, handle, key.Place(), step.track,
+                              step.null_notify ? nullptr : &Trampoline,
+                              static_cast<void*>(&g_cookies[static_cast<size_t>(slot)]),
+                              step.null_output ? nullptr : track.Place());
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && !step.null_output) {
     Slot(trackers_, slot).handle = track.Get();
@@ -435,22 +464,30 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   line.Named("handle", "h", handle_names_.Of(handle)).Named("track", "k", track_names_.Of(track));
   const std::string_view event_name = EventName(event);
   event_name.empty() ? line.Field("event", event) : line.Field("event", event_name);
-  line.Field("key", key != nullptr ? GivenKey({key, strnlen(key, 512)}) : kTraceNull);
+  line.Field("key", key != nullptr ? GivenKey(KeyOfCallback(key)) : kTraceNull);
   scratch_.clear();
   AppendNotifyValue(new_value, kLongestNotified, scratch_);
   line.Field("new", scratch_);
   scratch_.clear();
-  // In the message the old value follows the new one. If the length of the new one is wrong, the
-  // old one may lie outside the message.
-  AppendNotifyValue(old_value, kLongestNotified - std::min(new_value.len, kLongestNotified),
-                    scratch_);
+  AppendNotifyValue(old_value, LongestOldValue(new_value), scratch_);
   line.Field("old", scratch_).End();
 
-  if (step != nullptr) {
+  // Only while a callback takes steps can other code of the library run, and change its arguments.
+  std::array<size_t, 3> before = {};
+  std::array<size_t, 3> after = {};
+  if (step != nullptr && !step->on_callback.empty()) {
+    before = HashPointedTo(key, new_value, old_value);
     React(step->on_callback, ++trackers_[slot].callbacks);
+    after = HashPointedTo(key, new_value, old_value);
   }
   TraceWriter& end = Line('~');
   step != nullptr ? end.Int(step->id) : end.Word("?");
+  scratch_.clear();
+  for (size_t i = 0; i < kPointerNames.size(); ++i) {
+    if (before[i] != after[i])
+      scratch_.append(scratch_.empty() ? "" : ",").append(kPointerNames[i]);
+  }
+  if (!scratch_.empty()) end.Field("changed", scratch_);
   end.End();
   world_.EnterClient();
 }

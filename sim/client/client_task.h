@@ -53,6 +53,11 @@ class ClientEnvironment {
   virtual bool JoinTask(int32_t /*number*/) { return false; }
   // The number of the running task.
   [[nodiscard]] virtual int32_t RunningTask() { return 0; }
+  // The client is about to call fork(2), and the child must share its descriptors.
+  virtual void BeforeFork() {}
+  // Takes all free descriptors below kFirstFreeDescriptor, by default with real files. Returns
+  // false, and takes none, if the process may not have so many.
+  [[nodiscard]] virtual bool OpenFiles();
 };
 
 class ClientTask {
@@ -131,6 +136,8 @@ class ClientTask {
   void TrackAdd(const Step& step);
   void TrackDelete(const Step& step);
   void PollStep(const Step& step);
+  void Fork(const Step& step);
+  void OpenFiles(const Step& step);
 
   const CmapApi& api_;
   ClientEnvironment& world_;

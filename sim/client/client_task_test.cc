@@ -338,6 +338,50 @@ cs_error_t GiveKey(cmap_handle_t /*handle*/, cmap_iter_handle_t /*iter*/, char k
   return CS_OK;
 }
 
+TEST(ClientTaskTest, OverwritesNamesAndTextsAfterTheCall) {
+  static const char* kept_key;
+  static const char* kept_text;
+  static std::string later;
+  CmapApi api;
+  api.cmap_set_string = [](cmap_handle_t, const char* key, const char* text) {
+    kept_key = key;
+    kept_text = text;
+    return CS_OK;
+  };
+  api.cmap_finalize = [](cmap_handle_t) {
+    later = std::string(kept_key) + " " + kept_text;
+    return CS_OK;
+  };
+  TraceOf(R"({op: set_string, key: abc, value: string:"de"}, {op: finalize})", api);
+  EXPECT_EQ(later, "\xa5\xa5\xa5 \xa5\xa5");
+}
+
+TEST(ClientTaskTest, ReadsTheArgumentsOfACallbackAgainAtItsEnd) {
+  static cmap_notify_fn_t notify;
+  static void* user_data;
+  static char bytes[2];
+  CmapApi api;
+  api.cmap_track_add = [](cmap_handle_t, const char*, int32_t, cmap_notify_fn_t function,
+                          void* data, cmap_track_handle_t*) {
+    notify = function;
+    user_data = data;
+    return CS_OK;
+  };
+  api.cmap_dispatch = [](cmap_handle_t, cs_dispatch_flags_t) {
+    notify(0, 0, CMAP_TRACK_MODIFY, "abc", {CMAP_VALUETYPE_UINT8, 1, &bytes[0]},
+           {CMAP_VALUETYPE_UINT8, 1, &bytes[1]}, user_data);
+    return CS_OK;
+  };
+  api.cmap_inc = [](cmap_handle_t, const char*) { return ++bytes[1], CS_OK; };
+  const auto trace_with = [&api](const std::string& op) {
+    return TraceOf("{op: track_add, key: abc, track: [modify], on_callback: [{steps: [{op: " + op +
+                       ", key: abc}]}]}, {op: dispatch}",
+                   api);
+  };
+  EXPECT_NE(trace_with("inc").find("\n0 ~ 0 changed=old\n"), std::string::npos);
+  EXPECT_NE(trace_with("dec").find("\n0 ~ 0\n"), std::string::npos);
+}
+
 TEST(ClientTaskTest, ProcessIdsAndAddressesInKeysAreReplaced) {
   CmapApi api;
   api.cmap_iter_next = &GiveKey;

@@ -35,8 +35,6 @@ T NumberOf(const Step& step) {
   return number;
 }
 
-const char* KeyOf(const Step& step) { return step.key ? step.key->c_str() : nullptr; }
-
 }  // namespace
 
 // A key such as stats.ipcs.service0.1234.0x55ee50758480.requests has a process id and an address.
@@ -82,33 +80,32 @@ TraceWriter& ClientTask::BeginCallWithValue(const Step& step) {
 
 void ClientTask::ChangeKey(const Step& step) {
   const cmap_handle_t handle = Handle(step);
-  const char* key = KeyOf(step);
+  const InputText key(outputs_, step.key);
   int64_t result = kNotOffered;
   if (step.op == Op::kSet) {
     BeginCallWithValue(step).End();
     // If the value is NULL, size and type are still valid.
     const size_t size = step.value ? step.value->bytes.size() : sizeof(uint8_t);
-    // Pass a copy and overwrite it after the call. This detects a library that keeps the pointer.
     const OutputBytes copy(outputs_, size);
     if (step.value && size > 0) std::memcpy(copy.Place(), step.value->bytes.data(), size);
     const void* data = step.value ? copy.Place() : nullptr;
     const auto type = static_cast<cmap_value_types_t>(
         step.value ? static_cast<int>(step.value->type) : static_cast<int>(CMAP_VALUETYPE_UINT8));
-    result = Call(world_, api_.cmap_set, handle, key, data, size, type);
-    if (size > 0) std::memset(copy.Place(), 0xA5, size);
+    result = Call(world_, api_.cmap_set, handle, key.Place(), data, size, type);
   } else {
     BeginCallWithKey(step).End();
     const auto function = step.op == Op::kDelete ? api_.cmap_delete
                           : step.op == Op::kInc  ? api_.cmap_inc
                                                  : api_.cmap_dec;
-    result = Call(world_, function, handle, key);
+    result = Call(world_, function, handle, key.Place());
   }
   BeginReturn(step, result).End();
 }
 
 int64_t ClientTask::CallShortcut(const Step& step, void* output) {
   const cmap_handle_t handle = Handle(step);
-  const char* key = KeyOf(step);
+  const InputText name(outputs_, step.key);
+  const char* const key = name.Place();
   const bool sets = EffectOf(step.op) == OpEffect::kSets;
   switch (RowOf(step.op).type) {
 #define CMAPSIM_X(enumerator, name, type)                                               \
@@ -117,10 +114,11 @@ int64_t ClientTask::CallShortcut(const Step& step, void* output) {
                 : Call(world_, api_.cmap_get_##name, handle, key, static_cast<type*>(output));
     CMAPSIM_NUMBERS(CMAPSIM_X)
 #undef CMAPSIM_X
-    case ValueType::kString:
-      return sets ? Call(world_, api_.cmap_set_string, handle, key,
-                         step.value ? step.value->bytes.c_str() : nullptr)
+    case ValueType::kString: {
+      const InputText text(outputs_, step.value ? &step.value->bytes : nullptr);
+      return sets ? Call(world_, api_.cmap_set_string, handle, key, text.Place())
                   : Call(world_, api_.cmap_get_string, handle, key, static_cast<char**>(output));
+    }
     case ValueType::kUnset:
     case ValueType::kBinary:
       break;
@@ -165,6 +163,7 @@ void ClientTask::GetString(const Step& step) {
     line.Field("value", scratch_);
   }
   EndReturn(line, result, {{"value", string.Touched()}});
+  if (text != nullptr) std::memset(text, kOverwritten, strnlen(text, kMaxValueSize));
   FreeAsClient(text);
 }
 
@@ -186,7 +185,8 @@ void ClientTask::Get(const Step& step) {
   const OutputBytes value(outputs_, capacity);
   const Output<size_t> len(outputs_, step.value_len.value_or(capacity));
   const Output<uint32_t> type(outputs_);
-  const int64_t result = Call(world_, api_.cmap_get, Handle(step), KeyOf(step),
+  const InputText key(outputs_, step.key);
+  const int64_t result = Call(world_, api_.cmap_get, Handle(step), key.Place(),
                               step.buffer_size ? static_cast<void*>(value.Place()) : nullptr,
                               step.null_value_len ? nullptr : len.Place(),
                               step.null_type ? nullptr : type.Place<cmap_value_types_t>());

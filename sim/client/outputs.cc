@@ -12,6 +12,19 @@ void Outputs::Reset() {
   for (Memory& memory : memory_) memory.used = false;
 }
 
+OutputBytes::~OutputBytes() {
+  constexpr size_t kMost = 64 << 10;  // more than any value of the map
+  std::memset(begin_, kOverwritten, std::min(overwritten_, kMost));
+  memory_.used = false;
+}
+
+InputText::InputText(Outputs& outputs, const std::string* text) {
+  if (text == nullptr) return;
+  bytes_.emplace(outputs, text->size() + 1);
+  std::memcpy(bytes_->Place(), text->c_str(), text->size() + 1);
+  bytes_->overwritten_ = text->size();
+}
+
 size_t OutputBytes::TouchedFrom(size_t offset) const {
   const size_t size = memory_.bytes.size();
   if (offset >= size) return 0;

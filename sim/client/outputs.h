@@ -6,6 +6,7 @@
 //   cmap_get(handle, key, value.Place(), len.Place(), nullptr);
 //   if (failed && len.Touched()) ...                  // the library wrote something else there
 //
+// A place is overwritten when it ends, which exposes a library that has kept a pointer to it.
 // Each place has guarded memory of its own (guarded_bytes.h). So calls of several tasks, and calls
 // within callbacks, do not share any. Outputs::Reset frees the places of calls that never returned.
 #pragma once
@@ -14,11 +15,16 @@
 #include <cstddef>
 #include <cstring>
 #include <deque>
+#include <optional>
+#include <string>
 
 #include "sim/client/guarded_bytes.h"
 
 namespace cmapsim {
 inline namespace client {
+
+// The bytes of a buffer that the client has taken back.
+inline constexpr unsigned char kOverwritten = 0xa5;
 
 // The memory of the places, which later calls use again.
 class Outputs {
@@ -39,10 +45,10 @@ class Outputs {
 class OutputBytes {
  public:
   OutputBytes(Outputs& outputs, size_t size)
-      : memory_(outputs.Free()), begin_(memory_.bytes.Take(size)) {
+      : memory_(outputs.Free()), begin_(memory_.bytes.Take(size)), overwritten_(size) {
     memory_.used = true;
   }
-  ~OutputBytes() { memory_.used = false; }
+  ~OutputBytes();
   OutputBytes(const OutputBytes&) = delete;
   OutputBytes& operator=(const OutputBytes&) = delete;
 
@@ -52,8 +58,25 @@ class OutputBytes {
   [[nodiscard]] size_t TouchedFrom(size_t offset) const;
 
  private:
+  friend class InputText;
+
   Outputs::Memory& memory_;
   char* begin_;
+  size_t overwritten_;  // at its end
+};
+
+// A copy of a text for one call. It keeps its terminating zero when it is overwritten.
+class InputText {
+ public:
+  // Without a text, the call gets NULL.
+  InputText(Outputs& outputs, const std::optional<std::string>& text)
+      : InputText(outputs, text ? &*text : nullptr) {}
+  InputText(Outputs& outputs, const std::string* text);
+
+  [[nodiscard]] const char* Place() const { return bytes_ ? bytes_->Place() : nullptr; }
+
+ private:
+  std::optional<OutputBytes> bytes_;
 };
 
 // One number or pointer. At first it is untouched or has a given value.

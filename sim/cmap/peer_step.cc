@@ -77,6 +77,7 @@ CsError CarryOut(Service& service, ConnectionId first_peer, const Step& step) {
     case OpEffect::kTasks:
     case OpEffect::kHandlers:
     case OpEffect::kOfOthers:
+    case OpEffect::kOfProcess:
       break;
   }
   return CsError::kNotSupported;

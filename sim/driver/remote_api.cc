@@ -400,6 +400,7 @@ CmapApi AllFunctions() {
 CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks) {
   g_exchange = &exchange;
   CmapApi api = AllFunctions();
+  api.is_driver = true;
 #define CMAPSIM_X(name, needed) \
   if (std::find(lacks.begin(), lacks.end(), #name) != lacks.end()) api.name = nullptr;
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)

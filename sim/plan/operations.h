@@ -59,6 +59,7 @@ enum class OpEffect : uint8_t {
   kHandlers,   // installs a handler of signals
   kOfOthers,   // comes to the client from elsewhere: signals, input
   kOfCluster,  // changes keys of the service, or holds it up, as no client can
+  kOfProcess,  // what the client's process does beside its use of the library
 };
 
 // What a call waits for.

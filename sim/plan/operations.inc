@@ -93,3 +93,5 @@ CMAPSIM_OPERATION(kMember, "member", kOfCluster, kNothing, kNoTraits,
     Fields(kBy, kAfter, kAddress), Fields(kNode, kStatus))
 CMAPSIM_OPERATION(kSync, "sync", kOfCluster, kNothing, kNoTraits,
     Fields(kBy, kAfter), Fields(kDuration))
+CMAPSIM_OPERATION(kFork, "fork", kOfProcess, kNothing, kNoTraits, 0, 0)
+CMAPSIM_OPERATION(kOpenFiles, "open_files", kOfProcess, kNothing, kNoTraits, 0, 0)

@@ -100,6 +100,8 @@ inline constexpr uint32_t kMaxBufferSize = 16 << 20;
 inline constexpr Nanos kMaxClockReading = kSecond;
 
 inline constexpr Nanos kDefaultHorizon = kHour;
+// After the step `open_files`, no descriptor below this one is free. An fd_set ends at 1023.
+inline constexpr int kFirstFreeDescriptor = 1500;
 
 struct Step;
 
@@ -226,6 +228,8 @@ struct Plan {
   // How far each reading of a clock moves virtual time, from 0 to kMaxClockReading. Nothing = not
   // given: then it is 0 for plans with steps of the client, and 1 µs for programs.
   std::optional<Nanos> clock_reading_ns;
+  // The clock of a real service jumps over a library's long waits. Otherwise it stops during them.
+  bool clock_jumps = false;
 
   bool operator==(const Plan&) const;
 };

@@ -69,9 +69,9 @@ auto MembersOf(Is<Schedule> auto& schedule) {
 }
 auto MembersOf(Is<Plan> auto& plan) {
   auto& [seed, transport, corosync, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-         clock_reading_ns] = plan;
+         clock_reading_ns, clock_jumps] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns, corosync);
+                  clock_reading_ns, corosync, clock_jumps);
 }
 
 // Calls `use(bit, member, default)` for each member.

@@ -213,6 +213,7 @@ Gen<Plan> GenPlan() {
     if (*gen::arbitrary<bool>()) {
       plan.clock_reading_ns = *gen::inRange<Nanos>(0, kMaxClockReading + 1);
     }
+    plan.clock_jumps = *gen::arbitrary<bool>();
     const auto first_keys = gen::uniqueBy<std::vector<FirstKey>>(
         GenFirstKey(), [](const FirstKey& first) { return first.key; });
     if (*gen::arbitrary<bool>()) plan.keys = *first_keys;

@@ -86,9 +86,11 @@ bool ParseLine(const TraceLine& line, TraceEvent& event) {
       return !event.word.empty() && TakeFields(rest, event.fields);
     case '!':
       return TakeStep(rest, event.step) && TakeFields(rest, event.fields);
-    case '~':  // only a task may follow
+    case '~':
       return TakeStep(rest, event.step) && TakeFields(rest, event.fields) &&
-             (event.fields.empty() || (event.fields.size() == 1 && event.fields[0].name == "task"));
+             std::ranges::all_of(event.fields, [](const TraceField& field) {
+               return field.name == "changed" || field.name == "task";
+             });
     default:
       return false;
   }

@@ -223,6 +223,7 @@ class RunJudging {
 
   void JudgeReturn(const Step& step, const TraceEvent& event) {
     if (step.raw_handle || step.op == Op::kPoll || step.op == Op::kSleep) return;
+    if (EffectOf(step.op) == OpEffect::kOfProcess) return;
     Slot& slot = slots_[step.connection];
     const bool ok = event.word == "CS_OK";
     if (MakesConnection(step.op)) {

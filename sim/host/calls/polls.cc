@@ -54,6 +54,9 @@ int Poll(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t
 }
 
 int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const sigset_t* mask) {
+  if (count > FD_SETSIZE && call.host.descriptors().has_filled()) {
+    call.host.NeedWorld("select with descriptors above 1023");
+  }
   std::array<pollfd, FD_SETSIZE> all;
   size_t size = 0;
   for (int fd = 0; fd < std::min(count, FD_SETSIZE); ++fd) {

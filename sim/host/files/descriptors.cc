@@ -24,7 +24,7 @@ int Descriptors::Close(int fd) {
   if (Find(fd) == nullptr) return -EBADF;
   const auto index = static_cast<size_t>(fd - kFirst);
   --open_count_;
-  lowest_free_ = std::min(lowest_free_, index);
+  lowest_free_ = std::clamp(index, filled_, lowest_free_);
   Release(*held_.emplace_back(std::move(files_[index])));
   return 0;
 }
@@ -46,8 +46,14 @@ void Descriptors::CloseAll() {
   for (size_t fd = 0; real_.any(); real_.reset(fd++)) {
     if (real_[fd]) Real().close(static_cast<int>(fd));
   }
-  lowest_free_ = 0;
+  lowest_free_ = filled_ = 0;
   open_count_ = 0;
+}
+
+void Descriptors::FillBelow(int fd) {
+  filled_ = static_cast<size_t>(fd - kFirst);
+  lowest_free_ = std::max(lowest_free_, filled_);
+  files_.resize(std::max(files_.size(), filled_));
 }
 
 bool Descriptors::NoteReal(int fd) {

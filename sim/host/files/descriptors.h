@@ -41,6 +41,9 @@ class Descriptors {
   // Ends a VirtualFile::Hold.
   void Release(VirtualFile& file);
   void CloseAll();
+  // No number below `fd` is given out any more, as if the client had opened files of its own.
+  void FillBelow(int fd);
+  [[nodiscard]] bool has_filled() const { return filled_ > 0; }
 
   // Client code has opened or closed a real file. NoteReal closes it and returns false if there are
   // too many.
@@ -63,6 +66,7 @@ class Descriptors {
   std::vector<std::unique_ptr<VirtualFile>> held_;  // closed, but a call waits for them
   std::bitset<kFirst> real_;
   size_t lowest_free_ = 0;  // no number below it is free
+  size_t filled_ = 0;
   int open_count_ = 0;
 };
 

@@ -67,6 +67,17 @@ TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {
   EXPECT_EQ(descriptors.open_count(), 2);
 }
 
+TEST(DescriptorsTest, AreHighAfterTheLowOnesWereFilled) {
+  Descriptors descriptors;
+  const int low = descriptors.Open(AFile());
+  descriptors.FillBelow(1500);
+  EXPECT_EQ(descriptors.Open(AFile()), 1500);
+  EXPECT_EQ(descriptors.Close(low), 0);
+  EXPECT_EQ(descriptors.Open(AFile()), 1501);
+  descriptors.CloseAll();
+  EXPECT_EQ(descriptors.Open(AFile()), low);
+}
+
 TEST(DescriptorsTest, RunOut) {
   Descriptors descriptors;
   for (int i = 0; i < Descriptors::kMost; ++i)

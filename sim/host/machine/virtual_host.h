@@ -87,6 +87,12 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   int32_t RunningTask() override { return tasks_.current().number; }
+  // A child would share no virtual descriptor with its parent.
+  void BeforeFork() override { NeedWorld("the step fork"); }
+  bool OpenFiles() override {
+    descriptors_.FillBelow(kFirstFreeDescriptor);
+    return true;
+  }
 
   // For the interposed calls -------------------------------------------------------------------
 

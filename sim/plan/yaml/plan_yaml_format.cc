@@ -146,9 +146,10 @@ std::string FormatPlan(const Plan& plan) {
     out.append("corosync: ").append(RowOf(plan.corosync).version) += '\n';
   }
   if (plan.horizon_ns != 0) out += "horizon: " + FormatDuration(plan.horizon_ns) + '\n';
-  if (plan.clock_reading_ns) {
-    out += "clock: {reading: " + FormatDuration(*plan.clock_reading_ns) + "}\n";
-  }
+  std::string clock;
+  if (plan.clock_reading_ns) clock = "reading: " + FormatDuration(*plan.clock_reading_ns);
+  if (plan.clock_jumps) clock += clock.empty() ? "jumps: true" : ", jumps: true";
+  if (!clock.empty()) out += "clock: {" + clock + "}\n";
   if (plan.keys) AppendList("keys", EachOnce(*plan.keys), AppendFirstKey, out);
   if (!plan.added_keys.empty())
     AppendList("added_keys", EachOnce(plan.added_keys), AppendFirstKey, out);

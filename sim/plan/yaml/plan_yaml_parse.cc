@@ -289,15 +289,19 @@ Schedule ReadSchedule(const YamlNode& node, bool has_tasks) {
 }
 
 // {reading: 1ns}
-Nanos ReadClock(const YamlNode& node) {
-  static constexpr std::string_view kNames[] = {"reading"};
+void ReadClock(const YamlNode& node, Plan& plan) {
+  static constexpr std::string_view kNames[] = {"reading", "jumps"};
   const Fields fields(node, kNames, "the clock");
+  if (const YamlNode* jumps = fields.Value(1)) {
+    plan.clock_jumps = ReadBool(*jumps);
+    if (fields.Value(0) == nullptr) return;
+  }
   const YamlNode& reading = fields.Needed(0);
   const Nanos reading_ns = ReadDuration(reading);
   if (reading_ns > kMaxClockReading) {
     FailExpected(reading, "a duration of at most " + FormatDuration(kMaxClockReading));
   }
-  return reading_ns;
+  plan.clock_reading_ns = reading_ns;
 }
 
 // Each task that is started or joined must exist. Each task that exists must be started exactly
@@ -395,7 +399,7 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
   }
   if (const YamlNode* node = fields.Value(8))
     plan.schedule = ReadSchedule(*node, !plan.tasks.empty());
-  if (const YamlNode* node = fields.Value(9)) plan.clock_reading_ns = ReadClock(*node);
+  if (const YamlNode* node = fields.Value(9)) ReadClock(*node, plan);
   CheckTasks(plan);
   NumberSteps(plan);
   return plan;

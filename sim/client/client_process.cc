@@ -1,0 +1,62 @@
+// The steps of a client task that concern its process: fork and open_files.
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "sim/client/client_call.h"
+#include "sim/client/client_task.h"
+
+namespace cmapsim {
+inline namespace client {
+namespace {
+
+// The child runs the library's exit handlers and destructors, as a helper process of a daemon does.
+pid_t ForkChildThatExits() {
+  const pid_t child = fork();
+  if (child == 0) std::exit(0);
+  return child;
+}
+
+}  // namespace
+
+// No page says how the child ends, so the trace does not show it.
+void ClientTask::Fork(const Step& step) {
+  BeginCall(step).End();
+  if (api_.is_driver) return BeginReturn(step, kNotOffered).End();
+  world_.BeforeFork();
+  const auto child = static_cast<pid_t>(Call(world_, &ForkChildThatExits));
+  // An exit handler may wait for a thread, which the child does not have.
+  for (Nanos pause_ns = kMillisecond; child > 0 && waitpid(child, nullptr, WNOHANG) == 0;
+       pause_ns *= 2) {
+    if (pause_ns > kSecond) kill(child, SIGKILL);
+    world_.Sleep(pause_ns > kSecond ? 10 * kMillisecond : pause_ns);
+  }
+  BeginReturn(step, child > 0 ? CS_OK : CS_ERR_NO_RESOURCES).End();
+}
+
+void ClientTask::OpenFiles(const Step& step) {
+  BeginCall(step).End();
+  const bool opened = world_.OpenFiles();
+  // select(2) now reads beyond an fd_set on the stack. Zeros there would hide that mistake.
+  if (opened) g_stack_filling = UINT64_MAX;
+  BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
+}
+
+bool ClientEnvironment::OpenFiles() {
+  constexpr rlim_t kWanted = kFirstFreeDescriptor + 512;
+  rlimit limit = {};
+  if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_max < kWanted) return false;
+  limit.rlim_cur = std::max(limit.rlim_cur, kWanted);
+  setrlimit(RLIMIT_NOFILE, &limit);
+  int fd = open("/dev/null", O_RDONLY);
+  while (fd >= 0 && fd < kFirstFreeDescriptor) fd = dup(fd);
+  return fd >= 0 && close(fd) == 0;
+}
+
+}  // namespace client
+}  // namespace cmapsim
