@@ -83,6 +83,34 @@ std::vector<Observation> JudgeRest(RunState& state, History& history, size_t fro
   return state.observations.Take();
 }
 
+// Judges the arguments that the client has read again at the end of a callback. They must be valid
+// until then, whatever the callback or another task has called meanwhile.
+void JudgeChangedArguments(const History& history, std::vector<Observation>& observations) {
+  constexpr std::pair<std::string_view, std::string_view> kClauses[] = {
+      {"key", "cmap_track_add.callback.key_name"},
+      {"new", "cmap_track_add.callback.new_value"},
+      {"old", "cmap_track_add.callback.old_value"}};
+  for (const Moment& moment : history.moments) {
+    // A forged length may reach into memory that the library uses for other things.
+    if (moment.fault != nullptr && !IsInContract(*moment.fault)) return;
+    if (moment.kind != Moment::Kind::kBack || !moment.operation) continue;
+    const std::string_view changed = moment.event->Field("changed");
+    for (const auto& [name, clause] : kClauses) {
+      if (changed.find(name) == changed.npos) continue;
+      observations.push_back(
+          {.clause = clause,
+           .situation = {},
+           .outcome = "changed during the callback",
+           .conformity = Conformity::kDeparts,
+           .step = history.operations[moment.operation].step->id,
+           .detail = "at its end the callback read other bytes than at its beginning",
+           .adds_to_outcome = true,
+           .aspect = Aspect::kCallback,
+           .operation = static_cast<int32_t>(moment.operation.number())});
+    }
+  }
+}
+
 // Judges the run once, with the assumptions of the state.
 std::vector<Observation> JudgeOnce(RunState& state, History& history, std::string_view trace) {
   state.observations.Reserve(2 * history.moments.size());
@@ -156,6 +184,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     history.plan = &plan;
     RunState state(plan, steps, options, assumed);
     std::vector<Observation> seen = JudgeOnce(state, history, trace);
+    JudgeChangedArguments(history, seen);
     AttributeToFailedCalls(history, known, seen);
     LeaveHandlersOpen(history, known, seen);
     MarkDispatchRows(history, seen);

@@ -69,6 +69,24 @@ cases:
       - cmap_track_add.track_type.add [] called
       - cmap_track_add.track_type.prefix [] called
       - cmap_track_add.track_type.prefix_never_returned [] as documented
+  - name: a name that changes while the callback runs
+    steps: ADDITION
+    trace: |
+      SET_AND_DISPATCH
+      ! 1 handle=h1 track=k1 event=ADD key=test.a new=string:"on\x00" old=unset
+      ~ 1 changed=key
+      < 3 CS_OK
+      = finished
+    departs: cmap_track_add.callback.key_name [] changed during the callback
+  - name: a new value that changes while the callback runs
+    steps: ADDITION
+    trace: |
+      SET_AND_DISPATCH
+      ! 1 handle=h1 track=k1 event=ADD key=test.a new=string:"on\x00" old=unset
+      ~ 1 changed=new
+      < 3 CS_OK
+      = finished
+    departs: cmap_track_add.callback.new_value [] changed during the callback
   - name: another handle
     steps: ADDITION
     trace: |
