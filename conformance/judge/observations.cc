@@ -12,6 +12,12 @@ void Observations::Add(Observation&& seen) {
   seen_.push_back(std::move(seen));
 }
 
+bool Observations::ShowsFirst(std::string_view clause) {
+  if (std::ranges::find(shown_, clause) != shown_.end()) return false;
+  shown_.push_back(clause);
+  return true;
+}
+
 void StepObserver::Add(std::string_view clause, std::string_view outcome, Conformity conformity,
                        std::string detail, const Situation& situation) const {
   all_->Add({clause, situation, std::string(outcome), conformity, step_id_, std::move(detail)});
@@ -25,13 +31,14 @@ void StepObserver::LeavesOpen(std::string_view clause, std::string_view outcome,
 
 void StepObserver::Conforms(std::string_view clause, std::string_view outcome,
                             const Situation& situation) const {
+  // A long run would otherwise need hundreds of megabytes to say the same again and again.
+  constexpr size_t kEnoughEvidence = 5'000;
+  if (all_->seen_.size() >= kEnoughEvidence && !all_->ShowsFirst(clause)) return;
   Add(clause, outcome, Conformity::kConforms, {}, situation);
 }
 
 void StepObserver::ConformsOnce(std::string_view clause, std::string_view outcome) const {
-  if (std::find(all_->shown_.begin(), all_->shown_.end(), clause) != all_->shown_.end()) return;
-  all_->shown_.push_back(clause);
-  Conforms(clause, outcome);
+  if (all_->ShowsFirst(clause)) Add(clause, outcome, Conformity::kConforms, {}, {});
 }
 
 void StepObserver::Departs(std::string_view clause, std::string_view outcome, std::string detail,

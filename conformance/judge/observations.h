@@ -40,9 +40,12 @@ class Observations {
   friend class StepObserver;
   friend class About;
 
+  // Tells whether the clause is new in `shown_`, and puts it there.
+  bool ShowsFirst(std::string_view clause);
+
   std::vector<Observation> seen_;
   std::string_view about_;  // goes into each observation's part; see About
-  // Clauses that ConformsOnce has reported. They are few, so a linear search is enough.
+  // Clauses that are reported only once. They are few, so a linear search is enough.
   std::vector<std::string_view> shown_;
 };
 
