@@ -157,6 +157,7 @@ class PlanShrinker : public Shrinker<Plan> {
     Try([](Plan& plan) { plan.seed = 0; });
     Try([](Plan& plan) { plan.horizon_ns = 0; });
     Try([](Plan& plan) { plan.clock_reading_ns.reset(); });
+    Try([](Plan& plan) { plan.clock_jumps = false; });
     Try([](Plan& plan) { plan.schedule.one_in = 0; });
     for (size_t i = 0; best_.keys && i < best_.keys->size() && !IsSpent(); ++i) {
       const FirstKey first = (*best_.keys)[i];

@@ -219,8 +219,9 @@ class Worker {
     const bool in_world = options_.daemon.in_world;
     // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
     // if the daemon has ended by itself, this world must first count that and replace it.
-    if (!std::exchange(is_new_, false) && in_world && ReadsStatistics(*plan) &&
-        !case_.HasLostDaemon()) {
+    // A plan whose clock jumps has a world to itself, because the daemon then forms a new cluster.
+    const bool needs_new = ReadsStatistics(*plan) || plan->clock_jumps;
+    if (!std::exchange(is_new_, false) && in_world && needs_new && !case_.HasLostDaemon()) {
       return Next::kNewWorldAnswers;
     }
     const FreeWork free_work(true);
@@ -230,7 +231,7 @@ class Worker {
     // that failed.
     const char failure = case_.is_unprepared() ? 'P' : 'E';
     if (!control.Send(done ? "D" : failure + done.error())) return Next::kEnd;
-    const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn());
+    const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn() || plan->clock_jumps);
     if (!leaves) static_cast<void>(case_.CleanUp());
     const Upkeep upkeep = case_.TakeUpkeep();
     return after(

@@ -106,6 +106,7 @@ class WorldClock final : public CaseClock {
 
   void Begin(const Plan& plan) override {
     BeginAnew(plan.seed);
+    jumps_ = plan.clock_jumps;
     case_.state.begin_ns = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
     seen_trace_size_ = 0;
     rounds_ = 0;
@@ -169,7 +170,7 @@ class WorldClock final : public CaseClock {
     if (!only_wakes && client.left_ns >= 0) left_ns = std::min(left_ns, client.left_ns);
     if (left_ns > kLead && left_ns != RunningCase::kNoTime) {
       const Nanos skipped_ns = (left_ns - kLead) / kMillisecond * kMillisecond;
-      SkipTime(skipped_ns, case_.daemon.proc_id());
+      jumps_ ? JumpTime(skipped_ns) : SkipTime(skipped_ns, case_.daemon.proc_id());
       stopped_at_ns_ += skipped_ns;
       pending_at_ns_ += skipped_ns;
     }
@@ -207,6 +208,7 @@ class WorldClock final : public CaseClock {
   }
 
   const RunningCase& case_;
+  bool jumps_ = false;  // the daemon sees the time that is skipped
   uint64_t seen_trace_size_ = 0;
   Nanos quiet_since_ns_ = 0;               // the last step of others, or the end of the last round
   Nanos pending_at_ns_ = 0;                // when something of the plan was last seen to be to come

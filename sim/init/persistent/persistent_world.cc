@@ -136,8 +136,10 @@ void HideTime(Nanos duration_ns, pid_t suspended) {
   }
 }
 
+void JumpTime(Nanos duration_ns) { TheClock().now += duration_ns; }
+
 void SkipTime(Nanos duration_ns, pid_t suspended) {
-  TheClock().now += duration_ns;
+  JumpTime(duration_ns);
   HideTime(duration_ns, suspended);
 }
 

@@ -75,8 +75,10 @@ struct GroupLook {
 };
 [[nodiscard]] GroupLook LookAtGroup(pid_t group);
 
-// Moves time at once. For the process `suspended` it is as if its machine had slept meanwhile: only
-// CLOCK_BOOTTIME and the date show it. So a day costs nothing, however often its timers are due.
+// Moves time at once, for all processes. A timer that was due meanwhile fires once.
+void JumpTime(Nanos duration_ns);
+// Like JumpTime, but for the process `suspended` it is as if its machine had slept meanwhile: only
+// CLOCK_BOOTTIME and the date show it.
 void SkipTime(Nanos duration_ns, pid_t suspended);
 // Like SkipTime, but for time that has already passed: hides it from the clocks of `suspended`.
 void HideTime(Nanos duration_ns, pid_t suspended);

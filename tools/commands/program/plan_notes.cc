@@ -216,8 +216,11 @@ Notes IgnoredBesideProgram(const Plan& plan) {
 }
 
 Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
-  if (use.service == PlanUse::kSimulated) return {};
   Notes notes;
+  if (plan.clock_jumps && use.service != PlanUse::kRealOfLibrary) {
+    notes.push_back(NoEffect("`jumps` of `clock`", "it is for a library with a real service"));
+  }
+  if (use.service == PlanUse::kSimulated) return notes;
   const bool is_served = use.service == PlanUse::kOfServe;
   if (!is_served && plan.corosync != kUsualRelease &&
       FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
