@@ -44,6 +44,13 @@ constexpr int kPropertiesAnnounced = 3;  // properties of one clause
 // The maximum number of lines of a trace that are shown.
 constexpr size_t kLinesShown = 60;
 
+// A long case may still have a thousand steps when it is shrunk.
+std::string BeginningOf(const std::string& plan) {
+  size_t end = 0;
+  for (size_t i = 0; i < kLinesShown && end < plan.size(); ++i) end = plan.find('\n', end) + 1;
+  return end < plan.size() ? plan.substr(0, end) + "  ...\n" : plan;
+}
+
 // One check of one target.
 class CheckRun {
  public:
@@ -485,7 +492,7 @@ class CheckRun {
     shown_.push_back(plan);
     const std::string debug = DebugCommand(info_, path, "clause=" + small.id);
     options_.show(
-        "finding, shrunk: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
+        "finding, shrunk: " + path + "\n" + BeginningOf(FormatPlan(plan)) + "trace:\n" +
         IndentedApiTrace(*trace, kLinesShown) +
         (program
              ? "C program: " + std::filesystem::path(path).replace_extension(".c").string() + "\n"
