@@ -31,7 +31,9 @@ WrittenCase Written(const Property& property, const GenerateOptions& options, Ch
   script.plan().seed = static_cast<uint64_t>(index);
   property.write(script);
   Plan plan = script.End();
-  AddFaults(script, plan, /*anywhere=*/index > 0 && (property.table > 0 || script.OneIn(4)));
+  const bool anywhere =
+      property.gets_faults && index > 0 && (property.table > 0 || script.OneIn(4));
+  AddFaults(script, plan, anywhere);
   options.waits.Shorten(plan);
   return {std::move(plan), std::move(script)};
 }

@@ -40,6 +40,8 @@ class Choices {
   int32_t Between(int32_t least, int32_t most) {
     return least + static_cast<int32_t>(Below(most - least + 1));
   }
+  // Generates `most` itself. Only shrinking makes it smaller.
+  uint32_t AtMost(uint32_t most) { return random_ ? numbers_.emplace_back(most) : Below(most + 1); }
   uint32_t Any32() { return Below(UINT32_MAX); }
   uint64_t Any64();
 

@@ -63,6 +63,18 @@ TEST(Choices, EveryShrinkIsSmallerAndCanBeReadAsItIs) {
   }
 }
 
+TEST(Choices, AGivenCountShrinksToTheLeastThatStillFails) {
+  Choices best(rc::Random(1), 100);
+  EXPECT_EQ(best.AtMost(1100), 1100U);
+  for (rc::Seq<Numbers> shrinks = best.Shrinks(); const auto next = shrinks.next();) {
+    Choices smaller(*next, 100);
+    if (smaller.AtMost(1100) < 257) continue;
+    best = smaller;
+    shrinks = best.Shrinks();
+  }
+  EXPECT_EQ(best.numbers(), Numbers{257});
+}
+
 TEST(Choices, ShrinkToTheSmallestThatStillFails) {
   const auto fails = [](Choices& choices) {
     const Lists lists = GenerateLists(choices);

@@ -77,8 +77,10 @@ int64_t Rehearsal::Calls() const {
 std::optional<Rehearsal> ReadRehearsal(std::string_view trace) {
   const auto ending = EndingOf(trace);
   if (!ending) return std::nullopt;
-  Rehearsal ran = {
-      .counts = {}, .end_ns = ending->at_ns, .finished = ending->kind == EndingKind::kFinished};
+  Rehearsal ran = {.counts = {},
+                   .end_ns = ending->at_ns,
+                   .finished = ending->kind == EndingKind::kFinished,
+                   .trace_bytes = std::ssize(trace)};
   if (!ran.finished && ending->kind != EndingKind::kDeadlock &&
       ending->kind != EndingKind::kStall) {
     return std::nullopt;

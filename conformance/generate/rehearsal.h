@@ -23,6 +23,7 @@ struct Rehearsal {
   Occurrences counts;
   Nanos end_ns = 0;
   bool finished = false;  // false: a call waits for ever
+  int64_t trace_bytes = 0;
 
   [[nodiscard]] int64_t Calls() const;
 };

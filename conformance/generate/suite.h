@@ -49,6 +49,8 @@ struct Property {
   bool in_world = false;  // not `live`, but it can be run beside a daemon in a world
   // In place of `write`, if the cases are enumerated (enumeration.h).
   std::function<std::vector<SmallPlan>(const GenerateOptions&)> small_plans = {};
+  // False: no case gets faults that it does not ask for. They could end a long case early.
+  bool gets_faults = true;
 
   [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
     return !options.live || live || (in_world && options.in_world);

@@ -15,8 +15,8 @@ class AnyCalls {
  public:
   explicit AnyCalls(Script& script) : s_(script) {}
 
+  // Connection 0 must be open.
   void Write(size_t most) {
-    s_.Connect();
     s_.Repeat(1, most, [this] {
       // Most work is done on connection 0, so that it meets what was done before.
       const int32_t slot = s_.Pick({0, 0, 0, 0, 1, 1, 2, 3});
@@ -106,7 +106,46 @@ class AnyCalls {
   std::vector<int32_t> slots_of_trackers_;
 };
 
-void Sequence(Script& s) { AnyCalls(s).Write(50); }
+void Sequence(Script& s) {
+  s.Connect();
+  AnyCalls(s).Write(50);
+}
+
+// The slots that AnyCalls does not use begin here.
+constexpr int32_t kOwnSlot = 800;
+
+// Several trackers multiply the changes.
+void AfterBacklog(Script& s) {
+  constexpr int32_t kTrackers = 10;
+  constexpr char kKey[] = "test.backlog";
+  const int32_t changes = s.Between(1, s.OneIn(8) ? 500 : 30);
+  if (s.OneIn(4)) s.Add(On(Op::kOpenFiles, 0));
+  s.Connect();
+  for (int32_t i = 0; i < kTrackers; ++i) s.Add(TrackAdd(kOwnSlot + i, kKey, kTrackAll));
+  for (int32_t i = 0; i < changes; ++i) s.Add(ByPeer(Set(kKey, Small(s.NextNumber()))));
+  AnyCalls(s).Write(30);
+}
+
+// corosync keeps a deleted key while an iterator points to it. So the key shows whether the
+// iterator has ended with its connection.
+void AfterAbandonedIterator(Script& s) {
+  const std::string keys[] = {"test.a", "test.b", "test.c"};
+  s.Connect();
+  s.Add(Initialize(kOwnSlot));
+  for (const std::string& key : keys) s.Add(Set(key, Small(1)));
+  s.Add(TrackAdd(kOwnSlot, "test.", kTrackAll | kTrackPrefix));
+  s.Add(IterInit(kOwnSlot, "test.", kOwnSlot));
+  s.AddTimes(s.Between(1, 3), IterNext(kOwnSlot, kOwnSlot));
+  s.Add(Finalize(kOwnSlot));
+  // A library's own thread may close the connection, and the service needs a turn to notice it.
+  s.Add(Sleep(kMillisecond));
+  for (const std::string& key : keys) {
+    s.Add(Delete(key));
+    s.Add(Get(key, 8));
+  }
+  s.Add(Dispatch(kDispatchAll));
+  AnyCalls(s).Write(20);
+}
 
 // Adds faults of the service that the judge's model follows.
 void WithServiceFault(Script& s) {
@@ -119,6 +158,7 @@ void WithServiceFault(Script& s) {
     if (kind == 2) s.AddFault(FaultKind::kServiceProcessKill, nth);
     if (kind == 3) s.AddFault(FaultKind::kServiceReplyDelay, nth, kDay);
   });
+  s.Connect();
   AnyCalls(s).Write(30);
 }
 
@@ -132,6 +172,14 @@ void AddAnythingProperties(std::vector<Property>& out) {
       &Sequence);
   add("faults", "any operations while the service is late or dies",
       {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &WithServiceFault, false);
+  const Adder add_in_world(out, "anything", /*real_time=*/false);
+  add_in_world("after-backlog", "any operations while up to 5,000 events are pending",
+               {"cmap_set.returns", "cmap_dispatch.all", "cmap_track_add.notify_fn"},
+               &AfterBacklog);
+  add_in_world("after-abandoned-iterator",
+               "any operations after a client has left in the middle of an iteration",
+               {"cmap_delete.deletes", "cmap_track_add.track_type.delete"}, &AfterAbandonedIterator)
+      .gets_faults = false;
 }
 
 }  // namespace suite

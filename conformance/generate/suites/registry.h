@@ -91,6 +91,13 @@ void AddAnythingProperties(std::vector<Property>& out);
 void AddThreadProperties(std::vector<Property>& out);
 void AddAnswerProperties(std::vector<Property>& out);
 void AddFaultProperties(std::vector<Property>& out);
+void AddLongProperties(std::vector<Property>& out);
+void AddRudeProperties(std::vector<Property>& out);
+void AddQuietProperties(std::vector<Property>& out);
+
+// Returns a request of each kind, on a connection to the ordinary map. They change no key that
+// begins with "test.", and leave nothing behind.
+[[nodiscard]] std::vector<Step> RequestsOfEachKind(int32_t connection);
 
 }  // namespace suite
 }  // namespace generate

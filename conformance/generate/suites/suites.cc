@@ -19,6 +19,22 @@ Clauses CallbackClauses(Clauses more) {
   return clauses;
 }
 
+std::vector<Step> RequestsOfEachKind(int32_t connection) {
+  constexpr char kKey[] = "other.request";
+  constexpr int32_t kSlot = 900;  // which no property uses
+  return {Set(kKey, Small(1), connection),
+          OnKey(Op::kInc, kKey, connection),
+          OnKey(Op::kDec, kKey, connection),
+          Get(kKey, 8, connection),
+          TrackAdd(kSlot, kKey, kTrackAll, connection),
+          TrackDelete(kSlot, connection),
+          IterInit(kSlot, kKey, connection),
+          IterNext(kSlot, connection),
+          IterFinalize(kSlot, connection),
+          Delete(kKey, connection),
+          Get(kKey, 8, connection)};
+}
+
 void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
                     const Clauses& in_each, void (*write)(Script&), const ModeClauses& modes) {
   struct ModeRow {
@@ -78,6 +94,9 @@ const std::vector<Property>& AllProperties() {
     suite::AddThreadProperties(all);
     suite::AddFaultProperties(all);
     suite::AddAnswerProperties(all);
+    suite::AddRudeProperties(all);
+    suite::AddQuietProperties(all);
+    suite::AddLongProperties(all);
     return all;
   }();
   return properties;

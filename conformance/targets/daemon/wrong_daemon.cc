@@ -11,6 +11,8 @@
 //   drops_queue              drops the events that had no room in the ring
 //   any_handle_of_slot       takes an old handle for the one that has its slot now
 //   event_for_slot           addresses an event to the tracker that has the slot now
+//   untrack_drops_queue      empties a connection's queue when one of its trackers is deleted
+//   forgets_quiet_client     sends no events to a client whose last request is a minute old
 #include <dlfcn.h>
 #include <qb/qbhdb.h>
 #include <qb/qbipcs.h>
@@ -19,6 +21,8 @@
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -37,6 +41,7 @@ constexpr size_t kValueAt = 40;
 constexpr int32_t kSetReply = 0;
 constexpr int32_t kGetReply = 2;
 constexpr int32_t kIterNextReply = 5;
+constexpr int32_t kTrackDeleteReply = 8;
 constexpr int32_t kOk = 1;
 constexpr int32_t kNoMemory = 8;
 constexpr int32_t kNoSections = 27;
@@ -61,6 +66,22 @@ void Store(std::string& bytes, size_t at, Number number) {
   if (at + sizeof number <= bytes.size()) memcpy(bytes.data() + at, &number, sizeof number);
 }
 
+struct Client {
+  time_t last_request = 0;
+  bool drops_queue = false;  // until corosync's queue for it is empty
+};
+
+Client& ClientOf(qb_ipcs_connection_t* c) {
+  static std::map<qb_ipcs_connection_t*, Client> clients;
+  return clients[c];
+}
+
+time_t MonotonicSeconds() {
+  timespec now = {};
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return now.tv_sec;
+}
+
 void BreakDownAtNthReply() {
   const size_t blank = Defect().find(' ');
   static int left = blank != std::string_view::npos ? std::atoi(&Defect()[blank]) : 0;
@@ -79,6 +100,8 @@ extern "C" ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* da
   BreakDownAtNthReply();
   std::string reply(static_cast<const char*>(data), size);
   const auto id = Load<int32_t>(reply, 0);
+  if (Defect() == "forgets_quiet_client") ClientOf(c).last_request = MonotonicSeconds();
+  if (Defect() == "untrack_drops_queue" && id == kTrackDeleteReply) ClientOf(c).drops_queue = true;
   if (Defect() == "refuses_set" && id == kSetReply) Store(reply, kErrorAt, kNoMemory);
   if (Defect() == "counts_twice" && id == kGetReply && Load<uint64_t>(reply, kLengthAt) == 8)
     Store(reply, kValueAt, 2 * Load<uint64_t>(reply, kValueAt));
@@ -103,6 +126,10 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
   if (Defect() == "event_for_slot") {
     Store(event, kTrackerAt, Load<uint64_t>(event, kTrackerAt) | kUnchecked);
   }
+  if (Defect() == "forgets_quiet_client" && MonotonicSeconds() - ClientOf(c).last_request >= 60) {
+    return std::ssize(event);
+  }
+  if (Defect() == "untrack_drops_queue") ClientOf(c).drops_queue = false;
   const iovec whole = {event.data(), event.size()};
   return genuine(c, &whole, 1);
 }
@@ -110,7 +137,8 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
 // It sends an event from its queue by this one.
 extern "C" ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   GENUINE(qb_ipcs_event_send);
-  return Defect() == "drops_queue" ? static_cast<ssize_t>(size) : genuine(c, data, size);
+  const bool drops = Defect() == "drops_queue" || ClientOf(c).drops_queue;
+  return drops ? static_cast<ssize_t>(size) : genuine(c, data, size);
 }
 
 extern "C" int32_t qb_hdb_handle_get(qb_hdb* hdb, qb_handle_t handle_in, void** instance) {

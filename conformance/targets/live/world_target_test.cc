@@ -43,7 +43,8 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
     const auto& [name, plan] = plans[i];
     const std::string again = TraceOf(**backward, plan);
     // corosync sends queued events when one of its timers wakes it next.
-    if (name.starts_with("full-ring/") || name.ends_with("/large-values")) {
+    if (name.starts_with("full-ring/") || name.ends_with("/large-values") ||
+        name.ends_with("/backlog") || name.ends_with("/after-backlog")) {
       EXPECT_EQ(Comparable(again), Comparable(traces[i])) << name;
     } else {
       EXPECT_EQ(again, traces[i]) << name;

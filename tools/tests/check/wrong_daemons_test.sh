@@ -53,6 +53,12 @@ sed 's/mode: ALL/mode: BLOCKING/' fixtures/plans/regressions/event-held-back.yam
 call 1 shrink --corosync="$work/corosync" "$work/lost.yaml"
 says 'it still shows: '
 
+# --- Events that a request or a quiet time costs
+check 1 untrack_drops_queue cmap_track_add.notify_fn 200
+says 'by long/backlog'
+check 1 forgets_quiet_client cmap_dispatch.one 130
+says 'by connections/quiet'
+
 # --- Slots that are used again
 check 1 any_handle_of_slot cmap_iter_finalize.frees 6
 says 'by reused-slot/iterator'

@@ -1,0 +1,291 @@
+// Repeats a part of a case that leaves nothing behind, so that counters wrap and tables fill up.
+//
+// A counter of 8 bits gives two things the same number only in round 256. So the old handles are
+// used in each round, and not only at the end.
+
+#include <algorithm>
+#include <cerrno>
+#include <functional>
+#include <vector>
+
+#include "conformance/generate/suites/registry.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace {
+
+// The slots of connections, trackers and iterators. Slot 0 is for those that last.
+constexpr int32_t kEnded = 1;  // it has ended before the first round
+constexpr int32_t kNew = 2;    // it begins and ends in each round
+
+constexpr char kOldKey[] = "test.old.a";
+constexpr char kNewKey[] = "test.new";
+
+// The plan's seed is the number of the case. A check with few cases gets only the short ones.
+uint32_t ByCase(Script& s, std::initializer_list<uint32_t> counts) {
+  return s.AtMost(counts.begin()[std::min<size_t>(s.plan().seed, counts.size() - 1)]);
+}
+
+uint32_t Rounds(Script& s) { return ByCase(s, {3, 300, 1100}); }
+
+// A connection costs a real daemon a hundred times as much as a request.
+uint32_t RoundsOfConnections(Script& s) { return s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s); }
+
+Step Change(Script& s, const char* key) {
+  return ByPeer(Set(key, Value::Integer(ValueType::kUInt32, s.NextNumber())));
+}
+
+// Makes a connection, a tracker and an iterator that last, and one of each that has ended. All keys
+// exist first, because a new key can disturb an iterator of corosync.
+void MakeOldHandles(Script& s) {
+  s.Connect();
+  s.Add(ContextSet(7));
+  for (const char* key : {kNewKey, kOldKey, "test.old.b", "test.old.c"}) s.Add(Set(key, Small(1)));
+  s.Track(kOldKey, kTrackAll);
+  s.Add(IterInit(0, "test.old."));
+  s.Add(IterNext(0));
+  s.Add(Initialize(kEnded));
+  s.Add(Finalize(kEnded));
+  s.Add(TrackAdd(kEnded, kNewKey, kTrackAll));
+  s.Add(TrackDelete(kEnded));
+  s.Iterate(kEnded, kNewKey, 1);
+}
+
+void UseOldHandles(Script& s) {
+  s.Add(ContextGet());
+  s.Add(Change(s, kOldKey));
+  s.Add(Dispatch(kDispatchOne));
+  s.AddTimes(3, IterNext(0));
+  s.Add(IterFinalize(0));
+  s.Add(TrackDelete(0));
+  s.Connect(kNew + 1);
+  s.Add(Get(kOldKey, 8, kNew + 1));
+}
+
+using Round = std::vector<Step>;
+
+// Shrinking can take a step out of all rounds at once.
+void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round) {
+  MakeOldHandles(s);
+  std::vector<bool> is_kept;
+  for (uint32_t i = 0; i < rounds; ++i) {
+    Round steps = round(i);
+    while (is_kept.size() < steps.size()) is_kept.push_back(s.AtMost(1) == 1);
+    for (size_t at = 0; at < steps.size(); ++at) {
+      if (is_kept[at]) s.Add(std::move(steps[at]));
+    }
+  }
+  UseOldHandles(s);
+}
+
+// Each connection ends with a tracker of its own.
+void Connections(Script& s) {
+  BetweenOldHandles(s, RoundsOfConnections(s), [&](uint32_t round) {
+    return Round{
+        Initialize(kNew),   ContextSet(round + 8, kNew),  TrackAdd(kNew, kOldKey, kTrackAll, kNew),
+        Change(s, kOldKey), Dispatch(kDispatchAll, kNew), Dispatch(kDispatchAll),
+        ContextGet(),       ContextGet(kEnded),           Finalize(kNew)};
+  });
+}
+
+void ConnectionsWithoutService(Script& s) {
+  s.Connect(1);
+  s.Add(ContextSet(7, 1));
+  s.Kill();
+  s.AddTimes(Rounds(s), Initialize(kNew));
+  s.Start();
+  s.Connect();
+  s.TrackAll();
+  s.Changes(1, 1);
+  s.Add(ContextGet(1));
+}
+
+// The service accepts the first connection, and no other.
+void RefusedConnections(Script& s) {
+  const int32_t error = s.Pick({EACCES, ENOMEM, EAGAIN});
+  s.plan().faults.push_back({.kind = FaultKind::kServiceAcceptRefuse, .from = 2, .number = error});
+  s.Connect();
+  s.TrackAll();
+  s.AddTimes(RoundsOfConnections(s), Initialize(kNew));
+  s.Changes(1, 1);
+}
+
+void Trackers(Script& s) {
+  BetweenOldHandles(s, Rounds(s), [&](uint32_t /*round*/) {
+    return Round{TrackAdd(kNew, kNewKey, kTrackAll),
+                 TrackDelete(kEnded),
+                 Change(s, kOldKey),
+                 Change(s, kNewKey),
+                 Dispatch(kDispatchAll),
+                 TrackDelete(kNew)};
+  });
+}
+
+// Every other iterator is finalized before its end.
+void Iterators(Script& s) {
+  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+    return Round{IterInit(kNew, kNewKey), IterNext(kNew), IterNext(kEnded),
+                 round % 2 == 0 ? IterNext(kNew) : ContextGet(), IterFinalize(kNew)};
+  });
+}
+
+// A key comes and goes, and requests fail.
+void Keys(Script& s) {
+  constexpr char kKey[] = "test.passing";
+  // corosync's library keeps a refused tracker until cmap_finalize, and its grown table for ever.
+  // One connection stays open, so that the memory which is left is not judged.
+  s.Add(Initialize(kNew));
+  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+    return Round{Set(kKey, Value::Integer(ValueType::kUInt16, round)),
+                 OnKey(Op::kInc, kKey),
+                 Get(kKey, 8),
+                 Delete(kKey),
+                 Get(kKey, 8),
+                 TrackAdd(kNew, kKey, /*track=*/64)};
+  });
+}
+
+// The events of 1,100 rounds go several times around a ring. Each round ends with a dispatch that
+// finds nothing.
+void Changes(Script& s) {
+  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+    const std::string bytes(round % 8 * 400 + 1, static_cast<char>(round));
+    return Round{ByPeerIf(round % 2 == 0, Set(kOldKey, {ValueType::kBinary, bytes})), Poll(0),
+                 Dispatch(s.mode()), Dispatch(kDispatchOneNonblocking)};
+  });
+}
+
+// Many signals come in a dispatch, a request and a connection's set-up. A call may return at the
+// first one, so a sleep follows in which the others come.
+void Signals(Script& s) {
+  const uint32_t signals = s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s);
+  const Nanos apart_ns = s.live() ? kMillisecond : s.Pick({kMillisecond, kSecond});
+  const Nanos end_ns = (signals + 1) * apart_ns;
+  const auto wait_in = [&](const Step& call, Step ending) {
+    for (uint32_t i = 1; i <= signals; ++i) s.Add(EmptySignal(i * apart_ns));
+    s.Add(std::move(ending)).after_ns = end_ns;
+    s.Add(call);
+    s.Add(Sleep(end_ns + kMillisecond));
+  };
+  s.Add(EmptyHandler(/*restart=*/false));
+  s.Connect();
+  s.Track(kOldKey, kTrackAll);
+  wait_in(Dispatch(kDispatchOne), Change(s, kOldKey));
+  for (const Step& call : {Get(kOldKey, 8), Initialize(kNew)}) {
+    s.Add(OfService(ServiceAction::kStop));
+    wait_in(call, OfService(ServiceAction::kContinue));
+  }
+  s.Add(Finalize(kNew));
+  s.Track(kNewKey, kTrackAll);
+  s.React(1, {Finalize()});
+  wait_in(Dispatch(kDispatchBlocking), Change(s, kNewKey));
+}
+
+// Each callback causes another event, until there were enough. The dispatch then waits for ever,
+// and no event may be left.
+std::vector<Step> ChainOfEvents(uint32_t events, bool by_peer) {
+  constexpr uint32_t kPending = 3;
+  // A run with too many calls at one instant counts as a livelock.
+  constexpr uint32_t kAtOneInstant = 1000;
+  const Step count = ByPeerIf(by_peer, OnKey(Op::kInc, kNewKey));
+  Step track = TrackAdd(0, kNewKey, kTrackModify);
+  for (uint32_t i = 1; i <= kPending; ++i) track.on_callback.push_back({events + i, {}});
+  for (uint32_t nth = kAtOneInstant; nth <= events; nth += kAtOneInstant) {
+    track.on_callback.push_back({nth, {count, Sleep(kMillisecond)}});
+  }
+  track.on_callback.push_back({0, {count}});
+  std::vector<Step> steps = {Initialize(), Set(kNewKey, Value::Integer(ValueType::kUInt32, 0)),
+                             std::move(track)};
+  steps.insert(steps.end(), kPending, count);
+  steps.push_back(Dispatch(kDispatchBlocking));
+  return steps;
+}
+
+// Returns how many events of such a chain fit into a trace, with this library's calls.
+uint32_t EventsThatFit(const Script& s, bool by_peer) {
+  constexpr uint32_t kTried = 100;
+  constexpr int64_t kMostBytes = 48 << 20;  // of the 64 MiB that a trace may have
+  const auto bytes_of = [&](uint32_t events) -> int64_t {
+    Plan plan;
+    plan.steps = ChainOfEvents(events, by_peer);
+    plan.horizon_ns = kSecond;
+    NumberSteps(plan);
+    const auto ran = s.options().rehearse ? s.options().rehearse(plan) : std::nullopt;
+    return ran ? ran->trace_bytes : 0;
+  };
+  const int64_t each = (bytes_of(kTried) - bytes_of(0)) / kTried;
+  return static_cast<uint32_t>(kMostBytes / std::max<int64_t>(each, 1));
+}
+
+// The client makes as many requests, unless the trace would be too long for them.
+void Events(Script& s) {
+  const uint32_t events = ByCase(s, {3, 300, 70'000});
+  const bool by_peer = EventsThatFit(s, /*by_peer=*/false) < events;
+  s.plan().steps =
+      ChainOfEvents(by_peer ? std::min(events, EventsThatFit(s, by_peer)) : events, by_peer);
+}
+
+// The client does all kinds of things while the service holds events back for it. In the end the
+// dispatch waits for ever, and no event may be left.
+void Backlog(Script& s) {
+  constexpr uint32_t kTrackers = 10;
+  const bool large = s.plan().seed < 2;
+  const uint32_t changes = ByCase(s, {10, 10, 500});
+  s.Connect();
+  for (uint32_t i = 0; i < kTrackers; ++i) s.TrackAll();
+  for (uint32_t i = 0; i < changes; ++i) {
+    const std::string bytes(large ? kLongestValue : 1, static_cast<char>(i));
+    s.Add(ByPeer(Set(kOldKey, {ValueType::kBinary, bytes})));
+  }
+  // The second case first takes events, so that the service has begun to send its backlog.
+  if (s.plan().seed == 1) s.AddTimes(std::min(changes, 5U) * kTrackers, Dispatch(kDispatchOne));
+  for (Step& request : RequestsOfEachKind(0)) s.Add(std::move(request));
+  s.Add(Initialize(kNew));
+  s.TrackAll(kNew);
+  s.Add(Change(s, kNewKey));
+  s.Add(Finalize(kNew));
+  s.Add(TrackDelete(s.Between(0, kTrackers - 1)));
+  s.Add(Change(s, kNewKey));
+  s.Add(Dispatch(kDispatchBlocking));
+}
+
+}  // namespace
+
+void AddLongProperties(std::vector<Property>& out) {
+  const size_t first = out.size();
+  const Adder add(out, "long", /*real_time=*/false);
+  add("connections", "hundreds of connections come and go beside an old one",
+      {"cmap_initialize.returns", "cmap_finalize.handle_not_reused"}, &Connections);
+  add("connections-without-service", "a connection works after hundreds that found no service",
+      {"cmap_initialize.returns", "cmap_initialize.errors.CS_ERR_LIBRARY"},
+      &ConnectionsWithoutService);
+  add("refused-connections", "the service refuses hundreds of connections beside an old one",
+      {"cmap_initialize.returns"}, &RefusedConnections);
+  add("trackers", "hundreds of trackers come and go beside an old one",
+      CallbackClauses({"cmap_track_add.returns", "cmap_track_delete.bad_handle"}), &Trackers);
+  add("iterators", "hundreds of iterators come and go beside an old one",
+      {"cmap_iter_init.returns", "cmap_iter_next.next"}, &Iterators);
+  add("keys", "a key is set, counted, read and deleted hundreds of times",
+      {"cmap_set.returns", "cmap_get.value", "cmap_delete.returns"}, &Keys);
+  add("changes/one", "hundreds of dispatches of ONE get an event each", {"cmap_dispatch.one"},
+      &Changes)
+      .mode = kDispatchOne;
+  add("changes/one-nonblocking", "hundreds of dispatches of ONE_NONBLOCKING get an event each",
+      {"cmap_dispatch.one_nonblocking"}, &Changes, /*live=*/false)
+      .mode = kDispatchOneNonblocking;
+  add("signals", "hundreds of signals come in one wait",
+      {"cmap_dispatch.one", "cmap_get.returns", "cmap_initialize.returns"}, &Signals);
+  add("events", "one connection gets 70,000 events", CallbackClauses({"cmap_dispatch.blocking"}),
+      &Events, /*live=*/false);
+  add("backlog", "no request loses any of up to 5,000 pending events",
+      CallbackClauses({"cmap_dispatch.blocking"}), &Backlog);
+  for (size_t i = first; i < out.size(); ++i) {
+    out[i].table = 3;
+    out[i].gets_faults = false;
+  }
+}
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim
