@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "conformance/generate/fault_points.h"
+#include "conformance/generate/faults/fault_points.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/generate/enumeration.h"
+#include "conformance/generate/faults/enumeration.h"
 #include "conformance/generate/suite.h"
 #include "conformance/search/limits.h"
 #include "conformance/search/tally/tally.h"

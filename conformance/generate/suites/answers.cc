@@ -2,7 +2,7 @@
 // failed allocation. The steps after it show whether it had an effect.
 #include <cerrno>
 
-#include "conformance/generate/fault_points.h"
+#include "conformance/generate/faults/fault_points.h"
 #include "conformance/generate/suites/registry.h"
 #include "sim/trace/trace.h"
 

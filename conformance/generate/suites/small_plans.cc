@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "conformance/generate/enumeration.h"
+#include "conformance/generate/faults/enumeration.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim {

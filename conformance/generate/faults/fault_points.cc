@@ -1,9 +1,9 @@
-#include "conformance/generate/fault_points.h"
+#include "conformance/generate/faults/fault_points.h"
 
 #include <algorithm>
 #include <cerrno>
 
-#include "conformance/generate/injected_calls.h"
+#include "conformance/generate/faults/injected_calls.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "conformance/generate/injected_calls.h"
+#include "conformance/generate/faults/injected_calls.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,12 +1,12 @@
-#include "conformance/generate/enumeration.h"
+#include "conformance/generate/faults/enumeration.h"
 
 #include <algorithm>
 #include <bit>
 #include <cerrno>
 #include <utility>
 
-#include "conformance/generate/fault_points.h"
-#include "conformance/generate/injected_calls.h"
+#include "conformance/generate/faults/fault_points.h"
+#include "conformance/generate/faults/injected_calls.h"
 #include "conformance/generate/steps.h"
 #include "sim/trace/trace.h"
 
