@@ -204,7 +204,10 @@ int clock_nanosleep(clockid_t clock, int flags, const timespec* when, timespec* 
 int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
                    void* argument) noexcept {
   return OnThreads(LibcCall::pthread_create, [&] {
-    return (InWorld() ? &StartInWorld : Real().pthread_create)(thread, attributes, start, argument);
+    if (InWorld()) return StartInWorld(thread, attributes, start, argument);
+    // As on the virtual host, its allocation is not the client's: a failure would come as EAGAIN.
+    const AsHarness harness;
+    return Real().pthread_create(thread, attributes, start, argument);
   });
 }
 
