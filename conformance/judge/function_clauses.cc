@@ -100,7 +100,7 @@ void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse
                                                       : SituationId::kFaultInCall);
 }
 
-Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live) {
+Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live, Nanos rest_ns) {
   // A real daemon sends a delayed event at the next tick of a timer.
   constexpr Nanos kTick = 10 * kMillisecond;
   constexpr Nanos kMost = std::numeric_limits<Nanos>::max() / 4;
@@ -118,7 +118,8 @@ Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live) {
       delay_ns = std::min(delay_ns + std::min(fault.delay_ns, kMost), kMost);
     }
   }
-  return delay_ns == 0 ? 0 : delay_ns + away_ns + (live ? kTick : 0);
+  if (delay_ns + rest_ns == 0) return 0;
+  return delay_ns + rest_ns + away_ns + (live && delay_ns > 0 ? kTick : 0);
 }
 
 bool IsDispatchType(int32_t mode) {

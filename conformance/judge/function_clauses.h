@@ -51,8 +51,10 @@ struct FunctionRow {
 // Judges an error that a fault explains.
 void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse);
 
-// Returns how late the plan's faults can make an event that has so many before it.
-[[nodiscard]] Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live);
+// Returns how late an event can be that has so many before it, by the plan's faults and by the time
+// that library and service need to come to rest.
+[[nodiscard]] Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live,
+                                   Nanos rest_ns);
 
 // The four types of cmap_dispatch(3), on a connection that lasts.
 [[nodiscard]] bool IsDispatchType(int32_t mode);

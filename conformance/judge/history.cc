@@ -125,6 +125,10 @@ class HistoryReader {
     Add(moment).interrupts = std::any_of(open_.begin(), open_.end(), [this](const Frame& frame) {
       return frame.task == task_ && frame.kind == Kind::kHandler && frame.operation;
     });
+    for (const auto& field : moment.event->fields) {
+      if (field.name == "issued") moment.has_issued_handle = true;
+      if (field.name == "rest") history_.rest_ns = ParseNumber<Nanos>(field.value).value_or(0);
+    }
     if (NeedsService(moment.step->op)) {
       history_.operations.back().hits = std::exchange(between_calls_, {});
     }

@@ -83,6 +83,8 @@ struct Moment {
   Index<Operation> operation;
   // For callbacks: the line from which on the event may have been taken.
   int32_t since = 0;
+  // For calls: it passes an open handle, which the plan takes for an invalid one.
+  bool has_issued_handle = false;
   // For callbacks: the track_add that user_data names. RelateOperations sets it.
   Index<Operation> tracker;
 };
@@ -92,6 +94,9 @@ struct History {
   std::vector<Moment> moments;  // one for each line
   std::optional<EndingKind> ending;
   std::string_view ending_detail;
+  // Library and service get so long to come to rest, and only then is an event due. 0: they do all
+  // their work within the calls.
+  Nanos rest_ns = 0;
 
   const Plan* plan = nullptr;  // the judge sets it
 

@@ -12,8 +12,12 @@ TEST_LIBRARIES = {
     # Preloaded into a daemon, to make it break down.
     "daemon/wrong_daemon.cc": ["-ldl"],
     "live/live_worker_test_library.cc": [],
-    # These two take the other functions from the genuine library, and call none of them.
+    # These take the other functions from the genuine library, and call none of them by its name.
     "simulated/event_loop_library.cc": [
+        "-Wl,--no-as-needed",
+        "-l:libcmap.so.4",
+    ],
+    "simulated/reader_library.cc": [
         "-Wl,--no-as-needed",
         "-l:libcmap.so.4",
     ],
@@ -87,7 +91,10 @@ BESIDE_DAEMON = {
 cc_room_tests(
     data = SIMULATED + ["//sim/host:imports_test_library.so"],
     others = {
-        "faults_match_live_test": BESIDE_DAEMON,
+        "faults_match_live_test": dict(
+            BESIDE_DAEMON,
+            data = LIVE + [":reader_library.so"],
+        ),
         "sim_matches_live_test": dict(
             BESIDE_DAEMON,
             size = "large",
@@ -114,6 +121,7 @@ cc_room_tests(
             ),
             "data": SIMULATED + [
                 ":event_loop_library.so",
+                ":reader_library.so",
                 ":stack_bytes.so",
                 "//fixtures/plans:fault_traces",
                 "//fixtures/programs:plan_client",

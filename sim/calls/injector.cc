@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/plan/occurrences.h"
+
 namespace cmapsim {
 inline namespace calls {
 namespace {
@@ -36,6 +38,7 @@ void Injector::Begin(const Plan& plan, const ProgramName& process) {
   plan_ = &plan;
   process_ = process;
   calls_ = 0;
+  recovered_ns_ = 0;
   counts_.fill(0);
   if (plan.faults.empty() && names_.empty()) return;  // the run before had no faults either
   counts_at_injection_.fill(0);
@@ -92,6 +95,8 @@ bool Injector::IsDue(size_t index, int64_t occurrence) {
 
 void Injector::Note(size_t index, int64_t occurrence, Nanos now_ns) {
   ++injections_[index];
+  if (const Nanos held_ns = TimeToRecover(plan_->faults[index]); held_ns > 0)
+    recovered_ns_ = std::max(recovered_ns_, now_ns + held_ns);
   counts_at_injection_ = counts_;
   reached_at_injection_ = reached_;
   trace_.Begin(now_ns, '*')

@@ -117,6 +117,8 @@ class Injector {
   [[nodiscard]] int64_t reached_at_injection(FaultKind kind) const {
     return reached_at_injection_[static_cast<size_t>(kind)];
   }
+  // When all threads have got over the faults so far (TimeToRecover).
+  [[nodiscard]] Nanos recovered_ns() const { return recovered_ns_; }
   // How often each of the plan's faults was injected.
   [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }
 
@@ -130,6 +132,7 @@ class Injector {
   const Plan* plan_ = nullptr;
   ProgramName process_ = {};
   int64_t calls_ = 0;
+  Nanos recovered_ns_ = 0;
   std::array<int64_t, kLibcCallCount> counts_{};
   std::array<int64_t, kLibcCallCount> counts_at_injection_{};
   std::array<int64_t, kFaultKindCount> reached_{};

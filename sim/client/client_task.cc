@@ -117,6 +117,8 @@ void ClientTask::Reset() {
   process_names_.Clear();
   address_names_.Clear();
   handlers_.fill({});
+  open_.clear();
+  has_rested_ = false;
   outputs_.Reset();
   g_stack_filling = 0;
 }
@@ -125,6 +127,7 @@ void ClientTask::Run(const Plan& plan) {
   g_running = this;
   plan_ = &plan;
   RunSteps(plan.steps);
+  AwaitRest();  // a thread may still have to free what its connection had
   g_running = nullptr;
 }
 
@@ -134,9 +137,13 @@ void ClientTask::RunSteps(const std::vector<Step>& steps) {
 
 void ClientTask::RunStep(const Step& step) {
   if (IsOtherStep(step)) {
+    // The rest comes first, so that the step falls into the call for which it was timed.
+    if (step.after_ns) AwaitRest();
+    has_rested_ = has_rested_ && step.after_ns;
     world_.OtherStep(step);
     return;
   }
+  if (step.op != Op::kDispatch && step.op != Op::kPoll) has_rested_ = false;
   const bool typed = RowOf(step.op).type != ValueType::kUnset;
   switch (PageOf(step.op)) {
     case Page::kInitialize:
@@ -197,6 +204,21 @@ void ClientTask::RunStep(const Step& step) {
   }
 }
 
+Nanos ClientTask::AwaitRest() {
+  constexpr int kMostPauses = 8;  // a fault may come again and again
+  RestPeriod rest = world_.RestNeeded();
+  if (rest.duration_ns == 0) return 0;
+  Nanos since_ns = world_.Now() - (has_rested_ ? rest.duration_ns : 0);
+  for (int i = 0; i < kMostPauses; ++i, rest = world_.RestNeeded()) {
+    since_ns = std::max(since_ns, rest.recovered_ns);
+    const Nanos left_ns = since_ns + rest.duration_ns - world_.Now();
+    if (left_ns <= 0) break;
+    world_.Sleep(left_ns);
+  }
+  has_rested_ = true;
+  return rest.duration_ns;
+}
+
 cmap_handle_t ClientTask::Handle(const Step& step) {
   return step.raw_handle ? *step.raw_handle : Slot(handles_, step.connection);
 }
@@ -211,8 +233,30 @@ TraceWriter& ClientTask::BeginCall(const Step& step) {
 
 TraceWriter& ClientTask::BeginCallOnConnection(const Step& step) {
   TraceWriter& line = BeginCall(step);
-  if (step.raw_handle) return line.Word("connection=raw");
-  return line.Named("connection", "", step.connection);
+  step.raw_handle ? line.Word("connection=raw") : line.Named("connection", "", step.connection);
+  MarkIfIssued(line, {Handle(step)}, step.raw_handle ? kNoSlot : step.connection);
+  return line;
+}
+
+void ClientTask::MarkIfIssued(TraceWriter& call, const OpenHandle& handle, int32_t slot) {
+  const auto [first, last] = open_.equal_range(handle);
+  const auto is_own = [slot](const auto& one) { return slot != kNoSlot && one.second == slot; };
+  if (first == last || std::any_of(first, last, is_own)) return;
+  switch (handle.kind) {
+    case OpenHandle::kConnection:
+      call.Named("issued", "h", handle_names_.Of(handle.connection));
+      return;
+    case OpenHandle::kTracker:
+      call.Named("issued", "k", track_names_.Of(handle.number));
+      return;
+    case OpenHandle::kIterator:
+      call.Named("issued", "i", iter_names_.Of(handle.number));
+  }
+}
+
+void ClientTask::MarkIfIssuedIterator(TraceWriter& call, const Step& step) {
+  MarkIfIssued(call, {Handle(step), OpenHandle::kIterator, IterHandle(step)},
+               step.raw_iterator ? kNoSlot : step.iterator);
 }
 
 TraceWriter& ClientTask::BeginReturn(const Step& step, int64_t result) {
@@ -245,19 +289,27 @@ void ClientTask::Initialize(const Step& step) {
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && out != nullptr) {
     Slot(handles_, step.connection) = handle.Get();
+    open_.emplace(OpenHandle{handle.Get()}, step.connection);
     line.Named("handle", "h", handle_names_.Of(handle.Get()));
   }
   EndReturn(line, result, {{"handle", handle.Touched()}});
 }
 
 void ClientTask::OnConnection(const Step& step) {
+  const Nanos rest_ns = step.op == Op::kDispatch ? AwaitRest() : 0;
+  has_rested_ = false;
   const cmap_handle_t handle = Handle(step);
   TraceWriter& call = BeginCallOnConnection(step);
   if (step.op == Op::kDispatch) call.Field("mode", DispatchModeName(step.mode));
+  if (rest_ns > 0) call.Field("rest", rest_ns);
   call.End();
   int64_t result = kNotOffered;
   if (step.op == Op::kFinalize) {
     result = Call(world_, api_.cmap_finalize, handle);
+    if (result == CS_OK) {
+      open_.erase(open_.lower_bound({handle}),
+                  open_.upper_bound({handle, OpenHandle::kIterator, UINT64_MAX}));
+    }
   } else if (step.op == Op::kDispatch) {
     result = Call(world_, api_.cmap_dispatch, handle, static_cast<cs_dispatch_flags_t>(step.mode));
   } else {
@@ -265,6 +317,7 @@ void ClientTask::OnConnection(const Step& step) {
     result =
         Call(world_, api_.cmap_context_set, handle, reinterpret_cast<const void*>(step.context));
   }
+  has_rested_ = false;  // a callback or another task may have rested
   BeginReturn(step, result).End();
 }
 
@@ -356,6 +409,7 @@ void ClientTask::IterInit(const Step& step) {
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && !step.null_output) {
     Slot(iterators_, step.iterator) = iter.Get();
+    open_.emplace(OpenHandle{handle, OpenHandle::kIterator, iter.Get()}, step.iterator);
     line.Named("iter", "i", iter_names_.Of(iter.Get()));
   }
   EndReturn(line, result, {{"iter", iter.Touched()}});
@@ -364,6 +418,7 @@ void ClientTask::IterInit(const Step& step) {
 void ClientTask::IterNext(const Step& step) {
   const cmap_handle_t handle = Handle(step);
   TraceWriter& call = BeginCallOnConnection(step);
+  MarkIfIssuedIterator(call, step);
   if (step.null_value_len) call.Field("value_len", kTraceNull);
   if (step.null_type) call.Field("type", kTraceNull);
   call.End();
@@ -388,8 +443,13 @@ void ClientTask::IterNext(const Step& step) {
 
 void ClientTask::IterFinalize(const Step& step) {
   const cmap_handle_t handle = Handle(step);
-  BeginCallOnConnection(step).End();
-  BeginReturn(step, Call(world_, api_.cmap_iter_finalize, handle, IterHandle(step))).End();
+  const cmap_iter_handle_t iter = IterHandle(step);
+  TraceWriter& call = BeginCallOnConnection(step);
+  MarkIfIssuedIterator(call, step);
+  call.End();
+  const int64_t result = Call(world_, api_.cmap_iter_finalize, handle, iter);
+  if (result == CS_OK) open_.erase({handle, OpenHandle::kIterator, iter});
+  BeginReturn(step, result).End();
 }
 
 void ClientTask::TrackAdd(const Step& step) {
@@ -397,6 +457,10 @@ void ClientTask::TrackAdd(const Step& step) {
   BeginCallWithKey(step).Field("track", step.track).End();
   const int32_t slot = step.tracker % kTrackerSlots;
   Slot(trackers_, slot) = Tracker{&step, 0, 0};
+  // If the call fails, the slot is empty, even though its old tracker may have had the handle 0.
+  for (auto [at, end] = open_.equal_range({handle, OpenHandle::kTracker}); at != end; ++at) {
+    if (at->second == slot) at->second = kNoSlot;
+  }
   const Output<cmap_track_handle_t> track(outputs_);
   const InputText key(outputs_, step.key);
   const int64_t result = Call(world_, api_.cmap_track_add, handle, key.Place(), step.track,
@@ -406,6 +470,7 @@ void ClientTask::TrackAdd(const Step& step) {
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && !step.null_output) {
     Slot(trackers_, slot).handle = track.Get();
+    open_.emplace(OpenHandle{handle, OpenHandle::kTracker, track.Get()}, slot);
     line.Named("track", "k", track_names_.Of(track.Get()));
   }
   EndReturn(line, result, {{"track", track.Touched()}});
@@ -419,23 +484,32 @@ void ClientTask::TrackDelete(const Step& step) {
   } else {
     call.Field("tracker", step.tracker);
   }
+  const int32_t slot = step.raw_track ? kNoSlot : step.tracker % kTrackerSlots;
+  const cmap_track_handle_t track = step.raw_track ? *step.raw_track : Slot(trackers_, slot).handle;
+  MarkIfIssued(call, {handle, OpenHandle::kTracker, track}, slot);
   call.End();
-  const cmap_track_handle_t track =
-      step.raw_track ? *step.raw_track : Slot(trackers_, step.tracker % kTrackerSlots).handle;
-  BeginReturn(step, Call(world_, api_.cmap_track_delete, handle, track)).End();
+  const int64_t result = Call(world_, api_.cmap_track_delete, handle, track);
+  if (result == CS_OK) open_.erase({handle, OpenHandle::kTracker, track});
+  BeginReturn(step, result).End();
 }
 
 void ClientTask::PollStep(const Step& step) {
+  const Nanos rest_ns = AwaitRest();
+  has_rested_ = false;
   const cmap_handle_t handle = Handle(step);
-  BeginCallOnConnection(step).Field("timeout", step.duration_ns).End();
+  TraceWriter& call = BeginCallOnConnection(step).Field("timeout", step.duration_ns);
+  if (rest_ns > 0) call.Field("rest", rest_ns);
+  call.End();
   int fd = -1;
   const int64_t result = Call(world_, api_.cmap_fd_get, handle, &fd);
   if (result != CS_OK) {
     BeginReturn(step, result).End();
     return;
   }
+  if (rest_ns == 0) AwaitRest();  // cmap_fd_get may have started the library's first thread
   struct pollfd entry = {fd, POLLIN, 0};
   const int ready = world_.Poll(&entry, 1, step.duration_ns);
+  has_rested_ = false;
   scratch_.clear();
   const auto add = [this](bool present, std::string_view name) {
     if (!present) return;

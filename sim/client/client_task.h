@@ -14,6 +14,7 @@
 #include <deque>
 #include <functional>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,16 @@ struct pollfd;
 
 namespace cmapsim {
 inline namespace client {
+
+// How long library and service get to come to rest, in virtual time.
+inline constexpr Nanos kVirtualRest = 100 * kMillisecond;
+
+// A thread of the library, or a service, may still be at work when a call has returned. The client
+// then pauses before it looks for events.
+struct RestPeriod {
+  Nanos duration_ns = 0;   // 0: no pause is needed
+  Nanos recovered_ns = 0;  // it counts from this time at the earliest, because of a fault
+};
 
 // What a client task needs from the world around the library.
 class ClientEnvironment {
@@ -58,6 +69,7 @@ class ClientEnvironment {
   // Takes all free descriptors below kFirstFreeDescriptor, by default with real files. Returns
   // false, and takes none, if the process may not have so many.
   [[nodiscard]] virtual bool OpenFiles();
+  [[nodiscard]] virtual RestPeriod RestNeeded() { return {}; }
 };
 
 class ClientTask {
@@ -100,9 +112,22 @@ class ClientTask {
     std::vector<uint64_t> seen_;
   };
 
+  // A handle that the library has issued, and not taken back.
+  struct OpenHandle {
+    enum Kind : uint8_t { kConnection, kTracker, kIterator };
+    cmap_handle_t connection;
+    Kind kind = kConnection;
+    uint64_t number = 0;  // of a tracker or an iterator
+
+    auto operator<=>(const OpenHandle&) const = default;
+  };
+  static constexpr int32_t kNoSlot = -1;
+
   void RunSteps(const std::vector<Step>& steps);
   void RunStep(const Step& step);
   void React(const std::vector<Reaction>& reactions, int64_t nth);
+  // Returns the duration of the rest, or 0.
+  Nanos AwaitRest();
   void StartTask(const Step& step);
   void Sigaction(const Step& step);
   [[nodiscard]] cmap_handle_t Handle(const Step& step);
@@ -110,6 +135,10 @@ class ClientTask {
   TraceWriter& Line(char mark);
   TraceWriter& BeginCall(const Step& step);
   TraceWriter& BeginCallOnConnection(const Step& step);
+  // Adds `issued` to the call's line if the step passes an open handle that it has not got by its
+  // slot: as a number, from an empty slot, or as an old handle that was issued again.
+  void MarkIfIssued(TraceWriter& call, const OpenHandle& handle, int32_t slot);
+  void MarkIfIssuedIterator(TraceWriter& call, const Step& step);
   // The text of a key that the library returned, for the trace. Valid until scratch_ is used again.
   std::string_view GivenKey(std::string_view key);
   TraceWriter& BeginCallWithKey(const Step& step);
@@ -149,6 +178,8 @@ class ClientTask {
   std::deque<cmap_iter_handle_t> iterators_;
   std::array<Handler, 32> handlers_;  // by signal
   Names handle_names_, track_names_, iter_names_, fd_names_, process_names_, address_names_;
+  std::multimap<OpenHandle, int32_t> open_;  // with the slot that got it
+  bool has_rested_ = false;                  // and only scheduled steps of others since
   Outputs outputs_;
   std::string scratch_;
 };

@@ -119,6 +119,38 @@ TEST(ClientTaskTest, EveryOperationCallsTheFunctionOfItsNameOrIsNotOffered) {
   EXPECT_EQ(called.size(), std::size(kFunctions));
 }
 
+// Each handle is the lowest number that is free, from 0, as a descriptor is.
+TEST(ClientTaskTest, ACallShowsAnOpenHandleThatItHasNotGotByItsSlot) {
+  CmapApi api = FailingLibrary();
+  api.cmap_initialize = [](cmap_handle_t* handle) { return *handle = 0, CS_OK; };
+  api.cmap_finalize = [](cmap_handle_t) { return CS_OK; };
+  api.cmap_iter_init = [](cmap_handle_t, const char*, cmap_iter_handle_t* iter) {
+    return *iter = 0, CS_OK;
+  };
+  api.cmap_iter_finalize = [](cmap_handle_t, cmap_iter_handle_t) { return CS_OK; };
+  api.cmap_track_add = [](cmap_handle_t, const char*, int32_t, cmap_notify_fn_t, void*,
+                          cmap_track_handle_t* track) { return *track = 0, CS_OK; };
+  const auto issued_in = [&](const std::string& steps) {
+    const std::string trace = TraceOf(
+        "{op: initialize}, {op: iter_init}, {op: track_add, key: a, track: [add]}, " + steps, api);
+    EXPECT_NE(trace.find("> 3 "), trace.npos) << trace;
+    const size_t at = trace.find(" issued=");
+    return at == trace.npos ? "" : trace.substr(trace.find('=', at) + 1, 2);
+  };
+  EXPECT_EQ(issued_in("{op: fd_get}, {op: iter_next}, {op: track_delete}"), "");
+  EXPECT_EQ(issued_in("{op: fd_get, handle: 1}, {op: iter_next, iter_handle: 1}"), "");
+  EXPECT_EQ(issued_in("{op: fd_get, handle: 0}"), "h1");
+  EXPECT_EQ(issued_in("{op: fd_get, connection: 1}"), "h1");
+  EXPECT_EQ(issued_in("{op: iter_next, iter_handle: 0}"), "i1");
+  EXPECT_EQ(issued_in("{op: iter_finalize, iterator: 1}"), "i1");
+  EXPECT_EQ(issued_in("{op: track_delete, track_handle: 0}"), "k1");
+  EXPECT_EQ(issued_in("{op: iter_finalize}, {op: iter_next, iter_handle: 0}"), "");
+  EXPECT_EQ(
+      issued_in("{op: finalize}, {op: fd_get, handle: 0}, {op: track_delete, track_handle: 0}"),
+      "");
+  EXPECT_EQ(issued_in("{op: finalize}, {op: initialize, connection: 1}, {op: fd_get}"), "h1");
+}
+
 std::string g_key;
 std::string g_bytes;
 

@@ -30,6 +30,13 @@ struct Occurrences {
   return fault.kind == FaultKind::kHostShort || RowOf(fault.kind).Lies();
 }
 
+// How long the thread that a fault hits may be held up by it. A library may sleep for a second
+// before it repeats a call that has failed.
+[[nodiscard]] inline Nanos TimeToRecover(const Fault& fault) {
+  if (fault.kind == FaultKind::kHostDelay) return fault.delay_ns;
+  return fault.kind == FaultKind::kHostErrno ? kSecond : 0;
+}
+
 // Reads fields such as "poll=3 service.reply.delay=2".
 void ReadOccurrences(std::string_view fields, Occurrences& out);
 

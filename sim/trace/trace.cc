@@ -139,7 +139,11 @@ std::string ApiTraceWithoutTime(std::string_view trace) {
     const TraceLine line = TakeLine(trace);
     if (line.mark == '|') continue;
     api += '-';
-    api.append(line.text.substr(line.time.size()));
+    const std::string_view text = line.text.substr(line.time.size());
+    // The rest before a call is a time too.
+    const size_t rest = line.mark == '>' ? text.find(" rest=") : text.npos;
+    api.append(text.substr(0, rest));
+    if (rest != text.npos) api.append(text.substr(std::min(text.find(' ', rest + 1), text.size())));
     api += '\n';
   }
   return api;

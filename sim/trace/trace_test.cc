@@ -112,6 +112,8 @@ RC_GTEST_PROP(Trace, AnyTextCanBeParsed, ()) {
 TEST(Trace, ForComparisonHasNoTimesAndNoHostLevel) {
   EXPECT_EQ(ApiTraceWithoutTime("0 > 3 dispatch connection=h1\n12 | poll x | y\n34 = stall 1h\n"),
             "- > 3 dispatch connection=h1\n- = stall 1h\n");
+  EXPECT_EQ(ApiTraceWithoutTime("5 > 3 poll rest=5\n5 > 4 poll rest=5 task=1\n"),
+            "- > 3 poll\n- > 4 poll task=1\n");
   EXPECT_EQ(ApiTraceWithoutTime(""), "");
 }
 

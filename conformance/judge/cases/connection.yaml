@@ -448,3 +448,24 @@ cases:
       < 2 CS_OK ready=none
       = finished
     departs: cmap_fd_get.poll [service.gone_socket] not ready though the service is gone
+  - name: a number that the library has issued is no invalid handle
+    steps: |
+      {op: initialize}
+      {op: finalize, handle: 4294967296}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 finalize connection=raw issued=h1
+      < 1 CS_OK
+      = finished
+  - name: nor is that of an empty slot, in a history
+    plan: "tasks: [{task: 1, steps: [{op: fd_get}]}]\n"
+    steps: |
+      {op: initialize}
+      {op: fd_get, connection: 1}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 fd_get connection=1 issued=h1
+      < 1 CS_OK fd=fd1
+      = finished

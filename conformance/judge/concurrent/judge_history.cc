@@ -10,6 +10,7 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/model/event_room.h"
 #include "conformance/judge/trace_lines.h"
+#include "sim/plan/occurrences.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -39,7 +40,8 @@ class HistoryJudge {
         history_(history),
         from_(from),
         live_(live),
-        event_delay_ns_(MostEventDelay(*history.plan, std::ssize(history.moments), live)),
+        event_delay_ns_(
+            MostEventDelay(*history.plan, std::ssize(history.moments), live, history.rest_ns)),
         worlds_(CmapModel{&history}) {}
 
   void Judge() {
@@ -68,6 +70,8 @@ class HistoryJudge {
       case Moment::Kind::kOther:
         return OnOther(At(moment.operation));
       case Moment::Kind::kFault:
+        if (const Nanos held_ns = TimeToRecover(*moment.fault); held_ns > 0)
+          held_until_ns_ = std::max(held_until_ns_, moment.event->at_ns + held_ns);
         return OnFault(*moment.fault);
       case Moment::Kind::kEnding:
         return OnEnding();
@@ -283,10 +287,27 @@ class HistoryJudge {
 
   // --- dispatches
 
+  // Tells whether a thread of the library may not have come to rest since a fault.
+  bool IsHeldUp(const Operation& dispatch) const {
+    return history_.rest_ns > 0 && dispatch.begun_ns < held_until_ns_ + history_.rest_ns;
+  }
+
+  // Returns the line up to which the library must have seen all when the dispatch began.
+  int32_t SeenBefore(const Operation& dispatch) const {
+    int32_t line = dispatch.called;
+    const Nanos rested_since_ns = dispatch.begun_ns - history_.rest_ns;
+    while (line > At(dispatch.connection).called &&
+           (IsHeldUp(dispatch) ||
+            history_.moments[static_cast<size_t>(line - 1)].event->at_ns > rested_since_ns)) {
+      --line;
+    }
+    return line;
+  }
+
   // Counts the notifications that this dispatch must have found: their causes had returned before
   // it began.
   int64_t SurelyPending(const Linearization& world, const Operation& dispatch) const {
-    if (dispatch.hits.HidesEvents()) return 0;
+    if (dispatch.hits.HidesEvents() || IsHeldUp(dispatch)) return 0;
     if (event_delay_ns_ > 0 && history_.stops) return 0;
     return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
       return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
@@ -352,7 +373,7 @@ class HistoryJudge {
     if (KilledBefore(history_, dispatch, dispatch.returned)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
       if (failed) return Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
-      if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, dispatch.called) &&
+      if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, SeenBefore(dispatch)) &&
           !MayMeetGhost(dispatch) && !dispatch.hits.HidesEvents()) {
         return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
                        dispatch, "expected CS_ERR_LIBRARY, because the service is gone");
@@ -503,7 +524,8 @@ class HistoryJudge {
   History& history_;
   int32_t from_;
   bool live_;
-  Nanos event_delay_ns_;  // at most
+  Nanos event_delay_ns_;     // at most
+  Nanos held_until_ns_ = 0;  // by a fault, in some thread
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
   Index<Operation> last_;         // the call that was made last

@@ -47,6 +47,7 @@ class Relating {
   void EndAt(int32_t line) { history_.beyond = std::min(history_.beyond, line); }
 
   void Follow(Moment& moment) {
+    if (moment.has_issued_handle) EndAt(line_);
     if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
     if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
     if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
@@ -57,6 +58,9 @@ class Relating {
     if (MeaningOf(fault.kind) == FaultMeaning::kCuts || IsErrno(fault)) {
       for (const Operation* operation : open_) shaken_.emplace(ConnectionOf(*operation), line_);
     }
+    // The fault may have hit a thread of the library, which may work for any connection.
+    if (!IsErrno(fault) || history_.rest_ns == 0) return;
+    for (const auto& [number, slot] : connections_) shaken_.emplace(slot.holds, line_);
   }
 
   void OnCall(Operation& operation) {

@@ -40,13 +40,12 @@ bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns
   if (at == state.under_way.end()) return false;
   if (step.op == Op::kService) state.service.UnderWay(step.action, -1);
   if (succeeded && ChangesKey(step)) {
-    const Nanos delay_ns =
-        MostEventDelay(state.plan, static_cast<int64_t>(state.delivery.events().next().number()),
-                       state.options.live);
+    const Nanos due_ns =
+        state.delivery.DueOf(now_ns, static_cast<int64_t>(state.delivery.events().next().number()));
     if (!at->committed) {
-      Commit(state, *at, now_ns, now_ns + delay_ns);
+      Commit(state, *at, now_ns, due_ns);
     } else if (at->change) {
-      state.delivery.DueBy(at->change, now_ns + delay_ns);
+      state.delivery.DueBy(at->change, due_ns);
     }
   }
   state.under_way.erase(at);

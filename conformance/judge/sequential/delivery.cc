@@ -19,6 +19,18 @@ SituationId GhostSituation(const Pending& pending) {
   return pending.ghost_first ? SituationId::kDeletedTrackerFirst : SituationId::kUsual;
 }
 
+void Delivery::HoldUp(Nanos now_ns, Nanos until_ns) {
+  held_until_ns_ = std::max(held_until_ns_, until_ns);
+  for (Event& e : events_) {
+    if (e.due_ns > now_ns) e.due_ns = std::max(e.due_ns, SaturatingAdd(until_ns, rest_ns_));
+  }
+}
+
+Nanos Delivery::DueOf(Nanos now_ns, int64_t events_before) const {
+  return std::max(SaturatingAdd(now_ns, MostEventDelay(plan_, events_before, live_, rest_ns_)),
+                  SaturatingAdd(held_until_ns_, rest_ns_));
+}
+
 Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, int32_t caused_in) {
   const Index<MapChange> index = changes_.Add(std::move(change));
   const MapChange& c = changes_[index];
@@ -35,7 +47,7 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
     NoteFlood(connection);
-    e.due_ns = SaturatingAdd(now_ns, MostEventDelay(plan_, std::ssize(connection.queue_), live_));
+    e.due_ns = DueOf(now_ns, std::ssize(connection.queue_));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
@@ -64,7 +76,7 @@ void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
   for (auto sent = c.queue_.begin(); sent != next; ++sent) {
     Event& e = events_[*sent];
     if (c.flooded_ && e.change == events_[*next].change) break;
-    if (std::exchange(e.held_back, false)) e.due_ns = std::max(e.due_ns, now_ns);
+    if (std::exchange(e.held_back, false)) e.due_ns = std::max(e.due_ns, now_ns + rest_ns_);
   }
 }
 

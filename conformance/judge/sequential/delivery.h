@@ -123,6 +123,15 @@ class Delivery {
   Delivery(const Plan& plan, bool live, const ServiceModel& service, Table<Tracker>& trackers)
       : plan_(plan), live_(live), service_(service), trackers_(trackers) {}
 
+  // Call this before the first change. See History::rest_ns.
+  void SetRest(Nanos rest_ns) { rest_ns_ = rest_ns; }
+  // A fault holds up some thread until then, and so all events that are not due yet.
+  void HoldUp(Nanos now_ns, Nanos until_ns);
+  // When the event of a change at `now_ns` has arrived, if so many are before it.
+  [[nodiscard]] Nanos DueOf(Nanos now_ns, int64_t events_before) const;
+  // Tells whether a fault may have held up a thread of the library after this time.
+  [[nodiscard]] bool IsHeldUpAfter(Nanos at_ns) const { return at_ns < held_until_ns_; }
+
   // Adds a change, and an event for each tracker that must be told. `doubtful`: the events may
   // never come.
   Index<MapChange> Tell(MapChange change, bool doubtful, Nanos now_ns, int32_t caused_in);
@@ -187,6 +196,8 @@ class Delivery {
 
   const Plan& plan_;
   bool live_;
+  Nanos rest_ns_ = 0;
+  Nanos held_until_ns_ = 0;
   const ServiceModel& service_;
   Table<Tracker>& trackers_;
   Table<MapChange> changes_;

@@ -179,6 +179,7 @@ void JudgePoll(RunState& state, const Call& call) {
   }
   if (!ready) return call.Conforms("cmap_fd_get.poll", "not ready");
   if (pending.waiting > 0 || !state.under_way.empty()) return;
+  if (state.delivery.IsHeldUpAfter(call.begun_ns)) return;
   if (pending.ghosts > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
   call.DepartsWith("cmap_fd_get.poll", "ready without a callback pending",
                    "no callback is pending, so cmap_dispatch would block");

@@ -166,7 +166,9 @@ void JudgeByMode(RunState& state, const Call& call) {
   // A library may sleep before it repeats a call that has failed.
   const Nanos excused_ns =
       call.hits().HostDelay() + (call.hits().Has(DispatchRow::kError) ? kSecond : 0);
-  if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0)) {
+  // It may also wait for a lock of another thread that a fault holds up.
+  if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0) &&
+      !state.delivery.IsHeldUpAfter(call.begun_ns)) {
     return call.DepartsWith(
         ClauseOf(*call.step), "waited",
         fmt::format("the call took {} beside its callbacks", FormatDuration(call.waited_ns)));

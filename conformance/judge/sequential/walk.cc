@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/judge/sequential/rules.h"
+#include "sim/plan/occurrences.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -52,6 +53,7 @@ bool WalkFollows(const Plan& plan) {
 
 Walk::Walk(RunState& state, History& history)
     : state_(state), history_(history), steps_left_(state.plan.steps) {
+  state_.delivery.SetRest(history.rest_ns);
   Reach(steps_left_);
 }
 
@@ -67,6 +69,8 @@ bool Walk::Next(const Moment& moment) {
   switch (moment.kind) {
     case Moment::Kind::kCall:
       if (StartsOrJoins(moment.step)) return OnStartOrJoin(history_.operations[moment.operation]);
+      // The model does not know what such a call acts on.
+      state_.derailed = state_.derailed || moment.has_issued_handle;
       return OnCall(history_.operations[moment.operation], now_ns);
     case Moment::Kind::kReturn:
       if (!StartsOrJoins(moment.step)) {
@@ -172,6 +176,13 @@ void Walk::NoteBeginning(Call& call) {
   }
   if (step.op == Op::kDispatch || step.op == Op::kPoll) {
     call.at_begin = state_.delivery.Look(*call.connection, call.begun_ns);
+    // The thread that reads the connection may not have seen its end yet.
+    const Nanos rested_since_ns = call.begun_ns - history_.rest_ns;
+    if (call.surely_dead && history_.rest_ns > 0 &&
+        (rested_since_ns < killed_ns_ || state_.delivery.IsHeldUpAfter(rested_since_ns))) {
+      call.surely_dead = false;
+      call.died = true;
+    }
   }
 }
 
@@ -252,7 +263,9 @@ void Walk::OnFault(const Moment& moment) {
     }
     state_.service.Answered();
     state_.KillService();
+    killed_ns_ = now_ns;
   }
+  if (history_.rest_ns > 0) HoldUpThreads(fault, now_ns);
   state_.service.Follow(moment);
   if (meaning == FaultMeaning::kStops) DoubtLateEvents(now_ns);
   if (fault.kind == FaultKind::kServiceReplyDelay) {
@@ -268,9 +281,18 @@ void Walk::OnFault(const Moment& moment) {
   if (meaning == FaultMeaning::kStops) call->perhaps_stopped = true;
 }
 
-// A stopped service does not send the events that a fault has delayed.
+// The fault may have hit a thread of the library, which may work for any connection.
+void Walk::HoldUpThreads(const Fault& fault, Nanos now_ns) {
+  const Nanos held_ns = TimeToRecover(fault);
+  if (held_ns == 0) return;
+  state_.delivery.HoldUp(now_ns, now_ns + held_ns);
+  slow_until_ns_ = std::max(slow_until_ns_, now_ns + held_ns);
+  for (Connection& c : state_.connections) c.shaken = c.shaken || IsErrno(fault);
+}
+
+// A stopped service does not send the events that it or a fault has delayed.
 void Walk::DoubtLateEvents(Nanos now_ns) {
-  if (!has_delayed_events_) return;
+  if (!has_delayed_events_ && history_.rest_ns == 0) return;
   state_.delivery.Doubt([now_ns](const Event& e) { return e.due_ns > now_ns; });
 }
 
@@ -334,7 +356,10 @@ void Walk::Carry(const Operation& other) {
     state_.Change(step, now_ns);
     return;
   }
-  if (step.action == ServiceAction::kKill) return state_.KillService();
+  if (step.action == ServiceAction::kKill) {
+    killed_ns_ = now_ns;
+    return state_.KillService();
+  }
   state_.service.Carried(step.action);
   if (step.action == ServiceAction::kStop) DoubtLateEvents(now_ns);
   if (step.action == ServiceAction::kStart) state_.map.Reset();

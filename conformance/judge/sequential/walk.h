@@ -41,6 +41,7 @@ class Walk {
   void OnOther(const Operation& operation);
   bool OnEnding();
   void DoubtLateEvents(Nanos now_ns);
+  void HoldUpThreads(const Fault& fault, Nanos now_ns);
 
   // Returns the steps behind this one of the client. Nothing: the plan does not allow it next.
   [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Operation& call);
@@ -63,6 +64,7 @@ class Walk {
   Nanos slow_until_ns_ = -1;  // a delayed reply holds up those behind it
   bool has_delayed_events_ = false;
   Nanos last_ns_ = 0;
+  Nanos killed_ns_ = 0;  // when the service last died
 };
 
 }  // namespace judge

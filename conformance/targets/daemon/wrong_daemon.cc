@@ -13,15 +13,20 @@
 //   event_for_slot           addresses an event to the tracker that has the slot now
 //   untrack_drops_queue      empties a connection's queue when one of its trackers is deleted
 //   forgets_quiet_client     sends no events to a client whose last request is a minute old
+//
+// With event_after_reply it is right: a timer sends each event a millisecond later.
 #include <dlfcn.h>
 #include <qb/qbhdb.h>
 #include <qb/qbipcs.h>
+#include <qb/qbloop.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
 #include <ctime>
+#include <deque>
 #include <map>
 #include <string>
 #include <string_view>
@@ -82,6 +87,36 @@ time_t MonotonicSeconds() {
   return now.tv_sec;
 }
 
+// Each holds a reference to its connection.
+std::map<qb_ipcs_connection_t*, std::deque<std::string>> g_late_events;
+
+void SendLateEvents(void* /*data*/);
+
+void SendLater() {
+  constexpr uint64_t kMillisecond = 1'000'000;
+  GENUINE(qb_loop_timer_add);
+  qb_loop_timer_handle timer = 0;
+  genuine(nullptr, QB_LOOP_MED, kMillisecond, nullptr, &SendLateEvents, &timer);
+}
+
+void SendLateEvents(void* /*data*/) {
+  GENUINE(qb_ipcs_event_send);
+  for (auto at = g_late_events.begin(); at != g_late_events.end();) {
+    auto& [to, events] = *at;
+    while (!events.empty() && genuine(to, events[0].data(), events[0].size()) != -EAGAIN)
+      events.pop_front();
+    if (events.empty()) qb_ipcs_connection_unref(to);
+    at = events.empty() ? g_late_events.erase(at) : std::next(at);
+  }
+  if (!g_late_events.empty()) SendLater();
+}
+
+void PutOff(qb_ipcs_connection_t* to, const std::string& event) {
+  if (g_late_events.empty()) SendLater();
+  if (!g_late_events.contains(to)) qb_ipcs_connection_ref(to);
+  g_late_events[to].push_back(event);
+}
+
 void BreakDownAtNthReply() {
   const size_t blank = Defect().find(' ');
   static int left = blank != std::string_view::npos ? std::atoi(&Defect()[blank]) : 0;
@@ -121,6 +156,10 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
   }
   if (Defect() == "no_delete_of_statistic" && Load<int32_t>(event, kEventKindAt) == kDeleted &&
       event.compare(kEventKeyAt, strlen("stats."), "stats.") == 0) {
+    return std::ssize(event);
+  }
+  if (Defect() == "event_after_reply") {
+    PutOff(c, event);
     return std::ssize(event);
   }
   if (Defect() == "event_for_slot") {

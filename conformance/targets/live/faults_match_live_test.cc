@@ -90,6 +90,25 @@ TEST_P(FaultsMatchLiveTest, AnIgnoredSignalIsNotInjected) {
   EXPECT_EQ(NeverInjected(Live(plan), 1).size(), 1);
 }
 
+// An allocation of pthread_create itself would fail it with EAGAIN, and so give another result.
+TEST_P(FaultsMatchLiveTest, AReaderThreadGivesTheSameResults) {
+  const std::string library = "conformance/targets/reader_library.so";
+  const auto simulated = OpenForTest(GetParam(), library);
+  auto live = OpenLiveForTest(GetParam(), /*real_time=*/false, library);
+  ASSERT_TRUE(simulated != nullptr && live.has_value());
+  std::string expected = " * ";
+  for (int nth = 1; expected.find(" * ") != std::string::npos; ++nth) {
+    const Plan plan =
+        PlanOf("faults: [{fault: host.calloc.errno, errno: ENOMEM, nth: " + std::to_string(nth) +
+               "}]\n"
+               "steps: [{op: initialize}, {op: track_add, key: test.a, track: [add]},"
+               " {op: set, by: peer, key: test.a, value: uint8:1}, {op: dispatch, mode: ALL}]");
+    expected = Comparable(Trace(*simulated, plan));
+    EXPECT_EQ(Comparable(Trace(**live, plan)), expected);
+  }
+  EXPECT_NE(expected.find(" ! 1 "), std::string::npos) << expected;
+}
+
 TEST_P(FaultsMatchLiveTest, SignalsComeDuringASleepAndStopTheClientAlike) {
   const std::pair<std::string, std::string> plans[] = {
       {"{op: sigaction, signal: SIGUSR1, on_signal: [{steps: [{op: set, key: test.a, value: "

@@ -246,8 +246,8 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   trace.Reset();
   const MessageChannel worker(channel);
   if (case_.orders != nullptr) case_.orders->client_pid = getpid();
-  const auto world =
-      clock_.EnvironmentFor(plan, {steps_, state_, case_.shared, trace, worker, case_.orders});
+  const auto world = clock_.EnvironmentFor(
+      plan, {steps_, state_, case_.shared, trace, worker, case_.orders, options_.service_may_lag});
   ClientTask task(api_, *world, trace);
   Injector injector(trace);
   g_state = &state_;

@@ -26,6 +26,7 @@ inline namespace targets {
 
 struct LiveCaseOptions {
   bool in_world = false;
+  bool service_may_lag = false;  // it may send an event after the reply to the change
   // Called in the client's process before its plan begins; empty: nothing.
   std::function<void()> prepare = {};
   int log_fd = -1;  // the client's standard output and error; -1: /dev/null

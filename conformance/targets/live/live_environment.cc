@@ -72,7 +72,8 @@ LiveEnvironment::LiveEnvironment(const Parts& parts)
       shared_(parts.shared),
       trace_(parts.trace),
       worker_(parts.worker),
-      orders_(parts.orders) {
+      orders_(parts.orders),
+      service_may_lag_(parts.service_may_lag) {
   sigemptyset(&signals_);
   for (const Step* step : steps_) {
     if (step->op == Op::kSignal) sigaddset(&signals_, step->signal);
@@ -141,6 +142,16 @@ void LiveEnvironment::OtherStep(const Step& step) {
     has_stop_pending_ = step.signal == SIGSTOP;
   }
   WriteOtherSteps();
+}
+
+// In real time each rest is paid for, so it is shorter.
+RestPeriod LiveEnvironment::RestNeeded() {
+  constexpr Nanos kRealRest = 5 * kMillisecond;
+  const Injector* const injector = g_real_client.injector;
+  const bool has_threads = injector != nullptr && injector->count(LibcCall::pthread_create) > 0;
+  if (!has_threads && !service_may_lag_) return {};
+  return {IsInWorld() ? kVirtualRest : kRealRest,
+          injector != nullptr ? injector->recovered_ns() : 0};
 }
 
 // As on the virtual host, a handler runs during the sleep, and does not end it.

@@ -36,7 +36,8 @@ class LiveEnvironment : public ClientEnvironment {
     SharedState& shared;
     TraceWriter& trace;
     const MessageChannel& worker;
-    const ServiceOrders* orders;  // has the trace lines of the service's faults; null: it has none
+    const ServiceOrders* orders;   // has the trace lines of the service's faults; null: it has none
+    bool service_may_lag = false;  // it may send an event after the reply to the change
   };
   explicit LiveEnvironment(const Parts& parts);
 
@@ -46,6 +47,7 @@ class LiveEnvironment : public ClientEnvironment {
   void OtherStep(const Step& step) override;
   void Sleep(Nanos duration_ns) override;
   int Poll(struct pollfd* fds, int count, Nanos timeout_ns) override;
+  [[nodiscard]] RestPeriod RestNeeded() override;
   virtual void JoinAllTasks() {}
 
  protected:
@@ -76,6 +78,7 @@ class LiveEnvironment : public ClientEnvironment {
   TraceWriter& trace_;
   const MessageChannel& worker_;
   const ServiceOrders* orders_;
+  const bool service_may_lag_;
   sigset_t signals_;
   bool has_stop_pending_ = false;  // a step has sent SIGSTOP, which no mask can hold back
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in

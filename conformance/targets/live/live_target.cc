@@ -4,13 +4,16 @@
 
 #include <atomic>
 #include <utility>
+#include <vector>
 
 #include "conformance/targets/daemon/service_offer.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {
 
-ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
+ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bool may_lag) {
   const bool is_driver = !spec.driver.empty();
   WorkerOptions worker_options = OptionsFor(spec.worker, spec.library);
   if (is_driver) {
@@ -34,6 +37,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
   if (spec.patient || is_driver) worker_options.arguments.push_back("--grace-ms=240");
   const bool real_time = spec.real_time || is_driver;
   if (real_time) worker_options.arguments.emplace_back("--clock=real");
+  if (may_lag || by_command) worker_options.arguments.emplace_back("--events=late");
   // Worlds that are opened one after the other get different processors.
   static std::atomic<int> jobs = getpid();
   worker_options.arguments.push_back("--job=" + std::to_string(jobs++));
@@ -52,6 +56,27 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
   info.no_service_faults = LineOf(said, "no faults of the service");
   if (is_driver) info.no_service_faults = "the daemon's shim does not know a driver's connections";
   return std::unique_ptr<LiveTarget>(new LiveTarget(std::move(info), std::move(*worker)));
+}
+
+bool LiveTarget::SendsEventsLate() {
+  const auto plan = ParsePlan(R"(cmapsim: 1
+steps:
+  - {op: initialize}
+  - {op: track_add, key: test.a, track: [add]}
+  - {op: set, key: test.a, value: uint8:1}
+  - {op: poll, timeout: 0}
+  - {op: poll, timeout: 1s}
+  - {op: finalize}
+)",
+                              "the probe");
+  const auto trace = plan ? Run(*plan, TraceLevel::kApi) : Error(plan.error());
+  const auto events = ParseTrace(trace ? *trace : "");
+  if (!events) return false;
+  std::vector<std::string_view> polls;
+  for (const TraceEvent& event : *events) {
+    if (const std::string_view ready = event.Field("ready"); !ready.empty()) polls.push_back(ready);
+  }
+  return polls == std::vector<std::string_view>{"none", "in"};
 }
 
 std::string LiveTarget::service_version() const {

@@ -21,13 +21,13 @@ inline constexpr char kLiveWorkerForTest[] = "conformance/targets/live_worker";
 
 // Opens a target beside corosync 3.1.7, the version that the simulator follows. The error says why
 // there is none.
-inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(Transport transport,
-                                                            bool real_time = false) {
+inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
+    Transport transport, bool real_time = false, const std::string& library = kLibraryForTest) {
   if (!std::filesystem::exists("../system/sbin/corosync")) {
     return Error("no corosync is installed; install the package corosync");
   }
   auto live = LiveTarget::Open({.worker = kLiveWorkerForTest,
-                                .library = kLibraryForTest,
+                                .library = library,
                                 .library_sha256 = {},
                                 .version = {},
                                 .corosync = "/usr/sbin/corosync",

@@ -3,7 +3,7 @@
 //
 //   LD_LIBRARY_PATH=DIR cmapsim_live_worker --control-fd=N --trace-fd=N --library=DIR/libcmap.so.4
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
-//       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
+//       [--transport=shm|socket] [--clock=virtual|real] [--events=prompt|late] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N] [--watcher-fd=N]
 //
 // On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
@@ -71,6 +71,7 @@ struct Options {
   std::string library;
   std::string driver;  // a shell command, in place of a library
   std::string clock = "virtual";
+  std::string events = "prompt";  // "late": they may come after the reply
   int log_fd = -1;
   DaemonOptions daemon;
   Patience patience;  // in a world only its `cpu_limit` counts
@@ -108,6 +109,7 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
       {"--library", &options.library},
       {"--driver", &options.driver},
       {"--clock", &options.clock},
+      {"--events", &options.events},
       {"--corosync", &options.daemon.binary},
       {"--service-command", &options.daemon.command},
       {"--corosync-library-dir", &options.daemon.library_dir}};
@@ -241,7 +243,9 @@ class Worker {
 
  private:
   LiveCaseOptions RunOptions(int log_fd) {
-    LiveCaseOptions options = {.in_world = options_.daemon.in_world, .log_fd = log_fd};
+    LiveCaseOptions options = {.in_world = options_.daemon.in_world,
+                               .service_may_lag = options_.events == "late",
+                               .log_fd = log_fd};
     if (!options_.driver.empty()) options.prepare = [this] { driver_.Begin(); };
     return options;
   }

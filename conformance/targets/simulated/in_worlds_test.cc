@@ -27,7 +27,7 @@ TEST(InWorlds, ALibraryHasItsEventLoop) {
     const std::string trace = HostTraceOf(*target, plan);
     EXPECT_HAS(trace, "1000000000 < 3 CS_OK value=uint8:0\n");
     EXPECT_HAS(trace, " | left fds=0 maps=0 files=0 ");
-    EXPECT_HAS(trace, "1000000000 = finished\n");
+    EXPECT_HAS(trace, "1100000000 = finished\n");
     EXPECT_EQ(HostTraceOf(*target, plan), trace);
   }
 }
@@ -54,6 +54,42 @@ TEST(InWorlds, EachPlanDecidesForItself) {
   EXPECT_EQ(HostTraceOf(*target, PlanOf(kBegin)), before);
 }
 
+TEST(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto target = OpenForTest(Transport::kShm, kEventLoop);
+  ASSERT_NE(target, nullptr);
+  std::string told;
+  target->OnNeedOfWorld([&told](std::string_view lacking) { told += lacking; });
+  for (const std::string op : {"inc", "dec", "dec"}) {
+    EXPECT_HAS(TraceOf(*target, PlanOf("steps: [{op: fork}]")), "= finished");
+    EXPECT_HAS(TraceOf(*target, PlanOf(kBegin + ("- {op: " + op) + ", key: test.a}\n")),
+               "< 2 CS_OK");
+    EXPECT_EQ(told, op == "inc" ? "" : "socketpair");
+  }
+}
+
+TEST(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto target = OpenForTest(Transport::kShm, "conformance/targets/reader_library.so");
+  ASSERT_NE(target, nullptr);
+  for (const std::string key : {"test.host", "test.world"}) {
+    const std::string steps =
+        "steps: [{op: initialize}, {op: track_add, key: " + key +
+        ", track: [add]}, {op: set, key: " + key +
+        ", value: 'uint8:1'}, {op: poll, timeout: 0}, {op: dispatch, mode: ALL}]";
+    const std::string trace = TraceOf(*target, PlanOf(steps));
+    EXPECT_HAS(
+        trace,
+        "100000000 > 3 poll connection=0 timeout=0 rest=100000000\n100000000 < 3 CS_OK ready=in\n");
+    EXPECT_HAS(trace, " mode=ALL rest=100000000\n200000000 ! 1 ");
+    // Only the reader sleeps, so the delay is not the caller's.
+    const std::string late =
+        TraceOf(*target, PlanOf("faults: [{fault: host.usleep.delay, delay: 1h}]\n" + steps));
+    EXPECT_HAS(late, "3600100000000 < 3 CS_OK ready=in\n");
+    EXPECT_EQ(target->has_needed_world(), key == "test.world");
+  }
+}
+
 TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
@@ -66,7 +102,7 @@ TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
   const std::string trace = TraceOf(*target, plan);
   EXPECT_HAS(trace, "0 < 2 CS_ERR_NO_RESOURCES\n");
   EXPECT_HAS(trace, "1000000000 < 6 CS_OK task=2\n1000000000 < 4 CS_OK\n");
-  EXPECT_HAS(trace, "1000000000 = deadlock poll\n");
+  EXPECT_HAS(trace, "1100000000 = deadlock poll\n");
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -55,6 +56,8 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   auto trace = WorkerTarget::Run(plan, level);
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
+  if (const std::string_view lacking = SummaryIn(*trace, "lacks"); told_ && !lacking.empty())
+    std::exchange(told_, nullptr)(lacking);
   if (in_worlds_ == nullptr) {
     const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
     auto worker = WorkerProcess::Start(OptionsFor(sim / "process/guest_worker", info().library));

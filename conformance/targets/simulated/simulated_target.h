@@ -7,6 +7,7 @@
 // (sim/host/machine/virtual_host.h). Each plan decides that for itself.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -24,12 +25,15 @@ class SimulatedTarget : public WorkerTarget {
 
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
   [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
+  // `told` gets what the virtual host lacks, such as "socketpair", when the library first needs it.
+  void OnNeedOfWorld(std::function<void(std::string_view)> told) { told_ = std::move(told); }
 
  private:
   SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)
       : WorkerTarget(std::move(info), std::move(worker)), executable_(std::move(executable)) {}
 
   const std::string executable_;
+  std::function<void(std::string_view)> told_;
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it
 };
 

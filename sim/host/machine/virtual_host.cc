@@ -101,6 +101,8 @@ void VirtualHost::End(EndingKind kind, std::string_view detail) {
 void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   ending_ = kind;
   WriteRunSummary(*this);
+  if (code_ == ClientCode::kLibrary && !lacking_.empty())
+    trace_.Begin(Now(), '|').Word("lacks").Word(lacking_).End();
   trace_.BeginLast(Now(), '=').Word(EndingName(kind));
   if (!detail.empty()) trace_.Word(detail);
   trace_.EndLast();
@@ -191,6 +193,11 @@ bool VirtualHost::JoinTask(int32_t number) {
   waits_.Until(
       kForever, [task] { return task->finished; }, "join");
   return true;
+}
+
+RestPeriod VirtualHost::RestNeeded() {
+  return {injector_.count(LibcCall::pthread_create) > 0 ? kVirtualRest : 0,
+          injector_.recovered_ns()};
 }
 
 void VirtualHost::Take(LibcCall call, InjectedFaults& injected) {

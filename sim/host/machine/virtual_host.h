@@ -87,12 +87,13 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   int32_t RunningTask() override { return tasks_.current().number; }
-  // A child would share no virtual descriptor with its parent.
-  void BeforeFork() override { NeedWorld("the step fork"); }
+  // A child would share no virtual descriptor with its parent. The library lacks nothing here.
+  void BeforeFork() override { NeedWorld({}); }
   bool OpenFiles() override {
     descriptors_.FillBelow(kFirstFreeDescriptor);
     return true;
   }
+  RestPeriod RestNeeded() override;
 
   // For the interposed calls -------------------------------------------------------------------
 

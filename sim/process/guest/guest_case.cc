@@ -248,5 +248,10 @@ bool GuestCase::JoinTask(int32_t number) {
 
 int32_t GuestCase::RunningTask() { return RunningThread().task; }
 
+RestPeriod GuestCase::RestNeeded() {
+  const bool has_threads = TheProgram().counts[static_cast<size_t>(LibcCall::pthread_create)] > 0;
+  return {has_threads ? kVirtualRest : 0, g_world_client->of_first.recovered_ns()};
+}
+
 }  // namespace process
 }  // namespace cmapsim

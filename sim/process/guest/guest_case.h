@@ -48,6 +48,7 @@ class GuestCase : public ClientEnvironment {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   [[nodiscard]] int32_t RunningTask() override;
+  [[nodiscard]] RestPeriod RestNeeded() override;
 
  private:
   struct Task {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <mutex>
 #include <utility>
 
@@ -38,6 +39,31 @@ template <typename T>
 OpenedTarget AsTarget(ErrorOr<std::unique_ptr<T>> opened) {
   if (!opened) return Error(std::move(opened.error()));
   return std::unique_ptr<Target>(std::move(*opened));
+}
+
+// The machine's corosync sends each event before the reply. Another build is tried once in a
+// process, by a daemon of its own. In real time a try proves nothing.
+ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
+  const bool is_usual =
+      spec.corosync == FindCorosync().value_or("") && spec.corosync_library_dir.empty();
+  if (spec.service != "corosync" || is_usual) return false;
+  if (spec.real_time || !spec.driver.empty()) return true;
+  static std::mutex mutex;
+  static std::map<std::pair<std::string, std::string>, bool> known;
+  const std::lock_guard lock(mutex);
+  const std::pair daemon(spec.corosync, spec.corosync_library_dir);
+  if (const auto found = known.find(daemon); found != known.end()) return found->second;
+  const auto target = LiveTarget::Open(spec);
+  if (!target) return Error(target.error());
+  return known[daemon] = (*target)->SendsEventsLate();
+}
+
+void NoteWorldsOnce(std::string_view lacking) {
+  static std::once_flag said;
+  std::call_once(said, [&] {
+    Inform("cmapsim: note: the library needs what the virtual host lacks: " + std::string(lacking) +
+           "; such cases run in worlds, which take about 30 times as long");
+  });
 }
 
 // Warns only once in a process, even if it opens several targets.
@@ -249,7 +275,10 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   auto worker = FindWorker(kSimulatedWorker);
   if (!worker) return Error(std::move(worker.error()));
   auto target = SimulatedTarget::Open(SpecOf(*this, *worker, transport));
-  if (target) WarnOnce((*target)->info().calls_without_row);
+  if (target) {
+    WarnOnce((*target)->info().calls_without_row);
+    (*target)->OnNeedOfWorld(&NoteWorldsOnce);
+  }
   return AsTarget(std::move(target));
 }
 
@@ -263,7 +292,9 @@ OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
     spec.service = std::string(kByCommand) + service_command;
     spec.version.clear();  // expectations for versions of corosync do not apply to other services
   }
-  return AsTarget(LiveTarget::Open(spec));
+  const auto may_lag = DaemonMayLag(spec);
+  if (!may_lag) return Error(may_lag.error());
+  return AsTarget(LiveTarget::Open(spec, *may_lag));
 }
 
 }  // namespace tools

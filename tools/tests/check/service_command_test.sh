@@ -29,6 +29,9 @@ prints 'not offered by the service: the statistics'
 prints 'service, shm: skipped: the service does not speak it'
 [[ $out != *' fail,'* ]] || fail "$last" 'a clause fails' "$out"
 
+# --- No page says that an event comes before the reply
+check 0 --service-command="$server --late-events" --cases=60 --clause='cmap_dispatch.all*'
+
 # --- The service can be stopped and killed, also if a shell waits for it
 for command in "$server" "$server; true"; do
   call 0 replay --service-command="$command" --expect=stall "$plans/stopped-service.yaml"

@@ -80,6 +80,9 @@ call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
 call 1 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
 says 'known departure: '
 
+# --- A daemon may send an event after its reply.
+check 0 event_after_reply 'cmap_dispatch.all*' 60
+
 # --- Ctrl-C ends the wait for a worker. This daemon never starts, which the worker would wait for.
 mkfifo "$work/started"
 cat >"$work/corosync" <<SCRIPT
