@@ -243,18 +243,18 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   DispatchRows codes = 0;
   if (of_result) codes = RowOfCode(dispatch.result) | (departs ? dispatch.hits.Codes() : 0);
   if (IsAboutGhosts(seen.situation)) return Bit(DispatchRow::kDeletedTrackers);
+  const DispatchRows death = dispatch.hits.kinds & Bit(DispatchRow::kDeath);
   if (seen.situation.id() == SituationId::kErrnoInDispatch) {
     if (!of_result || seen.outcome != dispatch.result) return Bit(DispatchRow::kError);
-    Hits cause = {.faults = {},
-                  .kinds = DispatchRows(dispatch.hits.kinds & Bit(DispatchRow::kDeath))};
+    // Other faults of the call did not cause the known departure.
+    Hits cause = {.faults = {}, .kinds = death};
     for (const Hit& hit : dispatch.hits.faults) {
       if (FailsCall(*hit.fault) && FailedCall{&dispatch, hit}.Met() == seen.situation)
         cause.faults.push_back(hit);
     }
-    return Bit(DispatchRow::kError) | RowOfCode(dispatch.result) | cause.Codes();
+    return Bit(DispatchRow::kError) | death | RowOfCode(dispatch.result) | cause.Codes();
   }
-  // Whatever else has hit a call that misses the death, that is not what it fails at.
-  const DispatchRows death = dispatch.hits.kinds & Bit(DispatchRow::kDeath);
+  // Beside another thread, a delay only decides which of the two takes an event.
   if (departs && death != 0 && seen.situation.id() == SituationId::kSeveralTasks) {
     return death | RowOfCode("CS_ERR_LIBRARY");
   }

@@ -121,7 +121,8 @@ DispatchRows Hits::Codes() const {
 
 bool Hits::IsForged(std::string_view code) const {
   if (code == kInterrupt) return !Has(DispatchRow::kSignal) || HasErrno();
-  return HasErrno() && !Has(DispatchRow::kDeath) && !AnyFault(*this, [&](const Fault& fault) {
+  if (code == kLibrary && Has(DispatchRow::kDeath)) return false;
+  return HasErrno() && !AnyFault(*this, [&](const Fault& fault) {
            return CanHave(fault) && ExcuseBy(fault, code) != Excuse::kNone;
          });
 }

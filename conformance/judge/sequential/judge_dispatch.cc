@@ -231,7 +231,8 @@ void JudgeDispatch(RunState& state, const Call& call) {
   }
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
   if (dead || (state.service.PerhapsDead(c.epoch) && call.result == "CS_ERR_LIBRARY")) {
-    if (!c.shaken) call.hits().Add(DispatchRow::kDeath);
+    // A connection that has failed for good after an errno says nothing about a death.
+    if (!c.shaken || c.epoch != kNone) call.hits().Add(DispatchRow::kDeath);
     JudgeWithoutService(state, call);
   } else {
     JudgeByMode(state, call);
