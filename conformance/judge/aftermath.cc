@@ -228,7 +228,7 @@ DispatchRows StruckBefore(const History& history, const Operation& call) {
     if (other.called > call.returned) break;
     kinds |= other.hits.kinds;
   }
-  return kinds;
+  return kinds & ~Bit(DispatchRow::kDeletedTrackers);
 }
 
 DispatchRows RowsOf(const History& history, const Operation& dispatch, const Observation& seen) {

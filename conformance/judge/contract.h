@@ -28,7 +28,7 @@ struct Hit {
 // What struck a call while the library ran, and not while its callbacks did.
 struct Hits {
   std::vector<Hit> faults;
-  // Which of kDelay, kSignal, kError and kDeath. A signal counts if its handler ran.
+  // The upper rows of the table of cmap_dispatch. A signal counts if its handler ran.
   DispatchRows kinds = 0;
   // The service or the host was slow, so a request may have timed out.
   bool slow = false;

@@ -163,6 +163,8 @@ void JudgeInvalidMode(const Call& call) {
 
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
+  // Not each departure has a situation that shows these events, but each counts in their row.
+  if (call.at_begin.sure_ghosts > 0) call.hits().Add(DispatchRow::kDeletedTrackers);
   // A library may sleep before it repeats a call that has failed.
   const Nanos excused_ns =
       call.hits().HostDelay() + (call.hits().Has(DispatchRow::kError) ? kSecond : 0);
