@@ -26,6 +26,7 @@ TEST(GenerateFaultPlan, GeneratesEveryFaultAndOperationIntoPlansThatCanBeRead) {
   EXPECT_EQ(faults.size(), FaultTable().size());
   for (size_t i = 0; i < OpNames().size(); ++i) {
     if (EffectOf(static_cast<Op>(i)) == OpEffect::kOfCluster) continue;  // no model follows it
+    if (EffectOf(static_cast<Op>(i)) == OpEffect::kOfProcess) continue;  // a fork needs a world
     EXPECT_TRUE(generated.contains(static_cast<Op>(i))) << OpNames()[i];
   }
 }

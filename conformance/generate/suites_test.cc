@@ -58,7 +58,9 @@ TEST(Suites, EverySituationIsTriedInEveryMode) {
 TEST(Suites, EveryPlanSurvivesItsText) {
   for (const Property& property : AllProperties()) {
     for (const GenerateOptions& options : {kSimulated, kLive}) {
-      for (const Plan& plan : PlansOf(property, options, 10)) {
+      // A long case only repeats the steps of the first one.
+      const int count = property.name.starts_with("long/") ? 1 : 10;
+      for (const Plan& plan : PlansOf(property, options, count)) {
         const auto again = ParsePlan(FormatPlan(plan), "p.yaml");
         ASSERT_TRUE(again.has_value()) << property.name << ": " << again.error();
         ASSERT_EQ(*again, plan) << property.name << "\n" << FormatPlan(plan);

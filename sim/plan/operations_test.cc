@@ -15,7 +15,7 @@ TEST(AsksService, IsTrueForAllOperationsButThese) {
   const std::set<std::string_view> asking_nobody = {
       "finalize", "fd_get",  "dispatch", "context_set", "context_get", "poll",
       "sleep",    "service", "start",    "join",        "sigaction",   "signal",
-      "input",    "reload",  "member",   "sync"};
+      "input",    "reload",  "member",   "sync",        "fork",        "open_files"};
   for (const std::string_view name : OpNames()) {
     EXPECT_EQ(AsksService(*ParseOp(name)), !asking_nobody.contains(name)) << name;
   }
