@@ -160,7 +160,9 @@ void Changes(Script& s) {
 // first one, so a sleep follows in which the others come.
 void Signals(Script& s) {
   const uint32_t signals = s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s);
-  const Nanos apart_ns = s.live() ? kMillisecond : s.Pick({kMillisecond, kSecond});
+  const WaitLimits& waits = s.options().waits;
+  const bool may_last = !s.live() && std::min(waits.dispatch_ns, waits.request_ns) >= kHour;
+  const Nanos apart_ns = may_last ? s.Pick({kMillisecond, kSecond}) : kMillisecond;
   const Nanos end_ns = (signals + 1) * apart_ns;
   const auto wait_in = [&](const Step& call, Step ending) {
     for (uint32_t i = 1; i <= signals; ++i) s.Add(EmptySignal(i * apart_ns));
