@@ -242,6 +242,9 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
     return;
   }
   if (call.connection != nullptr && RepeatsLast(state, *call.connection, cb)) {
+    // Each repetition costs a look at all pending events, which is too much in a long run.
+    constexpr size_t kLongRun = 5'000;
+    if (state.observations.seen().size() > kLongRun) state.derailed = true;
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number
     // of its callbacks.
     return call.DepartsWith("cmap_track_add.notify_fn", "called twice for one change",

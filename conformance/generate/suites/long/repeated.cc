@@ -193,6 +193,8 @@ std::vector<Step> ChainOfEvents(uint32_t events, bool by_peer) {
   const Step count = ByPeerIf(by_peer, OnKey(Op::kInc, kNewKey));
   Step track = TrackAdd(0, kNewKey, kTrackModify);
   for (uint32_t i = 1; i <= kPending; ++i) track.on_callback.push_back({events + i, {}});
+  // Only a wrong library makes one more callback. The chain must not begin again then.
+  track.on_callback.push_back({events + kPending + 1, {Finalize()}});
   for (uint32_t nth = kAtOneInstant; nth <= events; nth += kAtOneInstant) {
     track.on_callback.push_back({nth, {count, Sleep(kMillisecond)}});
   }
