@@ -253,7 +253,9 @@ cases:
       * 0 host.send.errno nth=3
       < 2 CS_ERR_BUSY
       READS_1
-    departs: cmap_inc.types.uint8 [] CS_ERR_BUSY
+    departs:
+      - cmap_inc.returns [] CS_ERR_BUSY
+      - cmap_inc.types.uint8 [] CS_ERR_BUSY
   - name: the code for another errno that the call cannot have is unknown
     plan: |
       faults: [{fault: host.send.errno, errno: ENOSPC, nth: 3}]
@@ -277,6 +279,28 @@ cases:
       < 3 CS_ERR_LIBRARY
       = finished
     conforms: cmap_inc.errors.CS_ERR_LIBRARY [] CS_ERR_LIBRARY
+  - name: the service may close a connection after its request has timed out
+    plan: |
+      faults:
+      - {fault: service.process.pause, delay: 10s}
+      - {fault: service.connection.close}
+    steps: |
+      {op: initialize}
+      {op: set, key: test.a, value: uint8:1}
+      {op: sleep, duration: 20s}
+      {op: dispatch, mode: ALL}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 set
+      * 0 service.process.pause nth=1
+      2000000000 < 1 CS_ERR_TIMEOUT
+      2000000000 > 2 sleep
+      10000000000 * 1 service.connection.close nth=1
+      22000000000 < 2 CS_OK
+      22000000000 > 3 dispatch
+      22000000000 < 3 CS_ERR_LIBRARY
+      22000000000 = finished
   - name: a closed connection says nothing about keys
     plan: CONNECTION_CLOSES
     steps: INC_AND_GET

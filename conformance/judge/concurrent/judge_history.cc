@@ -144,12 +144,16 @@ class HistoryJudge {
   }
 
   // The service may have closed the connection of any open request, and so lost its events.
+  // If none is open, it was that of a request that has timed out, and no line says which.
   void OnClose() {
+    bool is_open = false;
     for (const Operation& operation : history_.operations) {
       if (operation.called > line_) break;
       if (operation.returned < line_ || !operation.hits.Has(FaultMeaning::kCuts)) continue;
+      is_open = is_open || AsksService(operation.step->op);
       worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
     }
+    if (!is_open) lost_ = true;
   }
 
   void OnOther(const Operation& operation) {
@@ -376,7 +380,7 @@ class HistoryJudge {
       if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, SeenBefore(dispatch)) &&
           !MayMeetGhost(dispatch) && !dispatch.hits.HidesEvents()) {
         return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
-                       dispatch, "expected CS_ERR_LIBRARY, because the service is gone");
+                       dispatch, "the service is gone, so it must return CS_ERR_LIBRARY");
       }
     }
     if (dispatch.shaken && failed) return;

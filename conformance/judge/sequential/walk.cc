@@ -274,6 +274,10 @@ void Walk::OnFault(const Moment& moment) {
   has_delayed_events_ = has_delayed_events_ || meaning == FaultMeaning::kDelaysEvents;
   state_.struck = state_.struck || fault.kind != FaultKind::kHostSignal;
   Call* const call = state_.Running();
+  // The service has closed the connection of a request that has timed out. No line says which.
+  if (meaning == FaultMeaning::kCuts && (call == nullptr || !AsksService(call->step->op))) {
+    state_.derailed = true;
+  }
   if (call == nullptr) return;
   // If the call sends a request, the fault hits the service before it replies.
   if (!SendsRequest(call->step->op)) return;
