@@ -49,13 +49,15 @@ class Injections {
     all_.push_back({fault, std::move(before)});
   }
 
-  // A table that doubles grows just after a power of two.
+  // A queue that doubles grows just after a power of two, and each earlier growth puts that off by
+  // one allocation.
   [[nodiscard]] bool IsPlace(const InjectedCall& row, int64_t number, int64_t count) const {
     if (number == 1 || number == count) return true;
     if (options_.live) return false;
-    const bool may_grow = std::has_single_bit(static_cast<uint64_t>(number - 1));
-    if (coverage_ == Coverage::kLong) return row.kind == CallKind::kAllocates && may_grow;
-    return number <= kEarlyCalls || may_grow;
+    const auto earlier = static_cast<uint64_t>(number - 1);
+    const bool may_grow = row.kind == CallKind::kAllocates &&
+                          earlier - std::bit_floor(earlier) <= std::bit_width(earlier);
+    return may_grow || (coverage_ != Coverage::kLong && number <= kEarlyCalls);
   }
 
   void AddOfHost(const InjectedCall& row) {

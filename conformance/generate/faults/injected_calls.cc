@@ -63,9 +63,13 @@ std::vector<int> UsualErrnosOf(const InjectedCall& row, const GenerateOptions& o
 
 std::vector<int> EveryErrnoOf(const InjectedCall& row, const GenerateOptions& options) {
   std::vector<int> errnos = UsualErrnosOf(row, options);
-  const bool reads = row.kind == CallKind::kWaits || row.kind == CallKind::kReceives;
-  if (!reads && row.kind != CallKind::kSends && row.kind != CallKind::kOpens) return errnos;
-  if (MayBlockDaemon(row, options)) return errnos;
+  // The C library makes no system call for these, or aborts if it is denied.
+  const bool is_own = row.kind == CallKind::kAllocates ||
+                      row.kind == CallKind::kWaitsForSemaphore || row.call == LibcCall::sem_post ||
+                      row.call == LibcCall::sem_trywait;
+  if (errnos.empty() || is_own || MayBlockDaemon(row, options)) return errnos;
+  const bool reads =
+      row.kind == CallKind::kWaits || row.kind == CallKind::kReceives || row.call == LibcCall::read;
   const auto add = [&errnos](int number) {
     if (std::ranges::count(errnos, number) == 0) errnos.push_back(number);
   };

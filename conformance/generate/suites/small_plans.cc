@@ -29,8 +29,11 @@ enum class State : uint8_t {
   kBacklog,       // more events than the connection takes, so the service holds some back
   kDeletedOnly,   // only events of a deleted tracker
   kServiceGone,   // no event, and the service has died
-  kCallbackAsks,  // two events, whose callbacks make a request
+  kCallbackAsks,  // three events, and the callback of one makes a request
+  kLargeEvent,    // an event with the longest value, for which a library may need a buffer
 };
+
+Value LongestValue(char fill) { return {ValueType::kBinary, std::string(kLongestValue, fill)}; }
 
 class Writer {
  public:
@@ -100,7 +103,7 @@ class Writer {
   void AddBacklog() {
     if (options_.transport == Transport::kShm) return AddEvents(290);
     for (char fill = 0; fill < 70; ++fill) {
-      Add({ByPeer(Set(kSecondKey, {ValueType::kBinary, std::string(kLongestValue, fill)}))});
+      Add({ByPeer(Set(kSecondKey, LongestValue(fill)))});
     }
     AddEvents(4);
   }
@@ -120,6 +123,8 @@ class Writer {
         Add({TrackAdd(kSpareTracker, kThirdKey, kTrackAll), Change(kThirdKey), Change(kThirdKey),
              TrackDelete(kSpareTracker)});
         return AddEvents(state_ == State::kDeletedFirst ? 1 : 0);
+      case State::kLargeEvent:
+        return Add({ByPeer(Set(kSecondKey, LongestValue('a')))});
       case State::kServiceGone:
         return Add({OfService(ServiceAction::kKill)});
       case State::kCallbackAsks:
@@ -153,7 +158,8 @@ constexpr Row kDispatchRows[] = {{State::kOneEvent, Coverage::kAll, Coverage::kA
                                  {State::kDeletedOnly, Coverage::kEachKind},
                                  {State::kBacklog, Coverage::kLong},
                                  {State::kServiceGone, Coverage::kAll, Coverage::kEachKind},
-                                 {State::kCallbackAsks, Coverage::kEachKind}};
+                                 {State::kCallbackAsks, Coverage::kEachKind},
+                                 {State::kLargeEvent, Coverage::kEachKind}};
 
 // Only a request that causes events or ends them can touch the backlog, which is the last row.
 constexpr Row kRequestRows[] = {{State::kOneEvent, Coverage::kAll},
@@ -179,10 +185,12 @@ std::vector<SmallPlan> DispatchPlans(int32_t mode, const GenerateOptions& option
   return plans;
 }
 
-// The key is read after the change, which is then made again.
+// The change is made again. Events show what each has done, and only then is the key read, at which
+// corosync's library may crash.
 void Changing(Writer& w, const Step& step) {
   w.Test(step);
-  w.Add({Get(kFirstKey, 8), step, Get(kFirstKey, 8)});
+  w.Add({step, Dispatch(kDispatchAll), Set(kSecondKey, w.NewNumber()), Dispatch(kDispatchAll),
+         Get(kFirstKey, 8)});
 }
 
 // A stale reply shows only if the value has changed.
@@ -224,6 +232,18 @@ std::vector<Request> Requests() {
        [](Writer& w) {
          Reading(w, GetTyped(ValueType::kString, kThirdKey), Value::String("first"),
                  Value::String("second"));
+       }},
+      {"get-large", "cmap_get", 1,
+       [](Writer& w) {
+         Reading(w, Get(kThirdKey, kLongestValue), LongestValue('a'), LongestValue('b'));
+       }},
+      {"set-large", "cmap_set", 1,
+       [](Writer& w) { Changing(w, Set(kThirdKey, LongestValue('a'))); }},
+      // A library may make its descriptor when it is first wanted.
+      {"fd-get", "cmap_fd_get", 2,
+       [](Writer& w) {
+         w.Test(FdGet());
+         w.Add({FdGet(), w.Change(kFirstKey), Poll(0)});
        }},
       {"iter-init", "cmap_iter_init", kWithout,
        [](Writer& w) {
