@@ -118,14 +118,11 @@ class Aftermath {
   [[nodiscard]] bool Fits(const Expectation& entry, const FailedCall& failed,
                           const Observation& seen, const std::set<const Operation*>& wrong) const {
     const Operation* const call = CallOf(history_, seen);
-    const auto names = [](const std::vector<std::string>& list, std::string_view word) {
-      return std::ranges::count(list, word) > 0;
-    };
     // A trace does not say which task has crashed.
     const auto shows = [&](const Operation& other) {
       return (&other == call ||
               (call->returned == kNotReturned && other.returned == kNotReturned)) &&
-             names(entry.in, FunctionNameOf(other));
+             NamesFunction(entry.in, other);
     };
     if (!entry.in.empty() &&
         (call == nullptr || std::ranges::none_of(history_.operations, shows))) {
@@ -135,10 +132,10 @@ class Aftermath {
       if (other.ByOther() || !MayShareConnection(other, *failed.in)) return false;
       if (call != nullptr && other.called > call->returned) return false;
       const size_t own_faults = &other == failed.in ? 1 : 0;
-      if (other.hits.faults.size() > own_faults && names(entry.after, kAnotherFault)) return true;
+      if (other.hits.faults.size() > own_faults && Names(entry.after, kAnotherFault)) return true;
       return other.returned > failed.hit.line &&
-             (names(entry.after, FunctionNameOf(other)) ||
-              (wrong.contains(&other) && names(entry.after, kWrongResult)));
+             (NamesFunction(entry.after, other) ||
+              (wrong.contains(&other) && Names(entry.after, kWrongResult)));
     };
     return entry.after.empty() || std::ranges::any_of(history_.operations, has_happened);
   }
@@ -161,9 +158,14 @@ class Aftermath {
     return false;
   }
 
-  // A step that polls uses the descriptor of cmap_fd_get.
-  static std::string_view FunctionNameOf(const Operation& call) {
-    return FunctionClauses(call.step->op == Op::kPoll ? Op::kFdGet : call.step->op).function;
+  static bool Names(const std::vector<std::string>& list, std::string_view word) {
+    return std::ranges::count(list, word) > 0;
+  }
+  // A typed function also counts as that of its page. A poll uses the descriptor of cmap_fd_get.
+  static bool NamesFunction(const std::vector<std::string>& list, const Operation& call) {
+    const Op op = call.step->op == Op::kPoll ? Op::kFdGet : call.step->op;
+    return IsOfLibrary(op) &&
+           (Names(list, FunctionClauses(op).function) || Names(list, FunctionOf(op)));
   }
 
   // cmap_finalize needs no reply, so only damaged memory breaks it: a table that got no memory, or

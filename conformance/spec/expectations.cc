@@ -128,15 +128,16 @@ int64_t ReadRevision(FieldReader& fields, std::string_view name) {
   return revision.value_or(0);
 }
 
-// A typed function, such as cmap_get_int8, counts as the function of its page.
-void ReadLaterCalls(FieldReader& fields, Expectation& e) {
-  std::vector<std::string> functions;
+std::vector<std::string> AllFunctions() {
+  std::vector<std::string> all;
   for (size_t i = 0; i < kOperations.size(); ++i) {
-    const auto op = static_cast<Op>(i);
-    const bool is_first =
-        std::ranges::find(kOperations, PageOf(op), &OperationRow::page) == kOperations.begin() + i;
-    if (IsOfLibrary(op) && is_first) functions.push_back(FunctionOf(op));
+    if (IsOfLibrary(static_cast<Op>(i))) all.push_back(FunctionOf(static_cast<Op>(i)));
   }
+  return all;
+}
+
+void ReadLaterCalls(FieldReader& fields, Expectation& e) {
+  const std::vector<std::string> functions = AllFunctions();
   std::vector<std::string_view> words(functions.begin(), functions.end());
   e.in = ReadWords(fields, "in", words);
   words.insert(words.end(), {kWrongResult, kAnotherFault});
@@ -204,10 +205,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
 }
 
 std::vector<std::string> ReadLacks(FieldReader& fields) {
-  std::vector<std::string> all;
-  for (size_t i = 0; i < kOperations.size(); ++i) {
-    if (IsOfLibrary(static_cast<Op>(i))) all.push_back(FunctionOf(static_cast<Op>(i)));
-  }
+  const std::vector<std::string> all = AllFunctions();
   const std::vector<std::string_view> functions(all.begin(), all.end());
   std::vector<std::string> lacks = fields.TextsOrNone("lacks");
   for (const std::string& name : lacks) {
