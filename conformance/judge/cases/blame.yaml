@@ -44,7 +44,7 @@ cases:
       > 5 dispatch connection=0 mode=ALL
       < 5 CS_OK
       = finished
-    departs: cmap_inc.returns [errno.in_request(send.EINTR)] event lost
+    departs: cmap_inc.returns [errno.in_request(send.EINTR)] event late
   # A dispatch is blamed if nothing else explains its result.
   - name: not cut off
     plan: CUT_OFF

@@ -463,6 +463,7 @@ cases:
     steps: |
       {op: initialize}
       {op: fd_get, connection: 1}
+      {op: start, task: 1}
     trace: |
       > 0 initialize
       < 0 CS_OK handle=h1

@@ -351,7 +351,7 @@ cases:
       CUT_OFF
       > 2 get connection=0 key=test.a buffer=1
       = stall
-    departs: cmap_set.returns [errno.in_request(send.EINTR)] never returns
+    departs: cmap_get.returns [fault.before] blocked
   - name: unless a real service waits for the missing byte
     live: true
     in_world: true

@@ -88,7 +88,9 @@ cases:
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [] CS_OK, 0 callbacks
   - name: an event is not due before the rest is over, in a history
     plan: IDLE_TASK
-    steps: SET_AND_DISPATCH
+    steps: |
+      SET_AND_DISPATCH
+      {op: start, task: 1}
     trace: |
       CONNECTED
       1 @ 2 set CS_OK
@@ -98,7 +100,9 @@ cases:
     conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
   - name: an event is due after the rest, in a history
     plan: IDLE_TASK
-    steps: SET_AND_DISPATCH
+    steps: |
+      SET_AND_DISPATCH
+      {op: start, task: 1}
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -110,7 +114,9 @@ cases:
     plan: |
       SLOW_THREAD
       IDLE_TASK
-    steps: SET_AND_DISPATCH
+    steps: |
+      SET_AND_DISPATCH
+      {op: start, task: 1}
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -123,7 +129,9 @@ cases:
     plan: |
       SLOW_THREAD
       IDLE_TASK
-    steps: SET_AND_DISPATCH
+    steps: |
+      SET_AND_DISPATCH
+      {op: start, task: 1}
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -138,6 +146,7 @@ cases:
       CONNECT_AND_TRACK
       {op: service, action: kill}
       {op: dispatch, mode: ALL}
+      {op: start, task: 1}
     trace: |
       CONNECTED
       1 @ 2 service CS_OK
@@ -150,6 +159,7 @@ cases:
       CONNECT_AND_TRACK
       {op: service, action: kill}
       {op: dispatch, mode: ALL}
+      {op: start, task: 1}
     trace: |
       CONNECTED
       @ 2 service CS_OK
