@@ -49,6 +49,7 @@ call 0 "${wrapper[@]}" --expectations="$work/wrapper.yaml"
 # --- so it is for wrong libraries, whatever the seed, the version and the old file
 RANDOM=${CMAPSIM_SEED:-1}
 wrong=(fixtures/wrong/*.so)
+wrong=("${wrong[@]/hangs.so/all_waits.so}") # each hang costs a second
 echo 'version: 1.2' >>"$work/mine.yaml"
 for ((i = 0; i < ${CMAPSIM_LIBRARIES:-8}; ++i)); do
   one=("${check[@]}" --cases=100 --seed=$RANDOM --library="${wrong[RANDOM % ${#wrong[@]}]}")
