@@ -129,11 +129,10 @@ class Aftermath {
       return false;
     }
     const auto has_happened = [&](const Operation& other) {
-      if (other.ByOther() || !MayShareConnection(other, *failed.in)) return false;
-      if (call != nullptr && other.called > call->returned) return false;
+      if (other.ByOther() || (call != nullptr && other.called > call->returned)) return false;
       const size_t own_faults = &other == failed.in ? 1 : 0;
       if (other.hits.faults.size() > own_faults && Names(entry.after, kAnotherFault)) return true;
-      return other.returned > failed.hit.line &&
+      return other.returned > failed.hit.line && MayShareConnection(other, *failed.in) &&
              (NamesFunction(entry.after, other) ||
               (wrong.contains(&other) && Names(entry.after, kWrongResult)));
     };
