@@ -30,6 +30,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #define GENUINE(function) \
   static const auto genuine = reinterpret_cast<decltype(&function)>(dlsym(RTLD_NEXT, #function))
@@ -87,7 +88,6 @@ time_t MonotonicSeconds() {
   return now.tv_sec;
 }
 
-// Each holds a reference to its connection.
 std::map<qb_ipcs_connection_t*, std::deque<std::string>> g_late_events;
 
 void SendLateEvents(void* /*data*/);
@@ -105,7 +105,6 @@ void SendLateEvents(void* /*data*/) {
     auto& [to, events] = *at;
     while (!events.empty() && genuine(to, events[0].data(), events[0].size()) != -EAGAIN)
       events.pop_front();
-    if (events.empty()) qb_ipcs_connection_unref(to);
     at = events.empty() ? g_late_events.erase(at) : std::next(at);
   }
   if (!g_late_events.empty()) SendLater();
@@ -113,8 +112,15 @@ void SendLateEvents(void* /*data*/) {
 
 void PutOff(qb_ipcs_connection_t* to, const std::string& event) {
   if (g_late_events.empty()) SendLater();
-  if (!g_late_events.contains(to)) qb_ipcs_connection_ref(to);
   g_late_events[to].push_back(event);
+}
+
+std::map<int32_t, qb_ipcs_connection_closed_fn> g_on_closed;  // by service
+
+// libqb has closed the connection's descriptors, and another connection may get their numbers.
+int32_t DropLateEvents(qb_ipcs_connection_t* closed) {
+  g_late_events.erase(closed);
+  return g_on_closed[qb_ipcs_service_id_get(closed)](closed);
 }
 
 void BreakDownAtNthReply() {
@@ -129,6 +135,14 @@ void BreakDownAtNthReply() {
 }
 
 }  // namespace
+
+extern "C" qb_ipcs_service_t* qb_ipcs_create(const char* name, int32_t service_id, qb_ipc_type type,
+                                             qb_ipcs_service_handlers* handlers) {
+  GENUINE(qb_ipcs_create);
+  qb_ipcs_service_handlers copy = *handlers;
+  g_on_closed[service_id] = std::exchange(copy.connection_closed, &DropLateEvents);
+  return genuine(name, service_id, type, &copy);
+}
 
 extern "C" ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   GENUINE(qb_ipcs_response_send);
