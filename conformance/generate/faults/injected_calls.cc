@@ -40,8 +40,9 @@ std::span<const InjectedCall> InjectedCalls() {
     add(CallKind::kOpens,
         {C::socket, C::connect, C::open, C::mmap, C::epoll_create, C::epoll_create1, C::epoll_ctl,
          C::eventfd, C::pipe, C::pipe2, C::posix_fallocate, C::pthread_create});
+    // sem_post is missing, because it cannot fail for a valid semaphore.
     add(CallKind::kOther, {C::bind, C::setsockopt, C::getsockopt, C::fcntl, C::stat, C::read,
-                           C::write, C::sem_post, C::sem_trywait});
+                           C::write, C::sem_trywait});
     return all;
   }();
   return rows;
@@ -65,8 +66,7 @@ std::vector<int> EveryErrnoOf(const InjectedCall& row, const GenerateOptions& op
   std::vector<int> errnos = UsualErrnosOf(row, options);
   // The C library makes no system call for these, or aborts if it is denied.
   const bool is_own = row.kind == CallKind::kAllocates ||
-                      row.kind == CallKind::kWaitsForSemaphore || row.call == LibcCall::sem_post ||
-                      row.call == LibcCall::sem_trywait;
+                      row.kind == CallKind::kWaitsForSemaphore || row.call == LibcCall::sem_trywait;
   if (errnos.empty() || is_own || MayBlockDaemon(row, options)) return errnos;
   const bool reads =
       row.kind == CallKind::kWaits || row.kind == CallKind::kReceives || row.call == LibcCall::read;
