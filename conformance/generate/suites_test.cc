@@ -101,6 +101,20 @@ TEST(Suites, LivePlansKeepToWhatARealDaemonCanDoQuickly) {
   }
 }
 
+// The last case of such a property is its longest.
+TEST(Suites, LiveCheckHasCasesEnoughForEachLongProperty) {
+  constexpr int64_t kDefaultCases = 1'000;
+  std::vector<const Property*> live;
+  for (const Property& property : AllProperties()) {
+    if (property.RunsWith({.live = true, .in_world = true})) live.push_back(&property);
+  }
+  const std::vector<int64_t> counts = SpreadCases(kDefaultCases, live);
+  for (size_t i = 0; i < live.size(); ++i) {
+    if (!live[i]->name.starts_with("long/")) continue;
+    EXPECT_EQ(counts[i], live[i]->table) << live[i]->name;
+  }
+}
+
 TEST(Suites, LargeBacklogsHaveThousandsOfEvents) {
   for (const Property& property : AllProperties()) {
     const auto [mode, situation] = ModeAndSituation(property.name);
