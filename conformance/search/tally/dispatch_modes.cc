@@ -1,6 +1,7 @@
 #include "conformance/search/tally/dispatch_modes.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -13,13 +14,16 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-// A copy of an earlier release's file has no effects, but its entries have corosync's reasons.
-std::string EffectOf(const Expectation& entry) {
-  if (!entry.effect.empty()) return entry.effect;
-  for (const Expectation& shipped : CorosyncExpectations().list()) {
-    if (shipped.reason == entry.reason && !shipped.effect.empty()) return shipped.effect;
-  }
-  return entry.reason;
+// Returns nothing if the file does not accept the outcome. A copy of an earlier release's file for
+// corosync has no effects, so it gets the shipped ones.
+std::optional<std::string> EffectOf(const Expectations& known, std::string_view clause,
+                                    const Situation& situation, std::string_view outcome) {
+  const Expectation* const entry = known.Find(clause, situation, outcome);
+  if (entry == nullptr || !entry->Accepts(outcome)) return std::nullopt;
+  if (!entry->effect.empty()) return entry->effect;
+  const Expectations& shipped = CorosyncExpectations();
+  if (&known == &shipped || known.target != shipped.target) return entry->reason;
+  return EffectOf(shipped, clause, situation, outcome).value_or(entry->reason);
 }
 
 bool AsksForDispatchErrors(std::string_view clause_glob) {
@@ -98,8 +102,7 @@ std::vector<std::string> DispatchDepartures(const std::vector<SituationMet>& met
     if (!situation || !one.clause.starts_with("cmap_dispatch.")) continue;
     if (Worse(one.verdict, Verdict::kExpectedFail) != one.verdict) continue;
     for (const auto& [outcome, cases] : one.outcomes) {
-      const Expectation* const entry = known.Find(one.clause, *situation, outcome);
-      if (entry != nullptr && entry->Accepts(outcome)) effects.insert(EffectOf(*entry));
+      if (auto effect = EffectOf(known, one.clause, *situation, outcome)) effects.insert(*effect);
     }
   }
   return {effects.begin(), effects.end()};
