@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/judge/function_clauses.h"
+#include "conformance/judge/observations.h"
 #include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim {
@@ -118,6 +119,14 @@ class Aftermath {
   [[nodiscard]] bool Fits(const Expectation& entry, const FailedCall& failed,
                           const Observation& seen, const std::set<const Operation*>& wrong) const {
     const Operation* const call = CallOf(history_, seen);
+    const auto is_in_time = [&](const Operation& other) {
+      return !other.ByOther() && (call == nullptr || other.called <= call->returned);
+    };
+    // Nobody can list what a defect does together with each second fault.
+    const auto has_second_fault = [&](const Operation& other) {
+      return is_in_time(other) && other.hits.faults.size() > (&other == failed.in ? 1U : 0U);
+    };
+    if (std::ranges::any_of(history_.operations, has_second_fault)) return true;
     // A trace does not say which task has crashed.
     const auto shows = [&](const Operation& other) {
       return (&other == call ||
@@ -129,11 +138,9 @@ class Aftermath {
       return false;
     }
     const auto has_happened = [&](const Operation& other) {
-      if (other.ByOther() || (call != nullptr && other.called > call->returned)) return false;
-      const size_t own_faults = &other == failed.in ? 1 : 0;
-      if (other.hits.faults.size() > own_faults && Names(entry.after, kAnotherFault)) return true;
-      return other.returned > failed.hit.line && MayShareConnection(other, *failed.in) &&
-             (NamesFunction(entry.after, other) ||
+      return is_in_time(other) && other.returned > failed.hit.line &&
+             MayShareConnection(other, *failed.in) &&
+             ((NamesFunction(entry.after, other) && !SparesTracker(other, failed, seen)) ||
               (wrong.contains(&other) && Names(entry.after, kWrongResult)));
     };
     return entry.after.empty() || std::ranges::any_of(history_.operations, has_happened);
@@ -155,6 +162,20 @@ class Aftermath {
       has_asked = has_asked || SendsRequest(later.step->op);
     }
     return false;
+  }
+
+  // Tells whether an event is lost for good, and the call adds or deletes only another tracker. A
+  // tracker that was added since the failed call may have got the number of any other.
+  [[nodiscard]] bool SparesTracker(const Operation& call, const FailedCall& failed,
+                                   const Observation& seen) const {
+    const Step& step = *call.step;
+    if (step.op != Op::kTrackAdd && step.op != Op::kTrackDelete) return false;
+    if (seen.tracker < 0 || step.raw_track || !StaysMissing(seen)) return false;
+    if (step.op == Op::kTrackAdd) return step.id != seen.tracker;
+    return std::ranges::none_of(history_.operations, [&](const Operation& add) {
+      return add.step->op == Op::kTrackAdd && add.step->tracker == step.tracker &&
+             (add.step->id == seen.tracker || add.returned > failed.hit.line);
+    });
   }
 
   static bool Names(const std::vector<std::string>& list, std::string_view word) {

@@ -18,7 +18,8 @@
 //
 // It covers that connection, and what others see of the keys that it changes. A failed allocation
 // of a connection or a tracker also covers later attempts to make one. An expectation can narrow
-// this to some functions (`in`), and to what has happened since the failed call (`after`).
+// this to some functions (`in`), and to what has happened since the failed call (`after`), as long
+// as the failed call is the only fault of the run.
 #pragma once
 
 #include <string_view>
@@ -31,8 +32,6 @@ namespace cmapsim {
 inline namespace judge {
 
 inline constexpr std::string_view kCrashInCall = "crash in the call";
-// The outcome for an event that no dispatch of the run has delivered.
-inline constexpr std::string_view kNotCalled = "not called";
 
 // Restates the departures that `known` or corosync's expectations accept in this way. Others keep
 // their clause, and their detail names the failed call.

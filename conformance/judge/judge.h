@@ -55,6 +55,7 @@ struct Observation {
   std::string part = {};
   Aspect aspect = Aspect::kResult;
   int32_t operation = -1;   // the judged call, in the history (history.h); -1: the whole run
+  int32_t tracker = -1;     // of an event that never came: the step that added its tracker
   DispatchRows struck = 0;  // the kinds of faults that struck that call
   int32_t mode = 0;         // if it is a dispatch
   DispatchRows rows = 0;    // where it counts in the table of cmap_dispatch

@@ -52,6 +52,12 @@ void StepObserver::DepartsWith(std::string_view clause, std::string_view outcome
   all_->seen_.back().adds_to_outcome = true;
 }
 
+void StepObserver::MissesEvent(std::string_view clause, int32_t tracker_step,
+                               std::string more) const {
+  DepartsWith(clause, kNotCalled, std::move(more));
+  all_->seen_.back().tracker = tracker_step;
+}
+
 void StepObserver::Records(std::string_view clause, std::string_view outcome,
                            const Situation& situation) const {
   Add(clause, outcome, Conformity::kUndocumented, {}, situation);

@@ -49,6 +49,8 @@ class Observations {
   std::vector<std::string_view> shown_;
 };
 
+// The outcome for an event that no dispatch of the run has delivered.
+inline constexpr std::string_view kNotCalled = "not called";
 // The outcome where a page leaves no choice.
 inline constexpr std::string_view kAsDocumented = "as documented";
 
@@ -72,6 +74,8 @@ class StepObserver {
   // The outcome tells the departure, and `more` only adds to it: "1 bytes".
   void DepartsWith(std::string_view clause, std::string_view outcome, std::string more,
                    const Situation& situation = {}) const;
+  // Departs with an event that never came to the tracker which that step added.
+  void MissesEvent(std::string_view clause, int32_t tracker_step, std::string more) const;
   // Records an outcome about which the pages say nothing.
   void Records(std::string_view clause, std::string_view outcome,
                const Situation& situation = {}) const;

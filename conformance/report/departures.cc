@@ -90,7 +90,7 @@ std::string Cell(std::string text) {
   return text;
 }
 
-// ", in cmap_get, after cmap_set or another fault"
+// ", in cmap_get, after cmap_set or wrong result"
 std::string Conditions(const Expectation& e) {
   return (e.in.empty() ? "" : fmt::format(", in {}", fmt::join(e.in, " or "))) +
          (e.after.empty() ? "" : fmt::format(", after {}", fmt::join(e.after, " or ")));

@@ -140,7 +140,7 @@ void ReadLaterCalls(FieldReader& fields, Expectation& e) {
   const std::vector<std::string> functions = AllFunctions();
   std::vector<std::string_view> words(functions.begin(), functions.end());
   e.in = ReadWords(fields, "in", words);
-  words.insert(words.end(), {kWrongResult, kAnotherFault});
+  words.push_back(kWrongResult);
   e.after = ReadWords(fields, "after", words);
   if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
     fields.Refuse(e.in.empty() ? "after" : "in",

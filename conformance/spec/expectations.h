@@ -66,7 +66,6 @@ struct TestedVersions {
 
 // What `after` may name besides functions.
 inline constexpr std::string_view kWrongResult = "wrong result";
-inline constexpr std::string_view kAnotherFault = "another fault";
 
 struct Expectation {
   std::string clause;

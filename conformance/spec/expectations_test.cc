@@ -242,9 +242,9 @@ TEST(ExpectationsTest, InAndAfterNameFunctionsOfAnEntryWithCalls) {
     return all ? "" : all.error();
   };
   const std::string calls = "situation: errno.in_request, calls: [send], ";
-  EXPECT_EQ(error_of(calls + "in: [cmap_get], after: [cmap_inc, another fault]"), "");
+  EXPECT_EQ(error_of(calls + "in: [cmap_get], after: [cmap_inc, wrong result]"), "");
   EXPECT_NE(error_of(calls + "in: [cmap_gte]").find("cmap_get"), std::string::npos);
-  EXPECT_NE(error_of(calls + "in: [another fault]"), "");
+  EXPECT_NE(error_of(calls + "in: [wrong result]"), "");
   EXPECT_NE(error_of("after: [cmap_get]").find("calls: [recv]"), std::string::npos);
 }
 

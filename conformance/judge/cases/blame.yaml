@@ -12,6 +12,36 @@ parts:
   CUT_OFF: |
     keys: []
     faults: [{fault: host.send.errno, nth: 7, errno: EINTR}]
+  # A track_delete is cut off. The keys of its tracker and of another one are changed afterwards.
+  DELETES_ONE_OF_TWO: |
+    {op: initialize}
+    {op: track_add, tracker: 0, key: test.a, track: [add]}
+    {op: track_add, tracker: 1, key: test.b, track: [add]}
+    {op: track_delete, tracker: 0}
+    {op: set, key: test.a, value: uint8:1}
+    {op: set, key: test.b, value: uint8:1}
+    {op: dispatch, mode: ALL}
+    {op: set, key: other, value: uint8:1}
+    {op: dispatch, mode: ALL}
+  DELETE_CUT_OFF: |
+    > 0 initialize connection=0
+    < 0 CS_OK handle=h1
+    > 1 track_add connection=0 key=test.a track=4
+    < 1 CS_OK track=k1
+    > 2 track_add connection=0 key=test.b track=4
+    < 2 CS_OK track=k2
+    > 3 track_delete connection=0 tracker=0
+    * 0 host.send.errno nth=7
+    < 3 CS_ERR_INTERRUPT
+    > 4 set connection=0 key=test.a value=uint8:1
+    < 4 CS_OK
+    > 5 set connection=0 key=test.b value=uint8:1
+    < 5 CS_OK
+    > 6 dispatch connection=0 mode=ALL
+    < 6 CS_OK
+    > 7 set connection=0 key=other value=uint8:1
+    < 7 CS_OK
+    > 8 dispatch connection=0 mode=ALL
   # Both tasks delete a key over connection 0 at once. An inc over connection 1 shows which came
   # first.
   DELETES_OF_TWO: |
@@ -45,6 +75,25 @@ cases:
       < 5 CS_OK
       = finished
     departs: cmap_inc.returns [errno.in_request(send.EINTR)] event late
+  # A tracker that the failed call did not touch keeps its events.
+  - name: event of another tracker is lost
+    plan: CUT_OFF
+    steps: DELETES_ONE_OF_TWO
+    trace: |
+      DELETE_CUT_OFF
+      < 8 CS_OK
+      = finished
+    departs: cmap_track_add.track_type.add [] not called
+  - name: event of the deleted tracker is lost
+    plan: CUT_OFF
+    steps: DELETES_ONE_OF_TWO
+    trace: |
+      DELETE_CUT_OFF
+      ! 2 handle=h1 track=k2 event=ADD key=test.b new=uint8:1 old=unset
+      ~ 2
+      < 8 CS_OK
+      = finished
+    departs: cmap_track_delete.returns [errno.in_request(send.EINTR)] event lost
   # A dispatch is blamed if nothing else explains its result.
   - name: not cut off
     plan: CUT_OFF

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <bit>
 
-#include "conformance/judge/aftermath.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
 
@@ -148,10 +147,11 @@ void LostEvents::Judge() {
       continue;
     }
     const MapChange& change = delivery_.ChangeOf(e);
-    first.call.DepartsWith(
-        ClauseOfLost(e, survey), kNotCalled,
+    const int32_t tracked_by = delivery_.TrackerOf(e).step;
+    first.call.MissesEvent(
+        ClauseOfLost(e, survey), tracked_by,
         fmt::format("no callback for {} of {} in step {}, tracked by step {}",
-                    EventWord(change.event), change.key, change.step, delivery_.TrackerOf(e).step));
+                    EventWord(change.event), change.key, change.step, tracked_by));
   }
   for (const Passing& passing : passings_) {
     if (!passing.convicted) continue;

@@ -321,7 +321,7 @@ std::string ExpectationsSchema() {
        {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
        {"after", Described(texts,
                            "With calls: one of these must have happened since the failed call: a "
-                           "function, wrong result, or another fault.")},
+                           "function, or wrong result.")},
        {"versions",
         Described({{"type", {"string", "number", "array"}}},
                   "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
