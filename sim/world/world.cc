@@ -150,9 +150,9 @@ ErrorOr<void> World::Load(const Plan& plan) {
   return PutPlan(plan, memory);
 }
 
-ErrorOr<void> World::Load(const ClusterScenario& cluster) {
-  if (!memory_->checkpoint.restores) SeedWorld(cluster.plan.forming_seed(), *memory_);
-  return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);
+ErrorOr<void> World::Load(const EncodedScenario& scenario) {
+  if (!memory_->checkpoint.restores) SeedWorld(scenario.start_seed, *memory_);
+  return PutScenario(scenario.bytes, scenario.seed, *memory_);
 }
 
 // Another descriptor keeps the number of one that is missing.

@@ -11,6 +11,7 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/targets/interruption.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/world/files/writable.h"
 #include "sim/world/sandboxed/sandbox_host.h"
@@ -57,6 +58,13 @@ void WithholdUntypedDescriptors() {
   }
 }
 
+// An installation has one first process for all worlds: that of clusters, in the usual place.
+EncodedScenario Encoded(const ClusterScenario& scenario) {
+  constexpr char kOfClusters[] = "sim/cluster/first_process";
+  return {EncodeScenario(scenario), scenario.plan.seed, scenario.plan.forming_seed(),
+          FindShippedFile(kOfClusters) ? kOfClusters : WorldFiles().init};
+}
+
 }  // namespace
 
 std::optional<int> CommonCheckpoint(const ClusterPlan& plan, const ClusterPlan& other) {
@@ -73,10 +81,11 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
                                       WorldSpec spec, const ClusterScenario& scenario,
                                       const World::Follower& follows, StartTaken& taken) {
   WithholdUntypedDescriptors();
+  const EncodedScenario encoded = Encoded(scenario);
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
     if (start.store != nullptr)
       taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";
-    return RunWorld(spec, std::cref(scenario), follows);
+    return RunWorld(spec, std::cref(encoded), follows);
   }
   // The timing follows from all steps: a later one may change a timeout.
   const std::string timing = std::to_string(scenario.timing.token) + " " +
@@ -90,7 +99,7 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
   if (auto into = start.place > taken.place ? start.store->Reserve(key(*start.place)) : nullptr) {
     spec.checkpoint = {.from = from ? from->fd() : -1, .into = into->fd(), .place = *start.place};
     const auto saving =
-        RunWorld(spec, std::cref(scenario), [](std::string_view) { return !WasInterrupted(); });
+        RunWorld(spec, std::cref(encoded), [](std::string_view) { return !WasInterrupted(); });
     if (saving && saving->saved) {
       into->Keep();
       from = std::move(into);
@@ -102,13 +111,13 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
   }
   if (from != nullptr) {
     spec.checkpoint = {.from = from->fd()};
-    auto run = RunWorld(spec, std::cref(scenario), follows);
+    auto run = RunWorld(spec, std::cref(encoded), follows);
     if (run && run->checkpoint_obstacle.empty()) return run;
     taken = {.obstacle = run ? run->checkpoint_obstacle : run.error()};
     from->Reject(taken.obstacle);
   }
   spec.checkpoint = {};
-  return RunWorld(spec, std::cref(scenario), follows);
+  return RunWorld(spec, std::cref(encoded), follows);
 }
 
 }  // namespace cluster

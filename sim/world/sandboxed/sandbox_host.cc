@@ -22,9 +22,10 @@ std::string NameOfCall(int number) {
 
 }  // namespace
 
-ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
+ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job, WorldFiles files) {
   auto host = std::make_shared<SandboxHost>();
   HostFacts& facts = host->facts_;
+  facts.files = std::move(files);
   for (std::string* const file : {&facts.files.kernel, &facts.files.init, &facts.files.preload}) {
     auto found = FindPreload(*file);
     if (!found) return Error(found.error());
@@ -52,7 +53,12 @@ ErrorOr<void> SandboxHost::Prepare() {
 
 ErrorOr<RunResult> RunWorld(const WorldSpec& spec, const WorldScenario& scenario,
                             const World::Follower& follows) {
-  const auto host = SandboxHost::Make();
+  WorldFiles files;
+  if (const auto* const encoded =
+          std::get_if<std::reference_wrapper<const EncodedScenario>>(&scenario)) {
+    files.init = encoded->get().first_process;
+  }
+  const auto host = SandboxHost::Make(-1, std::move(files));
   if (!host) return Error(host.error());
   const auto world = World::Start(*host, spec, scenario);
   if (!world) return Error(world.error());

@@ -17,7 +17,8 @@ class SandboxHost final : public WorldHost {
  public:
   // Call this while the command has one thread. The worlds of the nth `job` keep to the nth
   // processor; -1: to the one on which they begin.
-  [[nodiscard]] static ErrorOr<std::shared_ptr<SandboxHost>> Make(int job = -1);
+  [[nodiscard]] static ErrorOr<std::shared_ptr<SandboxHost>> Make(int job = -1,
+                                                                  WorldFiles files = {});
 
   [[nodiscard]] ErrorOr<void> Prepare() override;
   [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override {
