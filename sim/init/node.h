@@ -15,7 +15,7 @@
 
 #include "sim/corosync/daemon_process.h"
 #include "sim/init/node_backend.h"
-#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/plan/corosync/planned_file.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -7,8 +7,6 @@
 #include <filesystem>
 #include <utility>
 
-#include "sim/init/cluster/agents/agents.h"
-
 namespace cmapsim {
 inline namespace init {
 namespace {

@@ -8,6 +8,9 @@
 namespace cmapsim {
 inline namespace init {
 
+// The name under which these nodes execute the first process as an agent.
+inline constexpr char kAgentProgram[] = "/usr/libexec/cmapsim-agent";
+
 [[nodiscard]] NodeBackend& SimulatedBackend();
 
 // The node's threads, except those of the calling process. Empty for a real node.

@@ -11,22 +11,13 @@
 
 #include "sim/core/time.h"
 #include "sim/plan/cluster/cluster_step.h"
+#include "sim/plan/corosync/planned_file.h"
 
 namespace cmapsim {
 inline namespace plan {
 
 enum class Talk : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};
-
-// A file that a node has from the beginning.
-struct PlannedFile {
-  std::string path;
-  std::string content = {};
-  std::string from = {};  // the machine's file that has the content; empty: the plan has it
-  uint32_t mode = 0644;
-
-  bool operator==(const PlannedFile&) const = default;
-};
 
 struct PlannedKey {
   std::string key;

@@ -11,12 +11,11 @@
 #include <vector>
 
 #include "sim/init/node.h"
+#include "sim/init/simulated_nodes.h"
 #include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {
 inline namespace init {
-
-inline constexpr char kAgentProgram[] = "/usr/libexec/cmapsim-agent";
 
 // Writes the agents' scripts. With a CIB, they also replace each fence agent that is not kept real.
 void InstallAgents(const ClusterPlan& plan, const Node& node);
