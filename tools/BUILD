@@ -8,6 +8,7 @@ cc_binary(
     srcs = ["cmapsim.cc"],
     data = [
         "//conformance/targets:live_worker",
+        "//sim/cluster:first_process",
         "//sim/driver:libcmapsim_driver.so",
         "//sim/host:worker",
         "//sim/init:first_process",

@@ -30,6 +30,7 @@ cc_room(
     ],
     deps = [
         "//conformance/search",
+        "//sim/cluster",
         "@system//:archive",
         "@system//:expat",
         "@system//:fmt",

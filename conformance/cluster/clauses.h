@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "conformance/spec/clause.h"
+#include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"
-#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

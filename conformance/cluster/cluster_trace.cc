@@ -9,8 +9,8 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "sim/cluster/plan/client_calls.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/plan/cluster/cluster_plan.h"
-#include "sim/trace/cluster/events.h"
+#include "sim/cluster/plan/cluster_plan.h"
+#include "sim/cluster/trace/events.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "conformance/cluster/variations.h"
-#include "sim/plan/cluster/client_calls.h"
+#include "sim/cluster/plan/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -20,7 +20,7 @@ constexpr char kHealComesAtOnce[] =
     " lasts no time, because the heal comes at once; `after` counts from the forming of the "
     "cluster, and `wait` from the step before";
 
-// Follows which links are cut, as sim/init/cluster/links.cc does.
+// Follows which links are cut, as sim/cluster/init/links.cc does.
 class CutFollower {
  public:
   explicit CutFollower(const ClusterPlan& plan) : plan_(plan) {}

@@ -11,7 +11,7 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/plan_source.h"
-#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/cluster/plan/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,8 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "sim/cluster/plan/client_calls.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {

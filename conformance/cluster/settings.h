@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "sim/plan/cluster/cluster_plan.h"
-#include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/cluster/plan/cluster_plan.h"
+#include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

@@ -12,8 +12,8 @@
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/units.h"
+#include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/core/random.h"
-#include "sim/plan/cluster/cluster_scenario.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,25 +1,28 @@
-load("//tools/bazel:room.bzl", "cc_binary")
+load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 
-# The first process of a world. It starts the service or the nodes, and takes the steps of the plan.
-cc_binary(
-    name = "first_process",
-    srcs = glob([
-        "**/*.cc",
-        "**/*.h",
-    ]),
-    data = ["//sim/init/coverage:libcmapsim_coverage.so"],
-    # Each world loads it, and forks it twice. That is quicker without shared libraries of C++.
+# Starts the service or the nodes of a world, and takes the steps of a program's plan.
+cc_room(
+    name = "init",
+    # Each world loads its first process, and forks it twice. That is quicker without shared libraries.
     linkopts = [
         "-l:libyaml-cpp.a",
         "-l:libstdc++.a",
         # Its std::random_device, which nothing calls, would ask for glibc 2.36.
         "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
     ],
-    visibility = ["//visibility:public"],
+    without = ["main.cc"],
     deps = [
         "//sim/corosync",
         "//sim/init/service",
         "//sim/sandbox",
         "@system//:dl",
     ],
+)
+
+# The first process of a world without a cluster.
+cc_binary(
+    name = "first_process",
+    srcs = ["main.cc"],
+    visibility = ["//visibility:public"],
+    deps = [":init"],
 )

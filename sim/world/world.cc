@@ -162,7 +162,7 @@ std::vector<std::pair<int, int>> World::Descriptors() const {
           {preload_fd_, kPreloadFd}};
 }
 
-// sim/init/main.cc has these words.
+// sim/cluster/init/main.cc has these words.
 IsolatedStart World::FirstProcess() const {
   const WorldFiles& files = host_->facts().files;
   const auto* const own = std::get_if<OwnInitEntry>(&spec_.entry);

@@ -33,7 +33,7 @@ struct AdoptEntry {
 struct ClusterEntry {
   bool simulates_users = false;         // sim/kernel/nodes/users.h
   std::vector<std::string> disks = {};  // the paths of those that the nodes share
-  bool is_real = false;  // without the kernel, on the machine's clock (sim/init/real)
+  bool is_real = false;  // without the kernel, on the machine's clock (sim/cluster/init/real)
 };
 
 // This program is the first process, and starts what it needs (sim/init/persistent). A process that

@@ -7,11 +7,11 @@
 #include <string_view>
 
 #include "conformance/report/results/result_file.h"
+#include "sim/cluster/trace/events.h"
 #include "sim/core/error_or.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
-#include "sim/trace/cluster/events.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

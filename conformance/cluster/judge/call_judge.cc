@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "conformance/cluster/judge/verdicts.h"
+#include "sim/cluster/plan/client_calls.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -6,8 +6,8 @@
 
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
+#include "sim/cluster/trace/corosync_log.h"
 #include "sim/core/text.h"
-#include "sim/trace/cluster/corosync_log.h"
 
 namespace cmapsim {
 inline namespace cluster {

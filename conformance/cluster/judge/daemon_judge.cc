@@ -11,11 +11,11 @@
 
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "sim/cluster/trace/corosync_log.h"
+#include "sim/cluster/trace/pacemaker_log.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/cluster/corosync_log.h"
-#include "sim/trace/cluster/pacemaker_log.h"
 
 namespace cmapsim {
 inline namespace cluster {

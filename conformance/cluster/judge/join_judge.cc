@@ -9,7 +9,7 @@
 #include <string>
 
 #include "conformance/cluster/judge/verdicts.h"
-#include "sim/trace/cluster/corosync_log.h"
+#include "sim/cluster/trace/corosync_log.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {

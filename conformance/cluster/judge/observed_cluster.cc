@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {

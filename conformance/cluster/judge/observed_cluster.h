@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/plan/cluster/cluster_plan.h"
-#include "sim/trace/cluster/events.h"
+#include "sim/cluster/plan/cluster_plan.h"
+#include "sim/cluster/trace/events.h"
 
 namespace cmapsim {
 inline namespace cluster {

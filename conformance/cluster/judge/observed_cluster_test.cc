@@ -5,7 +5,7 @@
 #include <string>
 
 #include "conformance/cluster/plan_text.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,7 +5,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "sim/trace/cluster/corosync_log.h"
+#include "sim/cluster/trace/corosync_log.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/trace/cluster/events.h"
+#include "sim/cluster/trace/events.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "conformance/cluster/pacemaker/xml.h"
-#include "sim/plan/cluster/cluster_plan.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/cluster_plan.h"
+#include "sim/cluster/plan/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

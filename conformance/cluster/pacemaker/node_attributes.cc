@@ -8,7 +8,7 @@
 
 #include "conformance/cluster/settings.h"
 #include "conformance/search/lists.h"
-#include "sim/plan/cluster/stand_in_rows.h"
+#include "sim/cluster/plan/stand_in_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,8 +5,8 @@
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/references.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/trace/events.h"
 #include "sim/core/text.h"
-#include "sim/trace/cluster/events.h"
 
 namespace cmapsim {
 inline namespace cluster {

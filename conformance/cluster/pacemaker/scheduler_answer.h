@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "conformance/cluster/pacemaker/xml.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/trace/command_effects.h"
 
 namespace cmapsim {

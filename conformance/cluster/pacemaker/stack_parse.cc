@@ -17,10 +17,10 @@
 #include "conformance/cluster/text/corosync_2.h"
 #include "conformance/cluster/text/units.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
-#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -11,8 +11,8 @@
 
 #include "conformance/cluster/pacemaker/node_attributes.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/stand_in_rows.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/stand_in_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -12,7 +12,7 @@ cc_room(
 
 WORLD = [
     "//conformance/targets:service_shim.so",
-    "//sim/init:first_process",
+    "//sim/cluster:first_process",
     "//sim/kernel",
     "//sim/process:libcmapsim_preload.so",
     "@system//:corosync_daemon",

@@ -10,8 +10,8 @@
 #include <string>
 
 #include "conformance/cluster/runner/checkpoint_store.h"
+#include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/core/error_or.h"
-#include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/world/world.h"
 
 namespace cmapsim {

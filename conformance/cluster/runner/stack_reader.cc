@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "conformance/debug/unwind.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

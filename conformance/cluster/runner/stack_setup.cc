@@ -12,11 +12,11 @@
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/runner/cib_checks.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

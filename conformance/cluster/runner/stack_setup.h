@@ -1,4 +1,4 @@
-// What the nodes need for pacemaker, sbd and a quorum device (sim/plan/cluster/services.h), and
+// What the nodes need for pacemaker, sbd and a quorum device (sim/cluster/plan/services.h), and
 // what this machine must have for that.
 #pragma once
 

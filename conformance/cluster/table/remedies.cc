@@ -13,9 +13,9 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
-#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

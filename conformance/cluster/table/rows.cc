@@ -10,9 +10,9 @@
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/part_faults.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
-#include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "conformance/cluster/clauses.h"
+#include "sim/cluster/plan/client_calls.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/plan/cluster/client_calls.h"
-#include "sim/plan/cluster/services.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

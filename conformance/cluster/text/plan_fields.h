@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/cluster/plan/cluster_plan.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
 namespace cmapsim {

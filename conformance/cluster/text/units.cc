@@ -10,10 +10,10 @@
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/sections_parse.h"
+#include "sim/cluster/plan/client_calls.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {

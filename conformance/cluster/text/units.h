@@ -86,7 +86,7 @@ auto VisitField(ClusterField field, const auto& visit) {
 #define FIELD(type, name, usual, unit) \
   case ClusterField::name:             \
     return visit(unit, &ClusterStep::name);
-#include "sim/plan/cluster/step_fields.inc"
+#include "sim/cluster/plan/step_fields.inc"
   }
   __builtin_unreachable();
 }

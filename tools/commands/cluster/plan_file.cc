@@ -23,12 +23,12 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/corosync/nodelist.h"
-#include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
 inline namespace tools {

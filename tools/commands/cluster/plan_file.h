@@ -10,8 +10,8 @@
 
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/runner/cluster_run.h"
+#include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"
-#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -7,7 +7,7 @@
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "conformance/cluster/settings.h"
-#include "sim/plan/cluster/part_faults.h"
+#include "sim/cluster/plan/part_faults.h"
 
 namespace cmapsim {
 inline namespace cluster {

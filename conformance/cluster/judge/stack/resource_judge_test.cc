@@ -5,7 +5,7 @@
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/cluster/plan/services.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -11,7 +11,7 @@
 #include <string_view>
 
 #include "conformance/cluster/judge/observed_cluster.h"
-#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/cluster/plan/cluster_plan.h"
 #include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {

@@ -3,7 +3,7 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/judge/votequorum/quorum_model.h"
-#include "sim/trace/cluster/corosync_log.h"
+#include "sim/cluster/trace/corosync_log.h"
 
 namespace cmapsim {
 inline namespace cluster {

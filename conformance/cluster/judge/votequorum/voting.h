@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/cluster/plan/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,9 +1,9 @@
-// Which plans can run with real processes on the machine's clock (sim/init/real).
+// Which plans can run with real processes on the machine's clock (sim/cluster/init/real).
 #pragma once
 
 #include "conformance/cluster/plan_source.h"
+#include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"
-#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

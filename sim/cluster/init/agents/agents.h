@@ -1,0 +1,50 @@
+// cmapsim's resource agent and fence agent. Scripts on the nodes execute the program of the first
+// process under the name kAgentProgram, with one of
+//
+//   resource ACTION                        # as OCF says
+//   fence [-o ACTION] [-n NODE]            # or lines NAME=VALUE on standard input
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/cluster/plan/part_faults.h"
+#include "sim/init/node.h"
+#include "sim/init/simulated_nodes.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Writes the agents' scripts. With a CIB, they also replace each fence agent that is not kept real.
+void InstallAgents(const ClusterPlan& plan, const Node& node);
+// Whether an instance of the resource has started on the node, and has not failed since.
+[[nodiscard]] bool RunsResource(const Node& node, const std::string& id);
+// For a step `fail`. The next monitor finds that the resource does not run.
+void CrashResource(const Node& node, const std::string& id);
+
+// The longest time until a monitor ends that may fail in the present state of power, links and
+// storage, though no step names its resource. 0: there is none. `running`: the nodes with a daemon.
+[[nodiscard]] Nanos TimeOfDueMonitors(const ClusterPlan& plan, NodeSet running);
+
+// These return the exit status.
+[[nodiscard]] int RunAgent(std::span<char* const> words);
+[[nodiscard]] int RunResourceAgent(const ClusterPlan& plan, const std::string& action);
+[[nodiscard]] int RunFenceAgent(const ClusterPlan& plan, std::span<char* const> words);
+
+[[nodiscard]] std::string FenceMetadata(bool of_storage);
+// Returns the plan's fault for this operation of `id`, after waiting for as long as it hangs.
+[[nodiscard]] PartFault AwaitFault(const ClusterPlan& plan, std::string_view id,
+                                   std::string_view operation);
+// The machine with this name or address. -1: the world has none.
+[[nodiscard]] int MachineNamed(const std::string& name);
+// Whether that machine has power, and this node can talk to it.
+[[nodiscard]] bool Reaches(int machine);
+// How many of these names and addresses, with spaces or commas between them, would answer a ping.
+[[nodiscard]] int CountAnswering(std::string_view hosts);
+// Runs a program on the agent's standard input and output, and returns its exit status.
+[[nodiscard]] int RunTool(const std::vector<std::string>& words);
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,152 @@
+#include "sim/cluster/init/links.h"
+
+#include <algorithm>
+#include <tuple>
+#include <vector>
+
+#include "sim/cluster/init/recorder.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// corosync's default for `max_network_delay`.
+constexpr Nanos kLongestDelay = 50 * kMillisecond;
+
+Link& LinkAt(int from, int to, int ring) {
+  return TheNetwork()
+      .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
+}
+
+void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
+  if (step.is_partition()) link.cut = false;
+  if (!concerned) return;
+  if (step.verb == Verb::kCut) link.cut = true;
+  if (step.verb == Verb::kLatency) link.latency = step.duration;
+  if (step.verb == Verb::kJitter) link.jitter = step.duration;
+  if (step.verb == Verb::kLoss) link.loss = static_cast<uint32_t>(step.share_ppm);
+  if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.mtu_bytes);
+  if (step.verb == Verb::kRate) link.rate = step.bits_per_second;
+  if (step.verb != Verb::kHeal) return;
+  const Nanos last_due = link.last_due;  // kept for the datagrams that are still in flight
+  link = {};
+  link.last_due = last_due;
+  link.ordered = plan.ordered;
+  link.latency = plan.latency;
+  link.jitter = plan.jitter;
+  link.loss = static_cast<uint32_t>(plan.loss);
+}
+
+bool IsOpen(int from, int to, int ring) {
+  return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
+}
+
+int RingsOf(int one, int other) {
+  return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
+}
+
+// Calls `visit` with the two ends of each link on the step's rings, and the link.
+void ForEachLink(const ClusterPlan& plan, const ClusterStep& step, const auto& visit) {
+  const std::vector<int> numbers = plan.links();
+  const auto named = std::ranges::find(numbers, step.ring) - numbers.begin();
+  for (int from = 0; from < plan.size(); ++from) {
+    for (int to = 0; to < plan.size(); ++to) {
+      for (int ring = 0; ring < MachineAt(to).addresses; ++ring) {
+        if (step.ring < 0 || named == ring) visit(from, to, LinkAt(from, to, ring));
+      }
+    }
+  }
+}
+
+bool IsDownAfter(const ClusterStep& step, int node) {
+  if (!step.is_on(node)) return MachineAt(node).down;
+  return step.verb == Verb::kDown || (MachineAt(node).down && step.verb != Verb::kHeal);
+}
+
+auto BehaviourOf(const Link& link) {
+  return std::tuple(link.cut, link.latency, link.jitter, link.loss, link.rate,
+                    link.mtu < kMtu ? link.mtu : 0);
+}
+
+}  // namespace
+
+const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step) {
+  if (plan.Where([&](int node) { return IsDownAfter(step, node) != MachineAt(node).down; }) != 0)
+    return nullptr;
+  if (step.verb == Verb::kDown) return "the interface is down already";
+  bool has_links = false;
+  bool changes = false;
+  ForEachLink(plan, step, [&](int from, int to, const Link& link) {
+    if (from == to) return;
+    Link changed = link;
+    Change(plan, step, step.Concerns(from, to), changed);
+    has_links = has_links || step.Concerns(from, to);
+    changes = changes || BehaviourOf(changed) != BehaviourOf(link);
+  });
+  if (changes) return nullptr;
+  if (!has_links) return "it names no link between two nodes";
+  if (step.verb == Verb::kCut) return "its links are cut already";
+  if (step.verb == Verb::kHeal) return "its links have no fault";
+  return step.mtu_bytes >= kMtu ? "no packet exceeds 1500 bytes"
+                                : "its links have that value already";
+}
+
+void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
+  for (int node = 0; node < plan.size(); ++node) MachineAt(node).down = IsDownAfter(step, node);
+  ForEachLink(plan, step, [&](int from, int to, Link& link) {
+    Change(plan, step, step.Concerns(from, to), link);
+  });
+  TheNetwork().changed = true;
+  for (int node = 0; node < plan.size(); ++node) {
+    Backend().FollowMachine(node);
+    Note(node, ev::Reach{ReachOf(node)});
+  }
+}
+
+NodeSet ReachOf(int node) {
+  NodeSet reach = Only(node);
+  for (int other = 0; other < TheNodes().count; ++other) {
+    for (int ring = 0; ring < RingsOf(node, other); ++ring) {
+      if (IsOpen(node, other, ring) && IsOpen(other, node, ring)) reach |= Only(other);
+    }
+  }
+  return reach;
+}
+
+const char* ProblemOfLinks(NodeSet nodes) {
+  for (int from = 0; from < TheNodes().count; ++from) {
+    for (int to = 0; to < TheNodes().count; ++to) {
+      if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
+      if (Has(ReachOf(from), to) && (ReachOf(from) & nodes) != (ReachOf(to) & nodes)) {
+        return "some nodes reach each other only through others";
+      }
+      for (int ring = 0; ring < RingsOf(from, to); ++ring) {
+        if (!IsOpen(from, to, ring)) continue;
+        if (!IsOpen(to, from, ring)) return "a link works in one direction only";
+        const Link& link = LinkAt(from, to, ring);
+        if (link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
+            link.latency + link.jitter > kLongestDelay) {
+          return "a link is still slow, lossy or of a smaller MTU";
+        }
+      }
+    }
+  }
+  return nullptr;
+}
+
+bool Reorders(NodeSet nodes) {
+  for (int from = 0; from < TheNodes().count; ++from) {
+    for (int to = 0; to < TheNodes().count; ++to) {
+      if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
+      for (int ring = 0; ring < RingsOf(from, to); ++ring) {
+        const Link& link = LinkAt(from, to, ring);
+        if (IsOpen(from, to, ring) && link.jitter != 0 && !link.ordered) return true;
+      }
+    }
+  }
+  return false;
+}
+
+}  // namespace init
+}  // namespace cmapsim

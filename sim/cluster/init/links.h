@@ -1,0 +1,22 @@
+// The links between the nodes of a cluster, as the first process changes them.
+#pragma once
+
+#include "sim/cluster/plan/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Applies a step that changes the network, and records which nodes each node then reaches.
+void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
+// Why that step would change nothing. nullptr: it changes a link or an interface.
+[[nodiscard]] const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step);
+
+// The nodes with which this one can talk in both directions, and itself.
+[[nodiscard]] NodeSet ReachOf(int node);
+// Why the links excuse corosync from forming stable memberships of `nodes`. nullptr: they do not.
+[[nodiscard]] const char* ProblemOfLinks(NodeSet nodes);
+// Whether a link between `nodes` reorders datagrams, in which case a cluster need not recover.
+[[nodiscard]] bool Reorders(NodeSet nodes);
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,131 @@
+#include "sim/cluster/trace/pacemaker_log.h"
+
+#include <algorithm>
+
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace trace {
+namespace {
+
+// Takes all up to the end of the words away, if the line has them.
+bool Skip(std::string_view& line, std::string_view words) {
+  const size_t at = line.find(words);
+  if (at != line.npos) line.remove_prefix(at + words.size());
+  return at != line.npos;
+}
+
+// Without the details for developers.
+std::string Sentence(std::string_view rest) {
+  rest = rest.substr(0, rest.find(" | "));
+  return std::string(rest.substr(0, rest.find_last_not_of(' ') + 1));
+}
+
+std::optional<ClusterEvent> FailedOperationIn(std::string_view rest) {
+  const std::string operation(TakeTo(rest, " "));
+  if (!Skip(rest, "operation for ")) return std::nullopt;
+  const std::string resource(TakeTo(rest, " "));
+  if (!Skip(rest, ": ")) return std::nullopt;
+  const std::string result = Sentence(rest);
+  const auto is = [&](std::string_view word) {
+    return result.size() >= word.size() &&
+           std::ranges::equal(word, result.substr(0, word.size()),
+                              [](char lower, char given) { return lower == (given | ' '); });
+  };
+  const bool is_answer = operation == "probe" && (is("not running") || is("promoted"));
+  if (is_answer || is("ok") || is("cancelled") || (is("promoted") && result.size() == 8)) {
+    return std::nullopt;
+  }
+  return ClusterEvent({}, ev::OperationFails{operation, resource, result});
+}
+
+using NodeNames = std::span<const std::string>;
+
+// kNoNode: the next word names none.
+int TakeNode(std::string_view& line, NodeNames names) {
+  const auto found = std::ranges::find(names, TakeTo(line, " "));
+  return found == names.end() ? kNoNode : static_cast<int>(found - names.begin());
+}
+
+std::optional<ClusterEvent> EventOfScheduler(std::string_view line, NodeNames names) {
+  if (Skip(line, ": No fencing will be done until there are resources"))
+    return ClusterEvent({},
+                        ev::FenceDeclined{"pacemaker manages no resource, as in maintenance mode"});
+  if (Skip(line, ": Fencing and resource management disabled due to lack of quorum"))
+    return ClusterEvent({}, ev::FenceDeclined{"there is no quorum"});
+  const int target = Skip(line, ": Cluster node ") ? TakeNode(line, names) : kNoNode;
+  if (target == kNoNode || !Skip(line, "will be fenced: ")) return std::nullopt;
+  ev::FenceWanted wanted = {target, FenceReason::kOfNode, Sentence(line)};
+  if (wanted.why.ends_with(" failed there") || wanted.why.ends_with(" ticket was lost"))
+    wanted.reason = FenceReason::kOfResource;
+  if (wanted.why.ends_with(" was requested")) wanted.reason = FenceReason::kOfAdministrator;
+  return ClusterEvent({}, wanted);
+}
+
+// "Client stonith_admin.222 wants to fence (reboot) beta using any device"
+std::optional<ClusterEvent> EventOfFencer(std::string_view line, NodeNames names) {
+  const std::string_view client = Skip(line, ": Client ") ? TakeTo(line, " ") : "";
+  const bool fences = Skip(line, "wants to fence (") && TakeTo(line, " ") != "on)";
+  const int target = TakeNode(line, names);
+  const auto process = ParseNumber<int>(client.substr(client.rfind('.') + 1));
+  if (!fences || target == kNoNode || !process) return std::nullopt;
+  return ClusterEvent({}, ev::FenceRequest{target, *process});
+}
+
+std::optional<ClusterEvent> EventOfController(std::string_view line, NodeNames names) {
+  if (Skip(line, ": Result of ")) return FailedOperationIn(line);
+  const int target = Skip(line, ": Peer ") ? TakeNode(line, names) : kNoNode;
+  const bool succeeds = line.starts_with("was terminated");
+  if (target == kNoNode || (!succeeds && !line.starts_with("was not terminated")))
+    return std::nullopt;
+  Skip(line, ": ");
+  return ClusterEvent({}, ev::FenceResult{target, succeeds, succeeds ? "" : Sentence(line)});
+}
+
+// "pacemaker-controld[9] is unresponsive to ipc after 5 tries but we ... have it killed ..."
+std::optional<ClusterEvent> EventOfPacemakerd(std::string_view line) {
+  std::string_view head = line.substr(0, line.find(" is unresponsive"));
+  if (!Skip(line, " is unresponsive") || !Skip(line, " killed")) return std::nullopt;
+  head.remove_prefix(head.rfind(' ') + 1);
+  return ClusterEvent({}, ev::Unresponsive{std::string(TakeTo(head, "["))});
+}
+
+std::optional<ClusterEvent> EventOfSbd(std::string_view line) {
+  if (Skip(line, "Found fencing message - aborting start-up"))
+    return ClusterEvent({}, ev::SbdStaysOut());
+  const std::string_view command = Skip(line, ": Received command ") ? TakeTo(line, " ") : "";
+  if (command != "reset" && command != "off" && command != "crashdump") return std::nullopt;
+  return ClusterEvent({}, ev::PoisonPill());
+}
+
+}  // namespace
+
+bool IsLineOfPacemaker(std::string_view line) { return line.starts_with("pacemaker"); }
+
+bool IsErrorLine(std::string_view line) {
+  return Skip(line, " error: ") || Skip(line, " crit: ") || Skip(line, " emerg: ") ||
+         (line.starts_with("sbd") && Skip(line, " warning: "));
+}
+
+std::optional<ControllerState> NewControllerState(std::string_view line) {
+  if (!line.starts_with("pacemaker-controld") || !Skip(line, "State transition ") ||
+      !Skip(line, " -> "))
+    return std::nullopt;
+  const std::string_view name = TakeTo(line, " ");
+  ControllerState state = {name != "S_IDLE" && name != "S_NOT_DC", std::nullopt};
+  if (name == "S_INTEGRATION" || name == "S_IDLE") state.is_coordinator = true;
+  if (name == "S_NOT_DC" || name == "S_PENDING" || name == "S_RELEASE_DC")
+    state.is_coordinator = false;
+  return state;
+}
+
+std::optional<ClusterEvent> EventInLog(std::string_view line, std::span<const std::string> names) {
+  if (line.starts_with("pacemaker-schedulerd")) return EventOfScheduler(line, names);
+  if (line.starts_with("pacemaker-fenced")) return EventOfFencer(line, names);
+  if (line.starts_with("pacemaker-controld")) return EventOfController(line, names);
+  if (line.starts_with("pacemakerd")) return EventOfPacemakerd(line);
+  return line.starts_with("sbd") ? EventOfSbd(line) : std::nullopt;
+}
+
+}  // namespace trace
+}  // namespace cmapsim
