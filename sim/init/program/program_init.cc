@@ -10,8 +10,11 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
+#include <string_view>
 
+#include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_processes.h"
 #include "sim/init/program/service_plan.h"
 #include "sim/init/service/corosync_state.h"
@@ -112,8 +115,6 @@ pid_t AdoptProcess() {
   return thread.number;
 }
 
-}  // namespace
-
 int RunWithProgram(char** words) {
   TheScheduler().gate = Gate::kShut;
   prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -146,6 +147,16 @@ int RunWithProgram(char** words) {
   while (waitpid(service, nullptr, 0) < 0 && errno == EINTR) {
   }
   return 0;
+}
+
+}  // namespace
+
+int RunFirstProcess(int argc, char** argv) {
+  if (argv[0] == std::string_view(kCorosyncRole) && argc == 3) {
+    return ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
+  }
+  // Skips the exit handlers: each run from a snapshot would repeat them, and restore their pages.
+  std::_Exit(RunWithProgram(argv + 1));
 }
 
 }  // namespace init
