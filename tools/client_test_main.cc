@@ -15,8 +15,7 @@
 #include <vector>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/page/page.h"
-#include "conformance/report/results/report_data.h"
+#include "conformance/report/results/page_of_files.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
@@ -102,7 +101,7 @@ void WritePage(const std::string& directory) {
   if (directory.empty()) return;
   const auto file = ReadResults(ReadFile(directory + "/result.json").value_or(""), "result.json");
   if (!file) return;
-  const auto written = WriteOutput(directory + "/report.html", FormatPage(ReportData({*file})));
+  const auto written = WriteOutput(directory + "/report.html", PageOfFiles({*file}));
   if (!written) static_cast<void>(FailWith(written.error()));
 }
 

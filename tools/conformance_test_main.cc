@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <exception>
 #include <string>
+#include <vector>
 
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
@@ -30,12 +31,14 @@ namespace {
 // Also writes a page for people.
 ErrorOr<void> WriteReports(const BazelTest& bazel, const SearchOptions& options,
                            const CheckOutcome& outcome) {
-  SearchReport report = ReportOfCheck(options, outcome, {});
-  auto told = Tell(options, report);
+  auto told = Tell(options, ReportOfCheck(outcome, {}));
   // Every target may have been skipped.
   if (!told || bazel.outputs_dir.empty() || outcome.reports.empty()) return told;
-  report.records.path = "result.json";
-  return WriteOutput(bazel.outputs_dir + "/report.html", FormatPage(ReportData({report.records})));
+  const std::vector<RecordedCheck> records = RecordsWithPlans(outcome);
+  std::vector<ShownTarget> shown;
+  shown.reserve(records.size());
+  for (const RecordedCheck& record : records) shown.push_back({"result.json", &record});
+  return WriteOutput(bazel.outputs_dir + "/report.html", FormatPage(ReportData(shown)));
 }
 
 bool IsFlaky(const Result& result) {

@@ -5,6 +5,7 @@ cc_room(
     deps = [
         "//conformance/cluster",
         "//conformance/programs",
+        "//conformance/report/page",
         "@system//:nlohmann_json",
     ],
 )

@@ -160,7 +160,17 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
 
 }  // namespace
 
-std::string SuitesOfCheck(const RecordedTarget& report) {
+std::string JunitOfChecks(const std::vector<RecordedCheck>& records,
+                          const std::vector<std::string>& skipped) {
+  std::string suites;
+  for (const RecordedCheck& one : records) suites += SuitesOfCheck(one);
+  JunitSuite not_done("not done", "cmapsim");
+  for (const std::string& line : skipped)
+    not_done.AddCase(line.substr(0, line.find(':')), JunitElement("skipped", {{"message", line}}));
+  return JunitDocument(suites + not_done.Text());
+}
+
+std::string SuitesOfCheck(const RecordedCheck& report) {
   const TargetInfo& target = report.target;
   JunitSuite suite(target.name, ClassName(target.name));
   suite.AddProperty("library", target.library);

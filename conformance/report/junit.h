@@ -26,12 +26,15 @@
 #include <utility>
 
 #include "conformance/report/identity.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/results/recorded_check.h"
 
 namespace cmapsim {
 inline namespace report {
 
-[[nodiscard]] std::string SuitesOfCheck(const RecordedTarget& report);
+[[nodiscard]] std::string SuitesOfCheck(const RecordedCheck& report);
+// The whole document of a check. `skipped`: as in CheckResults.
+[[nodiscard]] std::string JunitOfChecks(const std::vector<RecordedCheck>& records,
+                                        const std::vector<std::string>& skipped);
 
 // The helpers below also serve the JUnit reports of other searches.
 

@@ -6,7 +6,6 @@
 #include <map>
 
 #include "conformance/report/made_up_reports.h"
-#include "conformance/report/results/conclusion.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {
@@ -15,7 +14,7 @@ namespace made_up {
 namespace {
 
 std::string JunitOf(const CheckResults& check) {
-  return FormatJunit({"", RecordsOf(check)}, check.skipped);
+  return JunitOfChecks(RecordChecks(check), check.skipped);
 }
 
 // An independent parser: expat, which is installed with git. Its headers are not, so its functions

@@ -10,7 +10,7 @@
 
 #include "conformance/fixed/fixed_case.h"
 #include "conformance/generate/script.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/results/recorded_check.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/made_up_observations.h"
 #include "conformance/targets/simulated/test_support.h"
@@ -134,7 +134,7 @@ class Runs : public testing::Test {
     behaviour_->jitter = jitter;
     TargetReport report = Check(properties);
     report.search_time = report.shrink_time = milliseconds{0};
-    return FormatJson(RecordsOf({{report}}));
+    return JsonOfChecks(RecordChecks({{report}}));
   }
 
   static const Result& Find(const TargetReport& report, std::string_view clause,

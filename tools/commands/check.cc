@@ -102,10 +102,10 @@ ErrorOr<int> Run(CheckCommandOptions& options) {
     for (const std::string& line : outcome->skipped) progress.Say(line);
   }
   const bool is_on_screen = search.prints_text() && search.output.empty();
-  const auto told = Tell(search, ReportOfCheck(search, *outcome,
-                                               {.colour = is_on_screen && OutputHasColours(),
-                                                .width = is_on_screen ? OutputWidth() : 0,
-                                                .verbose = search.verbose}));
+  const auto told =
+      Tell(search, ReportOfCheck(*outcome, {.colour = is_on_screen && OutputHasColours(),
+                                            .width = is_on_screen ? OutputWidth() : 0,
+                                            .verbose = search.verbose}));
   if (!told) {
     const int status = FailWith(told.error());
     return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;

@@ -8,6 +8,7 @@
 
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/fixed/read_file.h"
+#include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
@@ -309,17 +310,18 @@ ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress) {
   return Check(options, progress).Run();
 }
 
-SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& outcome,
-                           TextOptions text) {
+std::vector<RecordedCheck> RecordsWithPlans(const CheckOutcome& outcome) {
+  return RecordChecks(outcome, [](const std::string& path) { return ReadFile(path).value_or(""); });
+}
+
+SearchReport ReportOfCheck(const CheckOutcome& outcome, TextOptions text) {
   const bool is_summary = HasSummary(outcome.asking.clause_glob) && !text.verbose;
   text.error_details = !is_summary && AsksForErrorCodes(outcome.asking.clause_glob);
   SearchReport report = {
       is_summary ? FormatSummary(outcome, text) : FormatTable(outcome, text),
       outcome.reports.empty() ? "" : OutcomeOf(outcome.reports, outcome.asking).line};
-  if (!options.wants_records()) return report;
-  report.records.targets =
-      RecordsOf(outcome, [](const std::string& path) { return ReadFile(path).value_or(""); });
-  report.skipped = outcome.skipped;
+  report.json = [&outcome] { return JsonOfChecks(RecordsWithPlans(outcome)); };
+  report.junit = [&outcome] { return JunitOfChecks(RecordsWithPlans(outcome), outcome.skipped); };
   return report;
 }
 

@@ -11,9 +11,11 @@
 
 #include <chrono>
 #include <string>
+#include <vector>
 
 #include "conformance/report/outcome.h"
 #include "conformance/report/progress.h"
+#include "conformance/report/results/recorded_check.h"
 #include "conformance/report/words.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/search/search_report.h"
@@ -52,9 +54,12 @@ struct CheckOutcome : CheckResults {
 // name the files that were found.
 [[nodiscard]] ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress);
 
+// Reads the plans of the findings from their files.
+[[nodiscard]] std::vector<RecordedCheck> RecordsWithPlans(const CheckOutcome& outcome);
+
 // Its text is one screen. A user who asks for some clauses, or for all details, gets the table.
-[[nodiscard]] SearchReport ReportOfCheck(const SearchOptions& options, const CheckOutcome& outcome,
-                                         TextOptions text);
+// The report refers to `outcome`.
+[[nodiscard]] SearchReport ReportOfCheck(const CheckOutcome& outcome, TextOptions text);
 
 }  // namespace tools
 }  // namespace cmapsim

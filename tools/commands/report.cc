@@ -9,10 +9,9 @@
 
 #include "conformance/cluster/clause_results.h"
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/page/page.h"
 #include "conformance/report/results/checklist.h"
 #include "conformance/report/results/chrome_trace.h"
-#include "conformance/report/results/report_data.h"
+#include "conformance/report/results/page_of_files.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
@@ -48,7 +47,7 @@ ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFi
   if (format == "json") return FormatJson(all.targets, all.searches);
   if (is_of_clusters) return Error("clusters have only a page and JSON; expected --format=html");
   if (format == "markdown") return FormatChecklist(files);
-  if (format == "html") return FormatPage(ReportData(files));
+  if (format == "html") return PageOfFiles(files);
   if (std::string text = FormatChromeTrace(files); !text.empty()) return text;
   return Error(
       "the results have no trace of what fails or departs; `cmapsim check --service=sim` records "

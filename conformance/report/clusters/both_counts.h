@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace report {

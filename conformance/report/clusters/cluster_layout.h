@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -7,6 +7,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/table_text.h"
+#include "conformance/report/clusters/cluster_layout.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
@@ -143,6 +144,15 @@ Outcome OutcomeOfClusters(const RecordedTarget& results) {
   return {ExitStatusOf(has_finding, why.empty() && !LacksRows(table)),
           (table.rows.empty() ? LineOfSearch(results) : LastLineOfTable(table)) +
               (why.empty() ? "" : "; not complete: " + why)};
+}
+
+RecordedTarget Concluded(RecordedTarget record) {
+  if (!IsOfClusters(record)) return {Concluded(RecordedCheck(std::move(record)))};
+  record.identity.shard.unfinished = record.unfinished();
+  FillClusterLayout(record);
+  record.outcome = OutcomeOfClusters(record);
+  record.problem = WhyNotComplete(record);
+  return record;
 }
 
 std::string SuiteOfClusters(const RecordedTarget& results) {

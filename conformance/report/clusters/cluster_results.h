@@ -1,4 +1,4 @@
-// The results of a search of clusters as a record (result_file.h), and what follows from a record:
+// The results of a search of clusters as a record (recorded_target.h), and what follows from a record:
 // its text, its outcome and its suite of JUnit.
 //
 //   RecordedTarget results = NewClusterRecord(seed, "*");
@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "conformance/cluster/clause_results.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -417,10 +417,6 @@ int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& a
 
 }  // namespace
 
-int64_t Comparison::Count(Kind kind) const {
-  return std::ranges::count(changes, kind, &Change::kind);
-}
-
 Comparison Compare(const std::vector<RecordedTarget>& before,
                    const std::vector<RecordedTarget>& after) {
   return CompareFiles({"", before}, {"", after});

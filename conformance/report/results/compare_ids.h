@@ -8,7 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/report/results/compare.h"
+#include "conformance/report/clusters/recorded_target.h"
+#include "conformance/report/results/comparison.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "conformance/report/clusters/cluster_results.h"
-#include "conformance/report/results/conclusion.h"
+#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace report {

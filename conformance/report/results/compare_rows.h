@@ -1,7 +1,8 @@
 // Compares two tables of failures row by row, so that a change of a CIB can be reviewed.
 #pragma once
 
-#include "conformance/report/results/compare.h"
+#include "conformance/report/clusters/recorded_target.h"
+#include "conformance/report/results/comparison.h"
 
 namespace cmapsim {
 inline namespace report {

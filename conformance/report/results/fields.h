@@ -251,5 +251,14 @@ class JsonDescriber {
   Json schema_ = {{"type", "object"}};
 };
 
+// Where a released format has a fact only within a text or a mixed list, the reader recovers it.
+template <typename Visitor>
+inline constexpr bool kReads = std::is_same_v<Visitor, JsonReader&>;
+
+// Bytes that are not UTF-8, for example in a path, must not spoil a report.
+inline std::string TextOfFile(const JsonWriter::Json& json) {
+  return json.dump(2, ' ', false, JsonWriter::Json::error_handler_t::replace) + "\n";
+}
+
 }  // namespace report
 }  // namespace cmapsim

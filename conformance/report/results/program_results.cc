@@ -153,6 +153,12 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
   return {ExitStatusOf(counts, search.problem.empty() && !search.lacks_faults), line};
 }
 
+RecordedSearch Concluded(RecordedSearch record) {
+  record.identity.shard.unfinished = record.problem;
+  record.outcome = OutcomeOf(record);
+  return record;
+}
+
 std::string SuiteOfSearch(const RecordedSearch& search) {
   const std::string& path = search.program.front();
   const std::string name = path.substr(path.rfind('/') + 1) + "." + search.search;

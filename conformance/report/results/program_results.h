@@ -1,4 +1,4 @@
-// The results of a sweep or a fuzzing as a record (result_file.h), and what follows from a record:
+// The results of a sweep or a fuzzing as a record (recorded_search.h), and what follows from a record:
 // the last line, the exit status and JUnit XML.
 //
 //   RecordedSearch record = {.search = "sweep", .program = {"corosync-cmapctl"}, ...};
@@ -15,7 +15,7 @@
 
 #include "conformance/programs/findings/program_report.h"
 #include "conformance/programs/findings/share.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/programs/recorded_search.h"
 #include "conformance/sweep/sweep.h"
 
 namespace cmapsim {

@@ -30,7 +30,7 @@ std::string Short(const std::string& text) {
 enum class Need : uint8_t { kFails, kDeparts, kPasses };
 constexpr Need kNeeds[] = {Need::kFails, Need::kDeparts, Need::kPasses};
 
-Need NeedOf(const RecordedTarget& target, const Result& clause) {
+Need NeedOf(const RecordedCheck& target, const Result& clause) {
   if (IsBad(target, clause)) return Need::kFails;
   return Passes(clause) ? Need::kPasses : Need::kDeparts;
 }
@@ -61,13 +61,9 @@ class Texts {
 
 class Data {
  public:
-  explicit Data(const std::vector<ResultFile>& files) {
-    for (const ResultFile& file : files) {
-      for (const RecordedSearch& search : file.searches) programs_.push_back(JsonOfSearch(search));
-      for (const RecordedTarget& target : file.targets) {
-        columns_.push_back({&file, &target, ClausesOf(target)});
-      }
-    }
+  Data(const std::vector<ShownTarget>& targets, Json programs) : programs_(std::move(programs)) {
+    for (const auto& [file, record] : targets)
+      columns_.push_back({file, record, ClausesOf(*record)});
   }
 
   Json Make() {
@@ -87,8 +83,8 @@ class Data {
 
  private:
   struct Column {
-    const ResultFile* file;
-    const RecordedTarget* report;
+    std::string file;
+    const RecordedCheck* report;
     std::vector<ClauseResults> clauses;
   };
 
@@ -111,7 +107,7 @@ class Data {
   }
 
   static Json JsonOf(const Column& column) {
-    const RecordedTarget& report = *column.report;
+    const RecordedCheck& report = *column.report;
     const TargetInfo& target = report.target;
     Json files = Json::array();
     for (const FileIdentity& file : report.identity.files) {
@@ -132,7 +128,7 @@ class Data {
     Json lacking = Json::array();
     for (const search::Lacking& one : report.lacking) lacking.push_back(one.clause);
     return {{"name", target.name},
-            {"file", column.file->path},
+            {"file", column.file},
             {"library", target.library},
             {"version", target.version},
             {"service", target.service},
@@ -263,7 +259,7 @@ class Data {
   }
 
   std::vector<Column> columns_;
-  Json programs_ = Json::array();
+  Json programs_;
   std::map<std::string, Json> clauses_;
   std::vector<std::string> order_;  // the order of the register, which the results have too
   std::set<std::string> situations_;
@@ -272,27 +268,14 @@ class Data {
 
 }  // namespace
 
-ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files) {
-  size_t targets = 0;
-  for (const ResultFile& file : files) {
-    if (file.targets.empty() && file.searches.empty()) {
-      return Error(file.path + ": has no results of any target");
-    }
-    targets += file.targets.size();
-    for (const RecordedTarget& target : file.targets) {
-      if (target.format > 0) continue;
-      return Error(file.path +
-                   ": an earlier version of cmapsim wrote it, without what a report "
-                   "shows; check again with this one");
-    }
-  }
-  if (targets <= kMostReportTargets) return {};
-  return Error("the results have " + std::to_string(targets) + " targets; a report shows at most " +
-               std::to_string(kMostReportTargets));
+std::string ReportData(const std::vector<ShownTarget>& targets) {
+  return ReportData(targets, Json::array());
 }
 
-std::string ReportData(const std::vector<ResultFile>& files) {
-  const std::string text = Data(files).Make().dump(-1, ' ', false, Json::error_handler_t::replace);
+std::string ReportData(const std::vector<ShownTarget>& targets,
+                       const nlohmann::ordered_json& programs) {
+  const std::string text =
+      Data(targets, programs).Make().dump(-1, ' ', false, Json::error_handler_t::replace);
   // In JSON, "<" can only occur in strings, where an escape can replace it.
   std::string safe;
   safe.reserve(text.size() + text.size() / 64);

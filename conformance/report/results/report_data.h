@@ -1,7 +1,7 @@
 // Makes the data for the page of `cmapsim report`, as one JSON object: results of checks, and the
 // texts and situations of their clauses.
 //
-//   const std::string json = ReportData({{"release.json", targets}, {"build.json", others}});
+//   const std::string json = ReportData({{"release.json", &record}, {"build.json", &other}});
 //
 //   {"targets": [{"name": ..., "file": "release.json", "status": 0, "causes": [...], ...}, ...],
 //    "clauses": [{"id": ..., "page": ..., "place": ..., "text": ...,
@@ -17,28 +17,28 @@
 //    "texts": ["cmapsim: 1\nsteps: ...", ["0 > 0 initialize connection=0", ...], ...]}
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
-#include "conformance/report/results/result_file.h"
-#include "sim/core/error_or.h"
+#include "conformance/report/results/recorded_check.h"
 
 namespace cmapsim {
 inline namespace report {
-
-// A table with more columns would be too wide to read.
-inline constexpr size_t kMostReportTargets = 32;
 
 // The page has at most this many bytes of plans, programs and traces. Those of failures come first,
 // then those of known departures, then the others.
 inline constexpr size_t kMostPlanBytes = size_t{1500} << 10;
 
-// The error names the file that cannot be shown, and why.
-[[nodiscard]] ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files);
+struct ShownTarget {
+  std::string file;  // that has the record
+  const RecordedCheck* record;
+};
 
-// `files` must have passed CheckReportable. The result has no "<", so it can be part of an HTML
-// page.
-[[nodiscard]] std::string ReportData(const std::vector<ResultFile>& files);
+// The result has no "<", so it can be part of an HTML page.
+[[nodiscard]] std::string ReportData(const std::vector<ShownTarget>& targets);
+[[nodiscard]] std::string ReportData(const std::vector<ShownTarget>& targets,
+                                     const nlohmann::ordered_json& programs);
 
 }  // namespace report
 }  // namespace cmapsim

@@ -10,19 +10,15 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/report/results/conclusion.h"
+#include "conformance/report/results/recorded_check.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace report {
 
-// The sum of the counts and findings, for each kind. Of equal examples, the earlier shard's stays.
-[[nodiscard]] RecordedTarget SumOfChecks(std::vector<RecordedTarget> shards);
-[[nodiscard]] RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards);
-[[nodiscard]] RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards);
-[[nodiscard]] inline RecordedTarget SumOfShards(std::vector<RecordedTarget> shards) {
-  return IsOfClusters(shards.front()) ? SumOfClusters(shards) : SumOfChecks(std::move(shards));
-}
+// The sum of the counts and findings. Of equal examples, the earlier shard's stays. Each other kind
+// of record has such a function, too.
+[[nodiscard]] RecordedCheck SumOfShards(std::vector<RecordedCheck> shards);
 
 // `incomplete` becomes the problem of the result. Its identity is still that of the first shard.
 template <typename Record>

@@ -39,7 +39,7 @@ void AddMode(const DispatchModeMet& met, DispatchModeMet& sum) {
   }
 }
 
-void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
+void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
   sum.cases += shard.cases;
   sum.cases_enumerated += shard.cases_enumerated;
   sum.cases_struck += shard.cases_struck;
@@ -70,16 +70,16 @@ void AddShard(const RecordedTarget& shard, RecordedTarget& sum) {
 }
 
 // Each clause keeps the plan of the first shard in which it has its gravest verdict.
-std::vector<ExamplePlan> PlansOf(const std::vector<RecordedTarget>& shards) {
-  std::map<std::string, std::pair<Verdict, const RecordedTarget*>> gravest;
-  for (const RecordedTarget& shard : shards) {
+std::vector<ExamplePlan> PlansOf(const std::vector<RecordedCheck>& shards) {
+  std::map<std::string, std::pair<Verdict, const RecordedCheck*>> gravest;
+  for (const RecordedCheck& shard : shards) {
     for (const auto& [sum, all] : ClausesOf(shard)) {
       const auto [at, is_new] = gravest.try_emplace(sum.clause, WorstOf(sum), &shard);
       if (IsGraver(WorstOf(sum), at->second.first)) at->second = {WorstOf(sum), &shard};
     }
   }
   std::vector<ExamplePlan> plans;
-  for (const RecordedTarget& shard : shards) {
+  for (const RecordedCheck& shard : shards) {
     for (ExamplePlan plan : shard.plans) {
       std::erase_if(plan.clauses, [&](auto& clause) { return gravest[clause].second != &shard; });
       if (!plan.clauses.empty()) plans.push_back(std::move(plan));
@@ -89,7 +89,7 @@ std::vector<ExamplePlan> PlansOf(const std::vector<RecordedTarget>& shards) {
 }
 
 // Only the first shard lists what it lacks. The others may have seen the parts of a clause.
-void DropWhatOthersSaw(RecordedTarget& sum) {
+void DropWhatOthersSaw(RecordedCheck& sum) {
   std::map<std::string, std::vector<int64_t>> seen;
   for (const auto& [clause, all] : ClausesOf(sum)) seen[clause.clause] = clause.parts;
   std::vector<search::Lacking> left;
@@ -107,9 +107,9 @@ void DropWhatOthersSaw(RecordedTarget& sum) {
 
 }  // namespace
 
-RecordedTarget SumOfChecks(std::vector<RecordedTarget> shards) {
+RecordedCheck SumOfShards(std::vector<RecordedCheck> shards) {
   std::vector<ExamplePlan> plans = PlansOf(shards);
-  RecordedTarget sum = std::move(shards.front());
+  RecordedCheck sum = std::move(shards.front());
   for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
   sum.plans = std::move(plans);
   DropWhatOthersSaw(sum);

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
@@ -45,8 +46,6 @@ void AddTally(const ClusterTally& more, ClusterTally& sum) {
   AddTable(more.table, sum.table);
 }
 
-}  // namespace
-
 RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards) {
   const RecordedTarget& first = shards.front();
   const std::string& glob = first.asking.clause_glob;
@@ -68,6 +67,14 @@ RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards) {
   std::ranges::sort(tally.fixed_plans);
   std::ranges::sort(tally.table.rows, {}, &FailureRow::number);
   return sum;
+}
+
+}  // namespace
+
+RecordedTarget SumOfShards(std::vector<RecordedTarget> shards) {
+  if (IsOfClusters(shards.front())) return SumOfClusters(shards);
+  return {SumOfShards(std::vector<RecordedCheck>(std::make_move_iterator(shards.begin()),
+                                                 std::make_move_iterator(shards.end())))};
 }
 
 }  // namespace report

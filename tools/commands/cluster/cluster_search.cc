@@ -16,7 +16,7 @@
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/report/results/compare_ids.h"
-#include "conformance/report/results/conclusion.h"
+#include "conformance/report/results/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
@@ -128,12 +128,12 @@ ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& re
                           const std::string& text) {
   RecordedTarget record = Concluded(results);
   if (Interrupted()) record.outcome.status = kInterruptedStatus;
-  SearchReport report = {.records = {"", {record}}};
+  SearchReport report;
   if (!text.empty()) {
     report.last_line = record.outcome.line;
     report.text = text + report.last_line + "\n";
   }
-  return Tell(options, report).map([&] { return record.outcome.status; });
+  return TellRecords(options, report, {"", {record}}).map([&] { return record.outcome.status; });
 }
 
 ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const ClusterPlan& plan,

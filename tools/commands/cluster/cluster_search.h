@@ -7,7 +7,7 @@
 #include <string>
 
 #include "conformance/cluster/runner/cluster_search.h"
-#include "tools/commands/search/search_report.h"
+#include "tools/commands/search/record_report.h"
 
 namespace cmapsim {
 inline namespace tools {

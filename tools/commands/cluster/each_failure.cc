@@ -17,7 +17,7 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/table_run.h"
 #include "conformance/cluster/table/user_files.h"
-#include "conformance/report/results/conclusion.h"
+#include "conformance/report/results/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/cluster/plan/services.h"

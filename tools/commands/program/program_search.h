@@ -22,7 +22,7 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/search/expectation_options.h"
-#include "tools/commands/search/search_report.h"
+#include "tools/commands/search/record_report.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -5,8 +5,6 @@
 #include <utility>
 
 #include "conformance/report/junit.h"
-#include "conformance/report/results/conclusion.h"
-#include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "tools/commands/commands.h"
@@ -70,10 +68,9 @@ void NameSearch(const SearchOptions& options, Identity& identity,
 
 ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
   const bool has_json = options.format == "json" || !options.json.empty();
-  const std::string json =
-      has_json ? FormatJson(report.records.targets, report.records.searches) : "";
+  const std::string json = has_json ? report.json() : "";
   const bool has_junit = options.format == "junit" || !options.junit.empty();
-  const std::string junit = has_junit ? FormatJunit(report.records, report.skipped) : "";
+  const std::string junit = has_junit ? report.junit() : "";
   const std::string& chosen = options.prints_text()      ? report.text
                               : options.format == "json" ? json
                                                          : junit;
@@ -90,21 +87,6 @@ ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
   const bool is_on_screen = options.prints_text() && options.output.empty();
   if (!is_on_screen && !report.last_line.empty()) Inform(report.last_line);
   return all ? all : Error("the results are not complete: " + all.error());
-}
-
-int TellSearch(const SearchOptions& options, RecordedSearch record, const std::string& text) {
-  if (Interrupted() && record.problem.empty()) record.problem = kInterrupted;
-  record = Concluded(std::move(record));
-  if (Interrupted()) record.outcome.status = kInterruptedStatus;
-  const std::string line = OutcomeOf(record, /*with_problem=*/false).line;
-  SearchReport report = {text + line + "\n", line};
-  if (options.wants_records()) report.records.searches = {record};
-  const auto told = Tell(options, report);
-  if (!record.problem.empty()) {
-    const std::string name = record.search == "sweep" ? "sweep" : "search";
-    static_cast<void>(FailWith("the " + name + " is not complete: " + record.problem));
-  }
-  return told ? record.outcome.status : std::max(FailWith(told.error()), record.outcome.status);
 }
 
 int StatusOfSearch(const SearchOptions& options, const ErrorOr<int>& status) {

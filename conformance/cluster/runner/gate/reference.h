@@ -5,7 +5,7 @@
 #include <string>
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/report/results/result_file.h"
+#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace cluster {

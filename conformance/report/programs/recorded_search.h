@@ -1,0 +1,52 @@
+// The record of a sweep or a fuzzing of a program, or of a sweep of a library.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/programs/findings/share.h"
+#include "conformance/report/identity.h"
+#include "conformance/report/outcome.h"
+#include "conformance/search/target_report.h"
+
+namespace cmapsim {
+inline namespace report {
+
+struct RecordedKnown {
+  std::string glob;
+  std::string reason;
+};
+
+struct RecordedShare : ProgramShare {
+  std::vector<RecordedKnown> known = {};
+  NamedCounts of_whole = {};  // counts that are no sum of those of the shards
+  // Only after a merge: for each of `causes`, the finding that stood for it in its own shard.
+  std::vector<std::optional<ProgramCause>> examples = {};
+};
+
+struct RecordedSearch {
+  Identity identity;
+  Outcome outcome;
+  std::string search;
+  std::vector<std::string> program;
+  NamedCounts counts;
+  std::vector<std::string> notes;
+  std::string problem;
+  std::vector<ProgramCause> findings = {};
+  std::vector<ProgramCause> of_libraries =
+      {};  // defects of the client libraries, which do not count
+  int64_t search_ms = 0;
+  bool is_of_library = false;  // `program` is the library then
+  // Some faults could not be injected, or were left out because of hangs.
+  bool lacks_faults = false;
+  RecordedShare share = {};  // only of a shard
+};
+
+// As for a check (recorded_check.h, shards/merge.h).
+[[nodiscard]] RecordedSearch Concluded(RecordedSearch record);
+[[nodiscard]] RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards);
+
+}  // namespace report
+}  // namespace cmapsim
