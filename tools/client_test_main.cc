@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/results/page_of_files.h"
+#include "conformance/results/page_of_files.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"

@@ -29,7 +29,7 @@ cc_room(
         ":votequorum_texts",
     ],
     deps = [
-        "//conformance/search",
+        "//conformance/report",
         "//sim/cluster",
         "@system//:archive",
         "@system//:expat",

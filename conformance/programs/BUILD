@@ -3,6 +3,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 cc_room(
     name = "programs",
     deps = [
+        "//conformance/report",
         "//conformance/sweep",
         "//sim/fairness",
     ],

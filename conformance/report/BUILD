@@ -3,9 +3,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 cc_room(
     name = "report",
     deps = [
-        "//conformance/cluster",
-        "//conformance/programs",
-        "//conformance/report/page",
+        "//conformance/search",
         "@system//:nlohmann_json",
     ],
 )

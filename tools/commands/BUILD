@@ -7,8 +7,7 @@ cc_room(
     deps = [
         "//conformance/cluster/runner",
         "//conformance/programs/runner",
-        "//conformance/report",
-        "//conformance/report/page",
+        "//conformance/results",
         "@system//:cli11",
     ],
 )

@@ -7,11 +7,11 @@
 
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/compare.h"
-#include "conformance/report/results/result_file.h"
 #include "conformance/report/results/update_expectations.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/results/compare.h"
+#include "conformance/results/result_file.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
 #include "sim/core/match/glob.h"

@@ -12,8 +12,8 @@
 
 #include "conformance/fixed/read_file.h"
 #include "conformance/generate/scenarios.h"
+#include "conformance/programs/report/program_results.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/program_results.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"

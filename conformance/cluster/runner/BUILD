@@ -5,7 +5,6 @@ cc_room(
     deps = [
         "//conformance/cluster",
         "//conformance/debug",
-        "//conformance/report",
         "//sim/world/sandboxed",
     ],
 )

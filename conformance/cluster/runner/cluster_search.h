@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/report/progress.h"
 #include "conformance/search/limits.h"
 

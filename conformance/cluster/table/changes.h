@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/report/failure_rows.h"
 #include "conformance/cluster/table/cib_edits.h"
 #include "conformance/cluster/table/user_files.h"
-#include "conformance/search/findings/failure_rows.h"
 #include "sim/core/machine/memory_file.h"
 
 namespace cmapsim {

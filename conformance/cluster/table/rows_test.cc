@@ -4,8 +4,8 @@
 
 #include <numeric>
 
+#include "conformance/cluster/report/failure_rows.h"
 #include "conformance/cluster/table/table_for_test.h"
-#include "conformance/search/findings/failure_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -2,7 +2,7 @@ load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:room.bzl", "cc_library")
 
-package(default_visibility = ["//tools:__subpackages__"])
+package(default_visibility = ["//visibility:public"])
 
 # A module stands behind those that it imports.
 MODULES = [

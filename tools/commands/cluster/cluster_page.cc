@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "conformance/report/clusters/cluster_results.h"
+#include "conformance/cluster/report/cluster_results.h"
 #include "tools/commands/cluster/table_page.h"
 
 namespace cmapsim {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "conformance/programs/findings/source_places.h"
-#include "conformance/report/results/program_results.h"
+#include "conformance/programs/report/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "conformance/programs/program_sweep.h"
-#include "conformance/report/results/program_results.h"
+#include "conformance/programs/report/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"

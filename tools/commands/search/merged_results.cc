@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/report/results/program_results.h"
+#include "conformance/programs/report/program_results.h"
 #include "conformance/report/shards/merge.h"
 #include "conformance/report/shards/shard_sets.h"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "conformance/report/results/result_file.h"
+#include "conformance/results/result_file.h"
 #include "tools/commands/search/search_report.h"
 
 namespace cmapsim {

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/report/results/result_file.h"
+#include "conformance/results/result_file.h"
 
 namespace cmapsim {
 inline namespace tools {

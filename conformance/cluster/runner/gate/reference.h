@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "conformance/cluster/report/recorded_target.h"
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/report/clusters/recorded_target.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,11 +5,11 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/compare_ids.h"
 #include "conformance/targets/interruption.h"
 
 namespace cmapsim {

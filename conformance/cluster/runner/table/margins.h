@@ -4,9 +4,9 @@
 
 #include <vector>
 
+#include "conformance/cluster/report/failure_rows.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/table/user_files.h"
-#include "conformance/search/findings/failure_rows.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {

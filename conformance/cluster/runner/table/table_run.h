@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/table/user_files.h"
-#include "conformance/report/clusters/cluster_results.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {

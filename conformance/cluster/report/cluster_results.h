@@ -1,0 +1,50 @@
+// The results of a search of clusters as a record (recorded_target.h), and what follows from a record:
+// its text, its outcome and its suite of JUnit.
+//
+//   RecordedTarget results = NewClusterRecord(seed, "*");
+//   AddClusterRun(trace, results);                 // each one
+//   results.clusters.Add(finding);
+//   Concluded(results).outcome.line                // "1 finding in 48 runs"
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/report/recorded_target.h"
+
+namespace cmapsim {
+inline namespace report {
+
+// `glob` selects the ids that count.
+[[nodiscard]] RecordedTarget NewClusterRecord(uint64_t seed, const std::string& glob);
+// Counts the run and the results of its clauses, but not its findings.
+void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
+// No other run replaces a shipped plan, so the last line says what it has left unjudged.
+void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
+                             RecordedTarget& results);
+// Returns a finding for each id of a run that the glob matches.
+[[nodiscard]] std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace,
+                                                        const std::string& glob,
+                                                        const std::string& plan,
+                                                        const std::string& replay);
+
+[[nodiscard]] ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause);
+// The problem, or what the runs have left out. Empty: the search is complete.
+[[nodiscard]] std::string WhyNotComplete(const RecordedTarget& results);
+[[nodiscard]] Outcome OutcomeOfClusters(const RecordedTarget& results);
+// A test case for each clause. `results` are concluded.
+[[nodiscard]] std::string SuiteOfClusters(const RecordedTarget& results);
+
+// With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
+[[nodiscard]] std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results);
+// Names the fixed plan that is the finding's example, and what it promises.
+[[nodiscard]] std::string PromiseOf(const ClusterFinding& finding);
+// A known defect that does not count has its details only with `verbose`.
+[[nodiscard]] std::string FormatClusterFindings(const RecordedTarget& results,
+                                                bool verbose = false);
+
+}  // namespace report
+}  // namespace cmapsim

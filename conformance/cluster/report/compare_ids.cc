@@ -1,0 +1,138 @@
+#include "conformance/cluster/report/compare_ids.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace report {
+namespace {
+
+// A search has dozens of ids, and their runs are no fresh sample, so the bound is far lower than
+// kSignificance.
+bool IsFarMoreOften(const RepeatedRuns& one, const RepeatedRuns& other) {
+  return one.ChanceBeside(other) < 1e-6;
+}
+
+std::vector<std::string> FixedPlansShowing(const RecordedTarget& report, const std::string& id) {
+  const std::vector<ClusterFinding>& all = report.clusters.findings;
+  const auto found = std::ranges::find(all, id, &Finding::id);
+  return found == all.end() ? std::vector<std::string>() : found->fixed_plans;
+}
+
+// Whether the other search has run one of the finding's fixed plans without showing its id.
+bool IsCleanIn(const RecordedTarget& other, const ClusterFinding& finding) {
+  const std::vector<std::string> theirs = FixedPlansShowing(other, finding.id);
+  return std::ranges::any_of(finding.fixed_plans, [&](const std::string& plan) {
+    return IsListed(plan, other.clusters.fixed_plans) && !IsListed(plan, theirs);
+  });
+}
+
+std::string ShareOf(const RecordedTarget& report, const std::string& id, const RepeatedRuns& more) {
+  const ClusterFinding* const finding = FindingWithId(report, id);
+  std::string text =
+      fmt::format("in {} of {}", finding ? finding->runs : 0, Count(report.cases, "run"));
+  for (const std::string& plan : FixedPlansShowing(report, id)) text += ", in " + plan;
+  if (more.runs == 0) return text;
+  return text +
+         fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
+}
+
+Change::Kind KindOfNew(const ClusterFinding& finding, const RepeatedRuns& on_old, bool was_clean) {
+  using enum Change::Kind;
+  if (was_clean && !finding.is_expected) return kNewlyFailing;
+  const RepeatedRuns& repeats = finding.repeats.on_build;
+  if (finding.is_expected && repeats.Exceed(on_old)) return kNewlyFailing;
+  if (on_old.showing > 0) return kByChance;
+  if (finding.is_expected) return was_clean ? kNewDeparture : kByChance;
+  return finding.is_rare() && repeats.are_clean() && on_old.runs == 0 ? kByChance : kNewlyFailing;
+}
+
+void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
+                    const ClusterFinding& finding, std::vector<Change>& changes) {
+  const std::string& id = finding.id;
+  const bool has_old_build = after.clusters.old_build_sha256 == before.target.library_sha256;
+  const RepeatedRuns on_old = has_old_build ? finding.repeats.on_reference : RepeatedRuns();
+  const ClusterFinding* const old = FindingWithId(before, id);
+  const bool was_clean = IsCleanIn(before, finding);
+  Change change = {Change::Kind::kNewlyFailing,
+                   after.target.name,
+                   id,
+                   {},
+                   ShareOf(before, id, on_old),
+                   ShareOf(after, id, finding.repeats.on_build)};
+  const bool has_risen =
+      IsFarMoreOften({after.cases, finding.runs}, {before.cases, old ? old->runs : 0});
+  change.passed_before = has_risen || was_clean || on_old.runs > 0;
+  if (!has_risen && finding.repeats.are_compared() && !finding.is_expected) {
+    // Another reference says nothing about a failure that the old build has, too.
+    const bool is_worse =
+        old == nullptr || has_old_build ||
+        (!old->counts() && finding.repeats.on_build.Exceed(old->repeats.on_build));
+    if (old != nullptr && !(finding.counts() && is_worse)) return;
+    if (!finding.counts()) change.kind = Change::Kind::kByChance;
+  } else if (!has_risen) {
+    if (old != nullptr && (finding.is_expected || !was_clean)) return;
+    if (old == nullptr) change.kind = KindOfNew(finding, on_old, was_clean);
+  }
+  if (finding.is_guessed) change.kind = Change::Kind::kOutcomeChanged;
+  if (change.kind == Change::Kind::kNewlyFailing) {
+    change.detail = finding.detail;
+    change.plan = finding.path;
+  }
+  changes.push_back(std::move(change));
+}
+
+void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
+                   const ClusterFinding& old, std::vector<Change>& changes) {
+  const std::string& id = old.id;
+  if (std::ranges::count(after.results, ClauseOfId(id), &Result::clause) == 0) return;
+  const auto& absent = after.clusters.absent;
+  auto [repeats, on_old] = absent.contains(id) ? absent.at(id) : RunsOnBoth();
+  if (after.clusters.old_build_sha256 != before.target.library_sha256 || on_old.runs == 0)
+    on_old = old.repeats.on_build;
+  // One clean run is enough only for a plan that has failed with all delays.
+  const bool was_steady = on_old.runs > 0 && on_old.showing == on_old.runs;
+  const bool is_gone = (repeats.are_clean() || !absent.contains(id)) &&
+                       (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
+                        IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));
+  changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
+                     after.target.name,
+                     id,
+                     {},
+                     ShareOf(before, id, on_old),
+                     ShareOf(after, id, repeats)});
+}
+
+}  // namespace
+
+const ClusterFinding* FindingWithId(const RecordedTarget& report, const std::string& id) {
+  // Only a build with symbols has the function of a crash, after a second slash.
+  const auto has_function = [](const std::string& whole, const std::string& plain) {
+    return plain.find('/') != plain.npos && whole.starts_with(plain + "/");
+  };
+  const std::vector<ClusterFinding>& all = report.clusters.findings;
+  auto found = std::ranges::find(all, id, &Finding::id);
+  if (found == all.end()) {
+    found = std::ranges::find_if(all, [&](const Finding& one) {
+      return has_function(id, one.id) || has_function(one.id, id);
+    });
+  }
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::vector<Change> CompareIds(const RecordedTarget& before, const RecordedTarget& after) {
+  std::vector<Change> changes;
+  for (const ClusterFinding& now : after.clusters.findings)
+    ComparePresent(before, after, now, changes);
+  for (const ClusterFinding& old : before.clusters.findings) {
+    if (FindingWithId(after, old.id) == nullptr) CompareAbsent(before, after, old, changes);
+  }
+  return changes;
+}
+
+}  // namespace report
+}  // namespace cmapsim

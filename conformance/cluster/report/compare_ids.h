@@ -1,0 +1,25 @@
+// Finds what changed between two searches of clusters, by the ids of their findings.
+//
+// Each change of a daemon changes its timing, so that even the same plans meet other rare defects.
+// So a difference counts only if chance does not explain it; docs/guides/compare.md has the rules.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/report/recorded_target.h"
+#include "conformance/report/results/comparison.h"
+
+namespace cmapsim {
+inline namespace report {
+
+// Null: no run has shown the id.
+[[nodiscard]] const ClusterFinding* FindingWithId(const RecordedTarget& report,
+                                                  const std::string& id);
+
+[[nodiscard]] std::vector<Change> CompareIds(const RecordedTarget& before,
+                                             const RecordedTarget& after);
+
+}  // namespace report
+}  // namespace cmapsim

@@ -1,0 +1,106 @@
+#include "conformance/cluster/report/compare_ids.h"
+
+#include <gtest/gtest.h>
+
+#include <optional>
+
+#include "conformance/cluster/report/cluster_results.h"
+#include "conformance/cluster/report/recorded_target.h"
+
+namespace cmapsim {
+inline namespace report {
+namespace {
+
+using enum Change::Kind;
+
+// A search of 500 runs, of which so many have shown the id. All of them show another id of its
+// clause, which must hide nothing.
+RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
+  RecordedTarget search = NewClusterRecord(1, "*");
+  search.target.library_sha256 = search.clusters.old_build_sha256 = "1";
+  search.cases = 500;
+  search.clusters.fixed_plans = {"a.yaml"};
+  search.clusters.Add({{.id = "group.gap/other", .runs = 500}});
+  finding.id = "group.gap/x";
+  finding.runs = runs;
+  if (runs > 0) search.clusters.Add(finding);
+  if (runs == 0 && finding.repeats.on_build.runs > 0)
+    search.clusters.absent[finding.id] = finding.repeats;
+  return ReadResults(FormatJson({Concluded(search)}), "a.json").value().targets.at(0);
+}
+
+ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_fixed = false,
+                    bool is_expected = false) {
+  ClusterFinding finding;
+  finding.repeats = {repeats, on_old_build};
+  finding.fixed_plans.resize(is_fixed ? 1 : 0, "a.yaml");
+  finding.is_expected = is_expected;
+  return finding;
+}
+
+std::optional<Change::Kind> KindOf(const RecordedTarget& before, const RecordedTarget& after) {
+  const std::vector<Change> changes = Compare({before}, {after}).changes;
+  if (changes.empty()) return std::nullopt;
+  EXPECT_EQ(changes.size(), 1U);
+  EXPECT_EQ(changes[0].clause, "group.gap/x");
+  return changes[0].kind;
+}
+
+TEST(CompareIds, CountsANewIdUnlessItIsRareAndDoesNotComeAgain) {
+  EXPECT_EQ(KindOf(Search(0), Search(3)), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 1}))), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}))), kByChance);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {}, /*is_fixed=*/true))), kNewlyFailing);
+}
+
+TEST(CompareIds, AsksTheOldBuild) {
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {8, 0}))), kNewlyFailing);
+  RecordedTarget after = Search(3, With({}, {2, 1}));
+  EXPECT_EQ(KindOf(Search(0), after), kByChance);
+  after.clusters.old_build_sha256 = "of another build";
+  EXPECT_EQ(KindOf(Search(0), after), kNewlyFailing);
+}
+
+TEST(CompareIds, CountsAnOldIdIfItComesFarMoreOftenOrInAFixedPlan) {
+  EXPECT_EQ(KindOf(Search(20), Search(35)), std::nullopt);
+  EXPECT_EQ(KindOf(Search(90), Search(20)), std::nullopt);
+  EXPECT_EQ(KindOf(Search(20), Search(90, With({}, {}, false, true))), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(20), Search(20, With({}, {}, /*is_fixed=*/true))), kNewlyFailing);
+}
+
+TEST(CompareIds, CountsAKnownDefectThatIsBackWithAllDelays) {
+  EXPECT_EQ(KindOf(Search(0), Search(4, With({}, {}, false, true))), kByChance);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 3}, {8, 0}, true, true))), kNewDeparture);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 8}, {8, 0}, true, true))), kNewlyFailing);
+}
+
+TEST(CompareIds, TakesTheVerdictOfTheReference) {
+  ClusterFinding rare = With({96, 3}, {96, 0});
+  rare.is_by_chance = true;
+  EXPECT_EQ(KindOf(Search(0), Search(3, rare)), kByChance);
+  RecordedTarget blamed = Search(3, With({24, 20}, {24, 1}));
+  EXPECT_EQ(KindOf(Search(0), blamed), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(1), blamed), kNewlyFailing);
+  blamed.clusters.old_build_sha256.clear();
+  EXPECT_EQ(KindOf(blamed, blamed), std::nullopt);
+  EXPECT_EQ(KindOf(Search(3, rare), blamed), kNewlyFailing);
+  rare.repeats = {{24, 20}, {24, 20}};
+  EXPECT_EQ(KindOf(Search(3, rare), blamed), std::nullopt);
+}
+
+TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
+  EXPECT_EQ(KindOf(Search(9), Search(0)), kByChance);
+  EXPECT_EQ(KindOf(Search(90), Search(0)), kFixed);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kByChance);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({96, 0}, {96, 4}))), kByChance);
+  EXPECT_EQ(KindOf(Search(9), Search(0, With({24, 0}, {24, 9}))), kFixed);
+  EXPECT_EQ(KindOf(Search(1, With({}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
+  EXPECT_EQ(KindOf(Search(1, With({8, 5}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
+  const RecordedTarget steady = Search(1, With({8, 8}, {}, /*is_fixed=*/true));
+  EXPECT_EQ(KindOf(steady, Search(0)), kFixed);
+  EXPECT_EQ(KindOf(steady, Search(0, With({24, 1}))), kByChance);
+}
+
+}  // namespace
+}  // namespace report
+}  // namespace cmapsim

@@ -1,0 +1,82 @@
+#include "conformance/cluster/report/compare_rows.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace report {
+namespace {
+
+std::string Described(const FailureRow* row) {
+  if (row == nullptr) return "no such row";
+  return fmt::format("{}; outage: {}; {}", row->CountedVerdict(), row->outage, row->course);
+}
+
+bool HasNewClause(const FailureRow& now, const FailureRow& old) {
+  return std::ranges::any_of(now.clauses,
+                             [&](auto& clause) { return !IsListed(clause, old.clauses); });
+}
+
+// Any change of a CIB moves the moments of a run a little.
+bool IsLonger(const FailureRow& one, const FailureRow& other) {
+  if (one.outage_lasts || other.outage_lasts) return !other.outage_lasts;
+  return one.longest_outage_ms > other.longest_outage_ms * 11 / 10 + 1000;
+}
+
+}  // namespace
+
+void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
+  using enum Change::Kind;
+  const auto find = [](const RecordedTarget& target, const FailureRow& row) {
+    const auto found =
+        std::ranges::find(target.clusters.table.rows, row.failure(), &FailureRow::failure);
+    return found == target.clusters.table.rows.end() ? nullptr : &*found;
+  };
+  for (const FailureRow& now : after.clusters.table.rows) {
+    const FailureRow* old = find(before, now);
+    // Most rows are for two of the nodes, and a change of the CIB may choose others.
+    for (const FailureRow& other : before.clusters.table.rows) {
+      if (old == nullptr && other.kind == now.kind && find(after, other) == nullptr) old = &other;
+    }
+    // A row that was not judged says nothing.
+    const bool was_judged = old != nullptr && old->severity != Severity::kNotJudged;
+    // With so many runs, the old table has made one of those that now have the worst verdict.
+    const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
+    const auto add = [&](Change::Kind kind, const std::string& detail) {
+      out.changes.push_back({kind, after.target.name, now.failure(), "", Described(old),
+                             Described(&now), detail, now.path, passed_before});
+    };
+    const Severity was = was_judged ? old->severity : Severity::kOk;
+    if (now.severity == Severity::kNotJudged) {
+      add(kNotReached, "");
+      out.problem = "the new table has a row that is not judged";
+    } else if (now.severity > was ||
+               (old != nullptr &&
+                (HasNewClause(now, *old) || (old->is_advisory && now.fails_if_strict())))) {
+      const bool is_guessed = now.needs_guess && !after.clusters.table.is_strict;
+      add(now.is_allowed || now.is_advisory || is_guessed ? kOutcomeChanged : kNewlyFailing,
+          "the row became worse");
+    } else if (now.severity < was) {
+      // Fewer runs may only have missed a race.
+      add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
+    } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
+               was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
+      add(kOutcomeChanged, "the row became worse: each run has its verdict");
+    } else if (old != nullptr && IsLonger(now, *old)) {
+      add(kOutcomeChanged, "the row became worse: its outage is longer");
+    } else if (old != nullptr && IsLonger(*old, now)) {
+      add(kOutcomeChanged, "its outage is shorter");
+    }
+  }
+  std::vector<std::string> gone;
+  for (const FailureRow& old : before.clusters.table.rows) {
+    if (find(after, old) == nullptr) gone.push_back(old.failure());
+  }
+  if (!gone.empty()) out.notes.push_back("only in the old table: " + Few(gone, 8));
+}
+
+}  // namespace report
+}  // namespace cmapsim

@@ -1,0 +1,115 @@
+// The results of a cluster's table of failures, as it is printed, recorded and compared.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace report {
+
+// From the best to the worst.
+enum class Severity : uint8_t { kOk, kUnstable, kDegraded, kDown, kNotJudged, kFinding };
+inline constexpr std::array<std::string_view, 5> kVerdictsOfRows = {"ok", "unstable", "degraded",
+                                                                    "down", "not judged"};
+
+// "alpha dies", from the kind "{} dies". A row that is not about one node has its name as its kind.
+[[nodiscard]] inline std::string NameOfFailure(std::string kind, const std::string& node) {
+  const size_t at = kind.find("{}");
+  return at == kind.npos || node.empty() ? kind : kind.replace(at, 2, node);
+}
+
+struct FailureRow {
+  std::string kind = {};
+  std::string node = {};    // that fails, if it is one
+  std::string course = {};  // what happened
+  std::string outage = {};  // of all its runs: "none", "0.5 to 9.1 s", "lasts"
+  Severity severity = Severity::kOk;
+  std::vector<std::string> clauses = {};  // of its findings
+  int64_t longest_outage_ms = 0;
+  bool outage_lasts = false;
+  bool has_fencing = false;                // a node is fenced or reset
+  std::vector<std::string> cleanups = {};  // the resources that need one
+  bool is_advisory = false;                // its verdict warns, and does not count for --strict
+  // Only in a table.
+  int64_t number = 0;       // 0: the row without a failure
+  int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
+  int64_t runs = 1;
+  int64_t worst_runs = 1;    // those with its severity
+  int64_t short_runs = 0;    // those in which a fenced node does not return
+  bool is_allowed = false;   // to be down, degraded or unstable
+  bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
+  std::vector<std::string> remedies = {};  // ids
+  std::string advice = {};                 // whether to act, if it warns
+  // Of its worst run.
+  std::vector<std::string> remarks = {};
+  std::string path = {};
+  std::string plan = {};
+  std::string replay = {};
+  std::vector<std::string> trace = {};
+
+  [[nodiscard]] std::string failure() const { return NameOfFailure(kind, node); }
+  // As it is printed: "alpha hangs (180 s)".
+  [[nodiscard]] std::string title() const {
+    return failure() +
+           (duration_ms == 0 ? "" : " (" + std::to_string((duration_ms + 500) / 1000) + " s)");
+  }
+  // One of kVerdictsOfRows, or the clauses of its findings.
+  [[nodiscard]] std::string verdict() const {
+    if (severity != Severity::kFinding)
+      return std::string(kVerdictsOfRows.at(static_cast<size_t>(severity)));
+    std::string words;
+    for (const std::string& clause : clauses) AddListed(words, clause, " ");
+    return words;
+  }
+  // Whether it is down, degraded or unstable.
+  [[nodiscard]] bool warns() const {
+    return severity > Severity::kOk && severity <= Severity::kDown;
+  }
+  [[nodiscard]] bool fails_if_strict() const { return warns() && !is_allowed && !is_advisory; }
+  // "down, 4 of 10"
+  [[nodiscard]] std::string CountedVerdict() const {
+    const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);
+    return verdict() + (needs_guess ? " with HA" : "") + (runs > 1 ? count : "") +
+           (is_allowed ? ", allowed" : "");
+  }
+};
+
+struct Remedy {
+  std::string id;
+  std::string cause = {};  // with its place in the user's files
+  // The change: commands of either tool, and what to write into other files.
+  std::vector<std::string> pcs = {};
+  std::vector<std::string> crm = {};
+  std::vector<std::string> lines = {};
+  int64_t runs = 0;  // with the change; 0: it is not tried
+  int64_t failing_runs = 0;
+  std::string outcome = {};  // what these runs show, and what the change costs
+  // The resources or constraints, if it is about single ones.
+  std::vector<std::string> subjects = {};
+};
+
+// How long a fault can last, or how large it can be, without fencing.
+struct Margin {
+  std::string what;
+  int64_t safe_ms = 0;    // the largest value that was tried without fencing; 0: none
+  int64_t fenced_ms = 0;  // the smallest with fencing; 0: none
+};
+
+struct FailureTable {
+  std::vector<FailureRow> rows = {};
+  std::vector<Remedy> remedies = {};
+  std::vector<Margin> margins = {};
+  std::vector<std::string> notes = {};  // what was replaced, and what the times assume
+  bool is_strict = false;
+  bool lacks_cib = false;
+  std::string cluster = {};              // its name
+  std::vector<std::string> spares = {};  // lines on what it has left to spare
+};
+
+}  // namespace report
+}  // namespace cmapsim

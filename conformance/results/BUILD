@@ -1,0 +1,13 @@
+load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+
+# Reads, compares and shows the result files of checks, clusters and programs together.
+cc_room(
+    name = "results",
+    deps = [
+        "//conformance/cluster",
+        "//conformance/programs",
+        "//conformance/report/page",
+    ],
+)
+
+cc_room_tests(deps = [":results"])

@@ -1,0 +1,167 @@
+#include "conformance/results/checklist.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "conformance/search/lists.h"
+#include "conformance/spec/clause.h"
+
+namespace cmapsim {
+inline namespace results {
+namespace {
+
+constexpr size_t kMostText = 160;
+constexpr size_t kFewLines = 4;
+
+// Cuts a long text between two words.
+std::string_view Begin(std::string_view text) {
+  if (text.size() <= kMostText) return text;
+  const size_t space = text.rfind(' ', kMostText);
+  return text.substr(0, space == std::string_view::npos ? kMostText : space);
+}
+
+// Makes one line of a text, and escapes the characters that Markdown or HTML would interpret.
+std::string Plain(std::string_view text) {
+  const std::string_view begin = Begin(text);
+  std::string out;
+  for (const char c : begin) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (std::string_view("\\`*_[]<>|#").find(c) != std::string_view::npos) out += '\\';
+    out += byte < ' ' ? ' ' : c;
+  }
+  return begin.size() < text.size() ? out + " ..." : out;
+}
+
+// Returns the id of a clause and its promise.
+std::string Promise(const std::string& id) {
+  const Clause* const clause = ClauseRegister::Get().Find(id);
+  return "`" + id + "`" + (clause == nullptr ? "." : ": " + Plain(clause->text));
+}
+
+std::string Name(const ResultFile& file, const RecordedTarget& report) {
+  const TargetInfo& target = report.target;
+  const std::string version = target.version.empty() ? "" : target.version + ", ";
+  return Plain(target.name) + " (" + version + Plain(file.path) + ")";
+}
+
+struct Part {
+  std::string title;
+  std::vector<std::string> lines;
+};
+
+// Returns "- [ ] ", or "- [x] " if there is nothing to do.
+std::string Box(bool done) { return done ? "- [x] " : "- [ ] "; }
+
+// Merges lines that differ only in their target.
+using ByTarget = InOrder<std::string, std::vector<std::string>>;
+
+std::vector<std::string> Boxes(const ByTarget& all, bool done) {
+  std::vector<std::string> lines;
+  for (const auto& [begin, targets] : all) {
+    lines.push_back(Box(done) + begin + " In " + Few(targets, 1) + ".");
+  }
+  return lines;
+}
+
+std::vector<std::string> ToMend(const std::vector<ResultFile>& files) {
+  ByTarget lines;
+  for (const ResultFile& file : files) {
+    for (const RecordedTarget& target : file.targets) {
+      for (const CheckCause& cause : target.causes) {
+        lines[Promise(cause.clause)].push_back(Name(file, target) + ": " + Plain(cause.detail));
+      }
+    }
+  }
+  return Boxes(lines, /*done=*/false);
+}
+
+// Lists the clauses with this verdict.
+std::vector<std::string> With(const std::vector<ResultFile>& files, Verdict verdict, bool done) {
+  ByTarget lines;
+  for (const ResultFile& file : files) {
+    for (const RecordedTarget& target : file.targets) {
+      for (const auto& [sum, all] : ClausesOf(target)) {
+        // Skip clauses that are judged as others, because those are listed already.
+        if (sum.detail.starts_with("as ")) continue;
+        if (sum.verdict != verdict && sum.compatible != verdict) continue;
+        lines[Promise(sum.clause)].push_back(Name(file, target));
+      }
+    }
+  }
+  return Boxes(lines, done);
+}
+
+std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
+  std::vector<std::string> lines;
+  for (const ResultFile& file : files) {
+    for (const RecordedTarget& target : file.targets) {
+      const size_t count = target.lacking.size();
+      if (count == 0) continue;
+      lines.push_back(Box(/*done=*/false) + std::to_string(count) + " clauses in " +
+                      Name(file, target) + ".");
+    }
+  }
+  return lines;
+}
+
+// The lines of a part's head: its title between two empty lines, or one empty line for the first
+// part.
+size_t HeadOf(const Part& part) { return part.title.empty() ? 1 : 3; }
+
+// Distributes the lines. Each part gets a few, and the first parts, which matter most, get the
+// rest.
+std::string Fit(const std::string& title, std::vector<Part> parts) {
+  std::erase_if(parts, [](const Part& part) { return part.lines.empty(); });
+  std::string text = title + "\n";
+  size_t left = kMostChecklistLines - 1;
+  for (const Part& part : parts) left -= HeadOf(part) + std::min(part.lines.size(), kFewLines);
+  for (const Part& part : parts) {
+    const std::vector<std::string>& lines = part.lines;
+    const size_t share = left + std::min(lines.size(), kFewLines);
+    const size_t shown = lines.size() <= share ? lines.size() : share - 1;
+    text += part.title.empty() ? "\n" : "\n## " + part.title + "\n\n";
+    for (size_t line = 0; line < shown; ++line) text += lines[line] + "\n";
+    left = share - std::min(lines.size(), share);
+    if (shown == lines.size()) continue;
+    text += "- and " + std::to_string(lines.size() - shown) + " more\n";
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string FormatChecklist(const std::vector<ResultFile>& files) {
+  Part targets;
+  Part to_mend = {"To fix", ToMend(files)};
+  size_t bad = 0;
+  const auto add = [&](const std::string& name, const Outcome& outcome) {
+    bad += outcome.status == 0 ? 0 : 1;
+    targets.lines.push_back(Box(outcome.status == 0) + name + ": " + Plain(outcome.line));
+  };
+  for (const ResultFile& file : files) {
+    for (const RecordedTarget& target : file.targets) add(Name(file, target), target.outcome);
+    for (const RecordedSearch& search : file.searches) {
+      const std::string name = Plain(search.program.front());
+      add(name + " (" + Plain(file.path) + ")", search.outcome);
+      for (const ProgramCause& finding : search.findings) {
+        if (!finding.known.empty()) continue;
+        to_mend.lines.push_back(Box(/*done=*/false) + Plain(finding.kind) + " in " + name + ": " +
+                                Plain(finding.detail) + ".");
+      }
+    }
+  }
+  const size_t all = targets.lines.size();
+  const std::string title =
+      "# cmapsim: " + std::to_string(bad) + " of " + std::to_string(all) + " targets to look at";
+  return Fit(title, {std::move(targets),
+                     std::move(to_mend),
+                     {"Known departures that no longer show",
+                      With(files, Verdict::kUnexpectedPass, false)},
+                     {"Flaky: run the check again", With(files, Verdict::kFlaky, false)},
+                     {"Too little evidence", LackingClauses(files)},
+                     {"Known departures", With(files, Verdict::kExpectedFail, true)}});
+}
+
+}  // namespace results
+}  // namespace cmapsim

@@ -1,0 +1,473 @@
+#include "conformance/results/compare.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "conformance/cluster/report/compare_ids.h"
+#include "conformance/cluster/report/compare_rows.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace results {
+namespace {
+
+using Kind = Change::Kind;
+
+constexpr double kByChance = 1e-6;
+// If fewer cases met a situation, another seed may not meet it.
+constexpr int64_t kMetForSure = 50;
+// If fewer cases judged a clause, another seed may not judge it.
+constexpr int64_t kJudgedForSure = 20;
+
+constexpr std::pair<Kind, std::string_view> kKinds[] = {
+    {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
+    {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
+    {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
+    {Kind::kByChance, "possibly by chance"},
+};
+
+std::string Cases(int64_t cases) { return Count(cases, "case"); }
+
+// An event occurred in `seen` of `of` cases, and in none of `others` cases of another check. Tells
+// whether this is more than chance, by Fisher's exact test.
+bool IsMissed(int64_t seen, int64_t of, int64_t others) {
+  double chance = 1;
+  for (int64_t i = 0; i < std::min(seen, of) && chance >= kByChance; ++i) {
+    chance *= static_cast<double>(of - i) / static_cast<double>(of + others - i);
+  }
+  return chance < kByChance;
+}
+
+// Compares one target's two records.
+class Pair {
+ public:
+  Pair(const RecordedTarget& before, const RecordedTarget& after, Comparison& out)
+      : before_(before),
+        after_(after),
+        out_(out),
+        whole_(before.problem.empty() && after.problem.empty()),
+        same_cases_(whole_ && before.seed == after.seed && before.cases == after.cases),
+        old_fails_(IsBad(before)),
+        new_fails_(IsBad(after)),
+        clauses_(ClausesOf(after)) {}
+
+  void Run() {
+    if (!before_.has_situations || !after_.has_situations) {
+      out_.notes.push_back(after_.target.name + ": " +
+                           (before_.has_situations ? "the new" : "the old") +
+                           " file has no situations; compared by clause");
+      return CompareClauses();
+    }
+    for (const SituationMet& met : before_.situations) old_[{met.clause, met.situation}] = &met;
+    for (const SituationMet& met : after_.situations) new_[{met.clause, met.situation}] = &met;
+    for (const SituationMet& met : after_.situations) CompareMet(met);
+    if (!whole_) return;
+    for (const SituationMet& met : before_.situations) CompareUnmet(met);
+  }
+
+ private:
+  using Index = std::map<std::pair<std::string_view, std::string_view>, const SituationMet*>;
+
+  static const SituationMet* Find(const Index& index, const SituationMet& met) {
+    const auto at = index.find({met.clause, met.situation});
+    return at == index.end() ? nullptr : at->second;
+  }
+
+  // Null: the check was not asked for the clause.
+  static const Result* Find(const std::vector<ClauseResults>& clauses, const std::string& clause) {
+    const auto at = std::ranges::find_if(
+        clauses, [&clause](const ClauseResults& one) { return one.sum.clause == clause; });
+    return at == clauses.end() ? nullptr : &at->sum;
+  }
+
+  [[nodiscard]] static bool FailsIn(const RecordedTarget& target, std::string_view clause) {
+    return std::ranges::any_of(target.situations, [&](const SituationMet& met) {
+      return met.clause == clause && IsBad(target, met);
+    });
+  }
+
+  static std::string Words(const RecordedTarget& target, const SituationMet* met) {
+    if (met == nullptr) return "not met";
+    if (!IsBad(target, *met))
+      return fmt::format("{} in {}", VerdictName(met->verdict), Cases(met->cases));
+    const Verdict verdict = IsFinding(met->verdict) ? met->verdict : met->compatible;
+    return fmt::format("{} in {} of {}", VerdictName(verdict), met->failing, Cases(met->cases));
+  }
+
+  void Add(Kind kind, const std::string& clause, const std::string& situation, std::string before,
+           std::string after) {
+    Change change = {kind,      after_.target.name, clause,
+                     situation, std::move(before),  std::move(after)};
+    if (const Result* now = kind == Kind::kNewlyFailing ? Find(clauses_, clause) : nullptr) {
+      change.detail = now->DetailWithReason();
+      change.plan = now->plan;
+    }
+    out_.changes.push_back(std::move(change));
+  }
+
+  void AddVerdicts(Kind kind, const SituationMet& met) {
+    Add(kind, met.clause, met.situation, Words(before_, Find(old_, met)),
+        Words(after_, Find(new_, met)));
+  }
+
+  // Tells whether a failure counts that one check shows (`seen`) and the other does not (`unseen`;
+  // null if it did not meet the situation). `other_fails`: the other check has some failure.
+  [[nodiscard]] bool Counts(bool other_fails, const SituationMet& seen,
+                            const SituationMet* unseen) const {
+    if (same_cases_ || !other_fails) return true;
+    return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
+  }
+
+  [[nodiscard]] bool WouldHaveShown(const SituationMet& before, const SituationMet& now) const {
+    const ShardIdentity& shard = after_.identity.shard;
+    const bool has_old_cases = shard.search == before_.identity.shard.search && shard.count == 1 &&
+                               shard.unfinished.empty();
+    return (has_old_cases && before.cases > 0 && now.failing == now.cases) ||
+           IsMissed(now.failing, now.cases, before.cases);
+  }
+
+  void CompareMet(const SituationMet& now) {
+    const SituationMet* before = Find(old_, now);
+    const bool fails = IsBad(after_, now);
+    const bool failed = before != nullptr && IsBad(before_, *before);
+    if (fails && !failed) {
+      // The clause failed before too, in a situation that the old cases met.
+      const bool known = before == nullptr && FailsIn(before_, now.clause);
+      // After an unfinished old check, DoubtNewFailures decides.
+      const bool counts =
+          !before_.identity.shard.unfinished.empty() || (!known && Counts(old_fails_, now, before));
+      AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
+      out_.changes.back().passed_before = before != nullptr && WouldHaveShown(*before, now);
+      return;
+    }
+    if (failed && !fails) {
+      return AddVerdicts(Counts(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance, now);
+    }
+    if (fails || before == nullptr) return;
+    CompareDepartures(*before, now);
+    if (whole_) CompareOutcomes(*before, now);
+  }
+
+  void CompareDepartures(const SituationMet& before, const SituationMet& now) {
+    const Verdict known = Verdict::kExpectedFail;
+    if (before.verdict == known && now.mended) AddVerdicts(Kind::kDepartureGone, now);
+    if (now.verdict == known && before.mended) AddVerdicts(Kind::kNewDeparture, now);
+  }
+
+  void CompareOutcomes(const SituationMet& before, const SituationMet& now) {
+    if (before.verdict != now.verdict) return;
+    const auto missing = [this](const SituationMet& from, const SituationMet& in) {
+      std::string words;
+      if (in.outcomes.size() >= SituationMet::kOutcomes) return words;
+      const std::map<std::string, int64_t> others = in.CasesByOutcome();
+      for (const auto& [outcome, cases] : from.CasesByOutcome()) {
+        if (others.contains(outcome)) continue;
+        if (!same_cases_ && !IsMissed(cases, from.cases, in.cases)) continue;
+        AddListed(words, outcome + " in " + Cases(cases), "; ");
+      }
+      return words;
+    };
+    std::string gone = missing(before, now);
+    std::string come = missing(now, before);
+    if (gone.empty() && come.empty()) return;
+    Add(Kind::kOutcomeChanged, now.clause, now.situation,
+        gone.empty() ? "never so" : std::move(gone), come.empty() ? "never so" : std::move(come));
+  }
+
+  void CompareUnmet(const SituationMet& before) {
+    if (Find(new_, before) != nullptr || Find(clauses_, before.clause) == nullptr) return;
+    const bool failed = IsBad(before_, before);
+    if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByChance, before);
+    if (same_cases_ || before.cases >= kMetForSure) AddVerdicts(Kind::kNotReached, before);
+  }
+
+  void CompareClauses() {
+    const auto words = [](const Result& one) {
+      return fmt::format("{}, compatible {}", VerdictName(one.verdict),
+                         VerdictName(one.compatible));
+    };
+    const std::vector<ClauseResults> old = ClausesOf(before_);
+    for (const auto& [now, all] : clauses_) {
+      const Result* const before = Find(old, now.clause);
+      if (before == nullptr) continue;
+      const bool fails = IsBad(after_, now);
+      Kind kind = Kind::kNotReached;
+      if (fails != IsBad(before_, *before)) {
+        const bool counts = same_cases_ || !(fails ? old_fails_ : new_fails_);
+        kind = !counts ? Kind::kByChance : (fails ? Kind::kNewlyFailing : Kind::kFixed);
+      } else if (now.cases != 0 || before->cases < kJudgedForSure) {
+        continue;
+      }
+      Add(kind, now.clause, {}, words(*before), words(now));
+    }
+  }
+
+  const RecordedTarget& before_;
+  const RecordedTarget& after_;
+  Comparison& out_;
+  const bool whole_;  // both checks are complete
+  const bool same_cases_;
+  const bool old_fails_;  // the old check has a failure
+  const bool new_fails_;
+  const std::vector<ClauseResults> clauses_;  // of the new check
+  Index old_;
+  Index new_;
+};
+
+std::string Named(const FileIdentity& file) {
+  return fmt::format("{}{} (sha256 {})", file.path,
+                     file.version.empty() ? "" : ", version " + file.version,
+                     file.sha256.substr(0, 12));
+}
+
+// Returns the tested files. Results of an earlier version name only the library.
+std::vector<FileIdentity> FilesOf(const RecordedTarget& report) {
+  if (!report.identity.files.empty()) return report.identity.files;
+  return {{"libcmap", report.target.library, report.target.version, report.target.library_sha256}};
+}
+
+void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
+  const auto note = [&out](const std::string& text) { AddIfNew(text, out.notes); };
+  const std::vector<FileIdentity> old_files = FilesOf(before);
+  bool differ = false;
+  for (const FileIdentity& file : FilesOf(after)) {
+    const auto old = std::ranges::find(old_files, file.role, &FileIdentity::role);
+    if (old == old_files.end() || old->sha256 == file.sha256) continue;
+    differ = true;
+    note(file.role + ": " + Named(*old) + ", now " + Named(file));
+  }
+  const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
+  if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
+  if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
+  if (before.cases != after.cases) {
+    note(fmt::format("{}: {}, now {}", after.target.name, Cases(before.cases), after.cases));
+  }
+  const auto incomplete = [&](std::string_view which, const std::string& problem) {
+    if (problem.empty()) return;
+    note(fmt::format("{}: the {} check is not complete: {}; only verdicts are compared",
+                     after.target.name, which, problem));
+  };
+  incomplete("old", before.problem);
+  incomplete("new", after.problem);
+}
+
+constexpr size_t kRows = 6;
+constexpr size_t kWidest = 72;
+// One changed behaviour shows in many plans, so only the first ones are shown.
+constexpr size_t kShown = 20;
+
+std::string LineAt(const PlanTrace& trace, size_t index) {
+  return index < trace.lines.size() ? trace.lines[index] : std::string();
+}
+
+TraceChange ChangeOf(const std::string& target, const PlanTrace& before, const PlanTrace& after) {
+  const auto differing = std::ranges::mismatch(before.lines, after.lines).in1;
+  const auto first = static_cast<size_t>(differing - before.lines.begin());
+  TraceChange change = {.target = target, .plan = after.plan, .line = first + 1, .rows = {}};
+  const size_t end = std::min(std::max(before.lines.size(), after.lines.size()), first + kRows);
+  for (size_t i = first == 0 ? 0 : first - 1; i < end; ++i) {
+    change.rows.emplace_back(LineAt(before, i), LineAt(after, i));
+  }
+  return change;
+}
+
+std::string Cut(const std::string& line) {
+  return line.size() <= kWidest ? line : line.substr(0, kWidest - 3) + "...";
+}
+
+void CompareTraces(const RecordedTarget& before, const RecordedTarget& after,
+                   std::vector<TraceChange>& out) {
+  std::map<std::string_view, const PlanTrace*> old;
+  for (const PlanTrace& trace : before.traces) old.emplace(trace.plan, &trace);
+  for (const PlanTrace& trace : after.traces) {
+    const auto at = old.find(trace.plan);
+    if (at == old.end() || at->second->digest == trace.digest) continue;
+    out.push_back(ChangeOf(after.target.name, *at->second, trace));
+  }
+}
+
+//   fixtures/plans/expectations/one-deleted-tracker.yaml, from line 9
+//     0 > 5 dispatch connection=0 mode=ONE    0 > 5 dispatch connection=0 mode=ONE
+//     0 < 5 CS_ERR_BAD_HANDLE               | 0 < 5 CS_OK
+std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
+  std::string text;
+  std::string_view target;
+  size_t shown = 0;
+  size_t left_out = 0;
+  for (const TraceChange& change : changes) {
+    if (change.target != target) {
+      target = change.target;
+      shown = 0;
+      text += fmt::format("\n{}: plans whose traces differ, before and now\n", target);
+    }
+    if (++shown > kShown) {
+      ++left_out;
+      continue;
+    }
+    text += fmt::format("  {}, from line {}\n", change.plan, change.line);
+    size_t width = 0;
+    for (const auto& [before, now] : change.rows) width = std::max(width, Cut(before).size());
+    for (const auto& [before, now] : change.rows) {
+      text +=
+          fmt::format("    {:{}} {} {}\n", Cut(before), width, before == now ? ' ' : '|', Cut(now));
+    }
+  }
+  if (left_out > 0) text += fmt::format("  and {} more plans\n", left_out);
+  return text;
+}
+
+bool HaveOneCause(const ProgramCause& one, const ProgramCause& other) {
+  const auto is_in_other = [&](const auto& fault) { return other.faults.contains(fault.first); };
+  return one.kind == other.kind && one.site.function == other.site.function &&
+         one.site.program == other.site.program && std::ranges::any_of(one.faults, is_in_other);
+}
+
+// Only a complete sweep shows that a finding is gone.
+void CompareFindings(const std::string& name, const RecordedSearch& before,
+                     const RecordedSearch& after, std::vector<Change>& out) {
+  // An id names the first of a finding's faults, which an incomplete search may lack.
+  const bool by_cause = !after.is_of_library && !(before.problem.empty() && after.problem.empty());
+  const auto is_only_in = [&](const ProgramCause& one, const RecordedSearch& other) {
+    return one.known.empty() && std::ranges::none_of(other.findings, [&](const auto& its) {
+             return its.id == one.id || (by_cause && HaveOneCause(one, its));
+           });
+  };
+  for (const ProgramCause& one : after.findings) {
+    if (!is_only_in(one, before)) continue;
+    out.push_back({Kind::kNewlyFailing,
+                   name,
+                   one.id,
+                   {},
+                   "not found",
+                   "in " + Count(one.runs, "run"),
+                   one.detail,
+                   one.path});
+  }
+  const Kind gone =
+      after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByChance;
+  for (const ProgramCause& one : before.findings) {
+    if (is_only_in(one, after))
+      out.push_back({gone, name, one.id, {}, "in " + Count(one.runs, "run"), "not found"});
+  }
+}
+
+// The runs that an unfinished old search lacks may have had the same failures.
+void DoubtNewFailures(const std::string& name, const Identity& before, Comparison& out) {
+  if (before.shard.unfinished.empty()) return;
+  for (Change& change : out.changes) {
+    if (change.target != name || change.kind != Kind::kNewlyFailing || change.passed_before)
+      continue;
+    change.kind = Kind::kByChance;
+    out.problem = "the old search is not complete";
+  }
+}
+
+void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Comparison& out) {
+  if (!now.problem.empty()) out.problem = "the new check is not complete";
+  NoteDifferences(old, now, out);
+  if (!old.clusters.table.rows.empty() && !now.clusters.table.rows.empty()) {
+    CompareRows(old, now, out);
+  } else if (IsOfClusters(now)) {
+    std::ranges::move(CompareIds(old, now), std::back_inserter(out.changes));
+  } else {
+    Pair(old, now, out).Run();
+  }
+  CompareTraces(old, now, out.traces);
+}
+
+void ComparePair(const RecordedSearch& old, const RecordedSearch& now, Comparison& out) {
+  const std::string name = ComparedName(now);
+  if (!now.problem.empty()) out.problem = "the new search is not complete";
+  for (const auto& [which, one] : {std::pair("old", &old), std::pair("new", &now)}) {
+    if (one->problem.empty()) continue;
+    out.notes.push_back(
+        fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
+  }
+  CompareFindings(name, old, now, out.changes);
+}
+
+// Pairs the records by their names. Returns the number of pairs.
+template <typename Record>
+int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& after,
+                 Comparison& out) {
+  const auto name_of = [](const Record& one) { return ComparedName(one); };
+  int pairs = 0;
+  for (const Record& now : after) {
+    const auto old = std::ranges::find(before, name_of(now), name_of);
+    if (old == before.end()) {
+      out.notes.push_back(name_of(now) + ": only in the new file; not compared");
+      continue;
+    }
+    ++pairs;
+    ComparePair(*old, now, out);
+    DoubtNewFailures(name_of(now), old->identity, out);
+  }
+  for (const Record& old : before) {
+    if (std::ranges::count(after, name_of(old), name_of) == 0)
+      out.notes.push_back(name_of(old) + ": only in the old file; not compared");
+  }
+  return pairs;
+}
+
+}  // namespace
+
+Comparison Compare(const std::vector<RecordedTarget>& before,
+                   const std::vector<RecordedTarget>& after) {
+  return CompareFiles({"", before}, {"", after});
+}
+
+std::string ComparedName(const RecordedSearch& search) {
+  return search.search + " " + std::filesystem::path(search.program.front()).filename().string();
+}
+
+Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
+  Comparison comparison;
+  const int targets = ComparePairs(before.targets, after.targets, comparison);
+  const int searches = ComparePairs(before.searches, after.searches, comparison);
+  if (targets + searches == 0)
+    comparison.problem = "no target is in both files: nothing was compared";
+  return comparison;
+}
+
+std::string FormatComparison(const Comparison& comparison) {
+  std::string text;
+  for (const std::string& note : comparison.notes) text += note + "\n";
+  std::vector<std::string_view> targets;
+  for (const Change& change : comparison.changes) AddIfNew(change.target, targets);
+  for (const std::string_view target : targets) {
+    text += fmt::format("\n{}\n", target);
+    for (const auto& [kind, title] : kKinds) {
+      bool first = true;
+      for (const Change& change : comparison.changes) {
+        if (change.target != target || change.kind != kind) continue;
+        if (std::exchange(first, false)) text += fmt::format("  {}\n", title);
+        text += fmt::format("    {}{}\n      before: {}\n      now:    {}\n", change.clause,
+                            change.situation.empty() ? "" : " [" + change.situation + "]",
+                            change.before, change.after);
+        if (!change.detail.empty()) text += fmt::format("      {}\n", change.detail);
+        if (!change.plan.empty()) text += fmt::format("      plan: {}\n", change.plan);
+      }
+    }
+  }
+  text += FormatTraceChanges(comparison.traces);
+  std::string counts;
+  for (const auto& [kind, title] : kKinds) {
+    const int64_t count = comparison.Count(kind);
+    if (kind == Kind::kByChance && count == 0) continue;
+    AddListed(counts, fmt::format("{} {}", count, title));
+  }
+  if (!comparison.traces.empty()) {
+    counts += fmt::format(", {} changed traces", comparison.traces.size());
+  }
+  if (!comparison.problem.empty()) counts = comparison.problem + "; " + counts;
+  return text + (text.empty() ? "" : "\n") + counts + "\n";
+}
+
+}  // namespace results
+}  // namespace cmapsim

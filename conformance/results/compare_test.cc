@@ -1,0 +1,233 @@
+#include "conformance/results/compare.h"
+
+#include <gtest/gtest.h>
+
+#include "conformance/report/made_up_reports.h"
+
+namespace cmapsim {
+inline namespace results {
+namespace made_up {
+namespace {
+
+using Kind = Change::Kind;
+
+RecordedTarget Target(const std::vector<SituationMet>& situations, uint64_t seed = 1) {
+  RecordedTarget target = {Report({}, situations)};
+  target.seed = seed;
+  for (const SituationMet& met : situations) {
+    target.results.push_back(
+        Of(met.clause, "p", met.verdict, met.compatible, "expected, got", "p.yaml"));
+  }
+  return target;
+}
+
+SituationMet Met(std::string clause, Verdict verdict, int64_t cases, int64_t failing = 0,
+                 NamedCounts outcomes = {}) {
+  const Verdict compatible = verdict == kKnown ? kPass : verdict;
+  return {std::move(clause), "usual", verdict, compatible, cases, failing, std::move(outcomes)};
+}
+
+std::vector<Kind> Kinds(const Comparison& comparison) {
+  std::vector<Kind> kinds;
+  for (const Change& change : comparison.changes) kinds.push_back(change.kind);
+  return kinds;
+}
+
+std::vector<Kind> Changes(const RecordedTarget& before, const RecordedTarget& after) {
+  return Kinds(Compare({before}, {after}));
+}
+
+using List = std::vector<Kind>;
+
+TEST(CompareTraces, ShowsTheFirstDifference) {
+  RecordedTarget before = Target({});
+  before.traces = {{"a.yaml", "1", {"0 > 0 get", "0 < 0 CS_OK", "0 = finished"}},
+                   {"same.yaml", "2", {"0 = finished"}},
+                   {"gone.yaml", "3", {"0 = finished"}}};
+  RecordedTarget after = before;
+  after.traces[0] = {"a.yaml", "4", {"0 > 0 get", "0 = crash SIGSEGV"}};
+  after.traces[2].plan = "new.yaml";
+  const std::string text = FormatComparison(Compare({before}, {after}));
+  EXPECT_EQ(text,
+            "libcmap: /lib/libcmap.so.4 (sha256 ab12), the same in both\n"
+            "\n"
+            "libcmap, simulated, shm: plans whose traces differ, before and now\n"
+            "  a.yaml, from line 2\n"
+            "    0 > 0 get      0 > 0 get\n"
+            "    0 < 0 CS_OK  | 0 = crash SIGSEGV\n"
+            "    0 = finished | \n"
+            "\n"
+            "0 newly failing, 0 fixed, 0 known departures gone, 0 known departures new, "
+            "0 newly not reached, 0 changed outcomes, 1 changed traces\n");
+}
+
+TEST(Compare, FindsNoChangeInEqualResults) {
+  const RecordedTarget target = Target({Met("a", kPass, 100), Met("b", kFail, 100, 3)});
+  EXPECT_EQ(Changes(target, target), List{});
+}
+
+TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
+  const Comparison comparison =
+      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)});
+  ASSERT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  const Change& change = comparison.changes[0];
+  EXPECT_EQ(change.before, "pass in 100 cases");
+  EXPECT_EQ(change.after, "fail in 1 of 100 cases");
+  EXPECT_EQ(change.detail, "expected, got");
+  EXPECT_EQ(change.plan, "p.yaml");
+}
+
+TEST(Compare, ShowsFixedClauses) {
+  EXPECT_EQ(Changes(Target({Met("a", kFail, 100, 1)}), Target({Met("a", kPass, 100)}, 2)),
+            List{Kind::kFixed});
+}
+
+// If a build has a rare defect, another seed may miss it, or show it in another clause.
+TEST(Compare, DoesNotCountDifferencesThatChanceExplains) {
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)}, 1);
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
+  EXPECT_EQ(Changes(one, two), List{Kind::kByChance});
+  EXPECT_EQ(Changes(two, one), List{Kind::kByChance});
+}
+
+TEST(Compare, CountsDifferencesThatChanceDoesNotExplain) {
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 60)}, 1);
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
+  EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
+  EXPECT_EQ(Changes(two, one), List{Kind::kNewlyFailing});
+}
+
+TEST(Compare, CountsEveryDifferenceInTheSameCases) {
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)});
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)});
+  EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
+}
+
+TEST(Compare, ShowsKnownDeparturesThatCameOrWent) {
+  SituationMet mended = Met("a", kPass, 100);
+  mended.mended = true;
+  const RecordedTarget known = Target({Met("a", kKnown, 100)});
+  EXPECT_EQ(Changes(known, Target({mended}, 2)), List{Kind::kDepartureGone});
+  EXPECT_EQ(Changes(Target({mended}, 2), known), List{Kind::kNewDeparture});
+  // Two cases are too few to say that the departure is gone.
+  EXPECT_EQ(Changes(known, Target({Met("a", kPass, 2)}, 2)), List{});
+}
+
+TEST(Compare, ShowsClausesThatAreNoLongerReached) {
+  RecordedTarget after = Target({Met("a", kPass, 100)}, 2);
+  const auto before = [](int64_t cases) {
+    return Target({Met("a", kPass, 100), Met("b", kPass, cases)});
+  };
+  // The new check was not asked for clause b.
+  EXPECT_EQ(Changes(before(100), after), List{});
+  after.results.push_back({.clause = "b"});
+  EXPECT_EQ(Changes(before(100), after), List{Kind::kNotReached});
+  EXPECT_EQ(Changes(before(3), after), List{});
+}
+
+TEST(Compare, ShowsChangedOutcomes) {
+  const auto with = [](NamedCounts outcomes, uint64_t seed) {
+    return Target({Met("undocumented.order", kPass, 100, 0, std::move(outcomes))}, seed);
+  };
+  const Comparison comparison =
+      Compare({with({{"in order", 100}}, 1)}, {with({{"by key", 100}}, 2)});
+  ASSERT_EQ(Kinds(comparison), List{Kind::kOutcomeChanged});
+  EXPECT_EQ(comparison.changes[0].before, "in order in 100 cases");
+  EXPECT_EQ(comparison.changes[0].after, "by key in 100 cases");
+  // Chance can explain a difference in one of a hundred cases.
+  EXPECT_EQ(Changes(with({{"in order", 100}}, 1), with({{"in order", 99}, {"by key", 1}}, 2)),
+            List{});
+}
+
+TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
+  RecordedTarget old = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
+  old.has_situations = false;
+  old.situations.clear();
+  const Comparison comparison =
+      Compare({old}, {Target({Met("a", kFail, 100, 4), Met("b", kPass, 100)}, 2)});
+  EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  EXPECT_NE(FormatComparison(comparison).find("has no situations; compared by clause"),
+            std::string::npos);
+}
+
+TEST(Compare, SaysThatNoTargetIsInBoth) {
+  const Comparison comparison = Compare({Target({})}, {});
+  EXPECT_EQ(comparison.problem, "no target is in both files: nothing was compared");
+  EXPECT_TRUE(Has(FormatComparison(comparison), "only in the old file; not compared"));
+  EXPECT_TRUE(Has(FormatComparison(comparison), "\nno target is in both files"));
+  EXPECT_EQ(Compare({Target({})}, {Target({})}).problem, "");
+}
+
+// An interrupted check generated only the first properties. The clauses that it did not reach prove
+// nothing.
+TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
+  const RecordedTarget whole = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
+  RecordedTarget half = Target({Met("a", kFail, 100, 1), Met("b", kNotReached, 0)});
+  half.situations.pop_back();
+  half.problem = "interrupted";
+  const Comparison comparison = Compare({whole}, {half});
+  EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  EXPECT_EQ(comparison.problem, "the new check is not complete");
+  EXPECT_EQ(Changes(half, whole), List{Kind::kFixed});
+  EXPECT_EQ(Compare({half}, {whole}).problem, "");
+}
+
+TEST(Compare, DoubtsNewFailuresOnlyOfATargetWhoseOldSearchIsUnfinished) {
+  std::vector before(2, Target({Met("a", kPass, 100)}));
+  std::vector after(2, Target({Met("a", kFail, 100, 1)}));
+  before[1].target.name = after[1].target.name = "other";
+  before[0].identity.shard.unfinished = "shard 2 of 2 is missing";
+  const Comparison comparison = Compare(before, after);
+  EXPECT_EQ(Kinds(comparison), (List{Kind::kByChance, Kind::kNewlyFailing}));
+  EXPECT_EQ(comparison.problem, "the old search is not complete");
+  // The old cases would have shown so frequent a failure.
+  EXPECT_EQ(Changes(before[0], Target({Met("a", kFail, 100, 90)})), List{Kind::kNewlyFailing});
+}
+
+TEST(Compare, AnOldFailureExcusesNoNewOneAfterAnUnfinishedCheck) {
+  RecordedTarget before = Target({Met("a", kFail, 9, 9), Met("b", kPass, 1)});
+  before.problem = before.identity.shard.unfinished = "interrupted";
+  EXPECT_EQ(Compare({before}, {Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 2)})}).problem,
+            "the old search is not complete");
+  // The case that passed is among those that fail.
+  RecordedTarget after = Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 3)});
+  EXPECT_EQ(Changes(before, after), List{Kind::kNewlyFailing});
+  after.identity.shard.search = "--seed=2";
+  EXPECT_EQ(Changes(before, after), List{Kind::kByChance});
+}
+
+TEST(Compare, NamesEachFileThatDiffers) {
+  RecordedTarget before = Target({});
+  before.identity.files = {{"libcmap", "/lib/libcmap.so.4", "3.1.7", "ab12"},
+                           {"corosync", "/sbin/corosync", "3.1.7", "cd34"}};
+  RecordedTarget after = before;
+  after.identity.files[1] = {"corosync", "/new/corosync", "3.1.8", "ef56"};
+  const std::string text = FormatComparison(Compare({before}, {after}));
+  EXPECT_TRUE(
+      text.starts_with("corosync: /sbin/corosync, version 3.1.7 (sha256 cd34), now "
+                       "/new/corosync, version 3.1.8 (sha256 ef56)\n"))
+      << text;
+}
+
+TEST(Compare, IgnoresCompatibilityThatIsNotClaimed) {
+  SituationMet met = Met("a", kPass, 100);
+  met.compatible = kFail;
+  RecordedTarget after = Target({met}, 2);
+  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{Kind::kNewlyFailing});
+  after.claims_compatibility = false;
+  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{});
+}
+
+TEST(Compare, EndsWithTheCounts) {
+  const std::string text = FormatComparison(
+      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)}));
+  EXPECT_TRUE(
+      text.ends_with("\n1 newly failing, 0 fixed, 0 known departures gone, 0 known "
+                     "departures new, 0 newly not reached, 0 changed outcomes\n"))
+      << text;
+}
+
+}  // namespace
+}  // namespace made_up
+}  // namespace results
+}  // namespace cmapsim

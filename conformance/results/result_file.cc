@@ -1,0 +1,135 @@
+#include "conformance/results/result_file.h"
+
+#include <algorithm>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "conformance/cluster/report/cluster_fields.h"
+#include "conformance/cluster/report/cluster_results.h"
+#include "conformance/programs/report/program_results.h"
+#include "conformance/programs/report/search_fields.h"
+#include "conformance/report/junit.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+
+namespace cmapsim {
+inline namespace results {
+namespace {
+
+void CheckShard(const ShardIdentity& shard, const std::string& place) {
+  if (shard.index < 1 || shard.index > shard.count)
+    throw WrongJson(place + ".identity.shard.index: expected a number from 1 to the count");
+}
+
+void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTarget& target) {
+  if (json.contains("format") && json["format"].is_number() && json["format"] > kResultFormat) {
+    throw WrongJson("a later version of cmapsim wrote it, in format " + json["format"].dump() +
+                    ", and this one reads up to " + std::to_string(kResultFormat));
+  }
+  if (json.contains("search")) {
+    throw WrongJson(
+        "these are results of a program, which only `cmapsim report` and `compare` read");
+  }
+  target.format = 0;
+  target.has_ids = json.contains("ids");
+  target.has_situations = json.contains("situations");
+  JsonReader::ReadAt(json, target, [&place] { return place; });
+  CheckShard(target.identity.shard, place);
+}
+
+void ReadSearch(const nlohmann::json& json, const std::string& place, RecordedSearch& search) {
+  JsonReader::ReadAt(json, search, [&place] { return place; });
+  CheckShard(search.identity.shard, place);
+  if (search.program.empty()) throw WrongJson(place + ".program: expected a program");
+  if (!json["counts"].contains("runs")) throw WrongJson(place + ".counts: runs is missing");
+}
+
+// What stands where the parser stopped.
+std::string WhyNoJson(std::string_view text, size_t stop) {
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
+    return "it is UTF-16, not UTF-8";
+  if (text.find_first_not_of(" \t\r\n") == text.npos) return "it is empty";
+  if (stop >= text.size()) return "it is cut off there";
+  std::string_view line = text.substr(stop == 0 ? 0 : text.rfind('\n', stop - 1) + 1);
+  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+  return Quoted(TakeTo(line, "\r\n")) + " cannot stand there";
+}
+
+}  // namespace
+
+ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path, ResultKinds kinds) {
+  ResultFile file = {path};
+  const auto refused = [&file](const std::string& why) {
+    const char* const writer = file.searches.empty() ? "check --format=json --output=PATH"
+                                                     : "sweep --json=PATH -- PROGRAM";
+    return Error(file.path + why + "; expected what `cmapsim " + writer + "` writes");
+  };
+  try {
+    const nlohmann::json json = nlohmann::json::parse(text);
+    if (!json.is_array()) return refused(": it is no list of targets");
+    for (size_t i = 0; i < json.size(); ++i) {
+      if (kinds == ResultKinds::kOnlyTargets || !json[i].contains("search")) {
+        ReadTarget(json[i], "target " + std::to_string(i + 1), file.targets.emplace_back());
+      } else {
+        ReadSearch(json[i], "search " + std::to_string(i + 1), file.searches.emplace_back());
+      }
+    }
+  } catch (const nlohmann::json::parse_error& e) {
+    const size_t stop = std::min(std::max<size_t>(e.byte, 1) - 1, text.size());
+    const auto line = 1 + std::ranges::count(text.substr(0, stop), '\n');
+    return refused(":" + std::to_string(line) + ": is no JSON: " + WhyNoJson(text, stop));
+  } catch (const nlohmann::json::exception& e) {
+    return refused(std::string(": ") + e.what());
+  } catch (const WrongJson& wrong) {
+    return refused((wrong.place.empty() ? ": " : ": " + wrong.place + ": ") + wrong.problem);
+  }
+  return file;
+}
+
+std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextFn& read) {
+  std::vector<RecordedTarget> targets;
+  for (RecordedCheck& record : RecordChecks(check, read)) targets.push_back({std::move(record)});
+  return targets;
+}
+
+std::string FormatJunit(const ResultFile& records) {
+  std::string suites;
+  for (const RecordedTarget& one : records.targets)
+    suites += IsOfClusters(one) ? SuiteOfClusters(one) : SuitesOfCheck(one);
+  for (const RecordedSearch& one : records.searches) suites += SuiteOfSearch(one);
+  return JunitDocument(suites);
+}
+
+std::string FormatJson(const std::vector<RecordedTarget>& targets,
+                       const std::vector<RecordedSearch>& searches) {
+  JsonWriter::Json all = JsonWriter::Of(targets);
+  for (const RecordedSearch& search : searches) all.push_back(JsonOfSearch(search));
+  return TextOfFile(all);
+}
+
+nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search) { return JsonWriter::Of(search); }
+
+nlohmann::ordered_json SchemaOfTarget() {
+  auto schema = JsonDescriber::Of(RecordedTarget());
+  auto& keys = schema["properties"];
+  keys["format"].update({{"minimum", 1}, {"maximum", kResultFormat}});
+  keys["seed"]["maximum"] = std::numeric_limits<uint64_t>::max();
+  return schema;
+}
+
+nlohmann::ordered_json SchemaOfSearch() {
+  RecordedSearch of_shard;
+  of_shard.identity.shard.count = 2;
+  auto schema = JsonDescriber::Of(of_shard);
+  auto& keys = schema["properties"];
+  keys["search"] = {{"enum", {"sweep", "fuzz"}}};
+  for (const char* const list : {"findings", "of_libraries"}) {
+    keys[list]["items"]["properties"]["faults"]["description"] =
+        "In how many runs each came to it.";
+  }
+  return schema;
+}
+
+}  // namespace results
+}  // namespace cmapsim

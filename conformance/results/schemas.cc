@@ -1,0 +1,370 @@
+#include "conformance/results/schemas.h"
+
+#include <limits>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "conformance/results/result_file.h"
+#include "conformance/spec/situations.h"
+#include "sim/plan/fault.h"
+#include "sim/plan/host_calls.h"
+#include "sim/plan/operations.h"
+#include "sim/plan/plan.h"
+#include "sim/plan/plan_fields.h"
+#include "sim/plan/yaml/plan_forms.h"
+
+namespace cmapsim {
+inline namespace results {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json Head(std::string_view name, std::string_view description) {
+  return {{"$schema", "http://json-schema.org/draft-07/schema#"},
+          {"title", "cmapsim: " + std::string(name)},
+          {"description", description}};
+}
+
+Json Words(std::span<const std::string_view> words) { return {{"enum", words}}; }
+
+Json Ref(std::string_view name) { return {{"$ref", "#/definitions/" + std::string(name)}}; }
+
+Json Described(Json schema, std::string_view description) {
+  // Draft 7 ignores keys beside a reference.
+  if (schema.contains("$ref")) schema = {{"allOf", {std::move(schema)}}};
+  schema["description"] = description;
+  return schema;
+}
+
+Json ArrayOf(Json item) { return {{"type", "array"}, {"items", std::move(item)}}; }
+
+Json Integer(uint64_t least, uint64_t most) {
+  return {{"type", "integer"}, {"minimum", least}, {"maximum", most}};
+}
+
+Json AnyOf(std::initializer_list<Json> schemas) { return {{"anyOf", Json(schemas)}}; }
+
+// An object with these fields and no others.
+Json Object(Json properties, const std::vector<std::string_view>& required) {
+  return {{"type", "object"},
+          {"properties", std::move(properties)},
+          {"required", required},
+          {"additionalProperties", false}};
+}
+
+const Json kNull = {{"type", "null"}};
+const Json kNumber = {{"type", "integer"}};
+const Json kText = {{"type", "string"}};
+const Json kCount = {{"type", "integer"}, {"minimum", 0}};
+
+Json Duration() {
+  return AnyOf({{{"const", 0}},
+                {{"type", "string"}, {"pattern", std::string("^(0|") + kDurationPattern + ")$"}}});
+}
+
+// The definitions to which the rest of a plan's schema refers.
+Json Definitions() {
+  return {
+      {"duration",
+       Described(Duration(), "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
+      // YAML reads a key such as 12 or true as a number or a boolean.
+      {"key",
+       Described({{"type", {"string", "number", "boolean"}}}, "A key's name. \\xNN is a byte.")},
+      {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
+                          "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
+      {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
+}
+
+// What each form of sim/plan/yaml/plan_forms.h takes.
+Json SchemaOf(const form::Truth&) { return {{"type", "boolean"}}; }
+Json SchemaOf(const form::Null&) { return kNull; }
+Json SchemaOf(const form::Joined&) { return {{"enum", {"joined", "left"}}}; }
+Json SchemaOf(const form::Duration&) { return Ref("duration"); }
+Json SchemaOf(const form::Timeout&) { return AnyOf({{{"const", "forever"}}, Ref("duration")}); }
+Json SchemaOf(const form::Jump&) {
+  return {{"type", "string"}, {"pattern", std::string("^-?") + kDurationPattern + "$"}};
+}
+Json SchemaOf(const form::Key&) { return Ref("key"); }
+Json SchemaOf(const form::Name&) { return kText; }
+Json SchemaOf(const form::Errno&) { return Words(ErrnoNames()); }
+Json SchemaOf(const form::Revents&) {
+  return ArrayOf({{"enum", {"IN", "OUT", "ERR", "HUP", "NVAL"}}});
+}
+Json SchemaOf(const form::TrackMask&) {
+  return AnyOf({ArrayOf({{"enum", {"add", "delete", "modify", "prefix"}}}), kNumber});
+}
+Json SchemaOf(const form::ErrorCode&) {
+  return Described(AnyOf({{{"type", "string"}, {"pattern", "^CS_(OK|ERR_[A-Z_]+)$"}}, kNumber}),
+                   "The name of a CS_ERR_ code, or a number.");
+}
+Json SchemaOf(const form::Word& word) {
+  return word.or_number ? AnyOf({Words(word.words), kNumber}) : Words(word.words);
+}
+template <typename T>
+Json SchemaOf(const form::Number<T>& number) {
+  return {{"type", "integer"}, {"minimum", number.least}, {"maximum", number.greatest}};
+}
+template <typename Form>
+Json SchemaOf(const form::OrNull<Form>& either) {
+  return AnyOf({SchemaOf(static_cast<const Form&>(either)), kNull});
+}
+// The members whose form is form::Own.
+Json SchemaOf(const std::optional<Value>&) { return AnyOf({Ref("value"), kNull}); }
+Json SchemaOf(const std::vector<Reaction>&) { return ArrayOf(Ref("reaction")); }
+Json SchemaOf(const std::vector<std::string>&) { return ArrayOf(Ref("key")); }
+Json SchemaOf(const std::vector<FirstKey>&) {
+  return ArrayOf(Object({{"key", Ref("key")}, {"value", Ref("value")}}, {"key", "value"}));
+}
+
+// Whole is Step or Fault.
+template <typename Whole, typename Field>
+Json SchemaOfField(Field field) {
+  Json schema;
+  Whole whole;
+  VisitField(field, whole, [&schema]<typename Form>(const auto& member, const Form& its_form) {
+    if constexpr (std::is_same_v<Form, form::Own>) {
+      schema = SchemaOf(member);
+    } else {
+      schema = SchemaOf(its_form);
+    }
+  });
+  return schema;
+}
+
+std::vector<std::string_view> Names(StepFieldSet set) {
+  std::vector<std::string_view> names;
+  for (size_t i = 0; i < StepFieldNames().size(); ++i) {
+    if ((set >> i & 1) != 0) names.push_back(StepFieldNames()[i]);
+  }
+  return names;
+}
+
+// Rules for the fields that a step may have and must have, one for each group of operations with
+// the same fields.
+Json StepRules() {
+  std::map<std::pair<StepFieldSet, StepFieldSet>, std::vector<std::string_view>> groups;
+  for (size_t i = 0; i < kOperations.size(); ++i) {
+    const auto op = static_cast<Op>(i);
+    StepFields fields = FieldsOf(op, Actor::kClient);
+    if (PeerMay(op)) fields.takes |= FieldsOf(op, Actor::kPeer).takes;
+    if (ServiceMay(op)) fields.takes |= FieldsOf(op, Actor::kService).takes;
+    fields.takes |= Bit(StepField::kBy);
+    groups[{fields.takes, fields.needs}].push_back(OpName(op));
+  }
+  Json rules = Json::array();
+  for (const auto& [fields, ops] : groups) {
+    std::vector<std::string_view> takes = Names(fields.first);
+    takes.emplace_back("op");
+    rules.push_back(
+        {{"if", {{"properties", {{"op", Words(ops)}}}}},
+         {"then",
+          {{"required", Names(fields.second)}, {"propertyNames", {{"enum", std::move(takes)}}}}}});
+  }
+  return rules;
+}
+
+Json StepSchema() {
+  Json properties = {{"op", Described(Words(OpNames()), "What is done.")}};
+  const auto add = [&properties](StepField field, const char* name, std::string_view help) {
+    Json schema = SchemaOfField<Step>(field);
+    if (field == StepField::kValueLen) schema = AnyOf({kNull, schema});
+    properties[name] = help.empty() ? schema : Described(schema, help);
+  };
+#define CMAPSIM_FIELD(enumerator, name, member, form, written, help) \
+  add(StepField::enumerator, name, help);
+#include "sim/plan/step_fields.inc"
+#undef CMAPSIM_FIELD
+  Json step = Object(std::move(properties), {"op"});
+  step["allOf"] = StepRules();
+  return step;
+}
+
+// Returns a pattern that matches `text` followed by `more`. "*" in `text` stands for the name of a
+// call.
+std::string Exactly(std::string_view text, std::string_view more = "") {
+  std::string pattern = "^";
+  for (const char c : text) {
+    if (c == '*') {
+      pattern += "[a-z0-9_]+";
+    } else if (c == '.') {
+      pattern += "[.]";
+    } else {
+      pattern += c;
+    }
+  }
+  return pattern.append(more) + "$";
+}
+
+Json FaultSchema() {
+  Json properties = {
+      {"fault",
+       Described(Words(FaultNames()), "layer.operation.effect; docs/reference/faults.md has all.")},
+      {"nth",
+       Described(kCount,
+                 "The occurrence at which the fault is injected, from 1; 0 means every one.")},
+      {"from", Described({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
+      {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
+      {"process", Described({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
+                            "Counts the calls of all processes that run this program.")}};
+  for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
+    properties[std::string(FaultFieldNames()[i])] =
+        SchemaOfField<Fault>(static_cast<FaultField>(i));
+  }
+  Json fault = Object(std::move(properties), {"fault"});
+  for (const FaultRow& row : FaultTable()) {
+    std::vector<std::string_view> needs;
+    std::vector<std::string_view> takes = {"fault", "nth", "from", "one_in"};
+    if (row.OfHost()) takes.emplace_back("process");
+    for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
+      const auto field = static_cast<FaultField>(i);
+      if (!row.Takes(field)) continue;
+      takes.push_back(FaultFieldNames()[i]);
+      if (field != FaultField::kCall) needs.push_back(FaultFieldNames()[i]);
+    }
+    fault["allOf"].push_back(
+        {{"if", {{"properties", {{"fault", {{"pattern", Exactly(row.name)}}}}}}},
+         {"then",
+          {{"description", row.sentence},
+           {"required", std::move(needs)},
+           {"propertyNames", {{"enum", std::move(takes)}}}}}});
+  }
+  return fault;
+}
+
+Json FirstKeys() {
+  // A byte may be written as \xNN.
+  const Json name = {{"type", {"string", "number"}},
+                     {"pattern", R"(^([-A-Za-z0-9._/:]|\\x[0-9A-Fa-f]{2}){1,255}$)"}};
+  return ArrayOf(Object({{"key", name},
+                         {"value", Ref("value")},
+                         {"read_only", {{"type", "boolean"}}},
+                         {"map", {{"enum", {"ICMAP", "STATS"}}}}},
+                        {"key", "value"}));
+}
+
+Json ReleaseSchema() {
+  std::vector<std::string_view> words = {"installed"};
+  for (const ReleaseRow& row : ReleaseTable()) words.push_back(row.version);
+  return AnyOf({Words(words), {{"type", "string"}, {"pattern", "^(v[0-9.]+|v?[0-9.]+[-+].*)$"}}});
+}
+
+// An id, alone or with its parameter: "handle.finalized(cmap_set)".
+Json SituationSchema() {
+  Json alone = Json::array();
+  Json with_parameter = Json::array();
+  for (const SituationRow& row : SituationTable()) {
+    if (row.MayBeBare()) alone.push_back(row.id);
+    if (row.parameter == SituationParameter::kNone) continue;
+    with_parameter.push_back({{"pattern", Exactly(row.id, "\\(.+\\)")}});
+  }
+  return {{"type", "string"}, {"anyOf", {{{"enum", alone}}, {{"anyOf", with_parameter}}}}};
+}
+
+}  // namespace
+
+std::string PlanSchema() {
+  Json schema = Head("a plan", "What the client does, what others do meanwhile, and what fails.");
+  const Json steps = ArrayOf(Ref("step"));
+  schema.update(Object(
+      {{"cmapsim", Described({{"const", 1}}, "The format of the text.")},
+       {"seed",
+        Described(Ref("handle"), "What the host's random numbers start from; 0 by default.")},
+       {"transport",
+        Described({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
+       {"corosync", Described(ReleaseSchema(), "The version that the simulated service is like.")},
+       {"horizon", Described(Ref("duration"), "When a run that only waits ends as a stall.")},
+       {"clock",
+        Object({{"reading",
+                 Described(Ref("duration"), "How far each reading of a clock moves virtual time.")},
+                {"jumps", Described({{"type", "boolean"}},
+                                    "The clock of a real service jumps over long waits.")}},
+               {})},
+       {"keys", Described(FirstKeys(), "The service's initial keys.")},
+       {"added_keys",
+        Described(FirstKeys(), "Initial keys in addition to those of a fresh corosync.")},
+       {"faults", Described(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
+       {"tasks", Described(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
+                                          {"task", "steps"})),
+                           "Threads of the client; a step `start` starts one.")},
+       {"schedule",
+        Described(
+            Object({{"one_in", Described(kCount, "The chance of a switch at each call.")},
+                    {"switches",
+                     ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}}, {"task"}))}},
+                   {}),
+            "Scheduling: when another task runs.")},
+       {"steps", Described(steps, "What the client and others do, in order.")}},
+      {"cmapsim"}));
+  schema["definitions"] = Definitions();
+  schema["definitions"]["reaction"] = Object(
+      {{"nth", Described(kCount, "Which call; 0 is every one.")}, {"steps", steps}}, {"steps"});
+  schema["definitions"]["fault"] = FaultSchema();
+  schema["definitions"]["step"] = StepSchema();
+  return schema.dump(1) + "\n";
+}
+
+std::string ExpectationsSchema() {
+  const Json texts = AnyOf({kText, {{"type", "array"}, {"items", kText}, {"minItems", 1}}});
+  const Json expectation = Object(
+      {{"clause", Described(kText, "The id of a clause: cmapsim explain lists them.")},
+       {"situation", Described(SituationSchema(), "The id of a situation; usual by default.")},
+       {"calls",
+        Described(texts, "For a situation such as errno.in_request: the calls that fail.")},
+       {"errnos", Described(texts, "The errnos of these calls; all by default.")},
+       {"accept", Described(texts, "The outcomes that are accepted.")},
+       {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
+       {"after", Described(texts,
+                           "With calls: one of these must have happened since the failed call: a "
+                           "function, or wrong result.")},
+       {"versions",
+        Described({{"type", {"string", "number", "array"}}},
+                  "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
+       {"libqb", Described({{"type", {"string", "number", "array"}}},
+                           "Those of libqb, where the cause is there.")},
+       {"mended", Described({{"type", {"string", "number"}}},
+                            "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
+       {"of", Described({{"enum", {"library", "service"}}}, "What causes it.")},
+       {"reason", kText},
+       {"effect", Described(kText, "What a caller gets, for the lines below the table.")},
+       {"added", Described({{"type", "integer"}}, "The revision that brought the entry.")},
+       {"evidence", Described(kText, "The path of a plan that shows it.")},
+       {"shows", Described(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
+                           "Where the plan shows it.")}},
+      {"clause", "accept", "reason", "evidence"});
+  Json schema = Head("expectations", "Where a target departs from the manual pages, and why.");
+  schema.update(Object(
+      {{"target", kText},
+       // YAML 1.1 reads yes and no as booleans.
+       {"compatible", {{"enum", {"yes", "no", true, false}}}},
+       {"version", {{"type", {"string", "number"}}}},
+       {"libqb", {{"type", {"string", "number"}}}},
+       {"revision", Described({{"type", "integer"}}, "That of corosync's file, in a copy of it.")},
+       {"lacks",
+        Described(AnyOf({kText, ArrayOf(kText)}), "The functions that the library does not have.")},
+       {"expectations", ArrayOf(expectation)}},
+      {"target"}));
+  return schema.dump(1) + "\n";
+}
+
+std::string ProgramsSchema() {
+  Json schema = Head("programs",
+                     "What `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- PROGRAM` write with "
+                     "--format=json. More keys may come.");
+  schema.update(ArrayOf(SchemaOfSearch()));
+  return schema.dump(1) + "\n";
+}
+
+std::string ResultsSchema() {
+  Json schema = Head("results", "What `cmapsim check --format=json` writes. More keys may come.");
+  schema.update(ArrayOf(SchemaOfTarget()));
+  return schema.dump(1) + "\n";
+}
+
+}  // namespace results
+}  // namespace cmapsim
