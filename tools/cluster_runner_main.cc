@@ -14,7 +14,7 @@
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "tools/bazel_variables.h"
-#include "tools/commands/commands.h"
+#include "tools/commands/command.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 

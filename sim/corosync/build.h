@@ -38,5 +38,15 @@ void UseLibraries(const std::string& library_dir);
 [[nodiscard]] ErrorOr<std::string> CorosyncVersion(const std::string& binary,
                                                    const std::string& library_dir = {});
 
+// The builds that a user has named for the nodes of a cluster.
+struct BuildOptions {
+  std::string corosync = kMachinesCorosync;
+  std::string other = {};  // empty: the same as `corosync`
+  // Directories for LD_LIBRARY_PATH, such as that of a build of libknet or libqb.
+  std::string libraries = {};
+  std::string other_libraries = {};  // if this and `other` are empty, both builds are the same
+  bool real_time = false;
+};
+
 }  // namespace corosync
 }  // namespace cmapsim

@@ -20,7 +20,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/corosync/build.h"
-#include "tools/commands/commands.h"
+#include "tools/commands/command.h"
 #include "tools/commands/options/nearest.h"
 #include "tools/commands/output.h"
 

@@ -5,21 +5,14 @@
 //   std::vector<Command> commands = {AddReplay(line), AddRun(line), AddExplain(line)};
 #pragma once
 
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "sim/core/error_or.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/command.h"
 
 namespace cmapsim {
 inline namespace tools {
-
-struct Command {
-  CommandLine* line = nullptr;
-  std::function<int()> run;
-};
 
 // `findings_directory`: where the plans of findings are written.
 [[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_directory);
@@ -40,15 +33,6 @@ struct Command {
 [[nodiscard]] std::vector<Command> AddCommands(CommandLine& line,
                                                const std::string& findings_directory,
                                                std::string_view word = {});
-
-// The program's name, with which its messages begin. Other programs than the command set it first.
-inline constinit const char* g_speaker = "cmapsim";
-// Prints the message on standard error and returns the exit status.
-int FailWith(const std::string& message);
-
-inline int StatusOrFail(const ErrorOr<int>& status) {
-  return status ? *status : FailWith(status.error());
-}
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "conformance/report/terminal/wrap.h"
-#include "tools/commands/commands.h"
+#include "tools/commands/command.h"
 #include "tools/commands/exit_status.h"
 
 namespace cmapsim {

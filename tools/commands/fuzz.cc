@@ -19,6 +19,7 @@
 #include "sim/core/time.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
@@ -203,6 +204,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
                  .with_cluster = kFuzzClusters,
                  .of_clusters = "Search for failures that break a cluster"});
   AddSearchOptions(fuzz, options->search);
+  AddClusterRules(fuzz);
   fuzz.OnlyFor(kFuzzClusters);
   fuzz.AddOption("plan", takes::kPlanOrFiles, options->cluster,
                  "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "

@@ -12,7 +12,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/process/files.h"
-#include "tools/commands/commands.h"
+#include "tools/commands/command.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/options/nearest.h"
 

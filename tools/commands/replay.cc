@@ -24,6 +24,7 @@
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
+#include "tools/commands/program/find_program.h"
 #include "tools/commands/program/run_bounds.h"
 
 namespace cmapsim {

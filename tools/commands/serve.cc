@@ -27,6 +27,7 @@
 #include "tools/commands/options/nearest.h"
 #include "tools/commands/options/option_rules.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/find_program.h"
 
 namespace cmapsim {
 inline namespace tools {

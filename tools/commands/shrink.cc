@@ -20,6 +20,7 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
@@ -206,6 +207,7 @@ Command AddShrink(CommandLine& line) {
        .with_cluster = kShrinkCluster,
        .of_clusters = "Make a cluster's plan that shows a finding smaller, and print it"});
   AddSearchOptions(shrink, options->of_cluster);
+  AddClusterRules(shrink);
   shrink.OnlyFor(kShrinkPlan);
   AddPlanOptions(shrink, options->run);
   shrink.AddOption("--expectations", takes::kInputFile, options->expectations,

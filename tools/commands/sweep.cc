@@ -20,6 +20,7 @@
 #include "sim/core/match/glob.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
@@ -254,6 +255,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                   "Known findings of the target (default: those of corosync 3.1); for programs: "
                   "what is expected of every run, and known findings");
   AddSearchOptions(sweep, options->search);
+  AddClusterRules(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.AlsoFor(kSweepPlans, {"--writable"});
   DeclareSweepRules(sweep);

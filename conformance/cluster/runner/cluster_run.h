@@ -18,15 +18,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-struct BuildOptions {
-  std::string corosync = kMachinesCorosync;
-  std::string other = {};  // empty: the same as `corosync`
-  // Directories for LD_LIBRARY_PATH, such as that of a build of libknet or libqb.
-  std::string libraries = {};
-  std::string other_libraries = {};  // if this and `other` are empty, both builds are the same
-  bool real_time = false;
-};
-
 struct Builds {
   CorosyncBuild first;
   CorosyncBuild other;

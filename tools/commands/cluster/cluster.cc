@@ -474,6 +474,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       .Required();
   cluster.SetForms({.usual = kRunCluster});
   AddSearchOptions(cluster, options->search);
+  AddClusterRules(cluster);
   cluster.AddFlag("--each-failure", options->table.each_failure,
                   "Make the table of failures for the plan's cluster, in place of its steps");
   cluster.AddFlag("--strict", options->table.strict,

@@ -6,7 +6,6 @@
 #include <system_error>
 #include <vector>
 
-#include "conformance/programs/runner/executable.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/match/glob.h"
@@ -91,12 +90,6 @@ ErrorOr<void> CheckLibraryClauses(const std::string& glob) {
   if (!ClauseRegister::Get().Match(glob).empty()) return {};
   return Error("--clause=" + glob + ": no clause matches" + NearestClauseHint(glob) +
                " (`cmapsim explain PAGE` lists the clauses of a manual page)");
-}
-
-ErrorOr<std::string> FindProgram(const std::string& name) {
-  auto file = FindExecutable(name);
-  if (file || name.find('/') == name.npos) return file;
-  return Error(file.error() + NearestPathHint(name));
 }
 
 }  // namespace tools

@@ -27,8 +27,5 @@ inline namespace tools {
 // For --clause of a library.
 [[nodiscard]] ErrorOr<void> CheckLibraryClauses(const std::string& glob);
 
-// As FindExecutable, with the hint in its error.
-[[nodiscard]] ErrorOr<std::string> FindProgram(const std::string& name);
-
 }  // namespace tools
 }  // namespace cmapsim

@@ -18,6 +18,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/options/nearest.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/find_program.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/search/known_ids.h"

@@ -10,7 +10,6 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
-#include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/output.h"
 #include "tools/commands/search/search_report.h"
 
@@ -220,7 +219,6 @@ void AddSearchOptions(CommandLine& line, SearchOptions& options) {
     row.add(line, options);
   }
   line.OnlyFor(line.forms().all());
-  AddClusterRules(line);
 }
 
 ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::string> inputs) {

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/search/limits.h"
 #include "sim/core/error_or.h"
+#include "sim/corosync/build.h"
 #include "tools/commands/command_line.h"
 
 namespace cmapsim {

@@ -7,7 +7,7 @@
 #include "conformance/report/junit.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
-#include "tools/commands/commands.h"
+#include "tools/commands/command.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"

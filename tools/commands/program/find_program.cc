@@ -1,0 +1,16 @@
+#include "tools/commands/program/find_program.h"
+
+#include "conformance/programs/runner/executable.h"
+#include "tools/commands/options/nearest.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+ErrorOr<std::string> FindProgram(const std::string& name) {
+  auto file = FindExecutable(name);
+  if (file || name.find('/') == name.npos) return file;
+  return Error(file.error() + NearestPathHint(name));
+}
+
+}  // namespace tools
+}  // namespace cmapsim
