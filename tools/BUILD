@@ -17,7 +17,10 @@ cc_binary(
         "//sim/server:corosync",
         "//sim/testing:libcmapsim_tests.so",
     ],
-    deps = [":for_bazel"],
+    deps = [
+        ":for_bazel",
+        "//tools/commands",
+    ],
 )
 
 # --- As a test of Bazel ------------------------------------------------------
@@ -29,7 +32,7 @@ cc_library(
         exclude = ["*_test.cc"],
     ),
     hdrs = glob(["bazel_*.h"]),
-    deps = ["//tools/commands"],
+    deps = ["//tools/commands/core"],
 )
 
 cc_test(
@@ -50,14 +53,20 @@ cc_binary(
         "//sim/host:worker",
         "//sim/server:corosync",
     ],
-    deps = [":for_bazel"],
+    deps = [
+        ":for_bazel",
+        "//conformance/report/page",
+    ],
 )
 
 cc_binary(
     name = "client_test",
     srcs = ["client_test_main.cc"],
     data = ["//sim/process:libcmapsim_preload.so"],
-    deps = [":for_bazel"],
+    deps = [
+        ":for_bazel",
+        "//tools/commands",
+    ],
 )
 
 cc_binary(

@@ -6,7 +6,7 @@
 #include <chrono>
 
 #include "tools/bazel_variables.h"
-#include "tools/commands/check_run.h"
+#include "tools/commands/core/check_run.h"
 
 namespace cmapsim {
 inline namespace tools {

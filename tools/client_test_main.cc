@@ -19,11 +19,11 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
-#include "tools/commands/command_line.h"
-#include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/command_line.h"
+#include "tools/commands/core/command_start.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {

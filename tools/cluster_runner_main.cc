@@ -14,9 +14,9 @@
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "tools/bazel_variables.h"
-#include "tools/commands/command.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/command.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -13,15 +13,15 @@
 #include "sim/core/process/process.h"
 #include "sim/core/words.h"
 #include "tools/bazel_variables.h"
-#include "tools/commands/command_line.h"
-#include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/output.h"
-#include "tools/commands/search/old_results.h"
-#include "tools/commands/target/own_command.h"
-#include "tools/commands/version.h"
+#include "tools/commands/core/command_line.h"
+#include "tools/commands/core/command_start.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/old_results.h"
+#include "tools/commands/core/target/own_command.h"
+#include "tools/commands/core/version.h"
 
 namespace cmapsim {
 inline namespace tools {

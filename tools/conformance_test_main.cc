@@ -16,13 +16,13 @@
 #include "sim/core/machine/runfiles.h"
 #include "tools/bazel_check.h"
 #include "tools/bazel_variables.h"
-#include "tools/commands/check_run.h"
-#include "tools/commands/command.h"
-#include "tools/commands/command_line.h"
-#include "tools/commands/command_start.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
-#include "tools/commands/program/machine_limits.h"
+#include "tools/commands/core/check_run.h"
+#include "tools/commands/core/command.h"
+#include "tools/commands/core/command_line.h"
+#include "tools/commands/core/command_start.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/target/machine_limits.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,7 +1,7 @@
 // Names what was checked, and by which version. This is the head of every result, so that others
 // can repeat the check.
 //
-//   Identity identity = IdentityOf(...);     // tools/commands/target/identity.h
+//   Identity identity = IdentityOf(...);     // tools/commands/core/target/identity.h
 //   std::cout << FormatIdentity(identity);
 #pragma once
 

@@ -2,13 +2,11 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 
 cc_room(
     name = "commands",
-    # The only source that compiles CLI11: that takes less time where nothing is optimised.
-    apart = ["command_line.cc"],
     deps = [
         "//conformance/cluster/runner",
         "//conformance/programs/runner",
         "//conformance/results",
-        "@system//:cli11",
+        "//tools/commands/core",
     ],
 )
 

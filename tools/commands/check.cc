@@ -7,12 +7,12 @@
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/results/compare.h"
-#include "tools/commands/check_command.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/check_command.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 #include "tools/commands/search/merged_results.h"
 
 namespace cmapsim {

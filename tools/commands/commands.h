@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/commands/command.h"
+#include "tools/commands/core/command.h"
 
 namespace cmapsim {
 inline namespace tools {

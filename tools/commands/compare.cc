@@ -13,8 +13,8 @@
 #include "conformance/report/shards/shard_sets.h"
 #include "conformance/search/lists.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 #include "tools/commands/search/merged_results.h"
 
 namespace cmapsim {

@@ -29,8 +29,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {

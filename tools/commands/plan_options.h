@@ -14,8 +14,8 @@
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "tools/commands/core/target/target_options.h"
 #include "tools/commands/program/plan_notes.h"
-#include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
 inline namespace tools {

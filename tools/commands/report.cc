@@ -15,9 +15,9 @@
 #include "conformance/results/page_of_files.h"
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/options/option_rules.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/options/option_rules.h"
+#include "tools/commands/core/output.h"
 #include "tools/commands/search/merged_results.h"
 
 namespace cmapsim {

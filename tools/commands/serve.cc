@@ -22,10 +22,10 @@
 #include "sim/sandbox/isolation/isolation.h"
 #include "sim/server/leader.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/options/nearest.h"
+#include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/led_service.h"
-#include "tools/commands/options/nearest.h"
-#include "tools/commands/options/option_rules.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/find_program.h"
 

@@ -23,12 +23,12 @@
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/options/nearest.h"
-#include "tools/commands/options/option_rules.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/options/nearest.h"
+#include "tools/commands/core/options/option_rules.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/expectations_file.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/search/expectations_file.h"
 
 namespace cmapsim {
 inline namespace tools {

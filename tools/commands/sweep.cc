@@ -23,15 +23,15 @@
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/options/nearest.h"
-#include "tools/commands/options/option_rules.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/options/nearest.h"
+#include "tools/commands/core/options/option_rules.h"
+#include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/target/identity.h"
+#include "tools/commands/core/target/target_options.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/sweep_program.h"
-#include "tools/commands/search/plan_directory.h"
-#include "tools/commands/target/identity.h"
-#include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -28,11 +28,11 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/trace/trace.h"
-#include "tools/commands/command_line.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/command_line.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/expectations_file.h"
+#include "tools/commands/core/target/target_options.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/search/expectations_file.h"
-#include "tools/commands/target/target_options.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -41,13 +41,13 @@
 #include "tools/commands/cluster/each_failure.h"
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/writable_option.h"
 #include "tools/commands/debug/debugger.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/output.h"
 #include "tools/commands/program/run_bounds.h"
-#include "tools/commands/search/plan_directory.h"
-#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,6 +1,6 @@
 #include "tools/commands/cluster/cluster_rules.h"
 
-#include "tools/commands/search/search_options.h"
+#include "tools/commands/core/search/search_options.h"
 
 namespace cmapsim {
 inline namespace tools {

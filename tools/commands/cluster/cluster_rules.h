@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -22,12 +22,12 @@
 #include "sim/core/sha256.h"
 #include "sim/corosync/build.h"
 #include "tools/commands/cluster/plan_file.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/target/identity.h"
 #include "tools/commands/search/merged_results.h"
-#include "tools/commands/search/plan_directory.h"
-#include "tools/commands/target/identity.h"
 
 namespace cmapsim {
 inline namespace tools {

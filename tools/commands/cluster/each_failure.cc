@@ -24,10 +24,10 @@
 #include "sim/core/sha256.h"
 #include "sim/core/shell.h"
 #include "tools/commands/cluster/cluster_search.h"
-#include "tools/commands/output.h"
-#include "tools/commands/search/plan_directory.h"
-#include "tools/commands/target/identity.h"
-#include "tools/commands/target/library.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/target/identity.h"
+#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "tools/commands/cluster/plan_file.h"
-#include "tools/commands/search/search_options.h"
+#include "tools/commands/core/search/search_options.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -18,10 +18,10 @@
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/options/nearest.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/options/nearest.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {

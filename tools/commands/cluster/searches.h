@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/commands/search/search_options.h"
+#include "tools/commands/core/search/search_options.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -18,7 +18,7 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/command_effects.h"
 #include "sim/world/sandboxed/sandbox_host.h"
-#include "tools/commands/output.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -15,7 +15,7 @@
 #include "sim/plan/plan.h"
 #include "sim/world/stops/watcher.h"
 #include "sim/world/world_spec.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 #include "tools/commands/debug/debug_place.h"
 #include "tools/commands/debug/gdb_session.h"
 

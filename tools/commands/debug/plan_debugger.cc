@@ -16,9 +16,9 @@
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
 #include "sim/world/stops/watcher_link.h"
+#include "tools/commands/core/options/nearest.h"
 #include "tools/commands/debug/gdb_session.h"
 #include "tools/commands/debug/plan_place.h"
-#include "tools/commands/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {

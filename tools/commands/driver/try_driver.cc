@@ -11,9 +11,9 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 #include "tools/commands/driver/lessons.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/output.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -6,7 +6,7 @@
 #include "sim/corosync/configuration.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/world/bounds.h"
-#include "tools/commands/target/own_command.h"
+#include "tools/commands/core/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -6,7 +6,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/corosync/setup.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 
 namespace cmapsim {
 inline namespace tools {

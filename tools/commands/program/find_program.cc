@@ -1,7 +1,7 @@
 #include "tools/commands/program/find_program.h"
 
 #include "conformance/programs/runner/executable.h"
-#include "tools/commands/options/nearest.h"
+#include "tools/commands/core/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -15,16 +15,16 @@
 #include "sim/core/time.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/environment.h"
-#include "tools/commands/interrupt.h"
-#include "tools/commands/options/nearest.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/options/nearest.h"
+#include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/target/identity.h"
+#include "tools/commands/core/writable_option.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/find_program.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/search/known_ids.h"
-#include "tools/commands/search/plan_directory.h"
-#include "tools/commands/target/identity.h"
-#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {

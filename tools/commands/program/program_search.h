@@ -19,7 +19,7 @@
 #include "conformance/programs/runner/world_program.h"
 #include "conformance/programs/runs/baseline.h"
 #include "sim/core/error_or.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/search/expectation_options.h"
 #include "tools/commands/search/record_report.h"

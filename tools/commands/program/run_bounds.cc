@@ -7,7 +7,7 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/yaml/duration_problem.h"
 #include "sim/trace/ending.h"
-#include "tools/commands/exit_status.h"
+#include "tools/commands/core/exit_status.h"
 
 namespace cmapsim {
 inline namespace tools {

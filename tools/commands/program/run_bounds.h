@@ -17,7 +17,7 @@
 #include "sim/plan/plan.h"
 #include "sim/world/bounds.h"
 #include "sim/world/run_result.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 
 namespace cmapsim {
 inline namespace tools {

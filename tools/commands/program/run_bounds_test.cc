@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/commands/exit_status.h"
+#include "tools/commands/core/exit_status.h"
 
 namespace cmapsim {
 inline namespace tools {

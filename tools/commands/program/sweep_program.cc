@@ -15,9 +15,9 @@
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "tools/commands/interrupt.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/search/plan_directory.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/search/plan_directory.h"
 #include "tools/commands/search/status_screen.h"
 
 namespace cmapsim {

@@ -6,8 +6,8 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "tools/commands/core/target/own_command.h"
 #include "tools/commands/search/known_ids.h"
-#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {

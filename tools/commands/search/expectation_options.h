@@ -22,7 +22,7 @@
 #include "conformance/programs/runs/lines.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/core/error_or.h"
-#include "tools/commands/command_line.h"
+#include "tools/commands/core/command_line.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -5,7 +5,7 @@
 
 #include "conformance/programs/judges/judge_program.h"
 #include "sim/core/words.h"
-#include "tools/commands/options/nearest.h"
+#include "tools/commands/core/options/nearest.h"
 
 namespace cmapsim {
 inline namespace tools {

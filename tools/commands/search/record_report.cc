@@ -5,8 +5,8 @@
 
 #include "conformance/programs/report/program_results.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
-#include "tools/commands/interrupt.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
 
 namespace cmapsim {
 inline namespace tools {

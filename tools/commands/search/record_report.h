@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/results/result_file.h"
-#include "tools/commands/search/search_report.h"
+#include "tools/commands/core/search/search_report.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -12,7 +12,7 @@
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
-#include "tools/commands/target/library.h"
+#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -106,7 +106,7 @@ says 'unknown option "--versio"; did you mean "--version"?'
 refuses check --service=sim --findings="$plans/scenarios/event-after-a-day.yaml"
 says 'is a file; expected a directory'
 
-# --- options that would have no effect; tools/commands/options/option_rules_test.cc walks through
+# --- options that would have no effect; tools/commands/option_rules_test.cc walks through
 # all pairs
 plan=$plans/scenarios/whole.yaml
 refuses sweep --scenario='ONE/*' "$plan"

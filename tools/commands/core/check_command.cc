@@ -1,0 +1,135 @@
+#include "tools/commands/core/check_command.h"
+
+#include <cstdio>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "conformance/fixed/read_file.h"
+#include "conformance/report/progress.h"
+#include "conformance/report/results/update_expectations.h"
+#include "conformance/report/summary.h"
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
+#include "conformance/spec/expectations.h"
+#include "sim/core/match/glob.h"
+#include "sim/host/process/imports.h"
+#include "tools/commands/core/command.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+struct CheckCommandOptions {
+  CheckOptions check;
+  std::string update_expectations;
+};
+
+// Each build of corosync's libcmap calls libqb.
+bool IsReimplementation(const std::string& library) {
+  const auto symbols = ReadDynamicSymbols(library);
+  return symbols && std::ranges::none_of(symbols->imports, [](const std::string& name) {
+           return name.starts_with("qb_");
+         });
+}
+
+// Writes new expectations from this run, and prints each change.
+ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckOutcome& outcome) {
+  const std::string& input = options.check.expectations;
+  // The first file of another library must not excuse defects that only corosync's has.
+  const auto text = !input.empty() ? ReadFile(input)
+                    : IsReimplementation(options.check.target.library)
+                        ? ShownDeparturesOfCorosync(outcome.reports)
+                        : std::string(CorosyncExpectationsText());
+  if (!text) return Error("--expectations=" + input + ": " + text.error());
+  const std::string& path = options.update_expectations;
+  const auto update = UpdateExpectations(*text, outcome.reports, outcome.identity.command);
+  if (!update) return Error("--update-expectations=" + path + ": " + update.error());
+  for (const std::string& change : update->changes) Inform(change);
+  Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
+  return WriteOutput(path, update->text);
+}
+
+ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions) {
+  const SearchOptions& search = options.check.search;
+  if (auto ready = CheckOutput("--update-expectations", options.update_expectations,
+                               {options.check.expectations, search.output, search.old_results});
+      !ready) {
+    return Error(ready.error());
+  }
+  const auto compare =
+      search.old_results.empty() ? CompareCheck() : extensions.read_baseline(search);
+  if (!compare) return Error(compare.error());
+  options.check.is_brief =
+      Glob::Parse(search.clause) && HasSummary(search.clause) && !search.verbose;
+  TakeInterrupt();
+  Progress progress(stderr);
+  const auto outcome = RunCheck(options.check, progress);
+  if (!outcome) return Error(outcome.error());
+  if (!search.prints_text()) {
+    for (const std::string& line : outcome->skipped) progress.Say(line);
+  }
+  const bool is_on_screen = search.prints_text() && search.output.empty();
+  const auto told =
+      Tell(search, ReportOfCheck(*outcome, {.colour = is_on_screen && OutputHasColours(),
+                                            .width = is_on_screen ? OutputWidth() : 0,
+                                            .verbose = search.verbose}));
+  if (!told) {
+    const int status = FailWith(told.error());
+    return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;
+  }
+  if (!outcome->problem.empty()) {
+    static_cast<void>(FailWith("the check is not complete: " + outcome->problem));
+    if (search.old_results.empty() || outcome->status() != kFinding) return outcome->status();
+  } else if (!options.update_expectations.empty()) {
+    if (auto written = WriteExpectations(options, *outcome); !written)
+      return Error(written.error());
+  }
+  if (search.old_results.empty()) return outcome->status();
+  return (*compare)(*outcome, is_on_screen);
+}
+
+}  // namespace
+
+Command AddCheck(CommandLine& line, const std::string& findings_directory,
+                 const CheckExtensions& extensions) {
+  auto options = std::make_shared<CheckCommandOptions>();
+  options->check.search.findings = findings_directory;
+  CommandLine& check = line.AddSubcommand(
+      "check", "Check a client library against the promises of the manual pages");
+  check.SetForms({.usual = kCheckLibrary,
+                  .with_cluster = kCheckClusters,
+                  .of_clusters = "Check a build of corosync with fixed and generated clusters"});
+  AddCheckOptions(check, options->check);
+  extensions.add_cluster_rules(check);
+  check.OnlyFor(kCheckLibrary);
+  check
+      .AddOption("--update-expectations", takes::kFile, options->update_expectations,
+                 "Write new expectations to FILE: those that were used, with what this run showed")
+      .NotRepeated();
+  check.OnlyFor(kCheckLibrary | kCheckClusters);
+  check
+      .AddFlag("-v", options->check.search.verbose,
+               "Show every clause, the reason for each one that does not pass, and what evidence "
+               "is missing; of clusters, the details of known defects")
+      .NotRepeated();
+  check.SetFooter(
+      "Examples:\n"
+      "  cmapsim check --service=sim --cases=300\n"
+      "  cmapsim check --library=BUILD/lib/libcmap.so.4\n"
+      "  cmapsim check --clause='cmap_dispatch.*' --transport=shm --format=json "
+      "--output=result.json");
+  return {&check, [options, extensions] {
+            SearchOptions& search = options->check.search;
+            return StatusOfSearch(
+                search, search.line->form() == kCheckClusters
+                            ? extensions.check_clusters(search, options->check.target.corosync)
+                            : Run(*options, extensions));
+          }};
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,73 @@
+#include "tools/commands/core/command_start.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/shell.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+// The word itself, unless it names an example that only the installation has.
+std::string ShippedOr(const std::string& word) {
+  if (!word.starts_with("fixtures/") || access(word.c_str(), F_OK) == 0) return word;
+  const auto shipped = FindShippedFile(word);
+  std::error_code error;
+  return shipped ? std::filesystem::canonical(*shipped, error).string() : word;
+}
+
+// The same for each word of a shell's command.
+std::string WithShippedWords(std::string_view command) {
+  std::string changed;
+  while (!command.empty()) {
+    const std::string word(command.substr(0, std::max<size_t>(command.find(' '), 1)));
+    const std::string path = ShippedOr(word);
+    changed += path == word ? word : ShellWord(path);
+    command.remove_prefix(word.size());
+  }
+  return changed;
+}
+
+}  // namespace
+
+std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments) {
+  const auto takes_command = [](std::string_view option) {
+    return option == "--driver" || option == "--service-command";
+  };
+  bool of_program = false;
+  std::string_view before;
+  for (std::string& word : arguments) {
+    const size_t equals = word.find('=');
+    if (of_program) {
+      word = ShippedOr(word);
+    } else if (takes_command(before)) {
+      word = WithShippedWords(word);
+    } else if (equals != word.npos && takes_command(word.substr(0, equals))) {
+      word = word.substr(0, equals + 1) + WithShippedWords(word.substr(equals + 1));
+    }
+    of_program = of_program || word == "--";
+    before = word;
+  }
+  return arguments;
+}
+
+void AddSystemDirectoriesToPath() {
+  const char* const given = std::getenv("PATH");
+  std::string path = given == nullptr ? "" : given;
+  for (const std::string directory :
+       {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
+    if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;
+    path += (path.empty() ? "" : ":") + directory;
+  }
+  setenv("PATH", path.c_str(), 1);
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,24 @@
+#include <cerrno>
+#include <cstring>
+#include <string>
+
+#include "conformance/report/terminal/wrap.h"
+#include "tools/commands/core/command.h"
+#include "tools/commands/core/exit_status.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+int FailWith(const std::string& message) {
+  // The limit on processes can stop cmapsim wherever it starts one of its own.
+  const std::string refusal = std::string(": ") + std::strerror(EAGAIN);
+  const bool lacks_processes =
+      message.ends_with("fork" + refusal) || message.ends_with("clone" + refusal);
+  Inform(
+      g_speaker + (": " + message) +
+      (lacks_processes ? "; allow 1024 processes, with ulimit -u and for the control group" : ""));
+  return kProblem;
+}
+
+}  // namespace tools
+}  // namespace cmapsim

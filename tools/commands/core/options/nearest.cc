@@ -1,0 +1,96 @@
+#include "tools/commands/core/options/nearest.h"
+
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <system_error>
+#include <vector>
+
+#include "conformance/spec/clause.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/match/glob.h"
+#include "sim/core/words.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+// Quoted would cut a long path.
+std::string DidYouMean(const std::string& word) { return "; did you mean \"" + word + "\"?"; }
+
+// The names are sorted, so the order of a directory does not decide between two that are as near.
+std::optional<std::string> NearestOf(std::string_view word, const std::set<std::string>& names) {
+  const auto near = NearestWord(word, std::vector<std::string_view>(names.begin(), names.end()));
+  return near ? std::optional<std::string>(*near) : std::nullopt;
+}
+
+std::set<std::string> NamesInDirectory(const std::filesystem::path& directory) {
+  std::set<std::string> names;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(directory, error), end; entry != end;
+       entry.increment(error)) {
+    if (std::error_code ignored; entry->exists(ignored)) names.insert(entry->path().filename());
+  }
+  return names;
+}
+
+// The manual's examples are found from any directory.
+std::filesystem::path RootOf(const std::string& path) {
+  std::error_code error;
+  if (!path.starts_with("fixtures/") || std::filesystem::exists("fixtures", error)) return ".";
+  constexpr std::string_view kExample = "fixtures/clusters/partition.yaml";
+  const auto shipped = FindShippedFile(kExample);
+  return shipped ? shipped->substr(0, shipped->size() - kExample.size()) : ".";
+}
+
+}  // namespace
+
+std::string NearestPathHint(const std::string& path) {
+  const std::filesystem::path root = RootOf(path);
+  std::filesystem::path found;
+  std::filesystem::path unchanged;  // the beginning of `path` that exists
+  for (const std::filesystem::path& name : std::filesystem::path(path)) {
+    if (std::error_code error; std::filesystem::exists(root / found / name, error)) {
+      if (found == unchanged) unchanged /= name;
+      found /= name;
+    } else if (const auto near = NearestOf(name.string(), NamesInDirectory(root / found))) {
+      found /= *near;
+    } else {
+      return unchanged.empty() ? "" : "; the nearest path that exists is " + unchanged.string();
+    }
+  }
+  return found == unchanged ? "" : DidYouMean(found);
+}
+
+std::string NearestIdHint(std::string_view glob, std::span<const std::string_view> ids) {
+  std::set<std::string> forms(ids.begin(), ids.end());
+  // The star stands after a separator, or else before one.
+  constexpr std::string_view kSeparators = "./";
+  const size_t kept = glob.ends_with(".*") || glob.ends_with("/*") ? 1 : 0;
+  for (const std::string_view id : glob.ends_with('*') ? ids : ids.first(0)) {
+    for (size_t at = id.find_first_of(kSeparators); at != id.npos;
+         at = id.find_first_of(kSeparators, at + 1))
+      forms.insert(std::string(id.substr(0, at + kept)) + "*");
+    forms.insert(std::string(id) + "*");
+  }
+  const auto near = NearestOf(glob, forms);
+  return near ? DidYouMean(*near) : "";
+}
+
+std::string NearestClauseHint(std::string_view glob) {
+  std::vector<std::string_view> ids;
+  for (const Clause& clause : ClauseRegister::Get().clauses()) ids.push_back(clause.id);
+  return NearestIdHint(glob, ids);
+}
+
+ErrorOr<void> CheckLibraryClauses(const std::string& glob) {
+  if (const auto parsed = Glob::Parse(glob); !parsed) {
+    return Error("--clause=" + glob + ": " + parsed.error());
+  }
+  if (!ClauseRegister::Get().Match(glob).empty()) return {};
+  return Error("--clause=" + glob + ": no clause matches" + NearestClauseHint(glob) +
+               " (`cmapsim explain PAGE` lists the clauses of a manual page)");
+}
+
+}  // namespace tools
+}  // namespace cmapsim

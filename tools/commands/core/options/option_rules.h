@@ -1,0 +1,30 @@
+// What the options of each command need and exclude (OptionRule in command_line.h). The rules for
+// clusters are in cluster/.
+//
+//   DeclareReplayRules(replay);      // after its options
+#pragma once
+
+#include <string_view>
+
+#include "tools/commands/core/command_line.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+// Facts for CommandLine::CheckRules.
+inline constexpr std::string_view kInBazelTest = "a test of Bazel";
+inline constexpr std::string_view kOnlyEarlierFaults = "a sweep of single faults from --again";
+inline constexpr std::string_view kResultsOfShards = "the results of shards";
+inline constexpr std::string_view kWithTestProgram = "a program that has tests with a world each";
+
+void DeclareCheckRules(CommandLine& line);
+void DeclareFuzzRules(CommandLine& line);
+void DeclareReplayRules(CommandLine& line);
+void DeclareReportRules(CommandLine& line);
+void DeclareRunRules(CommandLine& line);
+void DeclareServeRules(CommandLine& line);
+void DeclareShrinkRules(CommandLine& line);
+void DeclareSweepRules(CommandLine& line);
+
+}  // namespace tools
+}  // namespace cmapsim

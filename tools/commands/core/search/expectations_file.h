@@ -1,0 +1,23 @@
+// The file of --expectations: the known departures of a target.
+//
+//   auto expectations = ReadExpectations(options.expectations);   // or an error
+#pragma once
+
+#include <string>
+
+#include "conformance/spec/expectations.h"
+#include "sim/core/error_or.h"
+#include "tools/commands/core/target/library.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+// Reads the expectations from the file, or else returns those of corosync 3.1.
+// The error names the option. `is_of_service`: the target is a service.
+[[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
+                                                     bool is_of_service = false);
+// Versions in the file replace those that the build's packages have.
+void TakeVersions(const Expectations& expectations, LibraryFile& library);
+
+}  // namespace tools
+}  // namespace cmapsim

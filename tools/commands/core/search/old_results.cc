@@ -1,0 +1,95 @@
+#include "tools/commands/core/search/old_results.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+#include <string_view>
+
+#include "conformance/search/findings/atomic_file.h"
+#include "conformance/search/lists.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The last one counts.
+std::string FormatAmong(const std::vector<std::string>& words, std::string format) {
+  constexpr std::string_view kOption = "--format=";
+  for (size_t i = 2; i < words.size(); ++i) {
+    if (words[i].starts_with(kOption)) format = words[i].substr(kOption.size());
+    if (words[i - 1] == "--format") format = words[i];
+  }
+  return format;
+}
+
+// The format of the file that the option names. Empty: it names no result.
+std::string FormatOf(const std::vector<std::string>& words, std::string_view option) {
+  const std::string& command = words[1];
+  if (option == "--output" && command == "check") return FormatAmong(words, "text");
+  if (option == "--output" && command == "report") return FormatAmong(words, "html");
+  if (option == "--trace" && command == "cluster") return "trace";
+  constexpr std::string_view kCommands[] = {"check", "sweep", "fuzz", "cluster"};
+  const bool is_result =
+      (option == "--json" || option == "--junit") && IsListed(command, kCommands);
+  return is_result ? std::string(option.substr(2)) : "";
+}
+
+// The option may have taken an input for its value, and a cluster's plan names further inputs. So
+// only its content shows that a file is a result.
+bool LooksLikeResult(const std::string& path, std::string_view format) {
+  // Without blanks.
+  constexpr std::pair<std::string_view, std::string_view> kBeginnings[] = {
+      {"json", R"([{"format":)"}, {"json", R"([{"identity":)"}, {"junit", "<testsuite"},
+      {"html", "<!doctypehtml"},  {"trace", "cmapsim:trace"},   {"markdown", "#cmapsim:"}};
+  std::string head(256, '\0');
+  std::ifstream(path).read(head.data(), std::ssize(head));
+  if (head.starts_with("<?xml")) head.erase(0, head.find('>') + 1);
+  std::erase_if(head, [](unsigned char c) { return std::isspace(c) != 0; });
+  return std::ranges::any_of(kBeginnings, [&](const auto& one) {
+    return one.first == format && head.starts_with(one.second);
+  });
+}
+
+void Remove(const std::string& path) {
+  // The file may be writable where its directory is not.
+  std::error_code error;
+  if (unlink(path.c_str()) != 0 && !fs::is_symlink(path, error)) fs::resize_file(path, 0, error);
+}
+
+}  // namespace
+
+void RemoveOldResults(const std::vector<std::string>& words) {
+  std::vector<std::string> results;
+  std::vector<std::string> others;
+  bool has_options = true;
+  for (size_t i = 2; i < words.size(); ++i) {
+    has_options = has_options && words[i] != "--";
+    const size_t equals = words[i].find('=');
+    const bool has_value = equals != std::string::npos;
+    const std::string value = has_value ? words[i].substr(equals + 1) : words[i];
+    const std::string format = has_options ? FormatOf(words, words[i].substr(0, equals)) : "";
+    if (format.empty() || (!has_value && i + 1 == words.size())) {
+      others.insert(others.end(), {words[i], value});
+      continue;
+    }
+    const std::string& path = has_value ? value : words[++i];
+    if (std::error_code error; fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 &&
+                               LooksLikeResult(path, format))
+      results.push_back(path);
+  }
+  for (const std::string& path : results) {
+    const auto is_it = [&path](const std::string& other) {
+      std::error_code error;
+      return fs::equivalent(path, other, error);
+    };
+    if (std::ranges::none_of(others, is_it)) Remove(path);
+  }
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,269 @@
+#include "tools/commands/core/search/search_options.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <string_view>
+#include <utility>
+
+#include "conformance/targets/replay_command.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+#include "sim/plan/yaml/duration_problem.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/search_report.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+constexpr unsigned kChecks = kCheckLibrary | kCheckInTest | kCheckClusters;
+constexpr unsigned kSweeps = kSweepPlans | kSweepProgram | kSweepCluster;
+constexpr unsigned kFuzzers = kFuzzProgram | kFuzzClusters;
+constexpr unsigned kClusterSearches = kCheckClusters | kSweepCluster | kFuzzClusters;
+constexpr unsigned kSearches = kChecks | kSweeps | kFuzzers | kRunCluster;
+
+// CLI11 would accept -1 and numbers that are too large.
+ErrorOr<void> ParseSeed(const std::string& text, std::optional<uint64_t>& seed) {
+  if ((seed = ParseNumber<uint64_t>(text))) return {};
+  return Error(Quoted(text) + " is not a number; expected one from 0 to 2^64 - 1");
+}
+
+ErrorOr<void> ParseShard(const std::string& text, Shard& shard) {
+  constexpr int64_t kMostShards = 1'000'000;
+  std::string_view rest = text;
+  shard.index = ParseNumber<int32_t>(TakeTo(rest, "/")).value_or(0) - int64_t{1};
+  shard.total = ParseNumber<int32_t>(rest).value_or(0);
+  if (shard.index >= 0 && shard.index < shard.total && shard.total <= kMostShards) return {};
+  return Error(Quoted(text) + " is not a shard; expected INDEX/COUNT, such as 2/4");
+}
+
+ErrorOr<void> ParseTime(const std::string& text, Nanos& duration) {
+  const auto parsed = ParseDuration(text);
+  if (!parsed) return Error(Quoted(text) + " " + DurationProblem(text));
+  duration = *parsed;
+  return {};
+}
+
+struct OptionRow {
+  unsigned searches;
+  void (*add)(CommandLine& line, SearchOptions& o);
+};
+
+// Each option prints itself for CommandAgain, unless it is NotRepeated.
+constexpr OptionRow kOptionRows[] = {
+    {kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--corosync", takes::kBuild, o.builds.corosync,
+                      "A build of corosync: a program or a directory (default: the machine's)");
+     }},
+    {kClusterSearches | kRunCluster | kShrinkCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--other", takes::kBuild, o.builds.other,
+                      "A second build, for nodes with `build: other`");
+       line.AddOption("--other-library-dir", takes::kLibraryDirectory, o.builds.other_libraries,
+                      "Directory with the libraries of those nodes (default: the system's)");
+     }},
+    {kCheckClusters | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--reference", takes::kBuild, o.reference,
+                      line.forms().all() == kRunCluster
+                          ? "Make all --runs on this build too, and say whether the two differ"
+                          : "A finding of a generated plan counts only if this build has it less "
+                            "often (default: the daemon of --baseline, or the machine's)");
+     }},
+    // `check` and `shrink` have it for libraries, too.
+    {kSweepCluster | kFuzzClusters | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption(
+           "--corosync-library-dir", takes::kLibraryDirectory, o.builds.libraries,
+           "Directory with a build of libknet or libqb for the nodes (default: the system's)");
+     }},
+    {kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddFlag("--real-time", o.builds.real_time,
+                    "Run the plan without the simulator: with real processes in namespaces, on the "
+                    "real network stack and clock. --runs then makes all runs, and counts");
+     }},
+    {kChecks | kClusterSearches | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--clause", "GLOB", o.clause,
+                      "Only clauses and findings whose id matches count (default: *)");
+     }},
+    {kChecks | kFuzzers | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddParsed(
+           "--seed", "N", [&o](const std::string& text) { return ParseSeed(text, o.seed); },
+           [&o] { return o.seed ? std::to_string(*o.seed) : ""; },
+           "Seed of the random numbers (default: 1; for `cluster` the plan's)");
+     }},
+    {kChecks,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--cases", "N", o.runs,
+                      "Cases for each target (default: 10000 simulated, 1000 live, and up to a "
+                      "fifth more where evidence is missing; 500 clusters, or 220 without udpu)")
+           .InRange(1, kMostRuns);
+       line.AddOption("--runs", "N", o.runs, "").InRange(1, kMostRuns).Hidden();
+     }},
+    {kFuzzers,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--runs", "N", o.runs,
+                      "Runs of all shards together (default: as many as --for allows, which is 1m)")
+           .InRange(0, kMostRuns);
+     }},
+    {kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--runs", "N", o.runs,
+                      "Run this many times until something is found; after the first run the "
+                      "moment of the steps, the DC and the random numbers vary. In a table: the "
+                      "runs of each row that may race (default: 100 more in all)")
+           .InRange(1, kMostRuns);
+     }},
+    {kFuzzers | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--cases", "N", o.runs, "").InRange(1, kMostRuns).Hidden();
+     }},
+    {kSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--jobs", "N", o.limits.jobs, "Runs at a time (default: 2)")
+           .InRange(1, 256)
+           .NotRepeated();
+     }},
+    {kSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       Nanos& duration = o.limits.duration;
+       line.AddParsed(
+           "--for", "DURATION", [&](const std::string& text) { return ParseTime(text, duration); },
+           [&] { return duration == 0 ? "" : FormatDuration(duration); },
+           "How long to search, in real time, before shrinking");
+     }},
+    {kSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       Shard& shard = o.limits.shard;
+       line.AddParsed(
+           "--shard", "N/M", [&](const std::string& text) { return ParseShard(text, shard); },
+           [&] { return fmt::format("{}/{}", shard.index + 1, shard.total); },
+           "Only this shard of the search, such as 2/4; `cmapsim report` merges their JSON");
+     }},
+    {kClusterSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--shrink-runs", "N", o.shrink_runs,
+                      "Runs to shrink each finding (default: 40)")
+           .InRange(0, 100'000)
+           .NotRepeated();
+     }},
+    {kShrinkCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--runs", "N", o.runs, "Maximum number of runs (default: 200)")
+           .InRange(1, kMostRuns);
+     }},
+    {kSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddChoice("--format", {"text", "table", "json", "junit"}, o.format,
+                      "Format of the results (default: text; table is the same)")
+           .NotRepeated();
+       line.AddOption("--json", takes::kFile, o.json, "Also write the results there, as JSON")
+           .NotRepeated();
+       line.AddOption("--junit", takes::kFile, o.junit,
+                      "Also write the results there, as JUnit XML")
+           .NotRepeated();
+     }},
+    {kChecks,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--output", takes::kPath, o.output,
+                      "Write the results to PATH (default: standard output)")
+           .NotRepeated();
+     }},
+    {kSearches,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--findings", takes::kDirectory, o.findings,
+                      "Directory for the findings (default: cmapsim-findings)")
+           .NotRepeated();
+     }},
+    {kSweeps | kFuzzers | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--output", takes::kDirectory, o.findings, "Another name of --findings")
+           .NotRepeated();
+     }},
+    {kCheckLibrary | kCheckClusters,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddOption("--baseline", {"OLD.json", OptionType::kPath, OptionType::kOnePath},
+                      o.old_results,
+                      "Report what changed since these results (--format=json); only new failures "
+                      "then give status 1")
+           .NotRepeated();
+     }},
+    {kCheckLibrary | kClusterSearches | kRunCluster,
+     [](CommandLine& line, SearchOptions& o) {
+       line.AddFlag("--bisect", "mended", o.bisect, "broken",
+                    "For `git bisect run`: exit with 125 instead of 2, and stop clusters at the "
+                    "first finding; --bisect=mended swaps 0 and 1, to find a fix")
+           .NotRepeated();
+     }},
+};
+
+}  // namespace
+
+std::string SearchOptions::ShardSuffix() const {
+  const Shard& shard = limits.shard;
+  return shard.total == 1 ? "" : fmt::format("-shard-{}-of-{}", shard.index + 1, shard.total);
+}
+
+void AddSearchOptions(CommandLine& line, SearchOptions& options) {
+  options.line = &line;
+  line.SetFailure(
+      [&options](const std::string& problem) { return StatusOfSearch(options, Error(problem)); });
+  for (const OptionRow& row : kOptionRows) {
+    if ((row.searches & line.forms().all()) == 0) continue;
+    line.OnlyFor(row.searches);
+    row.add(line, options);
+  }
+  line.OnlyFor(line.forms().all());
+}
+
+ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::string> inputs) {
+  if (!options.bisect.empty() && options.bisect != "broken" && options.bisect != "mended")
+    return Error("--bisect=" + options.bisect + ": expected --bisect, or --bisect=mended");
+  inputs.push_back(options.old_results);
+  for (const GivenOption& option : options.line->Given()) {
+    if (option.kind == OptionType::kPath) inputs.push_back(option.value);
+  }
+  for (const auto& [option, path] : {std::pair("--output", options.output),
+                                     {"--json", options.json},
+                                     {"--junit", options.junit}}) {
+    if (auto ready = CheckOutput(option, path, inputs); !ready) return ready;
+  }
+  const auto overwrites = [](const std::string& path, const std::string& other) {
+    std::error_code error;
+    return !path.empty() && path == other && !std::filesystem::is_other(path, error);
+  };
+  if (overwrites(options.json, options.junit) ||
+      (options.format != "json" && overwrites(options.json, options.output)) ||
+      (options.format != "junit" && overwrites(options.junit, options.output))) {
+    return Error("two of --output, --json and --junit name one file; expected one for each format");
+  }
+  // A sweep prints the plans that it cannot write.
+  const bool needs_directory = (options.line->form() & (kChecks | kClusterSearches)) != 0;
+  if (std::error_code error;
+      needs_directory && std::filesystem::is_regular_file(options.findings, error)) {
+    return Error("--findings=" + options.findings + ": is a file; expected a directory");
+  }
+  return {};
+}
+
+std::string CommandAgain(const SearchOptions& options, bool of_all_shards) {
+  std::string command = OwnCommand() + " " + options.line->name();
+  for (const GivenOption& option : options.line->Given()) {
+    if (of_all_shards && option.name == "--shard") continue;
+    const std::string value =
+        option.kind == OptionType::kPath
+            ? std::filesystem::absolute(option.value).lexically_normal().string()
+            : option.value;
+    command += " " + option.name;
+    if (!option.is_flag) command += (option.name.empty() ? "" : "=") + ShellWord(value);
+  }
+  return command;
+}
+
+}  // namespace tools
+}  // namespace cmapsim

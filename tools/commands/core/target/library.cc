@@ -1,0 +1,276 @@
+#include "tools/commands/core/target/library.h"
+
+#include <elf.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <sstream>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
+#include "sim/core/sha256.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+constexpr std::string_view kName = "libcmap.so.4";
+constexpr std::string_view kLinker = "/lib64/ld-linux-x86-64.so.2";
+constexpr std::string_view kLibqb[] = {"libqb"};
+
+constexpr std::array<std::string_view, 6> kStandardDirectories = {"/lib/x86_64-linux-gnu",
+                                                                  "/usr/lib/x86_64-linux-gnu",
+                                                                  "/usr/local/lib",
+                                                                  "/lib64",
+                                                                  "/usr/lib64",
+                                                                  "/usr/lib"};
+
+// The linker's cache: "\tlibcmap.so.4 (libc6,x86-64) => /lib/x86_64-linux-gnu/libcmap.so.4".
+std::optional<std::string> InLinkerCache() {
+  const auto cache = OutputOf({"/sbin/ldconfig", "-p"});
+  if (!cache) return std::nullopt;
+  std::string_view text = *cache;
+  while (!text.empty()) {
+    const std::string_view line = TakeTo(text, "\n");
+    const size_t arrow = line.find(" => ");
+    if (arrow == std::string_view::npos || line.find("x86-64") == std::string_view::npos) continue;
+    const size_t name = line.find_first_not_of(" \t");
+    if (line.substr(name, kName.size() + 1) != std::string(kName) + " ") continue;
+    return std::string(line.substr(arrow + 4));
+  }
+  return std::nullopt;
+}
+
+std::string RealPath(const std::string& path) {
+  std::array<char, PATH_MAX> real;
+  return realpath(path.c_str(), real.data()) == nullptr ? path : std::string(real.data());
+}
+
+// Why the file is not a shared library for this machine; empty if it is one.
+std::string WrongElf(std::string_view bytes) {
+  Elf64_Ehdr header;
+  if (bytes.size() < SELFMAG || std::memcmp(bytes.data(), ELFMAG, SELFMAG) != 0) {
+    return "is not an ELF file";
+  }
+  if (bytes.size() < sizeof header) return "is cut off inside its ELF header";
+  std::memcpy(&header, bytes.data(), sizeof header);
+  if (header.e_ident[EI_CLASS] != ELFCLASS64)
+    return "is a 32-bit ELF file; expected one for x86-64";
+  if (header.e_ident[EI_DATA] != ELFDATA2LSB || header.e_machine != EM_X86_64) {
+    return "is an ELF file for another machine (number " + std::to_string(header.e_machine) +
+           "); expected one for x86-64";
+  }
+  if (header.e_type != ET_DYN) {
+    return "is not a shared library: its ELF type is " + std::to_string(header.e_type) +
+           "; expected 3 (ET_DYN)";
+  }
+  return {};
+}
+
+// Whether a package may have installed the file. This saves a call of dpkg, which takes longer than
+// most plans.
+bool CanBeOfPackage(std::string_view path) {
+  if (path.starts_with("/usr/local/")) return false;
+  return path.starts_with("/usr/") || path.starts_with("/lib") || path.starts_with("/opt/");
+}
+
+// If /usr is merged, a package may list the path without /usr.
+std::vector<std::string> NamesInPackages(const std::string& path) {
+  constexpr std::string_view kUsr = "/usr";
+  std::vector<std::string> names = {RealPath(path)};
+  if (!CanBeOfPackage(names[0])) return {};
+  if (names[0].starts_with(kUsr)) names.push_back(names[0].substr(kUsr.size()));
+  return names;
+}
+
+// Returns a program's output, even if the program fails for some arguments.
+std::string Said(std::vector<std::string> command) {
+  return RunToEnd(std::move(command)).value_or(EndedProcess()).output;
+}
+
+// The upstream version of each file's package, by path.
+using Versions = std::map<std::string, std::string>;
+
+std::string VersionOf(const std::vector<std::string>& names, const Versions& versions) {
+  for (const std::string& name : names) {
+    if (const auto at = versions.find(name); at != versions.end()) return at->second;
+  }
+  return {};
+}
+
+// Lists the packages that match, with their upstream versions. dpkg prints "libcmap4:amd64
+// 3.1.7-1".
+std::vector<std::pair<std::string, std::string>> PackagesLike(
+    const std::vector<std::string>& patterns) {
+  std::vector<std::string> ask = {"dpkg-query", "-W",
+                                  "-f=${Package}:${Architecture} ${Version}\\n"};
+  ask.insert(ask.end(), patterns.begin(), patterns.end());
+  std::vector<std::pair<std::string, std::string>> packages;
+  std::istringstream lines(Said(std::move(ask)));
+  for (std::string package, version; lines >> package >> version;) {
+    packages.emplace_back(package, UpstreamVersion(version));
+  }
+  return packages;
+}
+
+// Lists the files of the usual packages. This takes a tenth of the time of a search for a file's
+// package.
+Versions VersionsInUsualPackages() {
+  const auto packages = PackagesLike({"corosync*", "libcmap*", "libcorosync*", "libqb*"});
+  if (packages.empty()) return {};
+  std::vector<std::string> list = {"dpkg-query", "-L"};
+  for (const auto& [package, version] : packages) list.push_back(package);
+  Versions versions;
+  std::istringstream lines(Said(std::move(list)));
+  size_t at = 0;
+  for (std::string line; std::getline(lines, line) && at < packages.size();) {
+    if (line.empty()) {
+      ++at;  // the next package
+    } else {
+      versions.emplace(line, packages[at].second);
+    }
+  }
+  return versions;
+}
+
+// Searches for the packages of these files. Works for any package.
+Versions VersionsByOwner(const std::vector<std::string>& paths) {
+  std::vector<std::string> search = {"dpkg-query", "-S"};
+  search.insert(search.end(), paths.begin(), paths.end());
+  // "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0"
+  std::vector<std::pair<std::string, std::string>> owners;
+  std::vector<std::string> names;
+  std::istringstream lines(Said(std::move(search)));
+  for (std::string line; std::getline(lines, line);) {
+    const size_t end = line.find(": ");
+    if (end == line.npos) continue;
+    names.push_back(line.substr(0, end));
+    owners.emplace_back(names.back(), line.substr(end + 2));
+  }
+  if (names.empty()) return {};
+  const auto packages = PackagesLike(names);
+  Versions versions;
+  for (const auto& [package, path] : owners) {
+    // dpkg prints the architecture only for packages that can be installed for several.
+    const auto at =
+        std::find_if(packages.begin(), packages.end(), [&package = package](const auto& one) {
+          return one.first == package || one.first.starts_with(package + ":");
+        });
+    if (at != packages.end()) versions.emplace(path, at->second);
+  }
+  return versions;
+}
+
+// "\tlibqb.so.100 => /lib/x86_64-linux-gnu/libqb.so.100 (0x00007f6e67826000)"
+std::string PathOfLine(std::string_view line, std::string_view name) {
+  constexpr std::string_view kArrow = " => ";
+  const size_t begin = line.find_first_not_of('\t');
+  const size_t arrow = line.find(kArrow);
+  if (begin == line.npos || arrow == line.npos) return {};
+  if (!line.substr(begin).starts_with(std::string(name) + ".so")) return {};
+  const std::string_view path = line.substr(arrow + kArrow.size());
+  return std::string(path.substr(0, path.find(" (")));
+}
+
+}  // namespace
+
+std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::string& directories,
+                                           std::span<const std::string_view> names) {
+  std::vector<LinkedLibrary> found;
+  const auto listed =
+      OutputOf({std::string(kLinker), "--list", file}, {"LD_LIBRARY_PATH=" + directories});
+  if (!listed) return found;
+  for (const std::string_view name : names) {
+    std::istringstream lines(*listed);
+    for (std::string line; std::getline(lines, line);) {
+      std::string path = PathOfLine(line, name);
+      if (!path.empty()) found.push_back({.name = std::string(name), .path = std::move(path)});
+    }
+  }
+  return found;
+}
+
+std::string UpstreamVersion(const std::string& debian_version) {
+  const std::string version = debian_version.substr(debian_version.find(':') + 1);  // no epoch
+  return version.substr(0, version.rfind('-'));
+}
+
+std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) {
+  static const Versions usual = VersionsInUsualPackages();
+  std::vector<std::string> versions(paths.size());
+  std::vector<std::string> others;
+  for (size_t i = 0; i < paths.size(); ++i) {
+    const std::vector<std::string> names = NamesInPackages(paths[i]);
+    versions[i] = VersionOf(names, usual);
+    if (versions[i].empty()) others.insert(others.end(), names.begin(), names.end());
+  }
+  if (others.empty()) return versions;
+  const Versions known = VersionsByOwner(others);
+  for (size_t i = 0; i < paths.size(); ++i) {
+    if (versions[i].empty()) versions[i] = VersionOf(NamesInPackages(paths[i]), known);
+  }
+  return versions;
+}
+
+std::string FileSha256(const std::string& path) {
+  const auto bytes = ReadWhole(path);
+  return bytes ? Sha256Hex(*bytes) : std::string();
+}
+
+ErrorOr<std::string> FindLibcmap() {
+  const char* const variable = std::getenv("LD_LIBRARY_PATH");
+  for (std::string_view directories = variable == nullptr ? "" : variable; !directories.empty();) {
+    const std::string_view directory = TakeTo(directories, ":;");
+    std::string path = std::string(directory) + "/" + std::string(kName);
+    if (!directory.empty() && IsFile(path)) return path;
+  }
+  if (auto cached = InLinkerCache(); cached && IsFile(*cached)) return *cached;
+  for (const std::string_view directory : kStandardDirectories) {
+    std::string path = std::string(directory) + "/" + std::string(kName);
+    if (IsFile(path)) return path;
+  }
+  return Error(
+      "no libcmap.so.4 on this machine; install it (Debian: apt-get install libcmap4) or name one "
+      "with --library=PATH");
+}
+
+ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
+  struct stat status = {};
+  if (stat(path.c_str(), &status) != 0) {
+    return SystemError("library " + path);
+  }
+  if (!S_ISREG(status.st_mode))
+    return Error("library " + path + ": is not a file; expected a libcmap.so.4");
+  const auto bytes = ReadWhole(path);
+  if (!bytes) return Error("library " + path + ": cannot be read");
+  if (const std::string wrong = WrongElf(*bytes); !wrong.empty()) {
+    return Error("library " + path + ": " + wrong);
+  }
+  LibraryFile library = {path, Sha256Hex(*bytes), {}};
+  if (!versioned) return library;
+  std::vector<std::string> files = {path};
+  const std::string directory = std::filesystem::path(path).parent_path();
+  for (LinkedLibrary& libqb : LinkedLibraries(path, directory, kLibqb)) {
+    files.push_back(std::move(libqb.path));
+  }
+  const std::vector<std::string> versions = PackageVersions(files);
+  library.version = versions[0];
+  if (files.size() > 1) library.libqb = versions[1];
+  return library;
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,301 @@
+#include "tools/commands/core/target/target_options.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <mutex>
+#include <utility>
+
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/daemon/service_offer.h"
+#include "conformance/targets/driver/driver_target.h"
+#include "conformance/targets/live/live_target.h"
+#include "conformance/targets/replay_command.h"
+#include "conformance/targets/simulated/simulated_target.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/sha256.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/build_tree.h"
+#include "sim/corosync/local/daemon.h"
+#include "sim/sandbox/sandbox.h"
+#include "tools/commands/core/target/machine_limits.h"
+#include "tools/commands/core/target/own_command.h"
+#include "tools/commands/core/writable_option.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+constexpr std::string_view kInstallCorosync =
+    "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync) or "
+    "pass --corosync=PATH";
+
+template <typename T>
+OpenedTarget AsTarget(ErrorOr<std::unique_ptr<T>> opened) {
+  if (!opened) return Error(std::move(opened.error()));
+  return std::unique_ptr<Target>(std::move(*opened));
+}
+
+// The machine's corosync sends each event before the reply. Another build is tried once in a
+// process, by a daemon of its own. In real time a try proves nothing.
+ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
+  const bool is_usual =
+      spec.corosync == FindCorosync().value_or("") && spec.corosync_library_dir.empty();
+  if (spec.service != "corosync" || is_usual) return false;
+  if (spec.real_time || !spec.driver.empty()) return true;
+  static std::mutex mutex;
+  static std::map<std::pair<std::string, std::string>, bool> known;
+  const std::lock_guard lock(mutex);
+  const std::pair daemon(spec.corosync, spec.corosync_library_dir);
+  if (const auto found = known.find(daemon); found != known.end()) return found->second;
+  const auto target = LiveTarget::Open(spec);
+  if (!target) return Error(target.error());
+  return known[daemon] = (*target)->SendsEventsLate();
+}
+
+void NoteWorldsOnce(std::string_view lacking) {
+  static std::once_flag said;
+  std::call_once(said, [&] {
+    Inform("cmapsim: note: the library needs what the virtual host lacks: " + std::string(lacking) +
+           "; such cases run in worlds, which take about 30 times as long");
+  });
+}
+
+// Warns only once in a process, even if it opens several targets.
+void WarnOnce(const std::vector<std::string>& calls_without_row) {
+  static std::once_flag said;
+  if (calls_without_row.empty()) return;
+  std::call_once(said, [&] {
+    for (const std::string& call : calls_without_row) {
+      Inform("cmapsim: warning: " + call +
+             " is not in the table of interposed calls: its calls reach the real host, no fault "
+             "can be injected into them, and runs may differ");
+    }
+  });
+}
+
+ErrorOr<void> CheckProgram(const std::string& path) {
+  struct stat status = {};
+  if (stat(path.c_str(), &status) != 0) return SystemError(path);
+  if (!S_ISREG(status.st_mode)) return Error(path + ": is not a file; expected an executable file");
+  if (access(path.c_str(), X_OK) != 0) return SystemError(path);
+  return {};
+}
+
+}  // namespace
+
+void AddTargetOptions(CommandLine& command, TargetOptions& options) {
+  command.AddOption(
+      "--library", takes::kInputPath, options.library,
+      "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)");
+  command.AddOption("--driver", takes::kCommand, options.driver,
+                    "Program to test that calls libcmap by another language's binding, or without "
+                    "libcmap (docs/guides/porting.md)");
+  command.AddOption("--corosync", takes::kDaemon, options.corosync,
+                    "Daemon to run live, or the tree of a build, whose library is then tested too "
+                    "(default: the machine's)");
+  command.AddOption("--corosync-library-dir", takes::kLibraryDirectory,
+                    options.corosync_library_dir,
+                    "Directory with the libraries of that daemon (default: the system's)");
+  command.AddOption("--service-command", takes::kCommand, options.service_command,
+                    "Shell command that starts a service other than corosync, listening as cmap");
+  command.AddFlag("--real-time", options.real_time,
+                  "Run the service on the real clock, if it cannot run in a world");
+  AddWritableOption(command);
+}
+
+namespace {
+
+// Replaces directories in the options by the daemon or library in them. The error lists the places
+// that were searched.
+ErrorOr<void> ResolveTrees(TargetOptions& options) {
+  if (IsDirectory(options.corosync)) {
+    const BuildTree tree = LookIntoTree(options.corosync);
+    if (tree.daemon.empty()) {
+      return Error("--corosync=" + options.corosync +
+                   ": there is no daemon in this directory; looked for " + PlacesOfDaemon() +
+                   "; build it (make) or name the program");
+    }
+    std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
+    options.corosync = tree.daemon;
+    if (options.corosync_library_dir.empty()) options.corosync_library_dir = tree.directories;
+    if (options.library.empty() && options.driver.empty() && !tree.library.empty()) {
+      options.library = tree.library;
+      said += ", library " + tree.library;
+    }
+    Inform(said);
+  }
+  if (IsDirectory(options.library)) {
+    const BuildTree tree = LookIntoTree(options.library);
+    if (tree.library.empty()) {
+      return Error("--library=" + options.library +
+                   ": there is no libcmap in this directory; looked for " + PlacesOfLibrary() +
+                   "; build it (make) or name the file");
+    }
+    Inform("cmapsim: --library=" + options.library + ": library " + tree.library);
+    options.library = tree.library;
+  }
+  return {};
+}
+
+// Finds the client that makes the calls: a driver or a library.
+ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& bench) {
+  if (!options.driver.empty()) {
+    bench.driver = options.driver;
+    bench.library = {.path = options.driver, .sha256 = Sha256Hex(options.driver), .version = {}};
+    return {};
+  }
+  std::string path = options.library;
+  if (path.empty()) {
+    auto found = FindLibcmap();
+    if (!found) return Error(std::move(found.error()));
+    path = std::move(*found);
+  }
+  auto library = InspectLibrary(path, options.versioned);
+  if (!library) return Error(std::move(library.error()));
+  bench.library = std::move(*library);
+  return {};
+}
+
+ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
+  const std::string option = "--service-command=" + options.service_command + ": ";
+  if (const auto unavailable = SandboxUnavailable()) return Error(option + *unavailable);
+  auto probed = ProbeService({.command = options.service_command,
+                              .library_dir = options.corosync_library_dir,
+                              .ready_timeout = std::chrono::seconds(30)});
+  if (!probed) return Error(option + probed.error());
+  return probed;
+}
+
+// A script that starts the daemon does not show its libraries, and so gets no note.
+void NoteUnusedLibraries(const TestSetup& bench) {
+  constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
+  const std::string& directories = bench.corosync_library_dir;
+  const std::vector<LinkedLibrary> loaded = LinkedLibraries(bench.corosync, directories, kOwn);
+  for (const LinkedLibrary& library : loaded) {
+    for (const std::string_view directory : SplitAt(directories, ':')) {
+      std::error_code error;
+      const std::filesystem::path place = std::filesystem::path(library.path).parent_path();
+      if (std::filesystem::equivalent(place, directory, error)) return;
+    }
+  }
+  if (loaded.empty()) return;
+  Inform("cmapsim: note: --corosync-library-dir=" + directories + ": " + bench.corosync +
+         " loads none of " + JoinWords(kOwn) + " from there");
+}
+
+TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transport) {
+  return {.worker = std::move(worker),
+          .library = bench.library.path,
+          .driver = bench.driver,
+          .library_sha256 = bench.library.sha256,
+          .version = bench.library.version,
+          .libqb = bench.library.libqb,
+          .corosync = bench.corosync,
+          .corosync_library_dir = bench.corosync_library_dir,
+          .transport = transport,
+          .service = bench.served ? "served" : "corosync",
+          .not_offered = bench.service.not_offered,
+          .real_time = bench.real_time};
+}
+
+}  // namespace
+
+ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
+  if (auto checked = CheckWritable(); !checked) return Error(checked.error());
+  if (auto enough = CheckLimits(); !enough) return Error(enough.error());
+  TargetOptions options = given;
+  if (options.served) {
+    auto service = FindWorker(kServedCorosync);
+    if (!service) return Error(std::move(service.error()));
+    options.corosync = std::move(*service);
+  }
+  if (auto resolved = ResolveTrees(options); !resolved) {
+    return Error(std::move(resolved.error()));
+  }
+  TestSetup bench;
+  bench.served = options.served;
+  bench.real_time = options.real_time || !options.driver.empty();
+  if (auto client = FindClient(options, bench); !client) return Error(client.error());
+  bench.corosync_library_dir = options.corosync_library_dir;
+  if (!options.service_command.empty()) {
+    auto probed = ProbeCommand(options);
+    if (!probed) return Error(std::move(probed.error()));
+    bench.service_command = options.service_command;
+    bench.service = std::move(*probed);
+    return bench;
+  }
+  if (!options.corosync.empty()) {
+    if (auto is_program = CheckProgram(options.corosync); !is_program) {
+      return Error("--corosync=" + is_program.error());
+    }
+    bench.corosync = options.corosync;
+    if (!options.served) OptionsOfDaemon() = PathOptionWord("--corosync", bench.corosync);
+    // A library without a package is assumed to be from the daemon's build.
+    if (options.versioned && bench.library.version.empty()) {
+      bench.library.version =
+          CorosyncVersion(bench.corosync, bench.corosync_library_dir).value_or("");
+    }
+  } else {
+    bench.corosync = FindCorosync().value_or("");
+  }
+  OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", bench.corosync_library_dir);
+  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(bench);
+  if (bench.corosync.empty()) {
+    bench.no_live = kInstallCorosync;
+  } else if (const auto unavailable = SandboxUnavailable()) {
+    bench.no_live = *unavailable;
+  }
+  return bench;
+}
+
+std::vector<Transport> TransportsOf(const std::string& name) {
+  if (name == "shm") return {Transport::kShm};
+  if (name == "socket") return {Transport::kSocket};
+  return {Transport::kShm, Transport::kSocket};
+}
+
+bool TestSetup::Speaks(Transport transport) const {
+  const auto& known = service.transports;
+  return service_command.empty() || std::find(known.begin(), known.end(), transport) != known.end();
+}
+
+OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
+  if (!driver.empty()) {
+    auto host = FindPreload(kDriverHost);
+    if (!host) return Error(std::move(host.error()));
+    return AsTarget(
+        DriverTarget::Open({.worker = *host, .driver = driver, .transport = transport}));
+  }
+  auto worker = FindWorker(kSimulatedWorker);
+  if (!worker) return Error(std::move(worker.error()));
+  auto target = SimulatedTarget::Open(SpecOf(*this, *worker, transport));
+  if (target) {
+    WarnOnce((*target)->info().calls_without_row);
+    (*target)->OnNeedOfWorld(&NoteWorldsOnce);
+  }
+  return AsTarget(std::move(target));
+}
+
+OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
+  auto worker = FindWorker(kLiveWorker);
+  if (!worker) return Error(std::move(worker.error()));
+  if (!Speaks(transport)) transport = service.transports.front();
+  TargetSpec spec = SpecOf(*this, *worker, transport);
+  spec.patient = patient;
+  if (!service_command.empty()) {
+    spec.service = std::string(kByCommand) + service_command;
+    spec.version.clear();  // expectations for versions of corosync do not apply to other services
+  }
+  const auto may_lag = DaemonMayLag(spec);
+  if (!may_lag) return Error(may_lag.error());
+  return AsTarget(LiveTarget::Open(spec, *may_lag));
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,17 @@
+// --writable, for each command whose runs change files only in a layer.
+#pragma once
+
+#include "sim/world/files/writable.h"
+#include "tools/commands/core/command_line.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+inline void AddWritableOption(CommandLine& line) {
+  line.AddRepeatable(
+      "--writable", takes::kInputDirectory, WritableDirectories(),
+      "Let runs write to this real directory, for example for sanitizer logs. Repeatable");
+}
+
+}  // namespace tools
+}  // namespace cmapsim
