@@ -47,8 +47,8 @@ std::string NameOfKnownCall(int number) {
 #define CMAPSIM_MISSING(name) \
   case SYS_##name:            \
     return #name;
-#define CMAPSIM_CALL(name, paths, Function) CMAPSIM_MISSING(name)
-#define CMAPSIM_PASS(name, paths) CMAPSIM_MISSING(name)
+#define CMAPSIM_CALL(name, paths, undo, Function) CMAPSIM_MISSING(name)
+#define CMAPSIM_PASS(name, paths, undo) CMAPSIM_MISSING(name)
 #include "sim/kernel/calls/calls.inc"
 #undef CMAPSIM_CALL
 #undef CMAPSIM_PASS

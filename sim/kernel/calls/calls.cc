@@ -42,6 +42,7 @@ namespace {
 struct Row {
   CallFunction function;
   uint8_t paths;
+  Undo undo;
 };
 
 long PassOn(Call& call) { return call.Pass(); }
@@ -51,9 +52,10 @@ long Missing(Call& /*call*/) { return -ENOSYS; }
 constexpr size_t kCalls = 450;
 constexpr std::array<Row, kCalls> kTable = [] {
   std::array<Row, kCalls> table = {};
-#define CMAPSIM_CALL(name, paths, Function) table[SYS_##name] = {&Function, paths};
-#define CMAPSIM_PASS(name, paths) table[SYS_##name] = {&PassOn, paths};
-#define CMAPSIM_MISSING(name) table[SYS_##name] = {&Missing, 0};
+#define CMAPSIM_CALL(name, paths, undo, Function) \
+  table[SYS_##name] = {&Function, paths, Undo::undo};
+#define CMAPSIM_PASS(name, paths, undo) table[SYS_##name] = {&PassOn, paths, Undo::undo};
+#define CMAPSIM_MISSING(name) table[SYS_##name] = {&Missing, 0, Undo::kAlways};
 #include "sim/kernel/calls/calls.inc"
 #undef CMAPSIM_CALL
 #undef CMAPSIM_PASS
@@ -229,7 +231,7 @@ long Execute(Call& call) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
   }
   Me().call = static_cast<int>(call.number);
-  const Row row = number < kCalls ? kTable[number] : Row{&Missing, 0};
+  const Row row = number < kCalls ? kTable[number] : Row{&Missing, 0, Undo::kAlways};
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<FileEntry, 2> files;
@@ -252,7 +254,7 @@ long Execute(Call& call) {
   }
   call.files = nullptr;
   NoteDescriptors(call.number, given, result);
-  NoteCall(call.number, given, result);
+  NoteCall(call.number, row.undo, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   if (is_work) CountSystemCall(result);
   Record(call.number, given, result);

@@ -54,7 +54,7 @@ void Finish(const Call& call, long result);
 
 #define CMAPSIM_PASS(...)
 #define CMAPSIM_MISSING(...)
-#define CMAPSIM_CALL(name, paths, Function) long Function(Call& call);
+#define CMAPSIM_CALL(name, paths, undo, Function) long Function(Call& call);
 #include "sim/kernel/calls/calls.inc"
 #undef CMAPSIM_PASS
 #undef CMAPSIM_MISSING

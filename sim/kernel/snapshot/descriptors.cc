@@ -150,7 +150,7 @@ bool SavedDescriptors::CanUndo(long number, const std::array<uint64_t, 6>& argum
     case SYS_inotify_rm_watch:
       return Find(arguments[0]) == nullptr;
     default:
-      return true;
+      return MayChangeFlags(number);
   }
 }
 

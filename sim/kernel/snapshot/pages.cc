@@ -205,7 +205,7 @@ bool SavedPages::CanUndo(long number, const std::array<uint64_t, 6>& arguments, 
       return Note(least, std::max(before, heap_now_) - least, true);
     }
     default:
-      return true;
+      return false;
   }
 }
 

@@ -247,52 +247,45 @@ void HandleRequest(uint32_t request) {
   if (request == kEndThread) Syscall(SYS_exit, 0);
 }
 
-void NoteCall(long number, const std::array<uint64_t, 6>& arguments, long result) {
-  if (result < 0) return;
+namespace {
+
+bool CanUndoInProcess(long number, const std::array<uint64_t, 6>& arguments) {
   const auto first = static_cast<int>(arguments[0]);
-  if (number == SYS_madvise && (arguments[2] == MADV_DONTFORK || arguments[2] == MADV_WIPEONFORK)) {
-    forks_in_part = true;
-  }
-  if (!IsSavedProcess()) return;
   Saved& saved = OwnSaved();
   switch (number) {
     case SYS_rt_sigaction:
       if (arguments[1] != 0) NoteAction(first);
-      return;
+      return true;
     case SYS_chdir:
     case SYS_fchdir:
       saved.has_moved = true;
-      return;
+      return true;
     case SYS_setrlimit:
     case SYS_prlimit64:
       saved.has_limits = saved.has_limits || number == SYS_setrlimit || arguments[2] != 0;
-      return;
+      return true;
     case SYS_setpgid:
-      if (first == 0 || first == Me().process) NoteLoss();
-      return;
+      return first != 0 && first != Me().process;
     case SYS_prctl:
-      if (!OnlyAsks(first)) NoteLoss();
-      return;
-    case SYS_setsid:
-    case SYS_setuid:
-    case SYS_setgid:
-    case SYS_setreuid:
-    case SYS_setregid:
-    case SYS_setresuid:
-    case SYS_setresgid:
-    case SYS_setfsuid:
-    case SYS_setfsgid:
-    case SYS_setgroups:
-    case SYS_capset:
-    case SYS_personality:
-    case SYS_arch_prctl:
-      return NoteLoss();
+      return OnlyAsks(first);
     default:
-      if (!saved.descriptors.CanUndo(number, arguments) ||
-          !saved.pages.CanUndo(number, arguments, result)) {
-        NoteLoss();
-      }
+      return false;
   }
+}
+
+}  // namespace
+
+void NoteCall(long number, Undo undo, const std::array<uint64_t, 6>& arguments, long result) {
+  if (result < 0 || undo == Undo::kAlways) return;
+  if (number == SYS_madvise && (arguments[2] == MADV_DONTFORK || arguments[2] == MADV_WIPEONFORK)) {
+    forks_in_part = true;
+  }
+  if (!IsSavedProcess()) return;
+  const bool can_undo =
+      (undo == Undo::kProcess && CanUndoInProcess(number, arguments)) ||
+      (undo == Undo::kDescriptors && OwnSaved().descriptors.CanUndo(number, arguments)) ||
+      (undo == Undo::kPages && OwnSaved().pages.CanUndo(number, arguments, result));
+  if (!can_undo) NoteLoss();
 }
 
 void NoteAction(int signal) {

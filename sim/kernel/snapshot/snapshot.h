@@ -38,8 +38,18 @@ void ReachSnapshotPoint(SnapshotPoint place);
 // Handles a request, while this thread sleeps.
 void HandleRequest(uint32_t request);
 
+// Whether the effects of a system call can be undone, and who decides that by its arguments.
+enum class Undo : uint8_t {
+  // It changes at most what every snapshot restores or checks, or its function calls NoteLoss.
+  kAlways,
+  kProcess,      // NoteCall decides: it changes an attribute of the process
+  kDescriptors,  // SavedDescriptors::CanUndo decides
+  kPages,        // SavedPages::CanUndo decides
+  kNever,
+};
+
 // Call after each system call: records what must be undone after the run.
-void NoteCall(long number, const std::array<uint64_t, 6>& arguments, long result);
+void NoteCall(long number, Undo undo, const std::array<uint64_t, 6>& arguments, long result);
 // The kernel has changed the action of this signal.
 void NoteAction(int signal);
 // Gives the snapshot up if this process is a saved one, because it does what cannot be undone.
