@@ -11,6 +11,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -60,7 +61,9 @@ class HandleTable {
 
   // Requires a handle for which Get returns a value.
   void Destroy(uint64_t handle) {
+    assert(Find(handle) != nullptr);
     Slot& slot = *Find(handle);
+    assert(slot.references > 0);
     --slot.references;
     if (slot.references == 0) {
       slot = Slot{};

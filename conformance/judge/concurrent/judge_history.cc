@@ -1,6 +1,7 @@
 #include "conformance/judge/concurrent/judge_history.h"
 
 #include <algorithm>
+#include <cassert>
 #include <string>
 #include <utility>
 
@@ -542,6 +543,8 @@ class HistoryJudge {
 }  // namespace
 
 void JudgeHistory(Observations& observations, History& history, int32_t from, bool live) {
+  assert(history.ending);
+  assert(std::ranges::count(history.moments, Moment::Kind::kMisfit, &Moment::kind) == 0);
   RelateOperations(history);
   HistoryJudge(observations, history, from, live).Judge();
 }

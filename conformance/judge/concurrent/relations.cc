@@ -1,6 +1,7 @@
 #include "conformance/judge/concurrent/relations.h"
 
 #include <algorithm>
+#include <cassert>
 #include <map>
 #include <set>
 #include <string_view>
@@ -212,6 +213,7 @@ const Operation* FinalizeBefore(const History& history, const Operation& call, i
 }
 
 bool KilledBefore(const History& history, const Operation& call, int32_t before) {
+  assert(call.connection);
   const auto shows_close = [&](const Operation& request) {
     return request.connection == call.connection && request.returned < before &&
            request.hits.Has(FaultMeaning::kCuts) && request.result == "CS_ERR_LIBRARY" &&

@@ -8,6 +8,7 @@
 //   } while (assumed.Next());
 #pragma once
 
+#include <cassert>
 #include <cstddef>
 #include <vector>
 
@@ -19,6 +20,7 @@ class Assumptions {
   // Returns a number below `count`. In the first walk it is always 0.
   size_t Choose(size_t count) {
     if (asked_ == choices_.size()) choices_.push_back({0, count});
+    assert(choices_[asked_].chosen < count);
     return choices_[asked_++].chosen;
   }
 

@@ -1,6 +1,7 @@
 #include "sim/cmap/configuration/totem_settings.h"
 
 #include <algorithm>
+#include <cassert>
 #include <iterator>
 
 #include "sim/cmap/rules.h"
@@ -66,6 +67,7 @@ uint32_t NumberNamed(std::string_view name, const std::vector<TotemSetting>& set
   const auto at = std::find_if(settings.rbegin(), settings.rend(), [name](const TotemSetting& s) {
     return std::string_view(s.key).substr(kRuntime.size()) == name;
   });
+  assert(at != settings.rend());
   return NumberOf(at->value.bytes);
 }
 
