@@ -3,24 +3,39 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_te
 
 package(default_visibility = ["//visibility:public"])
 
+# What a check of a library starts. The worker brings the files of a world.
+FOR_CHECK = [
+    "//conformance/targets:live_worker",
+    "//sim/driver:libcmapsim_driver.so",
+    "//sim/host:worker",
+    "//sim/server:corosync",
+]
+
+cc_library(
+    name = "command_main",
+    srcs = ["command_main.cc"],
+    hdrs = ["command_main.h"],
+    deps = [":for_bazel"],
+)
+
 cc_binary(
     name = "cmapsim",
     srcs = ["cmapsim.cc"],
-    data = [
-        "//conformance/targets:live_worker",
+    data = FOR_CHECK + [
         "//sim/cluster:first_process",
-        "//sim/driver:libcmapsim_driver.so",
-        "//sim/host:worker",
-        "//sim/init:first_process",
-        "//sim/kernel",
-        "//sim/process:libcmapsim_preload.so",
-        "//sim/server:corosync",
         "//sim/testing:libcmapsim_tests.so",
     ],
     deps = [
-        ":for_bazel",
+        ":command_main",
         "//tools/commands",
     ],
+)
+
+cc_binary(
+    name = "core_check",
+    srcs = ["core_check.cc"],
+    data = FOR_CHECK,
+    deps = [":command_main"],
 )
 
 # --- As a test of Bazel ------------------------------------------------------
@@ -47,12 +62,7 @@ cc_test(
 cc_binary(
     name = "conformance_test",
     srcs = ["conformance_test_main.cc"],
-    data = [
-        "//conformance/targets:live_worker",
-        "//sim/driver:libcmapsim_driver.so",
-        "//sim/host:worker",
-        "//sim/server:corosync",
-    ],
+    data = FOR_CHECK,
     deps = [
         ":for_bazel",
         "//conformance/report/page",
@@ -141,6 +151,7 @@ exports_files([
     "for_user.sh",
     "install",
     "package",
+    "run",
     "setup",
     "test",
 ])

@@ -19,7 +19,7 @@ inline namespace tools {
 // The same with an absolute path, so that the command works in any directory.
 [[nodiscard]] std::string PathOptionWord(const std::string& name, const std::string& path);
 
-// The commit of cmapsim's sources; empty if it is unknown. It is only shown. tools/check gives it
+// The commit of cmapsim's sources; empty if it is unknown. It is only shown. tools/run gives it
 // in CMAPSIM_COMMIT, and tools/install in a file beside the command. For a command in Bazel's
 // output directory, git knows at which commit the sources were when the command was linked.
 [[nodiscard]] std::string CommitOfBuild();

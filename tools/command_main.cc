@@ -1,0 +1,146 @@
+#include "tools/command_main.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <exception>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/targets/replay_command.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/process/process.h"
+#include "sim/core/words.h"
+#include "tools/bazel_variables.h"
+#include "tools/commands/core/command_line.h"
+#include "tools/commands/core/command_start.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/output.h"
+#include "tools/commands/core/search/old_results.h"
+#include "tools/commands/core/target/own_command.h"
+#include "tools/commands/core/version.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+constexpr const char* kDescription =
+    "cmapsim: a deterministic simulator of corosync's CMAP service, and a conformance harness for\n"
+    "libcmap, CMAP daemons and client programs";
+
+constexpr const char* kFooter =
+    "Exit status:\n"
+    "  0  the target conforms, or there is no finding\n"
+    "  1  a clause fails, a known departure is no longer seen, or there is a finding\n"
+    "  2  a usage error, a bad plan, a missing dependency, too little evidence, a flaky clause,\n"
+    "     or a problem with this machine\n"
+    "  125  instead of 2, with --bisect\n"
+    "  130  after an interrupt, once the partial results are written; SIGTERM ends it likewise\n\n"
+    "Examples:\n"
+    "  cmapsim check --service=sim --cases=300\n"
+    "  cmapsim run -- corosync-cmapctl\n"
+    "  cmapsim help check";
+
+const Command* FindCommand(const std::vector<Command>& commands, const std::string& name) {
+  const auto found =
+      std::ranges::find(commands, name, [](const Command& one) { return one.line->name(); });
+  return found == commands.end() ? nullptr : &*found;
+}
+
+int RefuseCommand(const std::vector<Command>& commands, const std::string& word) {
+  std::vector<std::string> names;
+  names.reserve(commands.size());
+  for (const Command& command : commands) names.push_back(command.line->name());
+  const std::vector<std::string_view> known(names.begin(), names.end());
+  if (word.empty()) return FailWith("missing command; expected one of " + JoinWords(known));
+  return FailWith("unknown command " + Quoted(word) + "; " + Suggestion(word, known));
+}
+
+int Refuse(const std::string& problem) {
+  return FailWith(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
+}
+
+// `commands` and `overview`, the help of the whole command, are complete when the line is parsed:
+// from then on CLI11 gives the parsed subcommand's help for the whole.
+Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
+                const std::string& overview) {
+  auto word = std::make_shared<std::string>();
+  CommandLine& help = line.AddSubcommand("help", "Print this help, or the help of a command");
+  help.AddOption("command", "COMMAND", *word, "Name of a command");
+  auto of_clusters = std::make_shared<bool>();
+  help.AddFlag("--cluster", *of_clusters, "The options that the command has with --cluster");
+  return {&help, [&commands, &overview, word, of_clusters] {
+            const Command* command = FindCommand(commands, *word);
+            if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
+            if (*of_clusters && *word != "cluster" &&
+                (command == nullptr || command->line->forms().with_cluster == 0))
+              return FailWith("--cluster needs a command that has it, as in: help fuzz --cluster");
+            const std::string text =
+                command == nullptr ? overview : command->line->help("cmapsim", *of_clusters);
+            if (auto written = WriteText(text); !written) return FailWith(written.error());
+            return kConforms;
+          }};
+}
+
+// A test's command is below a directory that is gone when people read of it.
+std::string CommandWord(const std::string& argv0) {
+  const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
+  if (!bazel || !bazel->tmpdir.empty()) return "cmapsim";
+  const char* path = std::getenv("PATH");
+  return WordFor(argv0, path == nullptr ? "" : path);
+}
+
+int Main(int argc, char** argv, AddCommandsFn add_commands) {
+  TakeSigpipe();
+  RememberCommand(argc > 0 ? argv[0] : "");
+  AddSystemDirectoriesToPath();
+  OwnCommand() = CommandWord(argc > 0 ? argv[0] : "");
+  const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
+  std::vector<char*> pointers = Pointers(arguments);
+  argv = pointers.data();
+  CommandLine line(kDescription, "cmapsim");
+  line.SetVersion("cmapsim " + std::string(kVersion));
+  const std::string findings =
+      FindingsDirectory([](const char* name) { return std::getenv(name); });
+  const std::string word = argc > 1 ? argv[1] : "";
+  std::vector<Command> commands = add_commands(line, findings, word);
+  const bool named = FindCommand(commands, word) != nullptr;
+  std::string overview;
+  if (!named) commands.push_back(AddHelp(line, commands, overview));
+  line.SetFooter(kFooter);  // only now: subcommands inherit it
+  if (!named) overview = line.help();
+  // CLI11's own message for an unknown command says only that one is required.
+  if (!word.starts_with("-") && FindCommand(commands, word) == nullptr)
+    return RefuseCommand(commands, word);
+  const auto refuse = [&](const std::string& problem) {
+    RemoveOldResults(arguments);
+    return Refuse(problem);
+  };
+  for (const Command& command : commands)
+    command.line->BeforeFailure([&] { RemoveOldResults(arguments); });
+  if (const auto status = line.Parse(argc, argv, refuse)) return StatusAfterOutput(*status);
+  RemoveOldResults(arguments);
+  for (const Command& command : commands) {
+    if (command.line->parsed()) return ExitStatusOf(StatusAfterOutput(command.run()));
+  }
+  return kProblem;
+}
+
+}  // namespace
+
+int RunCommandLine(int argc, char** argv, AddCommandsFn add_commands) {
+  try {
+    return Main(argc, argv, add_commands);
+  } catch (const std::exception& e) {
+    return FailWith(std::string("internal error: ") + e.what() +
+                    "; this is a defect of cmapsim: report it with this command line");
+  } catch (...) {
+    return FailWith(
+        "internal error; this is a defect of cmapsim: report it with this command line");
+  }
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,38 @@
+// The command with nothing but `check` of a library. It builds much sooner than the whole command,
+// so tools/run uses it where it is enough.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/command_main.h"
+#include "tools/commands/core/check_command.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+auto Lacks(const std::string& option) {
+  return Error(option + ": this program is only a part of cmapsim; use tools/check, or cmapsim");
+}
+
+std::vector<Command> AddOnlyCheck(CommandLine& line, const std::string& findings_directory,
+                                  std::string_view /*word*/) {
+  const CheckExtensions none = {
+      .add_cluster_rules = [](CommandLine&) {},
+      .check_clusters = [](SearchOptions&, const std::string&) -> ErrorOr<int> {
+        return Lacks("--cluster");
+      },
+      .read_baseline = [](const SearchOptions&) -> ErrorOr<CompareCheck> {
+        return Lacks("--baseline");
+      }};
+  return {AddCheck(line, findings_directory, none)};
+}
+
+}  // namespace
+}  // namespace tools
+}  // namespace cmapsim
+
+int main(int argc, char** argv) {
+  return cmapsim::RunCommandLine(argc, argv, &cmapsim::AddOnlyCheck);
+}
