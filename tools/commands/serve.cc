@@ -47,7 +47,7 @@ struct ServeOptions {
   std::vector<std::string> command;
 };
 
-void Say(const std::string& line) { Inform("cmapsim: " + line); }
+void InformOfService(const std::string& line) { Inform("cmapsim: " + line); }
 
 // Refuses steps of clients and faults of their hosts, because the clients are real.
 ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
@@ -85,7 +85,7 @@ ErrorOr<server::LeaderOptions> LeaderOf(const ServeOptions& options) {
   }
   leader.name = options.name;
   leader.control = options.control;
-  leader.say = &Say;
+  leader.say = &InformOfService;
   leader.conclude = [](const Plan& plan, std::string_view trace) {
     SayPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
   };
@@ -95,8 +95,9 @@ ErrorOr<server::LeaderOptions> LeaderOf(const ServeOptions& options) {
 int ServeHere(const server::LeaderOptions& options) {
   server::Leader leader(options);
   if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
-  Say("serving " + options.name + " over " + std::string(TransportName(options.plan.transport)) +
-      " until this process is ended");
+  InformOfService("serving " + options.name + " over " +
+                  std::string(TransportName(options.plan.transport)) +
+                  " until this process is ended");
   return leader.Run() ? kConforms : kProblem;
 }
 
@@ -109,7 +110,8 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
   if (!WIFSIGNALED(end.status)) return WEXITSTATUS(end.status);
   const int signal = WTERMSIG(end.status);
   const char* name = sigabbrev_np(signal);
-  Say(program + " was ended by SIG" + (name != nullptr ? name : std::to_string(signal)));
+  InformOfService(program + " was ended by SIG" +
+                  (name != nullptr ? name : std::to_string(signal)));
   constexpr int kOfSignals = 128;  // as in shells
   return kOfSignals + signal;
 }

@@ -12,7 +12,7 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-constexpr int32_t kOther = 5;  // the slot of a connection that only one call needs
+constexpr int32_t kOtherConnection = 5;  // the slot of a connection that only one call needs
 constexpr uint32_t kBuffer = 20'000;
 constexpr std::string_view kSteady = "stats.srp.commit_token_lost";  // stays 0 on one node
 constexpr size_t kLengths[] = {0, 1, 2, 3, 254, 255, 256, 257, 1000};
@@ -235,9 +235,9 @@ class Calls {
 
   void WriteMaps() {
     for (const int32_t map : {0, 1, 2, 3, 255, 256, -1, INT32_MIN, INT32_MAX}) {
-      script_.Add(InitializeMap(map, kOther));
-      script_.Add(Get(std::string(key_), kBuffer, kOther));
-      script_.Add(Finalize(kOther));
+      script_.Add(InitializeMap(map, kOtherConnection));
+      script_.Add(Get(std::string(key_), kBuffer, kOtherConnection));
+      script_.Add(Finalize(kOtherConnection));
     }
   }
 
@@ -281,7 +281,7 @@ class Calls {
     if (op == Op::kTrackAdd) step.track = kTrackModify;
     if (EffectOf(op) == OpEffect::kTracks || EffectOf(op) == OpEffect::kUntracks)
       step.tracker = script_.trackers();
-    if (MakesConnection(op)) step.connection = kOther;
+    if (MakesConnection(op)) step.connection = kOtherConnection;
     return step;
   }
 
@@ -322,7 +322,7 @@ class Calls {
         return;
       case OpEffect::kConnects:
         script_.Add(std::move(step));
-        script_.Add(Finalize(kOther));
+        script_.Add(Finalize(kOtherConnection));
         return;
       default:
         script_.Add(std::move(step));
@@ -344,8 +344,8 @@ class Calls {
     }
     if (told) {
       // The statistics of a connection come and go with it.
-      script_.Add(Initialize(kOther));
-      script_.Add(Finalize(kOther));
+      script_.Add(Initialize(kOtherConnection));
+      script_.Add(Finalize(kOtherConnection));
       script_.Add(Dispatch(kDispatchAll));
     }
     script_.Add(TrackDelete(tracker));

@@ -5,14 +5,14 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-constexpr std::string_view kLibrary = "CS_ERR_LIBRARY";
+constexpr std::string_view kLibraryError = "CS_ERR_LIBRARY";
 
 // A library may connect again by itself. It has done so if it hides the loss from the call.
 void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   const bool closed = call.hits().Has(FaultMeaning::kCuts);
   if (!closed && !call.hits().Has(FaultMeaning::kRestarts)) return;
   if (!AsksService(call.step->op)) return;
-  const bool recovered = call.result != kLibrary && excuse == Excuse::kNone;
+  const bool recovered = call.result != kLibraryError && excuse == Excuse::kNone;
   // After a failed system call, the answer may be a stale reply.
   const bool is_shaken = call.connection != nullptr && call.connection->shaken;
   if (recovered && !closed && !is_shaken) state.service.Answered();
@@ -41,7 +41,7 @@ void AssumeEffect(RunState& state, const Call& call) {
 
 // Tells whether the call is the first to show that its connection has failed for good.
 bool ShowsFailure(const Call& call) {
-  return call.result == kLibrary && call.connection != nullptr && call.connection->shaken &&
+  return call.result == kLibraryError && call.connection != nullptr && call.connection->shaken &&
          NeedsService(call.step->op) && !call.surely_dead && !call.died;
 }
 

@@ -15,12 +15,12 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-bool IsWord(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
+bool IsPartOfWord(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
 
 // Tells whether the digits of a negative number begin here: in "limit -7", but not in "pool-7".
 bool FollowsMinus(const std::string& line, size_t at) {
   return std::isdigit(static_cast<unsigned char>(line[at])) != 0 && at > 0 && line[at - 1] == '-' &&
-         (at == 1 || !IsWord(line[at - 2]));
+         (at == 1 || !IsPartOfWord(line[at - 2]));
 }
 
 // Tells whether the line has `text` as a separate word, outside of the key's name.
@@ -30,7 +30,8 @@ bool Shows(std::string line, const std::string& key, const std::string& text) {
   for (size_t at = line.find(text); at != line.npos; at = line.find(text, at + 1)) {
     if (FollowsMinus(line, at)) continue;
     const size_t end = at + text.size();
-    if ((at == 0 || !IsWord(line[at - 1])) && (end == line.size() || !IsWord(line[end]))) {
+    if ((at == 0 || !IsPartOfWord(line[at - 1])) &&
+        (end == line.size() || !IsPartOfWord(line[end]))) {
       return true;
     }
   }
@@ -57,7 +58,7 @@ std::vector<std::string> NumbersOf(std::string bytes) {
 }
 
 // Returns the value as programs print it. Empty: programs print this type in different ways.
-std::string TextOf(const Value& value) {
+std::string TextOfValue(const Value& value) {
   switch (value.type) {
     case ValueType::kString:
       return value.bytes.substr(0, value.bytes.find('\0'));
@@ -132,23 +133,24 @@ const Value* Before(const Plan& plan, const Step& change) {
 MaybeFinding JudgeShownValues(const Baseline& baseline) {
   for (const Step& step : baseline.plan.steps) {
     const Value* const before = step.op == Op::kSet ? Before(baseline.plan, step) : nullptr;
-    if (before == nullptr || !step.value || TextOf(*before) == TextOf(*step.value)) continue;
+    if (before == nullptr || !step.value || TextOfValue(*before) == TextOfValue(*step.value))
+      continue;
     for (const Response& response : baseline.responses) {
       if (response.key != step.key || response.at_ns != TimeOf(step)) continue;
       const auto shows = [&](const std::string& text) {
         return std::ranges::find_if(
             response.lines, [&](const auto& one) { return Shows(one.first, response.key, text); });
       };
-      const auto old = shows(TextOf(*before));
-      if (old == response.lines.end() || shows(TextOf(*step.value)) != response.lines.end())
+      const auto old = shows(TextOfValue(*before));
+      if (old == response.lines.end() || shows(TextOfValue(*step.value)) != response.lines.end())
         continue;
       // The program must have printed this line before, when the old value was new.
       if (CountOf(baseline.lines, old->first) < 2) continue;
       // The old value can be a word that the line has anyway.
       if (!baseline.statements.IsOfMap(old->first)) continue;
       return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
-                             " changes from " + TextOf(*before) + " to " + TextOf(*step.value) +
-                             ": that is the old value",
+                             " changes from " + TextOfValue(*before) + " to " +
+                             TextOfValue(*step.value) + ": that is the old value",
                          "shown", old->first);
     }
   }
@@ -162,7 +164,7 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
   const std::vector<std::string> added = Lacking(output, baseline.OutputLines(baseline.run));
   if (surprise.op == Op::kDelete) {
     const Value* const before = ValueBefore(baseline, surprise);
-    const std::string text = before == nullptr ? std::string() : TextOf(*before);
+    const std::string text = before == nullptr ? std::string() : TextOfValue(*before);
     for (const std::string& line : added) {
       // The program printed the same line for the old value.
       if (baseline.lines.count(line) == 0 || !Shows(line, *surprise.key, text)) continue;

@@ -40,9 +40,9 @@ constexpr std::string_view kSentences[] = {
 #undef CMAPSIM_X
 };
 
-class Judge {
+class OutcomeJudge {
  public:
-  Judge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run)
+  OutcomeJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run)
       : baseline_(baseline),
         trial_(trial),
         run_(run),
@@ -496,7 +496,7 @@ ProgramFinding WrongAnswer(std::string detail, std::string place, std::string sh
 }
 
 bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  return Judge(baseline, trial, run).Reports();
+  return OutcomeJudge(baseline, trial, run).Reports();
 }
 
 MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
@@ -515,7 +515,7 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
        (end == EndingKind::kCrash && IsSignalOfDefect(run.ending.signal.value_or(0))));
   if (Repetitions(trial) > 0 && !IsStream(baseline, trial) && !breaks_down)
     return JudgeGrowth(baseline, trial, run);
-  return Judge(baseline, trial, run).Find();
+  return OutcomeJudge(baseline, trial, run).Find();
 }
 
 }  // namespace programs

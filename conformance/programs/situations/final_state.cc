@@ -24,9 +24,9 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr size_t kKeysMost = 3;
-constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
-constexpr size_t kLong = 300;               // longer than usual buffers for a line
+constexpr size_t kMostFinalKeys = 3;
+constexpr Nanos kAfterLastChange = 60 * kSecond;  // after the last change of the plan
+constexpr size_t kLong = 300;                     // longer than usual buffers for a line
 
 std::vector<std::string> Masked(std::string_view text, const IgnoredLines& ignored) {
   std::vector<std::string> lines = SplitLines(text);
@@ -139,14 +139,14 @@ std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
 
 void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
   if (baseline.change_ns < 0 || baseline.signal_ns < 0 || baseline.waits) return;
-  const Nanos at_ns = baseline.change_ns + kAfterLast;
+  const Nanos at_ns = baseline.change_ns + kAfterLastChange;
   std::map<std::string, Step> last;  // by key
   for (const Step& step : baseline.plan.steps) {
     if (step.op == Op::kSet && step.key && step.value && step.map == kIcmap) last[*step.key] = step;
   }
   Trial all;
   for (const auto& [key, step] : last) {
-    if (all.steps.size() == kKeysMost) break;
+    if (all.steps.size() == kMostFinalKeys) break;
     const Value other = OtherValue(*step.value);
     all.steps.push_back(After(step, Op::kSet, other, at_ns));
     if (step.value->type == ValueType::kString) {

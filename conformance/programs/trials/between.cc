@@ -25,7 +25,7 @@ constexpr Nanos kLate = 20 * kMillisecond;  // less than any program waits for a
 constexpr int kAlikeMoments = 2;            // how many moments of one sort are tried
 constexpr size_t kMost = 18;                // moments in all; each costs two runs
 constexpr ptrdiff_t kNear = 1000;           // two calls that are further apart are no pair
-constexpr size_t kKeysMost = 4;             // keys that each search for moments changes
+constexpr size_t kMostChangedKeys = 4;      // keys that each search for moments changes
 constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
 
 bool IsText(const std::optional<Value>& value) {
@@ -144,7 +144,8 @@ class Finder {
     if (std::ranges::none_of(calls_, &Call::of_thread)) return;
     std::set<std::string> met;
     for (const Call& tracked : calls_) {
-      if (tracked.op != Op::kTrackAdd || !tracked.IsOk() || met.size() == kKeysMost) continue;
+      if (tracked.op != Op::kTrackAdd || !tracked.IsOk() || met.size() == kMostChangedKeys)
+        continue;
       const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
         return call.Reads() && call.request > 0 && tracked.Covers(call.key) && !Owns(call.key) &&
                (call.value || !call.IsOk());
@@ -180,7 +181,7 @@ class Finder {
   // must learn their last value.
   void FindFollowed() {
     std::set<std::string> met;
-    for (auto at = calls_.begin(); at != calls_.end() && met.size() < kKeysMost; ++at) {
+    for (auto at = calls_.begin(); at != calls_.end() && met.size() < kMostChangedKeys; ++at) {
       if (at->op != Op::kTrackAdd || !at->IsOk() || at->key.empty()) continue;
       if (Ends(at) || !met.insert(at->key).second) continue;
       const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
@@ -207,7 +208,7 @@ class Finder {
   void FindChanging() {
     std::set<std::string> met;
     for (const Step& step : plan_.steps) {
-      if (step.op != Op::kSet || !step.key || met.size() == kKeysMost) continue;
+      if (step.op != Op::kSet || !step.key || met.size() == kMostChangedKeys) continue;
       const std::string& key = *step.key;
       const auto reads = [&key](const Call& call) { return call.Reads() && call.key == key; };
       const auto tracks = [&key](const Call& call) {

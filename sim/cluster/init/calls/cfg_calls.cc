@@ -35,7 +35,7 @@ void OnShutdown(uint64_t /*handle*/, uint32_t flags) {
   LastCallback() = "shutdown" + Field("flags", flags);
 }
 
-std::string StatusOfNode(Connection& cfg, uint32_t node) {
+std::string CfgStatusOfNode(Connection& cfg, uint32_t node) {
   NodeStatus status = {};
   const cs_error_t result = cfg.Call("corosync_cfg_node_status_get", node, 1, &status);
   std::vector<std::string> enabled;
@@ -79,7 +79,7 @@ std::string CallCfg(const ClientCall& call) {
   if (call.function == "corosync_cfg_dispatch") {
     return cfg.Dispatch("corosync_cfg_fd_get", name, DurationOf(call));
   }
-  if (call.function == "corosync_cfg_node_status_get") return StatusOfNode(cfg, call.number(0));
+  if (call.function == "corosync_cfg_node_status_get") return CfgStatusOfNode(cfg, call.number(0));
   if (call.function == "corosync_cfg_get_node_addrs") return AddressesOfNode(cfg, call.number(0));
   if (call.function == "corosync_cfg_local_get") {
     const cs_error_t result = cfg.Call(name, &number);
