@@ -23,6 +23,7 @@ embed_texts(
 
 cc_room(
     name = "cluster",
+    as_one = True,
     srcs = [
         ":checked_texts",
         ":known_defect_texts",

@@ -21,6 +21,7 @@ TEXTS = {
 
 cc_room(
     name = "fixed",
+    as_one = True,
     srcs = [":" + symbol for symbol in TEXTS],
     deps = [
         "//conformance/generate",

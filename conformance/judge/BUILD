@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "judge",
+    as_one = True,
     deps = [
         "//conformance/spec",
         "@system//:fmt",

@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "programs",
+    as_one = True,
     deps = [
         "//conformance/report",
         "//conformance/sweep",

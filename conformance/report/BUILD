@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "report",
+    as_one = True,
     deps = [
         "//conformance/search",
         "@system//:nlohmann_json",

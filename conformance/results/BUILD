@@ -3,6 +3,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 # Reads, compares and shows the result files of checks, clusters and programs together.
 cc_room(
     name = "results",
+    as_one = True,
     deps = [
         "//conformance/cluster",
         "//conformance/programs",

@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_room", "
 
 cc_room(
     name = "search",
+    as_one = True,
     deps = [
         "//conformance/fixed",
         "@system//:pthread",

@@ -12,6 +12,7 @@ exports_files([
 
 cc_room(
     name = "spec",
+    as_one = True,
     srcs = [
         ":clause_texts",
         ":error_plan_texts",

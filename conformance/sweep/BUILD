@@ -13,6 +13,7 @@ embed_texts(
 
 cc_room(
     name = "sweep",
+    as_one = True,
     srcs = [":known_texts"],
     deps = ["//conformance/search"],
 )

@@ -3,6 +3,7 @@ load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 # Starts the service or the nodes of a world, and takes the steps of a program's plan.
 cc_room(
     name = "init",
+    as_one = True,
     # Each world loads its first process, and forks it twice. That is quicker without shared libraries.
     linkopts = [
         "-l:libyaml-cpp.a",

@@ -20,6 +20,16 @@ config_setting(
 )
 
 config_setting(
+    name = "for_editing",
+    define_values = {
+        "precompiled": "on",
+        "units": "directories",
+    },
+    values = {"compilation_mode": "fastbuild"},
+    visibility = ["//visibility:public"],
+)
+
+config_setting(
     name = "for_asan",
     values = {"define": "precompiled_for=asan"},
 )

@@ -8,6 +8,7 @@ IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
 
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
 _HOT = ("sim/", "conformance/judge", "conformance/targets")
+_COLD = ("sim/cluster", "sim/corosync", "sim/fairness", "sim/init", "sim/sandbox", "sim/world")
 _NOT_INTERPOSED = ("sim/client", "sim/cmap", "sim/host", "sim/wire")
 
 def consumer_copts():
@@ -21,5 +22,6 @@ def consumer_copts():
     package = native.package_name()
 
     # With -c opt, Bazel leaves out -fPIC for executables. The address of a world's kernel needs it.
-    copts = ["-std=c++20", "-fPIC", "-O2" if package.startswith(_HOT) else "-O1"]
+    is_hot = package.startswith(_HOT) and not package.startswith(_COLD)
+    copts = ["-std=c++20", "-fPIC", "-O2" if is_hot else "-O1"]
     return copts + (["-fno-semantic-interposition"] if package.startswith(_NOT_INTERPOSED) else [])

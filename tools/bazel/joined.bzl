@@ -1,10 +1,7 @@
-"""Compiles the sources of a directory, or the tests of a program, as one source.
+"""Compiles the sources of a directory or a component, or the tests of a program, as one source.
 
-What they include is then compiled once.
-This takes about half of the processor time. Names in unnamed namespaces must therefore differ
-within a directory, but for those of tests. In cmapsim's own workspace,
-`build --define=precompiled=off` compiles each source by itself, which is quicker for somebody
-who edits one of them.
+The standard library's templates are then instantiated once, which saves most of the processor time.
+Names in unnamed namespaces must therefore differ within such a unit, but for those of tests.
 """
 
 # The compiler names the sources as they are.
@@ -13,13 +10,14 @@ _JOIN = """FNR == 1 { print "#line 1 \\"" FILENAME "\\""; ++files }"""
 # A test is all in an unnamed namespace, so each can get a namespace of its own.
 _SEPARATE = """FILENAME ~ /_test.cc$$/ { sub(/^namespace [{]$$/, "namespace test" files " {") }"""
 
-def joined(name, srcs, apart = []):
+def joined(name, srcs, apart = [], as_one = False):
     """Joins sources by directory, and all tests of a program, which use the same templates.
 
     Args:
       name: the target's name.
       srcs: its sources.
       apart: sources that stay by themselves.
+      as_one: joins all directories. A program then links all of them, or none.
     Returns:
       the sources to compile in place of srcs.
     """
@@ -27,7 +25,7 @@ def joined(name, srcs, apart = []):
     kept = []
     for src in srcs:
         if src.endswith(".cc") and not src.startswith((":", "//")) and src not in apart:
-            directory = "" if src.endswith("_test.cc") else src.rpartition("/")[0]
+            directory = "" if as_one or src.endswith("_test.cc") else src.rpartition("/")[0]
             directories.setdefault(directory, []).append(src)
         elif src not in apart:
             kept.append(src)

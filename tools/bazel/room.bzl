@@ -30,14 +30,19 @@ NO_SANITIZER = [
     "no-tsan",
 ]
 
-def _quick(rule, name, header, srcs = [], apart = [], copts = [], deps = [], **kwargs):
+def _quick(rule, name, header, srcs = [], apart = [], as_one = False, copts = [], deps = [], **kwargs):
     if [src for src in srcs if src.endswith(".c")]:
         rule(name = name, srcs = srcs, copts = copts, deps = deps, **kwargs)
         return
-    joined_srcs = joined(name, srcs, apart)
+    by_directory = joined(name, srcs, apart)
+    quickest = joined(name + "_whole", srcs, apart, as_one = True) if as_one else by_directory
     rule(
         name = name,
-        srcs = joined_srcs if IN_CONSUMER else if_precompiled(joined_srcs, srcs),
+        srcs = quickest if IN_CONSUMER else select({
+            str(Label("//tools/bazel:use_precompiled")): quickest,
+            str(Label("//tools/bazel:for_editing")): by_directory,
+            "//conditions:default": srcs,
+        }),
         copts = consumer_copts() + copts + if_precompiled(["-include", "tools/bazel/precompiled/{}.h".format(header)]),
         deps = deps + if_precompiled([str(Label("//tools/bazel:" + header))]),
         **kwargs
@@ -60,7 +65,7 @@ def cc_room(name, without = [], srcs = [], **kwargs):
       name: the directory's name.
       without: patterns of sources that belong to other targets.
       srcs: generated sources.
-      **kwargs: as for cc_library, and `apart` as for joined().
+      **kwargs: as for cc_library, and `apart` and `as_one` as for joined().
     """
     cc_library(
         name = name,

@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 
 cc_room(
     name = "commands",
+    as_one = True,
     deps = [
         "//conformance/cluster/runner",
         "//conformance/programs/runner",

@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "runner",
+    as_one = True,
     deps = [
         "//conformance/cluster",
         "//conformance/debug",

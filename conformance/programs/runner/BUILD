@@ -2,6 +2,7 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 
 cc_room(
     name = "runner",
+    as_one = True,
     deps = [
         "//conformance/debug",
         "//conformance/programs",
