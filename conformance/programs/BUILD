@@ -5,7 +5,6 @@ cc_room(
     as_one = True,
     deps = [
         "//conformance/report",
-        "//conformance/sweep",
         "//sim/fairness",
     ],
 )

@@ -4,7 +4,7 @@ cc_room(
     name = "report",
     as_one = True,
     deps = [
-        "//conformance/search",
+        "//conformance/sweep",
         "@system//:nlohmann_json",
     ],
 )

@@ -19,6 +19,8 @@ check 1 'conformance/judge may not use sim/cmap' 'conformance/judge/judge.cc sim
 check 1 'sim/plan/plan.h includes sim/host/clock.h' 'sim/plan/plan.h sim/host/clock.h'
 check 0 '' 'sim/world/world.cc sim/kernel/shared/memory.h'
 check 1 'tools may not use sim/kernel/shared' 'tools/commands/run.cc sim/kernel/shared/memory.h'
+check 1 'conformance/report may not use conformance/cluster' 'conformance/report/junit.cc conformance/cluster/clauses.h'
+check 1 'tools/commands/core may not use tools' 'tools/commands/core/check_run.cc tools/commands/cluster/searches.h'
 check 1 'is on no floor' 'conformance/new/thing.cc sim/core/time.h'
 check 1 'no edges'
 
