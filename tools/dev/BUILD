@@ -3,6 +3,11 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_binary")
 
+CORE_PROGRAMS = [
+    "//tools:conformance_test",
+    "//tools:core_check",
+]
+
 exports_files([
     "matrix",
     "mutation",
@@ -52,6 +57,32 @@ sh_test(
         "//fixtures/expectations:corosync_cluster.yaml",
         "//fixtures/plans",
     ],
+)
+
+# The sources of programs and clusters that a user's cmap_conformance_test would compile.
+genquery(
+    name = "beyond_core",
+    expression = "filter('^//(sim/cluster|conformance/(cluster|programs|results)|tools/commands:)', deps({}))".format(
+        " + ".join(CORE_PROGRAMS),
+    ),
+    scope = CORE_PROGRAMS,
+)
+
+sh_test(
+    name = "core_test",
+    size = "small",
+    srcs = ["core_test.sh"],
+    data = [
+        ":beyond_core",
+        "//tools:check",
+        "//tools:cmapsim",
+        "//tools:core_check",
+        "//tools:run",
+        "//tools:test",
+        "//tools/tests:run_testing.sh",
+        "@system//:libcmap",
+    ],
+    tags = ["no-asan"],
 )
 
 cc_binary(

@@ -34,6 +34,9 @@ tools/setup
 expect '*--no-remove* bazel-bootstrap * corosync *'
 expect '!(*chromium*|*clang*|*nodejs*)'
 expect '*runs deb-systemd-helper update-state corosync.service*runs update-rc.d corosync defaults-disabled'
+tools/setup core
+expect '* jq *'
+expect '!(*pacemaker*|*pcs*|*nodejs*)'
 tools/setup tests lint
 expect '* clang * nodejs *'
 expect '!(*chromium*)'

@@ -1,0 +1,54 @@
+#!/usr/bin/env bash
+# Tests that the core stands alone: what its programs depend on, and what tools/check builds and
+# tools/test installs for it. The bazel and the tools/setup here only write down their arguments.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+ends 0 cat tools/dev/beyond_core
+prints_just ''
+
+tree=$work/tree
+mkdir -p "$work/bin" "$tree/tools/tests/check"
+cp tools/{check,run,test} "$tree/tools/"
+touch "$tree/tools/tests/check/terminal_test.sh"
+ln -s "$PWD" "$tree/bazel-bin"
+printf '#!/bin/sh\necho "bazel $*" >&2\n' >"$work/bin/bazel"
+printf '#!/bin/sh\necho "setup [$*]" >&2\n' >"$tree/tools/setup"
+chmod +x "$work/bin/bazel" "$tree/tools/setup"
+PATH=$work/bin:$PATH
+
+# --- A plain check needs only the core, and gives the results of the whole command.
+check=(--service=sim --transport=shm --clause='cmap_get.*' --cases=200 --findings="$work/findings")
+ends 0 "$tree/tools/check" "${check[@]}" --json="$work/core.json"
+says ' //tools:core_check'
+prints "again: $tree/tools/run check "
+call 0 check "${check[@]}" --json="$work/whole.json"
+for name in core whole; do jq 'map(del(.identity, .wall))' "$work/$name.json" >"$work/$name"; done
+same_files 'the two programs differ' "$work/core" "$work/whole"
+ends 2 tools/core_check check --cluster
+says 'use tools/check, or cmapsim'
+
+# --- All else builds the whole command, and says why.
+ends 0 "$tree/tools/check" "${check[@]}" --baseline "$work/core.json"
+says 'Building all of cmapsim, which --baseline needs'
+says ' //tools:cmapsim'
+prints '0 newly failing'
+ends 0 "$tree/tools/check" --cluster --help
+says ' //tools:cmapsim'
+ends 0 "$tree/tools/run" explain cmap_get.value
+says ' //tools:cmapsim'
+
+# installs WORDS TARGET...
+installs() {
+  out=$("$tree/tools/test" "${@:2}" 2>&1)
+  prints "setup [$1]"
+}
+installs core //sim/... //conformance/judge:all //tools/tests:terminal_test
+installs 'core pages' //conformance/report/...
+installs tests //sim/... //tools/tests:cluster_test
+installs tests //conformance/...
+installs tests
+
+finish
