@@ -1,3 +1,6 @@
+# The cases that are not generated. An error code needs a plan in fixtures/plans/errors that reaches
+# it, or a reason in error_codes.yaml.
+
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 

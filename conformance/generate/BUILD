@@ -1,3 +1,7 @@
+# Generates plans. faults/injected_calls.cc lists the calls that get faults. faults/fault_points.cc
+# and added_faults.cc choose where a generated fault goes, and faults/enumeration.cc lists the
+# faults of the enumerated cases.
+
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
 cc_room(

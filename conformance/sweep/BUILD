@@ -1,3 +1,6 @@
+# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/fairness says which faults a
+# client must cope with.
+
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:parts.bzl", "test_in_parts")
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")

@@ -1,3 +1,7 @@
+# Runs the code under test: on the virtual host (simulated/), beside a real daemon (live/, with
+# shim/ and daemon/), or through a driver. worker_process.h has the bounds for hangs, jobs.h the
+# parallel jobs, and live/live_worlds.cc the use of snapshots.
+
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
 load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary", "cc_room", "cc_room_tests")
 

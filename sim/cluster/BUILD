@@ -1,3 +1,10 @@
+# A new step of a cluster has a row in plan/steps.inc, and its effect in init/. init/step_effects.cc
+# says when it has none. A field of a step is a row of plan/step_fields.inc; after either, run
+# `bazel run //docs:write_schemas`. A function of the step `call` is in plan/client_calls.cc and
+# init/calls, a stand-in of an agent in plan/stand_in_rows.h, and a systemd unit in
+# init/services/units.h. An event is a row of trace/events.inc, and the phrases of logs are in
+# trace/corosync_log.cc and trace/pacemaker_log.cc.
+
 load("//tools/bazel:room.bzl", "cc_binary", "cc_room", "cc_room_tests")
 
 # The plans and the events of clusters, which both their first process and their judges know.

@@ -1,3 +1,6 @@
+# Runs users' fuzz targets, which link testing/fuzz.c. Never change the meaning of an input's bytes,
+# because users store corpora.
+
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
 load("//tools/bazel:room.bzl", "cc_binary", "cc_library", "cc_room_tests")
 

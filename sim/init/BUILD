@@ -1,3 +1,6 @@
+# The first process of a world. node.cc controls a node's power, and program/ takes the steps of
+# others beside a program.
+
 load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 
 # Starts the service or the nodes of a world, and takes the steps of a program's plan.
@@ -20,7 +23,7 @@ cc_room(
     ],
 )
 
-# The first process of a world without a cluster.
+# For a world without a cluster.
 cc_binary(
     name = "first_process",
     srcs = ["main.cc"],

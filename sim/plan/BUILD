@@ -1,3 +1,7 @@
+# Plans. The syntax and its error messages are in yaml/, the fields of an ending in
+# ending/run_ending.h, the initial keys in fresh_corosync_3_1_7.inc, and the versions of corosync in
+# corosync/releases.cc.
+
 load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
 
 cc_room(

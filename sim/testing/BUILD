@@ -1,3 +1,6 @@
+# Gives users' unit tests a world. The adapters of frameworks are in include/cmapsim, and the shares
+# of the faults in a property are in generated_faults.cc. Users link testing/client.c.
+
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:room.bzl", "cc_binary")
 

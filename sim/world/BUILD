@@ -1,3 +1,7 @@
+# Starts a world, and reads its result. configure.cc has its bounds, files/mounts.cc its mounts, and
+# stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside of those in
+# sim/kernel.
+
 load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(

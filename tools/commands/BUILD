@@ -1,3 +1,6 @@
+# The commands, each in the file of its name. A new one also needs a row in commands.cc. debug/ has
+# --gdb.
+
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
 cc_room(

@@ -1,3 +1,7 @@
+# Runs clusters. gate/ decides what counts in `check --cluster`; a plan for a setting is in
+# fixtures/clusters/promises, with its row in docs/reference/settings.md. common_start.cc chooses
+# the checkpoints, and real_time/refusals.cc says what cannot run in real time.
+
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
 
 cc_room(
