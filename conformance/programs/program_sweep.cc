@@ -1,6 +1,7 @@
 #include "conformance/programs/program_sweep.h"
 
 #include <cstddef>
+#include <iterator>
 #include <mutex>
 #include <set>
 #include <utility>
@@ -9,14 +10,8 @@
 #include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
-#include "conformance/programs/situations/bursts.h"
-#include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/all_situations.h"
 #include "conformance/programs/situations/further_reaction.h"
-#include "conformance/programs/situations/new_keys.h"
-#include "conformance/programs/situations/service_gone.h"
-#include "conformance/programs/situations/signals.h"
-#include "conformance/programs/situations/silence.h"
-#include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/steps.h"
@@ -52,7 +47,10 @@ class ProgramSubject : public SweepSubject {
   ErrorOr<ProgramSweepReport> Run(const Plan& plan) {
     const auto chosen = ChooseTrials();
     if (!chosen) return Error(chosen.error());
-    if (is_first_shard()) JudgeBaseline();
+    if (is_first_shard()) {
+      for (const ProgramFinding& finding : FindingsOfBaseline(baseline_))
+        of_singles_.Add(0, finding, baseline_.run, {});
+    }
     Sweeper sweeper(*this, runners_.size(), options_.most_hangs);
     std::vector<Trial> trials;  // a cause's example is its first run in this order
     size_t rank = 0;
@@ -152,16 +150,7 @@ class ProgramSubject : public SweepSubject {
   // Returns all trials of the program, and tells which points it leaves out.
   std::vector<Trial> AllTrials(const Occurrences& counts) {
     std::vector<Trial> trials = TrialsOf(baseline_, counts, options_.unfair);
-    if (!baseline_.daemon) {
-      AddRepetitions(baseline_, trials);
-      AddChanges(baseline_, trials);
-      AddNewKeys(baseline_, trials);
-      AddBursts(baseline_, trials);
-      AddLostSignals(baseline_, trials);
-      AddSilence(baseline_, trials);
-      AddServiceGone(baseline_, trials);
-      AddStream(baseline_, trials);
-    }
+    std::ranges::move(TrialsOfSituations(baseline_), std::back_inserter(trials));
     if (const int64_t alike =
             AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
       baseline_.told.push_back("it does the same again and again: " + std::to_string(alike) +
@@ -219,18 +208,6 @@ class ProgramSubject : public SweepSubject {
                                " pairs of a kind of fault and a place in the program");
     }
     return trials;
-  }
-
-  void JudgeBaseline() {
-    if (baseline_.waits) {
-      of_singles_.Add(0,
-                      {FindingKind::kNoEnd,
-                       "it survives " + LastSignalName(baseline_.plan) + ", without any fault"},
-                      baseline_.run, {});
-    }
-    if (baseline_.daemon) return;
-    if (const auto wrong = JudgeShownValues(baseline_))
-      of_singles_.Add(0, *wrong, baseline_.run, {});
   }
 
   void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {

@@ -1,0 +1,47 @@
+#include "conformance/programs/situations/all_situations.h"
+
+#include <utility>
+
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/situations/bursts.h"
+#include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/new_keys.h"
+#include "conformance/programs/situations/service_gone.h"
+#include "conformance/programs/situations/signals.h"
+#include "conformance/programs/situations/silence.h"
+#include "conformance/programs/situations/stream.h"
+#include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/trials.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// The id of a finding can depend on this order, so a new situation goes to the end.
+std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
+  std::vector<Trial> trials;
+  if (!baseline.daemon) {
+    AddRepetitions(baseline, trials);
+    AddChanges(baseline, trials);
+    AddNewKeys(baseline, trials);
+    AddBursts(baseline, trials);
+    AddLostSignals(baseline, trials);
+    AddSilence(baseline, trials);
+    AddServiceGone(baseline, trials);
+    AddStream(baseline, trials);
+  }
+  return trials;
+}
+
+std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
+  std::vector<ProgramFinding> findings;
+  if (baseline.waits) {
+    findings.push_back({FindingKind::kNoEnd,
+                        "it survives " + LastSignalName(baseline.plan) + ", without any fault"});
+  }
+  if (baseline.daemon) return findings;
+  if (auto wrong = JudgeShownValues(baseline)) findings.push_back(std::move(*wrong));
+  return findings;
+}
+
+}  // namespace programs
+}  // namespace cmapsim
