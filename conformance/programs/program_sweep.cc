@@ -13,6 +13,7 @@
 #include "conformance/programs/situations/all_situations.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/trials/daemon_sample.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -52,16 +53,23 @@ class ProgramSubject : public SweepSubject {
         of_singles_.Add(0, finding, baseline_.run, {});
     }
     Sweeper sweeper(*this, runners_.size(), options_.most_hangs);
-    std::vector<Trial> trials;  // a cause's example is its first run in this order
+    std::vector<std::pair<size_t, Trial>>
+        ranked;  // a cause's example is its run of the lowest rank
     size_t rank = 0;
     for (const std::vector<size_t>& group : sweeper.GroupsOf(*chosen)) {
       for (const size_t i : group) {
-        if (options_.pairs || options_.shard.Has(static_cast<int64_t>(i))) {
-          trials.push_back((*chosen)[i]);
-          ranks_.push_back(rank);
-        }
+        if (options_.pairs || options_.shard.Has(static_cast<int64_t>(i)))
+          ranked.emplace_back(rank, (*chosen)[i]);
         ++rank;
       }
+    }
+    // The ranks of pairs follow from the order of the runs.
+    if (!options_.pairs)
+      std::ranges::stable_sort(ranked, {}, [](const auto& one) { return UrgencyOf(one.second); });
+    std::vector<Trial> trials;
+    for (auto& [its_rank, trial] : ranked) {
+      ranks_.push_back(its_rank);
+      trials.push_back(std::move(trial));
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.InjectEach(trials);

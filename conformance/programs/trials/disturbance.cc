@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "conformance/programs/trials/steps.h"
+#include "conformance/programs/trials/trials.h"
 #include "conformance/search/lists.h"
 #include "sim/plan/fault.h"
 
@@ -75,6 +76,17 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
     return MeaningOf(fault.kind) == FaultMeaning::kKills;
   });
   return meaning;
+}
+
+Urgency UrgencyOf(const Trial& trial) {
+  const DisturbanceMeaning meaning = MeaningOf(trial);
+  if (Repetitions(trial) > 0) return Urgency::kSeries;
+  if (meaning.service_goes) return Urgency::kServiceGoes;
+  // A signal that comes by a step is aimed at one moment. Faults send one at each call.
+  if (meaning.signals) return trial.steps.empty() ? Urgency::kSignals : Urgency::kSeries;
+  if (meaning.surprises) return Urgency::kChanges;
+  const bool of_host = !trial.faults.empty() && RowOf(trial.faults.front().kind).OfHost();
+  return of_host ? Urgency::kFailedCalls : Urgency::kOther;
 }
 
 Nanos DisturbanceBegin(const Trial& trial, const ProgramOutcome& run) {

@@ -28,6 +28,11 @@ struct DisturbanceMeaning {
 
 [[nodiscard]] DisturbanceMeaning MeaningOf(const Trial& trial);
 
+// A search that has little time should run trials in this order. The first kinds have few trials,
+// and find the defects that users meet most often.
+enum class Urgency : uint8_t { kChanges, kServiceGoes, kSeries, kSignals, kOther, kFailedCalls };
+[[nodiscard]] Urgency UrgencyOf(const Trial& trial);
+
 // Returns the fault of the trial that was injected. Null: it is one of the baseline's plan.
 [[nodiscard]] const Fault* FaultOf(const Injection& injection, const Baseline& baseline,
                                    const Trial& trial);
