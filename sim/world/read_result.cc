@@ -12,6 +12,7 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/ending.h"
+#include "sim/world/ending.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -150,6 +151,7 @@ void TakeNotes(const WorldMemory& world, RunResult& run) {
   }
   run.missed_events = state.tracks && state.has_events && !state.dispatches;
   run.notes += "blocks " + std::to_string(state.blocks) + "\n";
+  if (state.lacking_call != 0) run.notes += "lacks " + NameOfKnownCall(state.lacking_call) + "\n";
   constexpr int kLastPlainSignal = 31;  // the next two are the C library's
   for (int signal = 1; signal <= kLastPlainSignal; ++signal) {
     if ((state.handled >> (signal - 1) & 1) != 0)

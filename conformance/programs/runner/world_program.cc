@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <map>
 #include <mutex>
 #include <numeric>
@@ -371,7 +372,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   outcome.trace = std::move(ended.trace);
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   outcome.crashed = ended.crash;
-  outcome.tracked = TrackedIn(outcome.trace);
+  std::ranges::move(TrackedIn(outcome.trace), std::back_inserter(outcome.tracked));
   if (ended.encoded_keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = ended.encoded_keys);
   outcome.keys = last_lines_;
   // The files of the first run are read in each run, even in one that has not written them.

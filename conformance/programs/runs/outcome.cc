@@ -122,6 +122,11 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       ReadLogged(line, outcome);
     } else if (word == "told") {
       AddIfNew(std::string(line), outcome.told);
+    } else if (word == "lacks") {
+      outcome.lacking_call = line;
+    } else if (word == "tracks") {
+      const int32_t mask = ParseNumber<int32_t>(TakeWord(line)).value_or(0);
+      outcome.tracked.push_back({ParseTraceKey(line).value_or(""), mask});
     } else if (word == "listens") {
       outcome.listens = true;
     } else if (word == "place") {

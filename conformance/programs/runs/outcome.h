@@ -52,7 +52,7 @@ struct ProgramOutcome {
   std::vector<std::string> injected;  // where the first faults were injected
   std::string where;                  // where the program crashed, or where its world ended it
   std::vector<int> handled;           // signals for which the program had a handler
-  std::vector<TrackedKey> tracked;    // at the end
+  std::vector<TrackedKey> tracked;    // at the end; without a preloaded library, at any time
   int64_t blocks = 0;                 // blocks of memory that the program has at the end
   std::string keys;                   // the service's map at the end: a line "KEY VALUE" for each
   std::vector<std::string> wrote;     // files that the program created or rewrote
@@ -63,6 +63,7 @@ struct ProgramOutcome {
   bool listens = false;  // the program has opened a socket for requests
   std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
   std::string refused;                  // the first service of corosync that is not simulated
+  std::string lacking_call;             // the first of its system calls that a world lacks
   std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
   std::vector<std::string> told;        // what the world could not do for the program
   int crashed = 0;  // in a world: the signal by which a process has crashed first

@@ -51,7 +51,11 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
   if (IsListed(run.ending.status, exits)) return {};
-  const std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
+  std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
+  if (!run.lacking_call.empty()) {
+    fails +=
+        "; a world lacks the system call " + run.lacking_call + ", so it has got ENOSYS for that";
+  }
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
   if (run.ending.kind == EndingKind::kExit) {
     if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {

@@ -69,6 +69,12 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
   std::string key;
   std::string value;
   if (!request.key.empty()) AppendTraceKey(request.key, key);
+  // The trace has no calls of a program into which nothing can be preloaded.
+  constexpr int kMostNotedTrackers = 64;
+  if (request.id == static_cast<int32_t>(wire::Operation::kTrackAdd) && !TheProgram().tracks &&
+      noted_trackers_++ < kMostNotedTrackers) {
+    TheProgram().Note("tracks " + std::to_string(request.number) + " " + key + "\n");
+  }
   const bool sets = request.id == static_cast<int32_t>(wire::Operation::kSet);
   if (sets) AppendTraceValue(request.type, request.value, value);
   TraceWriter& line = Line('|').Word("service").Field("connection", connection);

@@ -45,6 +45,7 @@ class ServiceTrace : public server::Surroundings {
   std::vector<Fault> faults_;
   TraceWriter trace_;
   int input_;
+  int noted_trackers_ = 0;
   int64_t inputs_left_ = 0;  // the steps `input` still to come; the last one closes `input_`
 };
 

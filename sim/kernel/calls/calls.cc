@@ -46,7 +46,13 @@ struct Row {
 };
 
 long PassOn(Call& call) { return call.Pass(); }
-long Missing(Call& /*call*/) { return -ENOSYS; }
+long Missing(Call& call) {
+  // The C library tries clone3 for each thread, and does without.
+  if (int& first = TheProgram().lacking_call;
+      first == 0 && Me().of_program && call.number != SYS_clone3)
+    first = static_cast<int>(call.number);
+  return -ENOSYS;
+}
 
 // Calls from this number on were added in Linux 5.17 or later. They fail with ENOSYS.
 constexpr size_t kCalls = 450;

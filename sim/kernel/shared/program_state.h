@@ -115,6 +115,7 @@ struct ProgramState {
   bool has_events;   // the service has sent an event
   Nanos last_event;  // the time of the last request, or step of others
   int crash;         // the signal that has ended a counted process first
+  int lacking_call;  // the first system call that has failed because a world lacks it; 0: none
   int64_t signs;     // signals that the program's processes have sent to others
   bool reboots;      // some process has called reboot(2)
   uint64_t changes;
@@ -129,6 +130,7 @@ struct ProgramState {
   //   handler SIGTERM                            it had a handler for this signal
   //   wrote /srv/app.state                       a file that it created or replaced
   //   edges 17.1 18.3                            edges of its code that it took (edges.h)
+  //   tracks 7 app.level                         a tracker that only the service has seen
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
