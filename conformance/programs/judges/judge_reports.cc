@@ -4,6 +4,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
@@ -57,6 +58,23 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
                         "an exception leaves its callback, which loses the change: " +
                             QuotedLine(what == errors.end() ? *lost : *what),
                         "exception"};
+}
+
+MaybeFinding JudgeTraceback(const Baseline& baseline, const Trial& trial,
+                            const ProgramOutcome& run) {
+  const auto is_trial = [&trial](const Step& change) {
+    return trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].key == change.key &&
+           trial.steps[0].value == change.value;
+  };
+  if (std::ranges::none_of(baseline.harmful, is_trial) || TracebackIn(run).empty()) return {};
+  // Python names the exception below its traceback.
+  const std::vector<std::string> errors = SplitLines(run.errors);
+  const auto first = std::ranges::find(errors, TracebackIn(run));
+  const auto what = std::find_if_not(first, errors.end(), &IsTrace);
+  return ProgramFinding{FindingKind::kCrash,
+                        "it prints a traceback when " + *trial.steps[0].key +
+                            " changes: " + QuotedLine(what == errors.end() ? *first : *what),
+                        "traceback"};
 }
 
 }  // namespace programs

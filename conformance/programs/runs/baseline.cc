@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
 #include "conformance/programs/runs/subject.h"
@@ -206,6 +207,11 @@ class Maker {
   ErrorOr<Baseline> MakeWithNotes(const Plan& plan) {
     auto baseline = Make(plan);
     if (baseline) {
+      for (const Step& change : baseline->harmful) {
+        baseline->told.push_back("it fails when " + *change.key + " becomes " +
+                                 FormatValue(*change.value) +
+                                 ", so its other runs lack this change");
+      }
       baseline->told.insert(baseline->told.begin(), notes_.begin(), notes_.end());
       return baseline;
     }
@@ -229,11 +235,7 @@ class Maker {
       return Error(error_);
     }
     KeepNotes(baseline.run);
-    const std::vector<int>& exits = options_.expected.exits;
-    if (const std::string why = WhyUnfit(baseline.run, exits.empty() ? std::vector<int>{0} : exits);
-        !why.empty()) {
-      return Error(why);
-    }
+    if (const std::string why = WhyUnfit(baseline.run, exits()); !why.empty()) return Error(why);
     baseline.told = NotesAbout(baseline.run);
     for (const std::string& word : options_.command) baseline.words.AddName(word);
     for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
@@ -293,12 +295,53 @@ class Maker {
     return true;
   }
 
+  [[nodiscard]] std::vector<int> exits() const {
+    return options_.expected.exits.empty() ? std::vector<int>{0} : options_.expected.exits;
+  }
+
+  [[nodiscard]] bool Fails(const ProgramOutcome& run) const {
+    return !WhyUnfit(run, exits()).empty() || !TracebackIn(run).empty() ||
+           !SanitizerReport(run.errors).empty();
+  }
+
+  // Runs a plan to which changes and then a signal were added, behind its `given` steps. Leaves out
+  // each change that makes the program fail.
+  bool RunWithAddedSteps(Baseline& baseline, size_t given) {
+    if (!RunAfresh(baseline.plan, baseline.run)) return false;
+    if (!Fails(baseline.run)) return true;
+    Plan plan = baseline.plan;
+    const auto first = plan.steps.begin() + static_cast<ptrdiff_t>(given);
+    const std::vector<Step> changes(first, plan.steps.end() - 1);
+    plan.steps.erase(first, plan.steps.end() - 1);
+    NumberSteps(plan);
+    ProgramOutcome run;
+    if (changes.empty()) return true;
+    if (!RunAfresh(plan, run)) return false;
+    if (Fails(run)) return true;
+    baseline.plan = plan;
+    baseline.run = std::move(run);
+    for (const Step& change : changes) {
+      plan = baseline.plan;
+      plan.steps.insert(plan.steps.end() - 1, change);
+      NumberSteps(plan);
+      if (!RunAfresh(plan, run)) return false;
+      if (Fails(run)) {
+        baseline.harmful.push_back(change);
+      } else {
+        baseline.plan = plan;
+        baseline.run = run;
+      }
+    }
+    return true;
+  }
+
   bool RunToEnd(Baseline& baseline) {
     GiveHorizon(baseline.plan);
     if (!RunAfresh(baseline.plan, baseline.run)) return false;
     if (EndsItself(baseline.run) || !HangIn(baseline.run).empty()) return true;
+    const size_t given = baseline.plan.steps.size();
     AddChangesAndSignal(baseline.run, baseline.plan);
-    return RunAfresh(baseline.plan, baseline.run);
+    return RunWithAddedSteps(baseline, given);
   }
 
   bool RunBesideCorosync(Baseline& baseline) {
@@ -317,7 +360,7 @@ class Maker {
     Baseline daemon = baseline;
     if (!has_signal && (!ends || leaves)) {
       AddDaemonsEnd(baseline.run, daemon.plan);
-      if (!RunAfresh(daemon.plan, daemon.run)) return false;
+      if (!RunWithAddedSteps(daemon, plan.steps.size())) return false;
     }
     daemon.signal_ns = EndSignalOf(daemon.plan);
     const Life life = LifeIn(daemon.run.trace, daemon.signal_ns);

@@ -6,6 +6,7 @@
 //
 // A program that does not end by itself gets three things that its plan does not have: changes of
 // the keys that it tracks or reads again and again, SIGTERM an hour later, and a horizon.
+// A change at which it fails is left out of the baseline, and becomes a trial.
 //
 // Beside the real corosync such a program is a daemon, and has less time (trials/daemon_trials.h).
 //
@@ -55,6 +56,7 @@ struct Baseline {
   LineCounts lines;                 // of standard output, which every correct run prints
   LineCounts errors;                // of standard error
   std::vector<Between> between;     // moments at which a change can mislead the program
+  std::vector<Step> harmful;        // changes that it would get, but does not survive
   std::vector<int> survived;        // signals after which the program goes on
   std::vector<Response> responses;  // what the program does for changes of keys
   std::string steady_keys;          // the map at the end, without keys that differ from run to run

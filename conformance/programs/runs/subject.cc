@@ -99,6 +99,13 @@ std::string HangIn(const ProgramOutcome& run) {
   return is_deadlock || run.end_ns - asked_ns >= kLong ? function : "";
 }
 
+std::string TracebackIn(const ProgramOutcome& run) {
+  for (const std::string& line : SplitLines(run.errors)) {
+    if (Vocabulary().Says(Topic::kTraceback, line)) return line;
+  }
+  return {};
+}
+
 std::string HowToAsk() {
   return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
          "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "

@@ -23,6 +23,9 @@ inline namespace programs {
 [[nodiscard]] std::string HowToAsk();
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 
+// Returns the first line of a traceback on standard error. Empty: there is none.
+[[nodiscard]] std::string TracebackIn(const ProgramOutcome& run);
+
 // Whether the program ended, and does not wait for something that may still come.
 [[nodiscard]] bool EndsItself(const ProgramOutcome& run);
 

@@ -24,6 +24,7 @@ enum class Topic : uint8_t {
   kLead,
   kOff,  // a key's value that means "off"
   kTerminal,
+  kTraceback,  // of an exception or a panic that nobody has handled
   kCount,
 };
 [[nodiscard]] std::string_view ExpressionOf(Topic topic);

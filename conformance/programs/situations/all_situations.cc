@@ -29,6 +29,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
     AddServiceGone(baseline, trials);
     AddStream(baseline, trials);
   }
+  for (const Step& change : baseline.harmful) trials.push_back({{}, {change}});
   return trials;
 }
 
