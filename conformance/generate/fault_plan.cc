@@ -171,6 +171,8 @@ class Generator : private Choices {
       case FaultField::kCall:
         if (OneIn(2)) fault.call = LibcCall::poll;
         return;
+      case FaultField::kFor:
+        return;
     }
   }
 };

@@ -225,7 +225,7 @@ Json FaultSchema() {
       const auto field = static_cast<FaultField>(i);
       if (!row.Takes(field)) continue;
       takes.push_back(FaultFieldNames()[i]);
-      if (field != FaultField::kCall) needs.push_back(FaultFieldNames()[i]);
+      if (!IsOptional(field)) needs.push_back(FaultFieldNames()[i]);
     }
     fault["allOf"].push_back(
         {{"if", {{"properties", {{"fault", {{"pattern", Exactly(row.name)}}}}}}},

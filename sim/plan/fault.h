@@ -56,7 +56,8 @@ inline constexpr size_t kFaultKindCount = 0
   X(kSignal,   "signal")         \
   X(kJump,     "jump")           \
   X(kDelay,    "delay")          \
-  X(kCall,     "call")
+  X(kCall,     "call")           \
+  X(kFor,      "for")
 // clang-format on
 
 enum class FaultField : uint8_t {
@@ -70,6 +71,14 @@ using FaultFieldSet = uint16_t;
 [[nodiscard]] constexpr FaultFieldSet Bit(FaultField field) {
   return static_cast<FaultFieldSet>(1U << static_cast<unsigned>(field));
 }
+
+[[nodiscard]] constexpr bool IsOptional(FaultField field) {
+  return field == FaultField::kCall || field == FaultField::kFor;
+}
+
+// A refusal that lasts ends after so many connections at the latest. A client that spins would
+// otherwise make millions.
+inline constexpr int64_t kMostRefusals = 1000;
 
 // What a fault means to a judge.
 enum class FaultMeaning : uint8_t {
@@ -101,7 +110,7 @@ struct FaultRow {
   std::string_view name;  // with "*" for the name of a call
   FaultMeaning meaning;
   FaultCounts counts;
-  FaultFieldSet fields;  // all are required, except kCall of host.signal
+  FaultFieldSet fields;  // all are required, unless IsOptional
   std::string_view sentence;
 
   [[nodiscard]] bool Takes(FaultField field) const { return (fields & Bit(field)) != 0; }
@@ -141,7 +150,7 @@ struct Fault {
 
   int32_t number = 0;  // errno, cs_error_t, revents (bits of poll(2)) or signal
   int64_t size = 0;    // bytes, or the false number of a message
-  Nanos delay_ns = 0;  // or how far a clock jumps, which may be negative
+  Nanos delay_ns = 0;  // or how long it lasts, or how far a clock jumps, which may be negative
 
   // For a fault of the host: it counts the calls of all processes that run this program. Empty: it
   // counts those of the client, or of the process that the command starts.

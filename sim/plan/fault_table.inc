@@ -67,8 +67,8 @@ CMAPSIM_FAULT(kServiceRingGarbage, "service.ring.garbage", kLies, kChunks, 0,
     "The nth chunk that the service writes into a ring lacks the mark of a chunk. Sockets have no such mark.")
 CMAPSIM_FAULT(kServiceAcceptDelay, "service.accept.delay", kDelays, kConnections, CMAPSIM_F(kDelay),
     "The service answers the nth request for a connection `delay` later.")
-CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno),
-    "The service refuses the nth connection: it answers the set-up with `errno` and closes the stream.")
+CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno) | CMAPSIM_F(kFor),
+    "The service refuses the nth connection: it answers the set-up with `errno` and closes the stream. With `for` it goes on refusing for that long, up to 1,000 times.")
 CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kRequests, 0,
     "The service closes the connection of the nth request, does not carry the request out, and forgets the connection's trackers and iterators.")
 CMAPSIM_FAULT(kServiceProcessKill, "service.process.kill", kKills, kRequests, 0,

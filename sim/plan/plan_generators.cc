@@ -114,7 +114,7 @@ Gen<Fault> GenFault() {
     if (RowOf(fault.kind).OfHost() && *gen::arbitrary<bool>()) fault.process = {'a', '.', 'o'};
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
-      if (field == FaultField::kCall && *gen::arbitrary<bool>()) continue;  // it may be left out
+      if (IsOptional(field) && *gen::arbitrary<bool>()) continue;
       if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, GenerateMember());
     }
     return fault;

@@ -66,8 +66,14 @@ std::optional<Nanos> Endpoint::Accept(ClientId client) {
 int Endpoint::Refusal(ClientId client) {
   const auto begun = begun_.extract(client);
   const int64_t connection = begun.empty() ? counts_.connections : begun.mapped();
-  const Fault* const fault = inject_(FaultKind::kServiceAcceptRefuse, connection, {});
-  return fault != nullptr ? fault->number : 0;
+  const bool lasts = lasting_.left > 0 && below_.Now() < lasting_.until_ns;
+  const Fault* const fault =
+      inject_(FaultKind::kServiceAcceptRefuse, lasts ? lasting_.connection : connection, {});
+  if (fault == nullptr) return 0;
+  if (!lasts && fault->delay_ns > 0)
+    lasting_ = {connection, below_.Now() + fault->delay_ns, kMostRefusals};
+  --lasting_.left;
+  return fault->number;
 }
 
 bool Endpoint::Admit(ClientId client) {
@@ -219,6 +225,7 @@ void Endpoint::Forget(ClientId client) {
 }
 
 void Endpoint::ForgetAll() {
+  lasting_ = {};
   begun_.clear();
   overtaken_.clear();
   waiting_.clear();

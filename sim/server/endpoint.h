@@ -134,6 +134,12 @@ class Endpoint {
   const wire::InjectFn& inject_;
   Counts& counts_;
   int64_t request_ = 0;
+  // While a refusal lasts, its fault is injected again under the number of its first connection.
+  struct {
+    int64_t connection = 0;
+    Nanos until_ns = 0;
+    int64_t left = 0;
+  } lasting_;
   // The number of a connection whose answer is delayed, or of a request at which the process has
   // stopped.
   std::map<ClientId, int64_t> begun_;

@@ -44,7 +44,7 @@ Fault ExampleFault(std::string_view name) {
     fault.kind = row.kind;
     fault.call = row.kind == FaultKind::kHostReady ? LibcCall::poll : LibcCall::recv;
   }
-  fault.delay_ns = row.Takes(FaultField::kJump) ? -kHour : kDay;
+  fault.delay_ns = row.Takes(FaultField::kJump) ? -kHour : row.Takes(FaultField::kFor) ? 0 : kDay;
   fault.size = 16;
   if (row.Takes(FaultField::kErrno)) {
     const auto documented =

@@ -182,6 +182,7 @@ void VisitField(FaultField field, F& fault, Visit visit) {
     case FaultField::kJump:
       return visit(fault.delay_ns, Jump());
     case FaultField::kDelay:
+    case FaultField::kFor:
       return visit(fault.delay_ns, Duration());
     case FaultField::kCall:
       return visit(fault.call, Call());

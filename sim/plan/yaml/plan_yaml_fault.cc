@@ -85,7 +85,7 @@ Fault ReadFault(const YamlNode& node) {
       Fail(*fields.Name(index), name.text + " takes no field " + Quoted(FaultFieldNames()[i]) +
                                     "; expected one of " + TakenNames(row));
     }
-    if (field == FaultField::kCall && fields.Value(index) == nullptr) continue;
+    if (IsOptional(field) && fields.Value(index) == nullptr) continue;
     VisitField(field, fault, [&]<typename T>(T& member, const auto& form) {
       member = static_cast<T>(form.Read(fields.Needed(index)));
     });
@@ -108,6 +108,7 @@ void AppendFault(const Fault& fault, std::string& out) {
     const auto field = static_cast<FaultField>(i);
     if (!row.Takes(field)) continue;
     if (field == FaultField::kCall && fault.call == LibcCall::kCount) continue;
+    if (field == FaultField::kFor && fault.delay_ns == 0) continue;
     out.append(", ").append(FaultFieldNames()[i]).append(": ");
     VisitField(field, fault, [&out](auto member, const auto& form) { out += form.Text(member); });
   }
