@@ -12,6 +12,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/situations/bursts.h"
+#include "conformance/programs/situations/early_service.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/new_keys.h"
@@ -263,6 +264,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
     auto broken = JudgeExpected(baseline_, trial, run, twins);
     return broken ? broken : found;
   };
+  if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
     if (!finding) finding = JudgeTraceback(baseline_, trial, run);

@@ -4,6 +4,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/bursts.h"
+#include "conformance/programs/situations/early_service.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/service_gone.h"
@@ -30,6 +31,8 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
     AddStream(baseline, trials);
   }
   for (const Step& change : baseline.harmful) trials.push_back({{}, {change}});
+  AddLongRefusal(trials);
+  AddDeathsAfterReplies(baseline, trials);
   return trials;
 }
 

@@ -46,6 +46,7 @@ void AddFault(const Fault& fault, DisturbanceMeaning& meaning) {
     default:
       break;
   }
+  if (RowOf(fault.kind).Takes(FaultField::kFor) && fault.delay_ns > 0) meaning.takes_time = true;
   if (fault.kind != FaultKind::kHostSignal) return;
   meaning.signals = true;
   if (!OnlyTells(fault.number)) meaning.ends = true;

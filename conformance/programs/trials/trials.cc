@@ -302,7 +302,15 @@ std::string DisturbanceText(const Trial& trial) {
   if (const int signal = LostSignal(trial); signal != 0) {
     return "host.signal " + SignalName(signal) + " before it waits";
   }
+  const Fault* const only = trial.faults.size() == 1 ? &trial.faults.front() : nullptr;
+  if (only != nullptr && only->kind == FaultKind::kHostDelay && trial.size() == 2 &&
+      trial.steps == std::vector{ServiceAt(ServiceAction::kKill, LastStep(trial.steps))} &&
+      only->delay_ns < kSecond) {
+    return "service.process.kill after a reply";
+  }
   std::string text = FaultsText(trial.faults);
+  if (only != nullptr && RowOf(only->kind).Takes(FaultField::kFor) && only->delay_ns > 0)
+    text += " for " + FormatDuration(only->delay_ns);
   Op before = Op::kSleep;
   for (const Step& step : trial.steps) {
     const bool service = step.op == Op::kService;

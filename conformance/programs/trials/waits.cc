@@ -16,14 +16,11 @@
 
 namespace cmapsim {
 inline namespace programs {
-namespace {
 
 bool Sleeps(LibcCall call) {
   return call == LibcCall::sleep || call == LibcCall::usleep || call == LibcCall::nanosleep ||
          call == LibcCall::clock_nanosleep;
 }
-
-}  // namespace
 
 std::vector<Wait> WaitsIn(std::string_view trace) {
   std::vector<Wait> waits;

@@ -28,6 +28,7 @@ struct Wait {
   [[nodiscard]] bool TimedOut() const { return timeout_ns >= 0 && end_ns - begin_ns >= timeout_ns; }
 };
 
+[[nodiscard]] bool Sleeps(LibcCall call);
 [[nodiscard]] std::vector<Wait> WaitsIn(std::string_view trace);
 
 // Tells whether the program ends before anybody asks it to.
