@@ -10,6 +10,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
+#include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/subject.h"
@@ -505,7 +506,12 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
                           "corosync"};
   }
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {
-    return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, report};
+    ProgramFinding finding = {FindingKind::kCrash, "a sanitizer reports " + report, report};
+    ProgramOutcome crashed = run;
+    crashed.where = StackOfReport(run);
+    if (SiteOf(crashed.where).in_library)
+      finding.library = LibraryFault(baseline, trial, crashed, finding.kind);
+    return finding;
   }
   // After many repetitions the output cannot be compared with the baseline's, but the ending can.
   const EndingKind end = run.ending.kind;

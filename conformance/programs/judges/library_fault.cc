@@ -7,6 +7,8 @@
 #include <set>
 #include <vector>
 
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/subject.h"
@@ -245,6 +247,8 @@ std::string LibraryFault(const Baseline& baseline, const Trial& trial, const Pro
 }
 
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
+  if (const std::string report = SanitizerReport(run.errors); !report.empty())
+    return !IsReportOfSignal(report);
   const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
   return std::ranges::any_of(
       said, [&](const std::string& line) { return baseline.words.Says(Topic::kCorruption, line); });

@@ -27,7 +27,7 @@ const TopicWords& WordsOn(Topic topic) {
        "^[^{}=\"#]* failed[^{}=\"#]*$"},
       {"unknown|n/a|\\bnan\\b|\\bnull\\b|unavailable|waiting|stale|\\?"},
       {"\\b(unset|not set|no such|absent|deleted|removed|default|off|left)\\b"},
-      {"free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|buffer overflow|Sanitizer"},
+      {"free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|buffer overflow"},
       {"(^|[^a-z])((up|ok|success|connected|healthy|valid|available|reachable|fresh)[\": =]+"
        "(0|false|no)|(errors?|failed|stale)[\": =]+(1|true|yes))\\b",
        true},
