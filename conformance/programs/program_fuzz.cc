@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <bit>
+#include <deque>
+#include <iterator>
 #include <map>
 #include <numeric>
 #include <set>
@@ -10,6 +12,9 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
+#include "conformance/programs/situations/all_situations.h"
+#include "conformance/programs/situations/further_reaction.h"
+#include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trial_generator.h"
 #include "conformance/search/lists.h"
 #include "sim/core/fnv.h"
@@ -54,6 +59,7 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
 
 constexpr size_t kRound = 64;
 constexpr uint64_t kFreshOneIn = 4;
+constexpr int64_t kWrittenOneIn = 4;  // the share of a round for the trials of a sweep
 
 // The data of one transport.
 struct Ground {
@@ -63,13 +69,14 @@ struct Ground {
   const Baseline baseline;
   RunJudge judge;
   const TrialGenerator generator;
+  FurtherTrials further{baseline};
 };
 
 struct Result {
   ProgramOutcome run;
   MaybeFinding finding;
-  std::vector<uint64_t> features;
-  std::string problem;
+  std::vector<uint64_t> features = {};
+  std::string problem = {};
 };
 
 class Fuzzer {
@@ -84,6 +91,10 @@ class Fuzzer {
       if (auto made = MakeGround(transport); !made) return Error(made.error());
     }
     report_.baseline = grounds_.at(given_.transport).baseline;
+    for (ProgramFinding& finding : FindingsOfBaseline(report_.baseline)) {
+      Result result = {.run = report_.baseline.run, .finding = std::move(finding)};
+      TakeFinding({{}, given_.transport}, result);
+    }
     std::vector<FuzzCase> round = GenerateRound();
     do {
       RunRound(round);
@@ -110,9 +121,24 @@ class Fuzzer {
         .end_ns = baseline->run.end_ns,
         .calls = std::accumulate(counts->calls.begin(), counts->calls.end(), int64_t{0}),
         .threads = 1 + counts->calls[static_cast<size_t>(LibcCall::pthread_create)]};
-    TrialGenerator generator(TrialsOf(*baseline, *counts, options_.unfair), quiet);
+    std::vector<Trial> pieces = TrialsOf(*baseline, *counts, options_.unfair);
+    if (transport == given_.transport) {
+      // The generator draws single faults often enough.
+      std::ranges::copy_if(pieces, std::back_inserter(written_),
+                           [](const Trial& trial) { return trial.faults.size() != trial.size(); });
+      std::ranges::move(TrialsOfSituations(*baseline), std::back_inserter(written_));
+      std::ranges::stable_sort(written_, {}, &UrgencyOf);
+    }
+    TrialGenerator generator(std::move(pieces), quiet, ChangeGenerator(*baseline));
     grounds_.try_emplace(transport, std::move(*baseline), std::move(generator));
     return {};
+  }
+
+  // A program that has gone on after a fault must still react (further_reaction.h).
+  void AskForFurtherReactions() {
+    for (auto& [run, trial] : grounds_.at(given_.transport).further.Take()) {
+      if (ways_.insert(run.way).second) written_.push_back(std::move(trial));
+    }
   }
 
   std::vector<FuzzCase> GenerateRound() {
@@ -125,7 +151,13 @@ class Fuzzer {
       round.push_back({options_.corpus[i].trial, TransportFor(options_.corpus[i].transport)});
     }
     if (!round.empty()) return round;
+    AskForFurtherReactions();
     for (int64_t i = 0; i < std::min<int64_t>(kRound, left); ++i) {
+      if (i % kWrittenOneIn == 0 && !written_.empty()) {
+        round.push_back({std::move(written_.front()), given_.transport, /*is_written=*/true});
+        written_.pop_front();
+        continue;
+      }
       if (corpus_.empty() || random_.Below(kFreshOneIn) == 0) {
         const Transport transport =
             TransportFor(random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm);
@@ -142,11 +174,11 @@ class Fuzzer {
   void RunRound(const std::vector<FuzzCase>& round) {
     std::vector<Result> results(round.size());
     InThreads(round.size(), runners_.size(),
-              [&](size_t job, size_t i) { results[i] = RunCase(round[i], *runners_[job]); });
+              [&](size_t job, size_t i) { results[i] = RunCase(round[i], i, *runners_[job]); });
     for (size_t i = 0; i < round.size() && report_.problem.empty(); ++i) Take(round[i], results[i]);
   }
 
-  Result RunCase(const FuzzCase& one, ProgramRunner& runner) {
+  Result RunCase(const FuzzCase& one, size_t index, ProgramRunner& runner) {
     Ground& ground = grounds_.at(one.transport);
     Result result;
     auto run = runner.Run(PlanOf(ground.baseline, one.trial));
@@ -155,7 +187,13 @@ class Fuzzer {
       return result;
     }
     result.finding = ground.judge.Find(one.trial, *run, runner);
-    result.features = FeaturesOf(*run);
+    // A written trial must not be mutated, so it stays out of the corpus.
+    if (!one.is_written) result.features = FeaturesOf(*run);
+    const bool is_one_fault =
+        one.trial.size() == 1 && one.trial.faults.size() == 1 && run->injections().size() == 1;
+    if (is_one_fault && !result.finding && !ground.baseline.daemon &&
+        one.transport == given_.transport)
+      ground.further.Add(index, one.trial, *run);
     if (result.finding || MayNeedPreemption(one.trial, *run)) result.run = std::move(*run);
     return result;
   }
@@ -204,6 +242,8 @@ class Fuzzer {
   FuzzWatch& watch_;
   Random random_;
   std::map<Transport, Ground> grounds_;
+  std::deque<Trial> written_;   // trials of a sweep that have not run yet
+  std::set<std::string> ways_;  // in which the program has gone on after a fault
   std::vector<FuzzCase> corpus_;
   std::set<uint64_t> features_;
   std::set<std::string> met_;     // keys of findings before shrinking

@@ -4,6 +4,8 @@
 //   const auto report = FuzzProgram(plan, runners, options, watch);
 //   report->causes;          // like those of a sweep
 //
+// A quarter of the runs are the situations of a sweep, until each has run once.
+//
 // Trials are generated in rounds, and what a round found guides the next one. So the same seed and
 // the same corpus give the same runs, whatever the number of runners.
 #pragma once
@@ -25,6 +27,7 @@ inline namespace programs {
 struct FuzzCase {
   Trial trial;
   Transport transport = Transport::kShm;
+  bool is_written = false;  // it is a trial of a sweep, and not generated
 };
 
 struct ProgramFuzzOptions {

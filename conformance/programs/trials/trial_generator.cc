@@ -49,6 +49,11 @@ void TrialGenerator::AddPiece(Trial& trial, Random& random) const {
     std::ranges::stable_sort(trial.switches, {}, &Switch::at);
     return;
   }
+  if (changes_.has_keys() && random.Below(3) == 0) {
+    for (uint64_t i = random.Below(kPiecesMost) + 1; i > 0; --i)
+      changes_.Append(trial.steps, random);
+    return;
+  }
   const Trial& piece = pieces_[random.Below(pieces_.size())];
   trial.faults.insert(trial.faults.end(), piece.faults.begin(), piece.faults.end());
   trial.steps.insert(trial.steps.end(), piece.steps.begin(), piece.steps.end());
@@ -80,7 +85,7 @@ void TrialGenerator::Move(Fault& fault, Random& random) const {
 
 Trial TrialGenerator::Mutated(Trial trial, Random& random) const {
   for (uint64_t changes = random.Below(3) + 1; changes > 0; --changes) {
-    switch (random.Below(6)) {
+    switch (random.Below(7)) {
       case 0:
         DropAny(trial.faults, random);
         break;
@@ -98,6 +103,9 @@ Trial TrialGenerator::Mutated(Trial trial, Random& random) const {
           Any(trial.steps, random).after_ns =
               static_cast<Nanos>(random.Below(static_cast<uint64_t>(quiet_.end_ns) + 1));
         }
+        break;
+      case 5:
+        changes_.Mutate(trial.steps, random);
         break;
       default:
         AddPiece(trial, random);

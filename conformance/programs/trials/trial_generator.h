@@ -1,16 +1,19 @@
 // Generates the disturbance for a run of a fuzzed program: faults, steps and switches.
 //
-//   TrialGenerator generator(TrialsOf(baseline, counts, false), {.end_ns = ..., .calls = ...});
+//   TrialGenerator generator(TrialsOf(baseline, counts, false), {.end_ns = ..., .calls = ...},
+//                            ChangeGenerator(baseline));
 //   Trial fresh = generator.Fresh(random);
 //   Trial next = generator.Mutated(fresh, random);
 //
-// Trials consist of the pieces that a sweep tries one at a time, at other points and times.
+// Trials consist of the pieces that a sweep tries one at a time, at other points and times,
+// and of generated changes of keys.
 #pragma once
 
 #include <cstdint>
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/trials/change_generator.h"
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/random.h"
 #include "sim/core/time.h"
@@ -28,8 +31,8 @@ struct QuietRun {
 class TrialGenerator {
  public:
   // `pieces`: at least one.
-  TrialGenerator(std::vector<Trial> pieces, const QuietRun& quiet)
-      : pieces_(std::move(pieces)), quiet_(quiet) {}
+  TrialGenerator(std::vector<Trial> pieces, const QuietRun& quiet, ChangeGenerator changes)
+      : pieces_(std::move(pieces)), quiet_(quiet), changes_(std::move(changes)) {}
 
   [[nodiscard]] Trial Fresh(Random& random) const;
   [[nodiscard]] Trial Mutated(Trial trial, Random& random) const;
@@ -40,6 +43,7 @@ class TrialGenerator {
 
   std::vector<Trial> pieces_;
   QuietRun quiet_;
+  ChangeGenerator changes_;
 };
 
 }  // namespace programs
