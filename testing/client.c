@@ -183,6 +183,10 @@ const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
   require(offsetof(struct cmapsim_host, fair_fault), __func__);
   return g_host->fair_fault(index);
 }
+void cmapsim_inject_now(const char* fault) {
+  require(offsetof(struct cmapsim_host, inject_now), __func__);
+  for_body(__func__)->inject_now(fault);
+}
 void cmapsim_end(void) {
   require(offsetof(struct cmapsim_host, end), __func__);
   for_body(__func__)->end();

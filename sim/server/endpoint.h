@@ -32,6 +32,10 @@ namespace cmapsim::server {
 
 using Parts = std::initializer_list<std::string_view>;
 
+// In an order that arms a fault, in place of a step's number: the service then acts as if its
+// oldest client had sent a request.
+inline constexpr int64_t kAtOnce = -1;
+
 class Endpoint {
  public:
   using ClientId = int64_t;

@@ -385,19 +385,19 @@ void Leader::ObeyOrder(int user, std::string_view order) {
   int64_t number = 0;
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
   if (!plan) return TellUser(user, "error: the order cannot be decoded");
-  if (!plan->faults.empty()) return Arm(user, *plan);
+  std::memcpy(&number, order.data(), sizeof number);
+  if (!plan->faults.empty()) return Arm(user, *plan, number == kAtOnce);
   if (plan->steps.empty()) {
     const LastingState& state = service_.state();
     return TellUser(user,
                     "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
   }
-  std::memcpy(&number, order.data(), sizeof number);
   Step& step = ordered_.emplace_back(std::move(plan->steps.front()));
   step.id = static_cast<int32_t>(number);
   Order(step, user);
 }
 
-void Leader::Arm(int user, const Plan& plan) {
+void Leader::Arm(int user, const Plan& plan, bool at_once) {
   if (service_.faults().size() + plan.faults.size() > kMostFaults) {
     return TellUser(user,
                     "error: too many faults; expected at most " + std::to_string(kMostFaults));
@@ -405,7 +405,7 @@ void Leader::Arm(int user, const Plan& plan) {
   for (const Fault& fault : plan.faults) service_.Arm(fault);
   added_faults_.insert(added_faults_.end(), plan.faults.begin(), plan.faults.end());
   const bool waits = !options_.has_guest || !service_.stopped();
-  if (service_.alive()) Ask(PlanCommand(plan), {.user = waits ? user : -1});
+  if (service_.alive()) Ask(PlanCommand(plan, at_once ? kAtOnce : 0), {.user = waits ? user : -1});
   if (!service_.alive() || !waits) TellUser(user, "CS_OK");
 }
 

@@ -116,7 +116,7 @@ class Leader {
   void ReadLinesOf(int fd);
   void Obey(int user, const std::string& line);
   void ObeyOrder(int user, std::string_view order);
-  void Arm(int user, const Plan& plan);
+  void Arm(int user, const Plan& plan, bool at_once = false);
   void Trace(const Step& step, std::string_view result);
   void Conclude();
 

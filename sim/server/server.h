@@ -187,7 +187,8 @@ class Server : private Endpoint::Below {
 };
 
 // The leader and its server exchange messages of this form: a length of 4 bytes, then the bytes.
-//   'P' + the first step's number, 8 bytes + EncodePlan: carry out its steps and arm its faults
+//   'P' + the first step's number, 8 bytes + EncodePlan: carry out its steps and arm its faults;
+//       see also kAtOnce
 //   'D': return all keys
 //   'L': give all keys to the surroundings
 // The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for.

@@ -90,6 +90,11 @@ std::string Server::Obey(std::string_view command) {
       options_.faults.push_back({fault, state_.counts.Of(RowOf(fault.kind).counts)});
       faults_.Added();
     }
+    const auto is_connected = [](const auto& one) { return one.second->channel != nullptr; };
+    if (const auto client = std::ranges::find_if(clients_, is_connected);
+        first == kAtOnce && client != clients_.end()) {
+      static_cast<void>(endpoint_.Admit(client->first));
+    }
     for (const Step& step : plan->steps) {
       if (step.op == Op::kSync) {
         BeginSync(step.duration_ns);

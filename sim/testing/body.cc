@@ -20,6 +20,7 @@
 #include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
 #include "sim/testing/body_leaks.h"
+#include "sim/testing/generated_faults.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -276,7 +277,7 @@ void Body::Act(ServiceAction action) {
 
 // Faults and plans -------------------------------------------------------------------------------
 
-void Body::Inject(const char* fault, int64_t nth) {
+void Body::Inject(const char* fault, int64_t nth, bool at_once) {
   const AsHarness harness;
   used_ = true;
   if (nth < 0)
@@ -288,9 +289,14 @@ void Body::Inject(const char* fault, int64_t nth) {
   if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
     Misuse("cmapsim_inject", "a test has at most 4,095 faults");
   Fault added = parsed->faults.front();
+  if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
+    Misuse("cmapsim_inject_now", FaultName(added) +
+                                     " needs a call; expected service.process.kill, "
+                                     "service.process.restart or service.connection.close");
+  }
   // Count from now on, not from the start of the body. The service does that itself.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
-  if (const auto done = AddFault(added); !done) Misuse("cmapsim_inject", done.error());
+  if (const auto done = AddFault(added, at_once); !done) Misuse("cmapsim_inject", done.error());
 }
 
 void Body::UsePlan(const char* asker, std::string_view text, std::string_view name) {

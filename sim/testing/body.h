@@ -52,7 +52,7 @@ class Body {
   [[nodiscard]] const char* Get(const char* key);
   void Act(ServiceAction action);
   [[nodiscard]] cmapsim_service_state State();
-  void Inject(const char* fault, int64_t nth);
+  void Inject(const char* fault, int64_t nth, bool at_once = false);
   void Advance(int64_t duration_ns);
   void After(int64_t delay_ns, void (*function)(void* context), void* context);
   void UsePlan(const char* asker, std::string_view text, std::string_view name);

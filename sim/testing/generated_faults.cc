@@ -96,7 +96,8 @@ struct GeneratedFaults {
                       .weight = ShareOf(row) / static_cast<int>(variants.size()),
                       .longest_ns = LongestDelayOf(row),
                       .signal = signal,
-                      .signal_flags = signal == kRestarting ? SA_RESTART : 0});
+                      .signal_flags = signal == kRestarting ? SA_RESTART : 0,
+                      .at_any_time = NeedsNoRequest(row) ? 1 : 0});
     }
   }
 

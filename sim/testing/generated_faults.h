@@ -4,10 +4,17 @@
 
 #include <cstddef>
 
+#include "sim/plan/fault.h"
 #include "sim/testing/include/cmapsim/test.h"
 
 namespace cmapsim {
 inline namespace testing {
+
+// Whether the fault can also hit a client that is idle.
+[[nodiscard]] inline bool NeedsNoRequest(const FaultRow& row) {
+  return row.meaning == FaultMeaning::kKills || row.meaning == FaultMeaning::kRestarts ||
+         row.meaning == FaultMeaning::kCuts;
+}
 
 // As cmapsim_fair_fault.
 [[nodiscard]] const cmapsim_fault_row* GeneratedFault(size_t index);

@@ -159,4 +159,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
           BodyFor("cmapsim_note").Note(topic, {text, size});
         },
     .noted = &Noted,
+    .inject_now =
+        [](const char* fault) { BodyFor("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true); },
 };

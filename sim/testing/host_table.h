@@ -40,6 +40,7 @@ struct cmapsim_host {
   void (*end)(void); /* does not return */
   void (*note)(enum cmapsim_topic topic, const char* text, size_t size);
   const char* (*noted)(enum cmapsim_topic topic, size_t* size);
+  void (*inject_now)(const char* fault);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -13,6 +13,7 @@
 #include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/server/endpoint.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -57,7 +58,7 @@ std::string RequestStep(const Step& step) {
   return Ask(plan, step.id);
 }
 
-ErrorOr<void> AddFault(const Fault& fault) {
+ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
   Plan all = FaultsOf(TheMemory());
   all.faults.push_back(fault);
   if (HasCorosync() && !RowOf(fault.kind).OfHost()) {
@@ -79,7 +80,7 @@ ErrorOr<void> AddFault(const Fault& fault) {
   if (HasCorosync()) return {};
   Plan one;
   one.faults.push_back(fault);
-  const std::string answer = Ask(one, 0);
+  const std::string answer = Ask(one, at_once ? server::kAtOnce : 0);
   if (answer.starts_with("error: ")) return Error(answer.substr(answer.find(' ') + 1));
   return {};
 }

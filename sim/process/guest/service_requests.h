@@ -14,8 +14,9 @@ inline namespace process {
 
 // Has the service carry out a step of others, and returns its answer (sim/server/leader.h).
 std::string RequestStep(const Step& step);
-// Adds a fault to the world's plan. A fault of the service counts from now on.
-[[nodiscard]] ErrorOr<void> AddFault(const Fault& fault);
+// Adds a fault to the world's plan. A fault of the service counts from now on. `at_once`: the
+// simulated service does not wait for a request.
+[[nodiscard]] ErrorOr<void> AddFault(const Fault& fault, bool at_once = false);
 // The keys that the service had when it was stopped or killed last.
 [[nodiscard]] std::vector<FirstKey> LastKeys();
 // What the service and the world's /dev/shm still have of clients.

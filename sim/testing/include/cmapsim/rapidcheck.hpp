@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmapsim/injected_faults.hpp>
 #include <cmapsim/rapidcheck_adapter.hpp>
 #include <cmapsim/test.hpp>
 #include <cstddef>
@@ -52,10 +53,13 @@ struct Fault {
   std::chrono::nanoseconds delay{0};  // for how long it can hold the client up
   int signal = 0;                     // these two are for CatchSignal
   int signal_flags = 0;
+  // Not 0: it comes this long after Inject, and not at a request. `delay` includes this time.
+  std::chrono::nanoseconds after{0};
 
   void Inject() const {
     if (signal != 0) CatchSignal(signal, signal_flags);
-    cmapsim::Inject(fault, nth);
+    if (after.count() == 0) return cmapsim::Inject(fault, nth);
+    After(after, [text = fault] { InjectNow(text); });
   }
 };
 
@@ -64,6 +68,10 @@ inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
   if (fault.signal != 0) {
     out << "CatchSignal(SIG" << sigabbrev_np(fault.signal)
         << (fault.signal_flags == 0 ? ", 0); " : ", SA_RESTART); ");
+  }
+  if (fault.after.count() != 0) {
+    return out << "After(" << fault.after.count() / CMAPSIM_MILLISECOND << "ms, [] { InjectNow(\""
+               << fault.fault << "\"); })";
   }
   return out << "Inject(\"" << fault.fault << "\", " << fault.nth << ")";
 }
@@ -135,6 +143,9 @@ inline const std::vector<std::string>& FairFaults() {
 // of CMAPSIM_DELAYS, CMAPSIM_SIGNALS and CMAPSIM_ERRORS. A pause is a delay, and a death an error.
 inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
   constexpr size_t kLast = 20;  // small clients make few requests
+  // Half of the deaths and closes come after one of these `delays`, from 10 ms to 10 minutes.
+  constexpr size_t kFirstTime = 2;
+  constexpr size_t kTimes = 8;
   static const std::vector<internal::Delay> delays = {{"1us", CMAPSIM_MICROSECOND},
                                                       {"100us", 100 * CMAPSIM_MICROSECOND},
                                                       {"10ms", 10 * CMAPSIM_MILLISECOND},
@@ -155,15 +166,21 @@ inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
     ends.push_back((ends.empty() ? 0 : ends.back()) + static_cast<size_t>(row.weight));
   }
   // The smaller of two numbers prefers early occurrences, which more runs reach.
-  const auto make = [rows, ends](size_t share, size_t one, size_t other, size_t delay) {
+  const auto make = [rows, ends](size_t share, size_t one, size_t other, size_t delay, size_t time) {
     const auto row =
         rows.begin() + (std::upper_bound(ends.begin(), ends.end(), share) - ends.begin());
     while (delay > 0 && delays[delay].ns > row->longest_ns) --delay;
-    return internal::FaultOf(*row, static_cast<int64_t>(std::min(one, other)) + 1, delays[delay]);
+    Fault fault =
+        internal::FaultOf(*row, static_cast<int64_t>(std::min(one, other)) + 1, delays[delay]);
+    if (row->at_any_time != 0 && time >= kTimes) {
+      fault.after = std::chrono::nanoseconds(delays[kFirstTime + time - kTimes].ns);
+      fault.delay += fault.after;
+    }
+    return fault;
   };
   return rc::gen::apply(make, rc::gen::noShrink(internal::Below(ends.back())),
                         internal::Below(kLast), internal::Below(kLast),
-                        internal::Below(delays.size()));
+                        internal::Below(delays.size()), internal::Below(2 * kTimes));
 }
 
 // Generates up to eight such faults. With many more, a later one mostly repairs the harm of an
@@ -172,12 +189,26 @@ inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
   return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
+// Lets all these faults pass, and starts the service if one has killed it. `reconnect`: how long the
+// client may need to connect again. A function of your own with this name takes precedence.
+template <typename Faults>
+void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::chrono::seconds(10)) {
+  std::chrono::nanoseconds quiet = std::chrono::minutes(1);
+  for (const Fault& fault : faults) quiet += fault.delay + reconnect;
+  do {
+    if (ServiceState() == CMAPSIM_DEAD) Start();
+    Advance(quiet);
+  } while (ServiceState() != CMAPSIM_RUNNING);
+}
+
 // Runs a body in a world of its own, as a case of the property that calls this. The macros of
-// RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK.
+// RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK. After the last case of a
+// property that passes, a line on standard error says in how many cases each fault was injected.
 inline void Property(const std::function<void()>& body) {
   const internal::Outcome outcome = internal::RunBody("property", body);
   if (outcome.by_googletest) internal::TellTest(outcome);
   const rc::detail::CaseResult end = internal::CaseOf(outcome);
+  internal::InjectedFaults::OfProgram().Count(body.target_type(), end.type, outcome.result.trace);
   if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
 }
 

@@ -167,6 +167,10 @@ enum cmapsim_service_state cmapsim_state(void);
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  */
 void cmapsim_inject(const char* fault, int64_t nth);
+/* Injects service.process.kill, service.process.restart or service.connection.close at once, while
+ * the clients may be idle. It closes the oldest connection. Without a connection, and beside the
+ * real corosync, the fault waits for the next request. */
+void cmapsim_inject_now(const char* fault);
 
 /* For generators, such as those of cmapsim/rapidcheck.hpp: the faults that a correct kernel and a
  * correct service can cause, from index 0 until it returns NULL. It also works outside a body. */
@@ -178,6 +182,7 @@ struct cmapsim_fault_row {
   int64_t longest_ns; /* the longest delay to give it; 0: it takes none */
   int signal;         /* that needs a handler; 0: none */
   int signal_flags;   /* of that handler: SA_RESTART, or 0 */
+  int at_any_time;    /* 1: cmapsim_inject_now takes it, too */
 };
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index);
 

@@ -95,6 +95,8 @@ inline void Inject(const std::string& fault, int64_t nth = 1) {
   cmapsim_inject(fault.c_str(), nth);
 }
 
+inline void InjectNow(const std::string& fault) { cmapsim_inject_now(fault.c_str()); }
+
 inline std::chrono::nanoseconds Now() { return std::chrono::nanoseconds(cmapsim_now()); }
 inline void Advance(std::chrono::nanoseconds duration) { cmapsim_advance(duration.count()); }
 // An exception that leaves the function ends the body, as if the body had thrown it.
