@@ -1,4 +1,5 @@
 // RapidCheck, with the client of docs/guides/client_tests.md.
+#include <corosync/cmap.h>
 #include <gtest/gtest.h>
 #include <poll.h>
 
@@ -114,6 +115,49 @@ TEST(Faults, CanAllBeInjected) {
     for (const std::string& fault : cmapsim::FairFaults()) cmapsim::Inject(fault);
   });
   EXPECT_TRUE(result.passed) << result.message;
+}
+
+// Waits for a minute without any request. Returns the first result of a dispatch that is not CS_OK.
+cs_error_t DispatchWhileIdle() {
+  cmap_handle_t handle = 0;
+  pollfd polled = {-1, POLLIN, 0};
+  if (cmap_initialize(&handle) != CS_OK) return CS_OK;
+  cs_error_t result = cmap_fd_get(handle, &polled.fd);
+  while (result == CS_OK && cmapsim::Now() < std::chrono::minutes(1)) {
+    if (poll(&polled, 1, 10'000) > 0) result = cmap_dispatch(handle, CS_DISPATCH_ALL);
+  }
+  cmap_finalize(handle);
+  return result;
+}
+
+TEST(Faults, HitAClientThatIsIdle) {
+  for (const std::string fault :
+       {"service.process.kill", "service.process.restart, delay: 1s", "service.connection.close"}) {
+    const cmapsim::Result result = cmapsim::Run("idle", [&] {
+      cmapsim::After(std::chrono::seconds(5), [&] { cmapsim::InjectNow(fault); });
+      CMAPSIM_CHECK(DispatchWhileIdle() == CS_ERR_LIBRARY);
+      cmapsim::Advance(std::chrono::seconds(2));
+      CMAPSIM_CHECK((cmapsim::ServiceState() == CMAPSIM_DEAD) == (fault == "service.process.kill"));
+    });
+    EXPECT_TRUE(result.passed) << fault << ": " << result.message;
+  }
+  EXPECT_FALSE(cmapsim::Run("late", [] { cmapsim::InjectNow("service.reply.drop"); }).passed);
+  EXPECT_NE(
+      Sample(CMAPSIM_ERRORS).find("After(1000ms, [] { InjectNow(\"service.connection.close\"); })"),
+      std::string::npos);
+}
+
+TEST(Property, SaysWhichFaultsItHasHad) {
+  testing::internal::CaptureStderr();
+  rc::check("one fault comes", [] {
+    cmapsim::Property([] {
+      cmapsim::Inject("host.poll.errno, errno: EINTR", 0);
+      cmapsim::Inject("service.process.kill");
+      for (int i = 0; i < 2; ++i) poll(nullptr, 0, 0);
+    });
+  });
+  const std::string said = testing::internal::GetCapturedStderr();
+  EXPECT_NE(said.find("of 100 cases:\n  host.*.errno 100\nOK, passed"), said.npos) << said;
 }
 
 TEST(Faults, InterruptAWait) {

@@ -86,6 +86,7 @@ TESTS = {
         "//fixtures/programs/wrong:sources",
     ],
     "program_late_test": ["//fixtures/programs/right"],
+    "program_ordinary_test": ["//fixtures/programs:others"],
     "program_scripts_test": [
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
