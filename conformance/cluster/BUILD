@@ -30,12 +30,12 @@ embed_texts(
 
 cc_room(
     name = "cluster",
-    as_one = True,
     srcs = [
         ":checked_texts",
         ":known_defect_texts",
         ":votequorum_texts",
     ],
+    as_one = True,
     deps = [
         "//conformance/report",
         "//sim/cluster",

@@ -24,8 +24,8 @@ TEXTS = {
 
 cc_room(
     name = "fixed",
-    as_one = True,
     srcs = [":" + symbol for symbol in TEXTS],
+    as_one = True,
     deps = [
         "//conformance/generate",
         "//conformance/judge",

@@ -15,13 +15,13 @@ exports_files([
 
 cc_room(
     name = "spec",
-    as_one = True,
     srcs = [
         ":clause_texts",
         ":error_plan_texts",
         ":expectation_texts",
         ":recorded_plan_texts",
     ],
+    as_one = True,
     deps = ["//sim/plan"],
 )
 

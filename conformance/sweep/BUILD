@@ -16,8 +16,8 @@ embed_texts(
 
 cc_room(
     name = "sweep",
-    as_one = True,
     srcs = [":known_texts"],
+    as_one = True,
     deps = ["//conformance/search"],
 )
 

@@ -18,8 +18,8 @@ cc_room(
 # It can also do all that //sim/init:first_process does, so an installation has only this one.
 cc_binary(
     name = "first_process",
-    as_one = True,
     srcs = glob(["init/**/*.cc"]),
+    as_one = True,
     data = ["//sim/init/coverage:libcmapsim_coverage.so"],
     visibility = ["//visibility:public"],
     deps = [
