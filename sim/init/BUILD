@@ -7,7 +7,7 @@ load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 cc_room(
     name = "init",
     as_one = True,
-    # Each world loads its first process, and forks it twice. That is quicker without shared libraries.
+    # Each world loads its first process and forks it, which is quicker without shared libraries.
     linkopts = [
         "-l:libyaml-cpp.a",
         "-l:libstdc++.a",

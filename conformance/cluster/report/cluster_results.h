@@ -1,4 +1,4 @@
-// The results of a search of clusters as a record (recorded_target.h), and what follows from a record:
+// The results of a search of clusters as a record (recorded_target.h), and what follows from it:
 // its text, its outcome and its suite of JUnit.
 //
 //   RecordedTarget results = NewClusterRecord(seed, "*");

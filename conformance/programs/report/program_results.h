@@ -1,4 +1,4 @@
-// The results of a sweep or a fuzzing as a record (recorded_search.h), and what follows from a record:
+// The results of a sweep or a fuzzing as a record (recorded_search.h), and what follows from it:
 // the last line, the exit status and JUnit XML.
 //
 //   RecordedSearch record = {.search = "sweep", .program = {"corosync-cmapctl"}, ...};

@@ -1,4 +1,4 @@
-// What a link does to a packet. The kernel and the router of real nodes (sim/cluster/init/real) share it.
+// What a link does to a packet. The kernel and the router of real nodes share it.
 //
 //   if (auto sent = Departure(link, size, 1, now, random)) due = Arrival(link, *sent, random);
 #pragma once
