@@ -24,6 +24,7 @@ std::vector<Step> RequestsOfEachKind(int32_t connection) {
   constexpr int32_t kSlot = 900;  // which no property uses
   return {Set(kKey, Small(1), connection),
           OnKey(Op::kInc, kKey, connection),
+          Get(kKey, 8, connection),  // or else a wrong increment would be blamed on the decrement
           OnKey(Op::kDec, kKey, connection),
           Get(kKey, 8, connection),
           TrackAdd(kSlot, kKey, kTrackAll, connection),
