@@ -141,6 +141,12 @@ TEST(Faults, HitAClientThatIsIdle) {
     });
     EXPECT_TRUE(result.passed) << fault << ": " << result.message;
   }
+  EXPECT_TRUE(
+      cmapsim::Run("over sockets", [] {
+        cmapsim::Schedule{.seed = 1, .one_in = 0, .socket = true}.Begin();
+        cmapsim::After(std::chrono::seconds(5), [] { cmapsim::InjectNow("service.process.kill"); });
+        CMAPSIM_CHECK(DispatchWhileIdle() == CS_OK && cmapsim::ServiceState() == CMAPSIM_RUNNING);
+      }).passed);
   EXPECT_FALSE(cmapsim::Run("late", [] { cmapsim::InjectNow("service.reply.drop"); }).passed);
   EXPECT_NE(
       Sample(CMAPSIM_ERRORS).find("After(1000ms, [] { InjectNow(\"service.connection.close\"); })"),

@@ -91,8 +91,9 @@ std::string Server::Obey(std::string_view command) {
       faults_.Added();
     }
     const auto is_connected = [](const auto& one) { return one.second->channel != nullptr; };
+    // Over sockets, libqb never wakes a client that polls the descriptor of a dead connection.
     if (const auto client = std::ranges::find_if(clients_, is_connected);
-        first == kAtOnce && client != clients_.end()) {
+        first == kAtOnce && client != clients_.end() && options_.transport == Transport::kShm) {
       static_cast<void>(endpoint_.Admit(client->first));
     }
     for (const Step& step : plan->steps) {

@@ -3,6 +3,7 @@
 
 #include <rapidcheck.h>
 
+#include <functional>
 #include <iostream>
 #include <map>
 #include <set>
@@ -23,10 +24,15 @@ class InjectedFaults {
   }
   ~InjectedFaults() { Print(); }
 
-  void Count(const std::type_info& body, rc::detail::CaseResult::Type end, const std::string& trace) {
-    if (body_ == nullptr || *body_ != body) {
+  void Count(const std::function<void()>& function, rc::detail::CaseResult::Type end, const std::string& trace) {
+#ifdef __cpp_rtti
+    const void* const body = &function.target_type();
+#else
+    const void* const body = function ? this : nullptr;
+#endif
+    if (body_ != body) {
       Print();
-      body_ = &body;
+      body_ = body;
       has_failed_ = false;
     }
     if (end == rc::detail::CaseResult::Type::Failure) {
@@ -69,7 +75,7 @@ class InjectedFaults {
     cases_with_.clear();
   }
 
-  const std::type_info* body_ = nullptr;
+  const void* body_ = nullptr;
   bool has_failed_ = false;  // the cases that pass may then be those of shrinking
   int cases_ = 0;
   std::map<std::string, int> cases_with_;  // by fault

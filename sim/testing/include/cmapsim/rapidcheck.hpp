@@ -208,7 +208,7 @@ inline void Property(const std::function<void()>& body) {
   const internal::Outcome outcome = internal::RunBody("property", body);
   if (outcome.by_googletest) internal::TellTest(outcome);
   const rc::detail::CaseResult end = internal::CaseOf(outcome);
-  internal::InjectedFaults::OfProgram().Count(body.target_type(), end.type, outcome.result.trace);
+  internal::InjectedFaults::OfProgram().Count(body, end.type, outcome.result.trace);
   if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
 }
 

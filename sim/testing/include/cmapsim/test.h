@@ -168,8 +168,9 @@ enum cmapsim_service_state cmapsim_state(void);
  */
 void cmapsim_inject(const char* fault, int64_t nth);
 /* Injects service.process.kill, service.process.restart or service.connection.close at once, while
- * the clients may be idle. It closes the oldest connection. Without a connection, and beside the
- * real corosync, the fault waits for the next request. */
+ * the clients may be idle. It closes the oldest connection, and counts as a request. The fault waits
+ * for the next request if there is no connection, beside the real corosync, and over sockets, where
+ * libqb would never wake a client that polls. */
 void cmapsim_inject_now(const char* fault);
 
 /* For generators, such as those of cmapsim/rapidcheck.hpp: the faults that a correct kernel and a
