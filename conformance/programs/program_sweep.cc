@@ -10,6 +10,7 @@
 #include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/all_situations.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/trials/daemon_sample.h"
@@ -307,6 +308,13 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                          const SweepProgress& progress) {
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
+  // The plan of an earlier finding has its signal, so the baseline has tried no change.
+  for (const Trial& trial : options.trials) {
+    if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&
+        TracebackIn(baseline->run).empty() && !HangsInCallback(baseline->run)) {
+      baseline->harmful.push_back(trial.steps[0]);
+    }
+  }
   if (options.every_point) baseline->likeness = Likeness::kNone;
   // KeepSample thins a daemon's loops over keys. Its main loop is too long even for every_point.
   if (baseline->daemon) baseline->likeness = Likeness::kSameKeys;

@@ -49,6 +49,7 @@ void AddNumber(const std::string& bytes, std::vector<std::string>& numbers) {
 // Returns the numbers that a program gets if it reads the bytes of a text as a number. One byte is
 // too short to be a clear sign.
 std::vector<std::string> NumbersOf(std::string bytes) {
+  if (bytes.size() < 2) return {};
   bytes.push_back('\0');
   std::vector<std::string> numbers;
   AddNumber<uint16_t>(bytes, numbers);

@@ -509,7 +509,7 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
     ProgramFinding finding = {FindingKind::kCrash, "a sanitizer reports " + report, report};
     ProgramOutcome crashed = run;
     crashed.where = StackOfReport(run);
-    if (SiteOf(crashed.where).in_library)
+    if (SiteOf(crashed.where).in_library || (crashed.where.empty() && IsReportOfSignal(report)))
       finding.library = LibraryFault(baseline, trial, crashed, finding.kind);
     return finding;
   }

@@ -60,21 +60,25 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
                         "exception"};
 }
 
-MaybeFinding JudgeTraceback(const Baseline& baseline, const Trial& trial,
-                            const ProgramOutcome& run) {
+MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
+                                const ProgramOutcome& run) {
   const auto is_trial = [&trial](const Step& change) {
     return trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].key == change.key &&
            trial.steps[0].value == change.value;
   };
-  if (std::ranges::none_of(baseline.harmful, is_trial) || TracebackIn(run).empty()) return {};
+  if (std::ranges::none_of(baseline.harmful, is_trial)) return {};
+  const std::string when = " when " + *trial.steps[0].key + " changes";
+  if (HangsInCallback(run) || !HangIn(run).empty())
+    return ProgramFinding{FindingKind::kWaits, "it hangs" + when, "hangs at change"};
+  if (TracebackIn(run).empty()) return {};
   // Python names the exception below its traceback.
   const std::vector<std::string> errors = SplitLines(run.errors);
   const auto first = std::ranges::find(errors, TracebackIn(run));
   const auto what = std::find_if_not(first, errors.end(), &IsTrace);
-  return ProgramFinding{FindingKind::kCrash,
-                        "it prints a traceback when " + *trial.steps[0].key +
-                            " changes: " + QuotedLine(what == errors.end() ? *first : *what),
-                        "traceback"};
+  return ProgramFinding{
+      FindingKind::kCrash,
+      "it prints a traceback" + when + ": " + QuotedLine(what == errors.end() ? *first : *what),
+      "traceback"};
 }
 
 }  // namespace programs

@@ -10,6 +10,7 @@
 
 #include "conformance/programs/judges/judge_daemon.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/early_service.h"
@@ -259,7 +260,9 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   // A defect of the libraries does not count, so it must not hide a broken expectation, unless it
   // has kept the program from its end.
   const auto or_expected = [&](MaybeFinding found) {
-    const bool ends = run.ending.kind == EndingKind::kExit || run.ending == baseline_.run.ending;
+    const bool exits =
+        run.ending.kind == EndingKind::kExit && !IsReportOfSignal(SanitizerReport(run.errors));
+    const bool ends = exits || run.ending == baseline_.run.ending;
     if (found && (found->library.empty() || !ends)) return found;
     auto broken = JudgeExpected(baseline_, trial, run, twins);
     return broken ? broken : found;
@@ -267,7 +270,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
-    if (!finding) finding = JudgeTraceback(baseline_, trial, run);
+    if (!finding) finding = JudgeHarmfulChange(baseline_, trial, run);
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
   }
   if (LostSignal(trial) != 0) return or_expected(JudgeLostSignal(baseline_, trial, run, runner));
@@ -280,7 +283,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   auto finding = or_expected(FindUsual(trial, run, runner));
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
-  if (!finding) finding = JudgeTraceback(baseline_, trial, run);
+  if (!finding) finding = JudgeHarmfulChange(baseline_, trial, run);
   if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);
   if (finding) return finding;
 

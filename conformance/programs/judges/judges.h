@@ -127,9 +127,9 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // that the script loses the change.
 [[nodiscard]] MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
                                          const ProgramOutcome& run);
-// Finds a traceback at a change that any client may make (Baseline::harmful).
-[[nodiscard]] MaybeFinding JudgeTraceback(const Baseline& baseline, const Trial& trial,
-                                          const ProgramOutcome& run);
+// Finds a traceback or a hang at a change that any client may make (Baseline::harmful).
+[[nodiscard]] MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
+                                              const ProgramOutcome& run);
 
 // --- expected.cc
 

@@ -14,7 +14,8 @@ namespace {
 // Empty: the frame belongs to the sanitizer.
 std::string FrameInReport(std::string_view line) {
   TakeWord(line);
-  TakeWord(line);
+  // Linux maps libraries near the top, and programs far below.
+  const bool is_in_library = TakeWord(line).starts_with("0x7");
   std::string_view function;
   if (line.starts_with("in ")) {
     TakeWord(line);
@@ -23,8 +24,8 @@ std::string FrameInReport(std::string_view line) {
   std::string_view file = line.starts_with('(') ? TakeTo(line, "+") : std::string_view();
   file.remove_prefix(file.rfind('/') + 1);
   // With debugging information the line names a source, and not the library.
-  if (file.empty() && function.starts_with("qb_")) file = "libqb.so";
-  if (file.empty() && function.starts_with("cmap_")) file = "libcmap.so";
+  if (file.empty() && is_in_library && function.starts_with("qb_")) file = "libqb.so";
+  if (file.empty() && is_in_library && function.starts_with("cmap_")) file = "libcmap.so";
   if (function.starts_with("__") || file.find("san.so") != file.npos) return {};
   return std::string(file) + (function.empty() ? "+0" : ":" + std::string(function));
 }
@@ -43,6 +44,8 @@ std::string StackOfReport(const ProgramOutcome& run) {
     const std::string_view line = Trimmed(text);
     const bool is_frame = text.starts_with(' ') && line.starts_with('#');
     if (!is_frame && !stack.empty()) break;
+    // A call of a null pointer has no stack, as without a sanitizer.
+    if (is_frame && stack.empty() && line.ends_with("(<unknown module>)")) return {};
     const std::string frame = is_frame ? FrameInReport(line) : "";
     if (!frame.empty()) stack += (stack.empty() ? "" : " ") + frame;
   }

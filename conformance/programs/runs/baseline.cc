@@ -300,8 +300,8 @@ class Maker {
   }
 
   [[nodiscard]] bool Fails(const ProgramOutcome& run) const {
-    return !WhyUnfit(run, exits()).empty() || !TracebackIn(run).empty() ||
-           !SanitizerReport(run.errors).empty();
+    return !WhyUnfit(run, exits()).empty() || !EndsItself(run) || HangsInCallback(run) ||
+           !TracebackIn(run).empty() || !SanitizerReport(run.errors).empty();
   }
 
   // Runs a plan to which changes and then a signal were added, behind its `given` steps. Leaves out

@@ -99,6 +99,19 @@ std::string HangIn(const ProgramOutcome& run) {
   return is_deadlock || run.end_ns - asked_ns >= kLong ? function : "";
 }
 
+bool HangsInCallback(const ProgramOutcome& run) {
+  constexpr Nanos kLong = 30 * kSecond;
+  int open = 0;
+  Nanos last_call_ns = 0;
+  for (std::string_view trace = run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    open += line.mark == '!' ? 1 : line.mark == '~' ? -1 : 0;
+    if (line.mark == '!' || (line.mark == '|' && ParseLibcCall(line.Word(0))))
+      last_call_ns = ParseNumber<Nanos>(line.time).value_or(0);
+  }
+  return open > 0 && run.end_ns - last_call_ns >= kLong;
+}
+
 std::string TracebackIn(const ProgramOutcome& run) {
   for (const std::string& line : SplitLines(run.errors)) {
     if (Vocabulary().Says(Topic::kTraceback, line)) return line;

@@ -23,6 +23,9 @@ inline namespace programs {
 [[nodiscard]] std::string HowToAsk();
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 
+// Tells whether a callback has never returned, and the program has made no call for a long time.
+[[nodiscard]] bool HangsInCallback(const ProgramOutcome& run);
+
 // Returns the first line of a traceback on standard error. Empty: there is none.
 [[nodiscard]] std::string TracebackIn(const ProgramOutcome& run);
 

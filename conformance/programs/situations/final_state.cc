@@ -180,7 +180,15 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   }
   if (baseline.SaysMore(run) || baseline.SaysMore(*fresh_last)) return {};
   const Step& change = trial.steps.back();
-  if (TimeOf(change) < baseline.change_ns || !Follows(run, change)) return {};
+  const auto is_final_and_unfollowed = [&](const Step& step) {
+    const auto replaces = [&step](const Step& other) {
+      return other.key == step.key && TimeOf(other) > TimeOf(step);
+    };
+    return std::ranges::none_of(trial.steps, replaces) && !Follows(run, step);
+  };
+  if (TimeOf(change) < baseline.change_ns ||
+      std::ranges::any_of(trial.steps, is_final_and_unfollowed))
+    return {};
   const std::string key = *change.key;
   const auto lines_of = [&baseline](const std::string& text) {
     return Masked(text, baseline.ignored);

@@ -16,6 +16,8 @@ search 1 'finding: crash' sweep "${plan[@]}" --faults='peer set uint32' -- "$wat
 prints 'level_watcher.c:'
 search 1 'it prints a traceback when app.level changes: "KeyError: 0"' \
   sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" traceback
+search 1 'it prints a traceback' sweep --again="$work/findings/watcher" -- "$watcher" traceback
+search 1 'it hangs when app.level changes' sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" hangs
 search 0 'it fails when app.level becomes uint32:0' sweep "${plan[@]}" --faults='peer *' -- "$watcher" refuses
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: app.level, value: uint32:0, after: 1s}]\n' >"$work/zero.yaml"
 search 2 'it fails without any fault: crash SIGFPE' sweep --plan="$work/zero.yaml" -- "$watcher" crashes
