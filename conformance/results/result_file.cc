@@ -1,7 +1,6 @@
 #include "conformance/results/result_file.h"
 
 #include <algorithm>
-#include <limits>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -109,27 +108,6 @@ std::string FormatJson(const std::vector<RecordedTarget>& targets,
 }
 
 nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search) { return JsonWriter::Of(search); }
-
-nlohmann::ordered_json SchemaOfTarget() {
-  auto schema = JsonDescriber::Of(RecordedTarget());
-  auto& keys = schema["properties"];
-  keys["format"].update({{"minimum", 1}, {"maximum", kResultFormat}});
-  keys["seed"]["maximum"] = std::numeric_limits<uint64_t>::max();
-  return schema;
-}
-
-nlohmann::ordered_json SchemaOfSearch() {
-  RecordedSearch of_shard;
-  of_shard.identity.shard.count = 2;
-  auto schema = JsonDescriber::Of(of_shard);
-  auto& keys = schema["properties"];
-  keys["search"] = {{"enum", {"sweep", "fuzz"}}};
-  for (const char* const list : {"findings", "of_libraries"}) {
-    keys[list]["items"]["properties"]["faults"]["description"] =
-        "In how many runs each came to it.";
-  }
-  return schema;
-}
 
 }  // namespace results
 }  // namespace cmapsim

@@ -45,9 +45,5 @@ enum class ResultKinds : uint8_t { kAll, kOnlyTargets };
 [[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path,
                                               ResultKinds kinds = ResultKinds::kAll);
 
-// The schemas of the elements of files.
-[[nodiscard]] nlohmann::ordered_json SchemaOfTarget();
-[[nodiscard]] nlohmann::ordered_json SchemaOfSearch();
-
 }  // namespace results
 }  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/cluster/report/cluster_fields.h"
+#include "conformance/programs/report/search_fields.h"
 #include "conformance/spec/situations.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
@@ -264,6 +265,27 @@ Json SituationSchema() {
     with_parameter.push_back({{"pattern", Exactly(row.id, "\\(.+\\)")}});
   }
   return {{"type", "string"}, {"anyOf", {{{"enum", alone}}, {{"anyOf", with_parameter}}}}};
+}
+
+Json SchemaOfTarget() {
+  auto schema = JsonDescriber::Of(RecordedTarget());
+  auto& keys = schema["properties"];
+  keys["format"].update({{"minimum", 1}, {"maximum", kResultFormat}});
+  keys["seed"]["maximum"] = std::numeric_limits<uint64_t>::max();
+  return schema;
+}
+
+Json SchemaOfSearch() {
+  RecordedSearch of_shard;
+  of_shard.identity.shard.count = 2;
+  auto schema = JsonDescriber::Of(of_shard);
+  auto& keys = schema["properties"];
+  keys["search"] = {{"enum", {"sweep", "fuzz"}}};
+  for (const char* const list : {"findings", "of_libraries"}) {
+    keys[list]["items"]["properties"]["faults"]["description"] =
+        "In how many runs each came to it.";
+  }
+  return schema;
 }
 
 }  // namespace

@@ -40,6 +40,7 @@ cc_library(
             "process/worker.cc",
         ],
     ),
+    as_one = True,
     # See //sim/calls:composed.
     copts = ["-U_FORTIFY_SOURCE"],
     deps = [

@@ -4,7 +4,7 @@
 #ifndef CMAPSIM_TOOLS_BAZEL_STANDARD_H  // g++ warns of #pragma once in what it precompiles
 #define CMAPSIM_TOOLS_BAZEL_STANDARD_H
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
