@@ -268,9 +268,9 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
     return broken ? broken : found;
   };
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
+  if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
-    if (!finding) finding = JudgeHarmfulChange(baseline_, trial, run);
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
   }
   if (LostSignal(trial) != 0) return or_expected(JudgeLostSignal(baseline_, trial, run, runner));
@@ -283,7 +283,6 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   auto finding = or_expected(FindUsual(trial, run, runner));
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
-  if (!finding) finding = JudgeHarmfulChange(baseline_, trial, run);
   if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);
   if (finding) return finding;
 
