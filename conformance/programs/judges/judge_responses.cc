@@ -36,12 +36,11 @@ class ResponseJudge {
 
   MaybeFinding Find() {
     if (meaning_.service_gone || meaning_.service_waits) return {};
-    if (meaning_.surprises && (meaning_.service_goes || meaning_.takes_time)) return {};
-    // Without a fault the program can respond to everything before the surprise. After it another
-    // value is correct.
-    if (meaning_.surprises && trial_.faults.empty()) return {};
+    // After a change that the baseline lacks, another response is correct. That also holds for an
+    // earlier change, since a fault can make the program read the map late.
+    if (meaning_.surprises) return {};
     for (const Response& response : baseline_.responses) {
-      if (Surprised(response)) continue;
+      if (SignalCameFirst(response)) continue;
       auto finding = JudgeLacking(response);
       if (!finding) finding = JudgeRepeated(response);
       if (finding) return finding;
@@ -50,10 +49,9 @@ class ResponseJudge {
   }
 
  private:
-  // Tells whether a change by others came first, after which the program may respond differently.
-  [[nodiscard]] bool Surprised(const Response& response) const {
+  [[nodiscard]] bool SignalCameFirst(const Response& response) const {
     return std::ranges::any_of(trial_.steps, [&response](const Step& step) {
-      return step.op != Op::kService && TimeOf(step) <= response.at_ns;
+      return IsSignal(step) && TimeOf(step) <= response.at_ns;
     });
   }
 
@@ -182,7 +180,7 @@ class ResponseJudge {
   // Finds a program that got two callbacks for one change, and took them for two changes.
   MaybeFinding JudgeRepeated(const Response& response) {
     // After a delay, callbacks of several changes can come together.
-    if (meaning_.surprises || meaning_.takes_time || response.key.empty()) return {};
+    if (meaning_.takes_time || response.key.empty()) return {};
     if (run_.history().Heard(response.key, response.at_ns, response.until_ns) <= response.heard) {
       return {};
     }

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdint>
+#include <vector>
 
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -59,7 +60,10 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
   meaning.exhausts =
       !trial.faults.empty() && trial.steps.empty() && std::ranges::all_of(trial.faults, Exhausts);
   for (const Fault& fault : trial.faults) AddFault(fault, meaning);
-  for (const Step& step : trial.steps) {
+  // A mutation can change the time of a step without moving it in the list.
+  std::vector<Step> steps = trial.steps;
+  std::ranges::stable_sort(steps, {}, TimeOf);
+  for (const Step& step : steps) {
     if (step.op == Op::kSignal) {
       meaning.signals = meaning.ends = true;
       continue;

@@ -25,6 +25,18 @@ TEST(Urgency, PutsFailedCallsLast) {
     EXPECT_LT(UrgencyOf(in_order[i - 1]), UrgencyOf(in_order[i])) << i;
 }
 
+TEST(MeaningOf, TakesStepsInTheOrderOfTheirTimes) {
+  const auto is_gone = [](Nanos killed_ns, Nanos started_ns) {
+    const Trial trial = {
+        {},
+        {ServiceAt(ServiceAction::kKill, killed_ns), ServiceAt(ServiceAction::kStart, started_ns)}};
+    return MeaningOf(trial).service_gone;
+  };
+  EXPECT_FALSE(is_gone(kSecond, kHour));
+  EXPECT_FALSE(is_gone(kSecond, kSecond));
+  EXPECT_TRUE(is_gone(kHour, kSecond));
+}
+
 }  // namespace
 
 }  // namespace programs
