@@ -7,7 +7,7 @@ language and the optimisation levels of cmapsim's .bazelrc.
 IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
 
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
-_HOT = ("sim/", "conformance/judge")
+_HOT = ("sim/", "conformance/judge", "conformance/targets")
 _COLD = ("sim/cluster", "sim/corosync", "sim/driver", "sim/fairness", "sim/init", "sim/sandbox", "sim/world")
 _NOT_INTERPOSED = ("sim/client", "sim/cmap", "sim/host", "sim/wire")
 
