@@ -6,8 +6,9 @@
 
 namespace cmapsim {
 inline namespace results {
-namespace made_up {
 namespace {
+
+using namespace report::made_up;
 
 using Kind = Change::Kind;
 
@@ -228,6 +229,5 @@ TEST(Compare, EndsWithTheCounts) {
 }
 
 }  // namespace
-}  // namespace made_up
 }  // namespace results
 }  // namespace cmapsim

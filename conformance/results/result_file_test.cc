@@ -8,8 +8,9 @@
 
 namespace cmapsim {
 inline namespace results {
-namespace made_up {
 namespace {
+
+using namespace report::made_up;
 
 auto ReadTargets(std::string_view text, const std::string& path) {
   return ReadResults(text, path, ResultKinds::kOnlyTargets).map([](const ResultFile& file) {
@@ -159,6 +160,5 @@ TEST(ReadResults, SaysWhatIsWrongAndWhere) {
 }
 
 }  // namespace
-}  // namespace made_up
 }  // namespace results
 }  // namespace cmapsim

@@ -21,7 +21,8 @@ std::optional<Change::Kind> ChangeOfRow(const FailureRow& before, const FailureR
   RecordedTarget now;
   old.clusters.table.rows = {before};
   now.clusters.table.rows = {after};
-  const Comparison comparison = Compare({old}, {now});
+  Comparison comparison;
+  CompareRows(old, now, comparison);
   return comparison.changes.empty() ? std::nullopt : std::optional(comparison.changes[0].kind);
 }
 

@@ -6,9 +6,11 @@
 
 #include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/report/recorded_target.h"
+#include "conformance/results/compare.h"
+#include "conformance/results/result_file.h"
 
 namespace cmapsim {
-inline namespace report {
+inline namespace results {
 namespace {
 
 using enum Change::Kind;
@@ -102,5 +104,5 @@ TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
 }
 
 }  // namespace
-}  // namespace report
+}  // namespace results
 }  // namespace cmapsim
