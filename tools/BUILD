@@ -94,10 +94,12 @@ cmap_conformance_test(
     tags = NO_SANITIZER,
 )
 
+# Named like a user's file, the shipped one demands its departures of Debian's build.
 cmap_conformance_test(
     name = "installed_library_live_test",
     size = "large",
     cases = 1000,
+    expectations = "//fixtures/expectations:corosync.yaml",
     service = "both",
     tags = NO_SANITIZER,
 )

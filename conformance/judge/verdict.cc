@@ -94,7 +94,8 @@ Judgement Weigh(const Observation& observation, const Expectations& expectations
     build.corosync = tested.corosync.empty() ? expectations.version : tested.corosync;
     build.libqb = tested.libqb.empty() ? expectations.libqb : tested.libqb;
   }
-  const Known known = KnownOf(own, observation, build);
+  Known known = KnownOf(own, observation, build);
+  known.required = known.required && !own->is_shipped;
   return {WeighDocumented(observation, known),
           WeighCompatible(observation, known, KnownOf(corosync, observation, build), recorded)};
 }

@@ -50,17 +50,29 @@ TEST(VerdictTest, AnotherDepartureInAKnownSituationFails) {
   EXPECT_EQ(OfCorosync(seen, "3.1.7"), "fail / fail");
 }
 
-TEST(VerdictTest, AVersionWithoutItsKnownDeparturePassesUnexpectedly) {
+Expectations CopyOfShippedFile() {
+  return LoadExpectations(CorosyncExpectationsText(), "copy.yaml").value();
+}
+
+TEST(VerdictTest, ABackportedFixPassesUnderTheShippedFile) {
   const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(OfCorosync(seen, "3.1.7"), "unexpected pass / unexpected pass");
-  EXPECT_EQ(OfCorosync(seen, "3.1.7-1+deb12u2"), "unexpected pass / unexpected pass");
-  EXPECT_EQ(OfCorosync(seen, "3.0.0"), "unexpected pass / unexpected pass");
-  EXPECT_EQ(OfCorosync(seen, "3.1.70"), "pass / pass");
-  EXPECT_EQ(OfCorosync(seen, ""), "pass / pass") << "an unknown build may do either";
+  EXPECT_EQ(OfCorosync(seen, "3.1.7-1+deb12u2"), "pass / pass");
+}
+
+TEST(VerdictTest, AVersionWithoutItsKnownDeparturePassesUnexpectedlyUnderAUsersFile) {
+  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
+  const auto of = [&, copy = CopyOfShippedFile()](const std::string& version) {
+    return Both(Weigh(seen, copy, {.corosync = version}));
+  };
+  EXPECT_EQ(of("3.1.7"), "unexpected pass / unexpected pass");
+  EXPECT_EQ(of("3.1.7-1+deb12u2"), "unexpected pass / unexpected pass");
+  EXPECT_EQ(of("3.0.0"), "unexpected pass / unexpected pass");
+  EXPECT_EQ(of("3.1.70"), "pass / pass");
+  EXPECT_EQ(of(""), "pass / pass") << "an unknown build may do either";
 }
 
 TEST(VerdictTest, TheVersionMayStandInTheFile) {
-  Expectations corosync = CorosyncExpectations();
+  Expectations corosync = CopyOfShippedFile();
   corosync.version = "3.1.7";
   const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
   EXPECT_EQ(Both(Weigh(seen, corosync, {})), "unexpected pass / unexpected pass");

@@ -185,8 +185,8 @@ class Summary {
     for (const TargetReport& report : reports_) {
       for (const SituationMet& met : report.situations) {
         if (!met.mended) continue;
-        AddIfNew(fmt::format("fixed: known departure {} [{}] no longer shows", met.clause,
-                             met.situation),
+        AddIfNew(fmt::format("fixed in this build: known departure {} [{}] no longer shows",
+                             met.clause, met.situation),
                  mended);
       }
     }

@@ -446,7 +446,10 @@ std::string FormatComparison(const Comparison& comparison) {
       bool first = true;
       for (const Change& change : comparison.changes) {
         if (change.target != target || change.kind != kind) continue;
-        if (std::exchange(first, false)) text += fmt::format("  {}\n", title);
+        if (std::exchange(first, false)) {
+          text += fmt::format("  {}{}\n", title,
+                              kind == Kind::kDepartureGone ? ": fixed in this build" : "");
+        }
         text += fmt::format("    {}{}\n      before: {}\n      now:    {}\n", change.clause,
                             change.situation.empty() ? "" : " [" + change.situation + "]",
                             change.before, change.after);
@@ -458,7 +461,8 @@ std::string FormatComparison(const Comparison& comparison) {
   text += FormatTraceChanges(comparison.traces);
   std::string counts;
   for (const auto& [kind, title] : kKinds) {
-    const int64_t count = comparison.Count(kind);
+    int64_t count = comparison.Count(kind);
+    if (kind == Kind::kFixed) count += comparison.Count(Kind::kDepartureGone);
     if (kind == Kind::kByChance && count == 0) continue;
     AddListed(counts, fmt::format("{} {}", count, title));
   }

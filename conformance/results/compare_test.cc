@@ -109,6 +109,8 @@ TEST(Compare, ShowsKnownDeparturesThatCameOrWent) {
   mended.mended = true;
   const RecordedTarget known = Target({Met("a", kKnown, 100)});
   EXPECT_EQ(Changes(known, Target({mended}, 2)), List{Kind::kDepartureGone});
+  const std::string text = FormatComparison(Compare({known}, {Target({mended}, 2)}));
+  EXPECT_NE(text.find("0 newly failing, 1 fixed, 1 known departures gone"), text.npos) << text;
   EXPECT_EQ(Changes(Target({mended}, 2), known), List{Kind::kNewDeparture});
   // Two cases are too few to say that the departure is gone.
   EXPECT_EQ(Changes(known, Target({Met("a", kPass, 2)}, 2)), List{});

@@ -254,6 +254,12 @@ void Expectations::Add(Expectation expectation) {
   list_.push_back(std::move(expectation));
 }
 
+Expectations Expectations::Shipped() const {
+  Expectations all = *this;
+  for (Expectation& entry : all.list_) entry.is_shipped = true;
+  return all;
+}
+
 void Expectations::InheritFromService() {
   if (target == CorosyncExpectations().target) return;
   for (Expectation known : CorosyncExpectations().list()) {
@@ -345,7 +351,8 @@ std::string_view CorosyncExpectationsText() { return kExpectationTexts.front().t
 
 const Expectations& CorosyncExpectations() {
   static const Expectations instance =
-      Embedded(LoadExpectations(kExpectationTexts.front().text, kExpectationTexts.front().name));
+      Embedded(LoadExpectations(kExpectationTexts.front().text, kExpectationTexts.front().name))
+          .Shipped();
   return instance;
 }
 

@@ -34,7 +34,7 @@
 //
 // The effect depends on the version of the build under test:
 //   `versions` (and `libqb`, if there is one) has it: a conforming outcome that is not accepted is
-//     an unexpected pass
+//     an unexpected pass. A shipped entry passes it, because a distribution may have the fix.
 //   `mended`, or a later version: the departure is a failure again
 //   any other version, or unknown: accepted outcomes and conforming ones both pass
 #pragma once
@@ -89,6 +89,7 @@ struct Expectation {
   // "shm", "socket": simulated, over that transport. "live shm", "live socket": with a real daemon.
   std::vector<std::string> shows;
   bool is_of_service = false;
+  bool is_shipped = false;    // it is from CorosyncExpectations(), and not from a user's file
   bool is_inherited = false;  // the target's own file does not have it
   int line = 0;               // the line of the file where it begins
   [[nodiscard]] bool Covers(std::string_view judged, const Situation& met) const;
@@ -108,6 +109,8 @@ struct Expectations {
   int64_t revision = 0;
 
   void Add(Expectation expectation);
+  // Returns a copy in which each entry `is_shipped`.
+  [[nodiscard]] Expectations Shipped() const;
   // Also accepts what corosync's service is known to do with any library. Corosync's own file
   // stays as it is, so that a departure that it no longer lists fails.
   void InheritFromService();

@@ -10,7 +10,8 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-// A known departure counts as mended only after the target kept the promise this often.
+// A known departure counts as mended only after the target kept the promise this often. Once is
+// enough for a version that is known to show the departure each time.
 constexpr int64_t kKeptWanted = 10;
 
 // Tells whether the departure shows on such a target. An expectation that names no transports shows
@@ -22,8 +23,9 @@ bool ShownBy(const Expectation& known, const TargetInfo& target) {
   return IsListed(place, known.shows);
 }
 
-bool IsMended(const SituationTally& tally, const Expectation& known) {
-  if (tally.worst.documented != Verdict::kPass || tally.kept < kKeptWanted) return false;
+bool IsMended(const SituationTally& tally, const Expectation& known, const TestedVersions& build) {
+  const int64_t wanted = known.IsRequiredOf(build) ? 1 : kKeptWanted;
+  if (tally.worst.documented != Verdict::kPass || tally.kept < wanted) return false;
   // A departure that shows only sometimes also has outcomes that keep the promise. They do not
   // prove that it was mended.
   return std::ranges::none_of(
@@ -44,8 +46,8 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // A departure is not reported as mended if its expectation already says so for this version.
     met.mended = !known->is_inherited && !known->IsMendedIn(weighing.build()) &&
-                 IsMended(tally, *known) && clause.level != ClauseLevel::kUndocumented &&
-                 ShownBy(*known, target);
+                 IsMended(tally, *known, weighing.build()) &&
+                 clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
   }
   return met;
 }

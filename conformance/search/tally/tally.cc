@@ -91,7 +91,8 @@ std::string Weighing::NoteOn(const Observation& seen) const {
     return known->mended.empty() ? " (fixed in libqb " + known->mended_libqb + ")"
                                  : " (fixed in " + known->mended + ")";
   }
-  if (seen.conformity != Conformity::kConforms || !known->IsRequiredOf(build_)) return {};
+  if (seen.conformity != Conformity::kConforms || known->is_shipped || !known->IsRequiredOf(build_))
+    return {};
   return " (" + expectations_.target + " " + VersionWords(known->versions) +
          " is known to depart: the expectation no longer holds)";
 }
