@@ -255,9 +255,16 @@ class GroupJudge {
     // A sender that lives gets its own messages, whoever else drops them.
     const bool is_unheard = !delivered_.contains(message);
     const auto end = ended_.find(message.first);
-    if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
-    if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
     const int sender = NodeOfProcess(message.first);
+    // This sign is certain, so it goes before each id that stands for an unknown cause.
+    const bool has_ended_early = recoveries_.HasEndedEarly(Only(node) | Only(with) | Only(sender),
+                                                           from - kLogDelay, to + kLogDelay);
+    if (is_unheard && (end == ended_.end() || end->second > to))
+      return has_ended_early ? "old-count" : "nobody-got-it";
+    if (WereApart(node, with, from, to)) {
+      if (WasInterrupted(to)) return "were-apart";
+      return has_ended_early ? "old-count" : "not-told";
+    }
     // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
     bool drops_fragments = false;
     bool drops_unknown = false;
@@ -280,9 +287,7 @@ class GroupJudge {
         recoveries_.HasMissed(node, from, to + kLogDelay)) {
       return "released-early";
     }
-    if (recoveries_.HasEndedEarly(Only(node) | Only(with) | Only(sender), from - kLogDelay,
-                                  to + kLogDelay))
-      return "old-count";
+    if (has_ended_early) return "old-count";
     // This sign comes last because it is weak: the log line names no sender, and is also correct
     // for a sender that has left.
     if (drops_unknown) return "unknown-sender";
