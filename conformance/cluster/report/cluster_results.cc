@@ -213,7 +213,7 @@ std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {
                                                                     Count(results.cases, "run"))
                                                       : Count(finding.runs, "run");
     if (finding.is_expected && !verbose) {
-      text += fmt::format("known: {}, in {}\n", finding.id, runs);
+      text += fmt::format("known: {}, in {}: {}\n", finding.id, runs, finding.known);
       continue;
     }
     text += fmt::format("\n{}, in {}\n  {}\n", finding.id, runs, finding.detail);
