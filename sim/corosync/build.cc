@@ -44,6 +44,7 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
     }
     build.daemon = tree.daemon;
     build.libraries = tree.directories;
+    build.tools = tree.tools;
   } else if (name == kMachinesCorosync) {
     const auto found = FindCorosync();
     if (!found) {

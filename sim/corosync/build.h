@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/core/error_or.h"
 
@@ -21,6 +22,7 @@ struct CorosyncBuild {
   // Lines for `totem`, if the build refuses `crypto_cipher: none`. It does so even if a later line
   // replaces that one. Empty: it runs without encryption.
   std::string encryption = {};
+  std::vector<std::string> tools = {};  // BuildTree::tools
 };
 
 // `name`: a program, a directory, or kMachinesCorosync. The error begins with `option`.

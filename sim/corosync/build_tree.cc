@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <memory>
@@ -30,6 +31,8 @@ constexpr std::array<std::string_view, 7> kLibraries = {"lib/.libs",
 // before the system's.
 constexpr std::array<std::string_view, 3> kOthers = {"common_lib/.libs", "libqb/lib/.libs",
                                                      "../libqb/lib/.libs"};
+constexpr std::array<std::string_view, 7> kPlacesOfTools = {
+    "tools/.libs/", "tools/", "sbin/", "bin/", "usr/sbin/", "usr/bin/", ""};
 constexpr std::string_view kLibrary = "libcmap.so.4";
 
 std::string Absolute(const std::string& path) {
@@ -68,10 +71,20 @@ BuildTree LookIntoTree(const std::string& directory) {
   }
   for (const std::string_view place : kLibraries) {
     const std::string path = root + std::string(place);
-    if (!IsFile(path + "/" + std::string(kLibrary))) continue;
-    tree.library = path + "/" + std::string(kLibrary);
+    const auto has = [&](std::string_view name) { return IsFile(path + "/" + std::string(name)); };
+    if (std::ranges::none_of(kCorosyncLibraries, has)) continue;
     AddDirectory(path, tree.directories);
+    if (!has(kLibrary)) continue;
+    tree.library = path + "/" + std::string(kLibrary);
     break;
+  }
+  for (const std::string_view tool : kCorosyncTools) {
+    for (const std::string_view place : kPlacesOfTools) {
+      const std::string path = (root + std::string(place)).append(tool);
+      if (!IsFile(path, X_OK)) continue;
+      tree.tools.push_back(path);
+      break;
+    }
   }
   for (const std::string_view place : kOthers)
     AddDirectory(root + std::string(place), tree.directories);

@@ -4,18 +4,31 @@
 //   auto tree = LookIntoTree("/home/me/corosync");
 //   tree.daemon        // ".../exec/.libs/corosync"; empty if there is none
 //   tree.library       // ".../lib/.libs/libcmap.so.4"; empty if there is none
-//   tree.directories       // ".../lib/.libs:.../common_lib/.libs", for LD_LIBRARY_PATH
+//   tree.directories   // ".../lib/.libs:.../common_lib/.libs", for LD_LIBRARY_PATH
+//   tree.tools         // ".../tools/.libs/corosync-cfgtool", and so on
 #pragma once
 
+#include <array>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace cmapsim {
 inline namespace corosync {
+
+inline constexpr std::array<std::string_view, 6> kCorosyncTools = {
+    "corosync-cfgtool", "corosync-cmapctl", "corosync-cpgtool",
+    "corosync-keygen",  "corosync-notifyd", "corosync-quorumtool"};
+// The libraries that its clients load.
+inline constexpr std::array<std::string_view, 6> kCorosyncLibraries = {
+    "libcfg.so.7", "libcmap.so.4",   "libcorosync_common.so.4",
+    "libcpg.so.4", "libquorum.so.5", "libvotequorum.so.8"};
 
 struct BuildTree {
   std::string daemon;
   std::string library;
   std::string directories;
+  std::vector<std::string> tools;  // the paths of those of kCorosyncTools that it has
 };
 
 [[nodiscard]] bool IsDirectory(const std::string& path);

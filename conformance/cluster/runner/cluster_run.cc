@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "conformance/cluster/judge/cluster_judge.h"
+#include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/coverage.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_reader.h"
@@ -252,6 +253,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   std::ranges::copy(stack->variables, std::back_inserter(spec.variables));
   std::ranges::copy(stack->shared, std::back_inserter(spec.files.shared));
   scenario.plan.files.insert(scenario.plan.files.begin(), stack->files.begin(), stack->files.end());
+  UseToolsOf(builds.first, scenario.plan.files, spec.variables);
   for (const PlannedFile& log : LogFilesOf(*configuration)) {
     if (!IsMachinesToChange(spec, log.path))
       scenario.plan.files.insert(scenario.plan.files.begin(), log);

@@ -12,6 +12,7 @@
 #include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/report/compare_ids.h"
+#include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/gate/expected_defects.h"
 #include "conformance/cluster/runner/gate/repeats.h"
 #include "conformance/cluster/runner/stack_setup.h"
@@ -117,6 +118,8 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   AddDaemon("corosync", builds.first.daemon, builds.first.libraries, identity);
   identity.files.front().version = VersionOf(builds);
   if (builds.has_other) AddDaemon("other", builds.other.daemon, builds.other.libraries, identity);
+  for (const std::string& tool : builds.first.tools)
+    identity.files.push_back(HashedFile(std::filesystem::path(tool).filename(), tool));
   for (const std::string& program : ProgramsOfStack(plan))
     AddDaemon(std::filesystem::path(program).filename(), program, "", identity);
   identity.shard.inputs = InputsOf(plan);
@@ -191,7 +194,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   }
   results.identity.command = CommandAgain(options);
   std::string text =
-      fmt::format("corosync {}: {}\n{}{}{}\nagain: {}\n", expected.version(), builds.first.daemon,
+      fmt::format("corosync {}: {}\n{}{}{}{}\nagain: {}\n", expected.version(), builds.first.daemon,
+                  options.builds.corosync == kMachinesCorosync ? "" : LineOfTools(builds.first),
                   LibrariesInUse(options.builds, builds),
                   settings.reference ? LineOfReference(*settings.reference) : "",
                   FormatClusterFindings(results, options.verbose), results.identity.command);

@@ -12,7 +12,7 @@ gate=(check --cluster --findings="$work/found")
 # --- shipped plans
 
 call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split
-in_order $'\nknown: quorum.split/last-man, in 1 run\n\nagain: ' 'there is no reference'
+in_order $'\nknown: quorum.split/last-man, in 1 run: When a partition moves, ' $'\n\nagain: ' 'there is no reference'
 call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split -v
 prints '  replay: '
 

@@ -1,0 +1,56 @@
+#include "conformance/cluster/runner/build_tools.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <string_view>
+
+#include "conformance/search/lists.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
+#include "sim/core/text.h"
+#include "sim/corosync/build_tree.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
+                std::vector<std::string>& variables) {
+  const std::string directory = "/usr/lib/cmapsim-tools";
+  const size_t before = files.size();
+  for (const std::string& tool : build.tools) {
+    const std::string name = std::filesystem::path(tool).filename();
+    std::error_code error;
+    if (std::filesystem::equivalent(tool, FindInPath(name, "").value_or(""), error)) continue;
+    files.push_back({.path = (directory + "/").append(name),
+                     .content = "#!/bin/sh\nexec " + ShellWord(tool) + " \"$@\"\n",
+                     .mode = 0755});
+  }
+  constexpr std::string_view kPath = "PATH=";
+  for (std::string& variable : variables) {
+    if (files.size() > before && variable.starts_with(kPath))
+      variable.insert(kPath.size(), directory + ":");
+  }
+}
+
+std::string LineOfTools(const CorosyncBuild& build) {
+  std::string own;
+  std::string others;
+  const auto add = [&](std::string_view name, bool is_own) {
+    AddListed(is_own ? own : others, std::string(name));
+  };
+  for (const std::string_view name : kCorosyncTools) {
+    add(name, std::ranges::any_of(build.tools, [&](auto& tool) { return tool.ends_with(name); }));
+  }
+  for (const std::string_view name : kCorosyncLibraries) {
+    add(name, std::ranges::any_of(SplitAt(build.libraries, ':'), [&](const auto& directory) {
+          return !directory.empty() && IsFile((std::string(directory) + "/").append(name));
+        }));
+  }
+  if (own.empty()) return "tools and libraries: those of this machine; the build has none\n";
+  if (others.empty()) return "tools and libraries: those of the build\n";
+  return "tools and libraries of the build: " + own + "; of this machine: " + others + "\n";
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
