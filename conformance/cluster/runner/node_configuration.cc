@@ -1,11 +1,15 @@
 #include "conformance/cluster/runner/node_configuration.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string_view>
+#include <utility>
 
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
 #include "sim/corosync/configuration.h"
+#include "sim/corosync/nodelist.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -51,6 +55,36 @@ bool NamesSecauth(const ClusterPlan& plan) {
          std::ranges::any_of(plan.steps, names_it, &ClusterStep::sections);
 }
 
+// Returns the file that cmapsim has made for `nodes`, followed by the plan's sections. What these
+// say about a node's id and addresses goes into its own section, by which its machine is made.
+std::string WithPlansSections(ConfigurationFile file, const std::string& sections) {
+  ConfigurationFile rest(sections);
+  bool has_moved = false;
+  for (const auto& [key, value] : rest.Keys()) {
+    const std::string_view name = NameOfSetting(key);
+    if (!key.starts_with("nodelist.node.") || (name != "nodeid" && !name.ends_with("_addr")))
+      continue;
+    value == kRemovedValue ? file.Delete(key) : file.Set(key, value);
+    rest.Delete(key);
+    has_moved = true;
+  }
+  return WithSections(file.Text(), has_moved ? rest.Text() : sections);
+}
+
+// A machine has an address for each of the plan's `rings`, so that a reload can add a link.
+void AddUnusedAddresses(const ClusterPlan& plan, const std::string& configuration,
+                        std::vector<ListedNode>& nodes) {
+  const auto keys = ConfigurationFile(configuration).Keys();
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    for (size_t ring = 0; std::cmp_less(ring, plan.rings); ++ring) {
+      if (keys.contains(fmt::format("nodelist.node.{}.ring{}_addr", i, ring))) continue;
+      auto& addresses = nodes[i].addresses;
+      addresses.insert(addresses.begin() + static_cast<ptrdiff_t>(ring),
+                       AddressOf("", ring, i + 1, UsesIpv6(configuration)));
+    }
+  }
+}
+
 }  // namespace
 
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
@@ -58,7 +92,7 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   if (!plan.configuration.empty()) {
     const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
     if (!text) return Error(text.error());
-    return AsCorosync3(*text, names).value_or(*text) + "\n" + plan.corosync;
+    return WithSections(AsCorosync3(*text, names).value_or(*text) + "\n", plan.corosync);
   }
   const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
   ConfigurationFile file(ClusterConfigurationOf(names, plan.rings, strictest.encryption));
@@ -69,7 +103,7 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
     file.Delete("totem.crypto_hash");
     if (!strictest.encryption.empty()) file.Set("totem.secauth", "on");
   }
-  return file.Text() + plan.corosync;
+  return WithPlansSections(std::move(file), plan.corosync);
 }
 
 ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
@@ -84,6 +118,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
   const auto members =
       static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
   setup->nodes.resize(members);
+  if (plan.configuration.empty()) AddUnusedAddresses(plan, configuration, setup->nodes);
   for (size_t i = 0; i < plan.nodes.size(); ++i) {
     const PlannedNode& node = plan.nodes[i];
     if (!node.member) setup->AddHost(node.name, node.address);

@@ -8,6 +8,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/text/sections_parse.h"
 #include "conformance/cluster/text/units.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
@@ -66,7 +67,8 @@ class ClusterReader {
 
  private:
   void ReadCorosync(const YamlNode& node) {
-    plan_.corosync = units::Sections().read(node, reading_);
+    plan_.corosync =
+        ReadSections(node, reading_.text, /*may_remove=*/true, reading_.source.settings);
   }
   void ReadUntil(const YamlNode& node) { plan_.until = units::Instant().read(node, reading_); }
   void ReadCommonFiles(const YamlNode& node) { ReadFiles(node, plan_.files, /*may_choose=*/true); }

@@ -48,7 +48,7 @@ std::string InSections(std::span<const std::string> path, const std::string& lin
 
 class SectionsReader {
  public:
-  SectionsReader(std::string_view plan, bool is_of_step) : plan_(plan), is_of_step_(is_of_step) {}
+  SectionsReader(std::string_view plan, bool may_remove) : plan_(plan), may_remove_(may_remove) {}
 
   std::string Read(const YamlNode& node, std::vector<Setting>& settings) {
     Add(node, {});
@@ -113,9 +113,9 @@ class SectionsReader {
   // "name: value\n". A list is words with blanks between them.
   [[nodiscard]] std::string LineFor(const SectionPath& path, const std::string& name,
                                     const YamlNode& node) const {
-    if (IsNull(node) && !(is_of_step_ && node.text == kRemovedValue))
+    if (IsNull(node) && !(may_remove_ && node.text == kRemovedValue))
       FailExpected(node,
-                   "a value for " + Quoted(name) + (is_of_step_ ? ", or null to remove it" : ""));
+                   "a value for " + Quoted(name) + (may_remove_ ? ", or null to remove it" : ""));
     std::string value = node.text;
     for (const YamlNode& word : node.children) value += (value.empty() ? "" : " ") + word.text;
     if (value.find_first_of("{}\n") != value.npos) {
@@ -194,15 +194,15 @@ class SectionsReader {
   }
 
   std::string_view plan_;
-  bool is_of_step_;
+  bool may_remove_;
   std::string text_;
 };
 
 }  // namespace
 
-std::string ReadSections(const YamlNode& node, std::string_view plan, bool is_of_step,
+std::string ReadSections(const YamlNode& node, std::string_view plan, bool may_remove,
                          std::vector<Setting>& settings) {
-  return SectionsReader(plan, is_of_step).Read(node, settings);
+  return SectionsReader(plan, may_remove).Read(node, settings);
 }
 
 }  // namespace cluster

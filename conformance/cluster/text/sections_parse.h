@@ -14,9 +14,9 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Returns the sections as corosync reads them, or throws a Mistake. `plan`: the text that the node
-// is from. `settings` gets what they set, with the lines of the plan. Only a step can remove a
-// setting.
-[[nodiscard]] std::string ReadSections(const YamlNode& node, std::string_view plan, bool is_of_step,
+// is from. `settings` gets what they set, with the lines of the plan. `may_remove`: whether
+// null may stand for a value.
+[[nodiscard]] std::string ReadSections(const YamlNode& node, std::string_view plan, bool may_remove,
                                        std::vector<Setting>& settings);
 
 }  // namespace cluster
