@@ -53,7 +53,33 @@ Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   return {token, detect, std::max(8 * detect, 60 * kSecond)};
 }
 
+// Whether nodes with different values of it must still form one membership.
+bool MayDiffer(const std::string& key) {
+  return key == "totem.config_version" || key.starts_with("logging.") ||
+         key.starts_with("system.") || key.starts_with("quorum.");
+}
+
 }  // namespace
+
+bool IsReloadable(std::string_view key) {
+  // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own shipped plans.
+  constexpr std::string_view kNames[] = {"token",
+                                         "token_coefficient",
+                                         "consensus",
+                                         "block_unlisted_ips",
+                                         "knet_link_priority",
+                                         "knet_ping_interval",
+                                         "knet_ping_timeout",
+                                         "knet_pong_count",
+                                         "knet_compression_model",
+                                         "knet_mtu",
+                                         "expected_votes",
+                                         "two_node",
+                                         "quorum_votes"};
+  const std::string_view name = NameOfSetting(key);
+  return std::ranges::count(kNames, name) != 0 ||
+         (name.starts_with("ring") && name.ends_with("_addr"));
+}
 
 std::vector<std::string> MemberNames(const ClusterPlan& plan) {
   std::vector<std::string> names;
@@ -70,10 +96,15 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AddValues(configuration, values);
   const AllValues first = values;
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
+  const auto are_even = [&uneven] {
+    return std::ranges::all_of(uneven, MayDiffer, &AllValues::value_type::first);
+  };
+  int64_t even_steps = are_even() ? 0 : -1;
   for (const ClusterStep& step : plan.steps) {
     by_hand = by_hand || step.changes_nodelist();
     AddTimeouts(step.calls, values);
     AddValues(step.sections, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
+    if (are_even()) ++even_steps;
   }
   values.insert(uneven.begin(), uneven.end());
   const int nodes = std::popcount(plan.members());
@@ -88,10 +119,9 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   rules.waits_for_all = has("wait_for_all");
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");
-    const bool harmless = key == "totem.config_version" || key.starts_with("logging.") ||
-                          key.starts_with("system.") || key.starts_with("quorum.");
-    rules.must_merge = rules.must_merge && harmless;
+    if (!MayDiffer(key)) rules.uneven_keys.insert(key);
   }
+  if (!are_even()) rules.even_steps = even_steps;
   const bool weighs = values.contains("nodelist.node.quorum_votes") || has("votes");
   const bool expects =
       has("expected_votes") && (weighs || values.count("quorum.expected_votes") > 1 ||

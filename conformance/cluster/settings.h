@@ -3,6 +3,8 @@
 //   const ClusterRules rules = RulesOf(plan, text_of_corosync_conf);
 #pragma once
 
+#include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -23,8 +25,11 @@ struct ClusterRules {
   bool by_majority = true;    // a part is quorate if, and only if, it has most of the nodes
   bool whole_quorate = true;  // all nodes together are quorate
   bool one_verdict = true;    // all members of a part are quorate, or none is
-  bool must_merge = true;     // no setting keeps two nodes apart
-  Nanos device_poll = 0;      // how often the device of the model `cmapsim` polls; 0: there is none
+  // The settings that only some nodes have, and that can keep two nodes apart.
+  std::set<std::string> uneven_keys = {};
+  // How many steps come before the first of them. -1: a node has one from the beginning.
+  int64_t even_steps = INT64_MAX;
+  Nanos device_poll = 0;  // how often the device of the model `cmapsim` polls; 0: there is none
 };
 
 // The names of the nodes that have a corosync.
@@ -32,6 +37,9 @@ struct ClusterRules {
 
 // `configuration`: the nodes' initial corosync.conf, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
+
+// Tells whether every corosync 3 lets a reload add, change and remove this key.
+[[nodiscard]] bool IsReloadable(std::string_view key);
 
 [[nodiscard]] inline bool HasDisklessSbd(const ClusterPlan& plan) {
   return !plan.sbd.empty() && plan.OfSbd("SBD_DEVICE").empty();

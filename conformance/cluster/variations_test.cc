@@ -226,7 +226,7 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
     const auto sets_crypto = [](const ClusterStep& step) {
       return step.sections.find("crypto_") != std::string::npos;
     };
-    EXPECT_EQ(rules.must_merge, std::ranges::none_of(plan.steps, sets_crypto));
+    EXPECT_EQ(rules.uneven_keys.empty(), std::ranges::none_of(plan.steps, sets_crypto));
     const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
     const std::string text = FormatClusterPlan(plan);
     EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists ||

@@ -21,9 +21,6 @@ struct LinkedNode {
   std::vector<ev::Link> links = {};  // at the last look
 };
 
-std::string SettingIn(const Settings& settings, const std::string& key, const std::string& usual) {
-  return settings.contains(key) ? settings.at(key) : usual;
-}
 std::string ModeIn(const Settings& settings) {
   return SettingIn(settings, "totem.link_mode", "passive");
 }

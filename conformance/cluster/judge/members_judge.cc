@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 #include <optional>
+#include <set>
+#include <string>
 #include <tuple>
 
 #include "conformance/cluster/clauses.h"
@@ -18,10 +20,11 @@ struct MemberNotes {
   bool has_old_nodelist = false;
   // The node's interface is down, and the daemon has not checked it since.
   bool is_down_unchecked = false;
-  Nanos since = 0;            // when the quorum that it reports last changed
-  bool is_moved_out = false;  // it has lost its quorum in a change that brought other nodes
-  bool has_old_vote = false;  // it has become quorate by a vote that the device does not give it
-  int rings = 0;              // its memberships since it last had all nodes as members
+  Nanos since = 0;               // when the quorum that it reports last changed
+  bool is_moved_out = false;     // it has lost its quorum in a change that brought other nodes
+  bool has_old_vote = false;     // it has become quorate by a vote that the device does not give it
+  int rings = 0;                 // its memberships since it last had all nodes as members
+  Settings first_settings = {};  // those with which it has started
   // What the daemon answered at the last look.
   std::optional<NodeSet> cmap = {};
   std::optional<ClusterEvent> answers = {};
@@ -160,7 +163,7 @@ class MembersJudge : public EventJudge {
     const ObservedNode& observed = cluster_[event.node];
     switch (event.kind) {
       case EventKind::kStart:
-        node = {.rings = 1};
+        node = {.rings = 1, .first_settings = cluster_.SettingsOf(event.node)};
         return;
       case EventKind::kEnd:
         ended_at_ = event.at;
@@ -257,8 +260,23 @@ class MembersJudge : public EventJudge {
                       states});
   }
 
+  // Whether nothing in the settings keeps the running daemons apart any more. A reload may leave a
+  // setting as it was, so they must also have started with the same values.
+  bool HaveSameSettings() {
+    return std::ranges::all_of(rules_.uneven_keys, [&](const std::string& key) {
+      std::set<std::string> values;
+      for (int i = 0; i < plan_.size(); ++i) {
+        if (!cluster_[i].runs) continue;
+        values.insert(SettingIn(At(i).first_settings, key, ""));
+        values.insert(SettingIn(cluster_.SettingsOf(i), key, ""));
+      }
+      // Keys in deeper sections have numbers in their names, which `key` lacks.
+      return values.size() <= 1 && SectionOfSetting(key) == "totem";
+    });
+  }
+
   void JudgeUnrest(const ClusterEvent& event) {
-    if (!rules_.must_merge) {
+    if (!HaveSameSettings()) {
       return LeaveOutEnd(event, "the nodes have different settings");
     }
     if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {

@@ -1,5 +1,7 @@
 #include "conformance/cluster/judge/observed_cluster.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -77,8 +79,19 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
 
 }  // namespace
 
-bool HasUdpu(const Settings& settings) {
-  return settings.contains(kTransportKey) && settings.at(kTransportKey) == "udpu";
+std::string SettingIn(const Settings& settings, const std::string& key, const std::string& usual) {
+  return settings.contains(key) ? settings.at(key) : usual;
+}
+
+bool HasUdpu(const Settings& settings) { return SettingIn(settings, kTransportKey, "") == "udpu"; }
+
+uint32_t LinksOfNode(const Settings& settings, int node) {
+  uint32_t links = 0;
+  for (int link = 0; link < kMostPlannedRings; ++link) {
+    if (settings.contains(fmt::format("nodelist.node.{}.ring{}_addr", node, link)))
+      links |= 1U << link;
+  }
+  return links;
 }
 
 bool PacemakerStaysDown(const ClusterEvent& event) {

@@ -47,7 +47,11 @@ struct ObservedNode : ObservedDaemon {
 
 // The keys of a corosync.conf, named as in CMAP.
 using Settings = std::map<std::string, std::string>;
+[[nodiscard]] std::string SettingIn(const Settings& settings, const std::string& key,
+                                    const std::string& usual);
 [[nodiscard]] bool HasUdpu(const Settings& settings);
+// The numbers of the links for which the node at this position has an address, as a set of bits.
+[[nodiscard]] uint32_t LinksOfNode(const Settings& settings, int node);
 
 // Whether pacemaker ends with the status by which it asks not to be started again.
 [[nodiscard]] bool PacemakerStaysDown(const ClusterEvent& event);

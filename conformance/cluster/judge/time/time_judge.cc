@@ -42,8 +42,7 @@ struct Notice {
 class TimeJudge : public EventJudge {
  public:
   explicit TimeJudge(Judging& all) : EventJudge(all) {
-    if (!case_.rules.must_merge)
-      verdicts_.Suspend(0, kTimeClauses, "the nodes have different settings");
+    FollowSettings(0);
     if (plan_.qnetd >= 0) OnEffect(0, {CommandEffect::kRegistersDevice});
     FollowConditions();
   }
@@ -56,7 +55,10 @@ class TimeJudge : public EventJudge {
     if (event.kind == EventKind::kFormed) {
       for (TimedNode& node : nodes_) node.rings = 0;
     }
-    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
+    if (event.kind == EventKind::kStep) {
+      FollowSettings(cluster_.steps_taken());
+      OnStep(StepOf(event));
+    }
     if (event.node != kNoNode) OfNode(event, At(event.node));
   }
 
@@ -109,6 +111,11 @@ class TimeJudge : public EventJudge {
     if (Awaits(Notice::kMerge)) notice_.reset();
     reason_at_ = std::max(reason_at_.value_or(0), until);
     for (TimedNode& node : nodes_) node.rings = 0;
+  }
+
+  void FollowSettings(size_t steps_taken) {
+    if (std::cmp_greater(steps_taken, case_.rules.even_steps))
+      verdicts_.Suspend(now_, kTimeClauses, "the nodes have different settings");
   }
 
   void FollowConditions() {
