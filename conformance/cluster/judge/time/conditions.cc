@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <vector>
 
 #include "sim/core/text.h"
 
@@ -33,6 +34,8 @@ bool KeepsTimes(const Setting& setting) {
                                             "max_messages",
                                             "window_size",
                                             "keyfile",
+                                            "key",
+                                            "mcastport",
                                             "link_mode",
                                             "fail_recv_const",
                                             "seqno_unchanged_const",
@@ -59,7 +62,7 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
   token_of_pings_ = token();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
               std::popcount(plan.members()) <= kMostTimedNodes && plan.unlisted() == 0;
-  Heal();
+  ChangeNetwork({.verb = Verb::kHeal});
 }
 
 void Conditions::Read(std::string_view text) {
@@ -92,22 +95,65 @@ bool Conditions::IsLittle(int64_t loss) const {
   return loss == 0 || (udpu_ && loss <= kOnePercent);
 }
 
-void Conditions::Heal() {
-  spoiled_ = !IsLittle(plan_.loss);
-  uneven_ = false;
-  loses_ = plan_.loss != 0;
+// Whether the step leaves its links worse than the plan has made them, in its own respect.
+bool Conditions::Spoils(const ClusterStep& step) const {
+  if (step.verb == Verb::kLoss) return !IsLittle(step.share_ppm);
+  if (step.verb == Verb::kLatency) return step.duration != plan_.latency;
+  if (step.verb == Verb::kJitter) return step.duration != plan_.jitter;
+  constexpr int64_t kEthernetMtu = 1500;
+  return step.verb != Verb::kMtu || step.mtu_bytes < kEthernetMtu;
+}
+
+void Conditions::ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaults& link) const {
+  if (step.is_partition()) link.is_cut = false;
+  if (!is_concerned) return;
+  if (step.has(StepRow::kRestoresLinks)) {
+    link = {.loses = plan_.loss != 0};
+    if (!IsLittle(plan_.loss)) link.spoiled_by = {Verb::kLoss};
+  } else if (step.has(StepRow::kCutsLinks)) {
+    link.is_cut = true;
+  } else if (Spoils(step)) {
+    link.spoiled_by.insert(step.verb);
+  } else {
+    link.spoiled_by.erase(step.verb);
+  }
+  if (step.has(StepRow::kLosesShare)) link.loses = step.share_ppm != 0;
+}
+
+void Conditions::ChangeNetwork(const ClusterStep& step) {
+  const NodeSet named = step.nodes != 0 ? step.nodes : plan_.all();
+  if (step.has(StepRow::kRestoresLinks)) down_ &= ~named;
+  if (!step.changes_links()) down_ |= named;
+  std::vector<NodeSet> reach(plan_.nodes.size());   // over all rings
+  std::vector<NodeSet> partly(plan_.nodes.size());  // over at least one ring
+  spoiled_ = down_ != 0;
+  loses_ = false;
+  for (int from = 0; from < plan_.size(); ++from) {
+    NodeSet& on_all = reach[static_cast<size_t>(from)] = plan_.all();
+    NodeSet& on_some = partly[static_cast<size_t>(from)] = Only(from);
+    for (int to = 0; to < plan_.size(); ++to) {
+      for (const int ring : from == to ? std::vector<int>() : plan_.links()) {
+        LinkFaults& link = links_[{from, to, ring}];
+        if (step.changes_links() && (step.ring < 0 || step.ring == ring))
+          ChangeLink(step, step.Concerns(from, to), link);
+        spoiled_ = spoiled_ || !link.spoiled_by.empty();
+        loses_ = loses_ || link.loses;
+        link.is_cut ? on_all &= ~Only(to) : on_some |= Only(to);
+      }
+    }
+  }
+  // In a clean partition, the nodes that reach each other all reach the same ones.
+  const auto is_odd = [&](size_t node) {
+    return (plan_.Where([&](size_t other) { return reach[other] == reach[node]; }) != reach[node]);
+  };
+  uneven_ = reach != partly || plan_.Where(is_odd) != 0;
 }
 
 bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster) {
-  if (step.has(StepRow::kRestoresLinks)) {
-    uneven_ = true;
-    if (step.nodes == 0 && step.others == 0 && step.ring < 0) Heal();
-  } else if (step.has(StepRow::kCutsLinks)) {
-    uneven_ = !step.is_partition() || step.ring >= 0;
-  } else if (step.row().changes_network()) {
-    loses_ = loses_ || step.has(StepRow::kLosesShare);
-    if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm)) return false;
-    spoiled_ = true;
+  if (step.row().changes_network()) {
+    const bool was_good = are_good();
+    ChangeNetwork(step);
+    if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm) && was_good) return false;
     longest_delay_ += step.duration;
     if (!step.changes_links()) longest_delay_ = std::max(longest_delay_, longest_disuse());
   } else if (step.reloads()) {

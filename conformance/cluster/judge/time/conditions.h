@@ -7,8 +7,11 @@
 #pragma once
 
 #include <bit>
+#include <map>
 #include <optional>
+#include <set>
 #include <string_view>
+#include <tuple>
 
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "sim/cluster/plan/cluster_plan.h"
@@ -58,12 +61,21 @@ class Conditions {
   // corosync's default of `totem.merge`. With a file that sets it, the times are not known.
   static constexpr Nanos kDefaultMerge = 200 * kMillisecond;
 
+  // One direction of one ring between two nodes.
+  struct LinkFaults {
+    bool is_cut = false;
+    bool loses = false;
+    std::set<Verb> spoiled_by = {};
+  };
+
   void Read(std::string_view text);
   [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
   }
   [[nodiscard]] bool IsLittle(int64_t loss) const;
-  void Heal();
+  [[nodiscard]] bool Spoils(const ClusterStep& step) const;
+  void ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaults& link) const;
+  void ChangeNetwork(const ClusterStep& step);
 
   const ClusterPlan& plan_;
   TokenSettings settings_;
@@ -75,8 +87,10 @@ class Conditions {
   std::optional<Nanos> late_pings_since_;
   bool udpu_ = false;
   bool is_known_ = true;
-  bool spoiled_ = false;  // links are slow, lossy or down; only healing all links ends that
-  bool uneven_ = false;   // the cuts are no clean partition; a new partition ends that too
+  std::map<std::tuple<int, int, int>, LinkFaults> links_;  // by sender, receiver and ring
+  NodeSet down_ = 0;
+  bool spoiled_ = false;  // links are slow, lossy or down
+  bool uneven_ = false;   // the cuts are no clean partition
   bool loses_ = false;
 };
 
