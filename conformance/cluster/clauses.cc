@@ -39,12 +39,15 @@ std::span<const ClusterClause> ClusterClauses() {
        "`knet_link_priority` choose."},
       {"links.status", kAtEnd,
        "corosync_cfg_ring_status_get names each link, and the connections that knet's statistics "
-       "have."},
+       "have. At rest, the status of nodes and links agrees with the configuration and the "
+       "network, by their numbers."},
       {"links.crypto", kAlways,
-       "A corosync that starts with another cipher or hash than a node does not join that node."},
+       "A corosync that starts with another cipher or hash than a node does not join that node. "
+       "With a cipher or a hash, neither does one with another key."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file, and "
-       "runtime.config has the numbers of that file's totem section, other than 0 and token."},
+       "runtime.config has the numbers of that file's totem section, other than 0 and token. It "
+       "ignores no setting that may be reloaded."},
       {"group.ghost", kAlways,
        "The CPG group has no process whose node is not a member, and in the end none that has "
        "exited."},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,8 @@ namespace {
 struct LinkedNode {
   // The `link_mode` at the daemon's start. corosync.conf(5) does not say that a reload changes it.
   std::string mode;
-  std::string crypto;  // the cipher and the hash at the daemon's start
+  std::string crypto;              // the cipher and the hash at the daemon's start
+  std::optional<std::string> key;  // likewise; nothing: it is not known, or not used
   Nanos started_at = 0;
   std::vector<ev::Link> links = {};  // at the last look
 };
@@ -30,6 +32,30 @@ std::string CryptoIn(const Settings& settings) {
   const bool is_on = SettingIn(settings, "totem.secauth", "off") == "on";
   return SettingIn(settings, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
          SettingIn(settings, "totem.crypto_hash", is_on ? "sha256" : "none");
+}
+
+// The key that corosync.conf(5) chooses. A command may write any file, so a plan with commands
+// knows only the key in the configuration.
+std::optional<std::string> KeyIn(const Settings& settings, const ClusterPlan& plan, int node) {
+  constexpr char kUsualFile[] = "/etc/corosync/authkey";
+  if (CryptoIn(settings) == "none and none") return std::nullopt;
+  if (!settings.contains("totem.keyfile") && settings.contains("totem.key"))
+    return settings.at("totem.key") + '\0';
+  if (std::ranges::count(plan.steps, Verb::kRun, &ClusterStep::verb) != 0 ||
+      plan.Where([&](int i) { return !plan.ProgramsOf(i).empty(); }) != 0)
+    return std::nullopt;
+  const std::string path = SettingIn(settings, "totem.keyfile", kUsualFile);
+  for (const auto* const files : {&plan.nodes.at(static_cast<size_t>(node)).files, &plan.files}) {
+    const auto file = std::ranges::find(*files, path, &PlannedFile::path);
+    if (file != files->end())
+      return file->from.empty() ? std::optional(file->content) : std::nullopt;
+  }
+  // This stands for the key that cmapsim gives each node.
+  return path == kUsualFile ? std::optional(path) : std::nullopt;
+}
+
+bool HaveOtherKeys(const LinkedNode& one, const LinkedNode& other) {
+  return one.key && other.key && one.key != other.key;
 }
 
 class LinkJudge : public EventJudge {
@@ -56,7 +82,7 @@ class LinkJudge : public EventJudge {
   void Finish(Nanos /*now*/, bool /*whole*/) override {
     if (!has_crypto_)
       verdicts_.Suspend(0, "links.crypto",
-                        "no corosync is known to start with another cipher or hash");
+                        "no corosync is known to start with another cipher, hash or key");
     if (!has_status_)
       verdicts_.Suspend(0, has_traffic_ ? "links.status" : "links.traffic,links.status",
                         "it needs knet's statistics of two steady links, at most 8 machines, and a "
@@ -78,9 +104,11 @@ class LinkJudge : public EventJudge {
 
   void OnStart(const ClusterEvent& event) {
     const Settings& settings = cluster_.SettingsOf(event.node);
-    nodes_[event.node] = {ModeIn(settings), CryptoIn(settings), event.at};
+    nodes_[event.node] = {ModeIn(settings), CryptoIn(settings), KeyIn(settings, plan_, event.node),
+                          event.at};
+    const LinkedNode& node = nodes_[event.node];
     for (const auto& [index, other] : nodes_)
-      has_crypto_ |= knows_crypto_ && other.crypto != nodes_[event.node].crypto;
+      has_crypto_ |= knows_crypto_ && (other.crypto != node.crypto || HaveOtherKeys(node, other));
   }
 
   // Only the daemon that started later is judged, because the other one may still count an earlier
@@ -89,8 +117,16 @@ class LinkJudge : public EventJudge {
     const LinkedNode& node = nodes_[event.node];
     for (const auto& [index, other] : nodes_) {
       if (!knows_crypto_ || !Has(cluster_[event.node].quorum().members, index) ||
-          other.started_at > node.started_at || other.crypto == node.crypto)
+          other.started_at > node.started_at)
         continue;
+      if (other.crypto == node.crypto) {
+        if (!HaveOtherKeys(node, other)) continue;
+        verdicts_.Find(event, "links.crypto/key",
+                       fmt::format("joins {}, which has another key; their cipher and hash are {}",
+                                   plan_.NameOf(index), node.crypto),
+                       Only(index));
+        continue;
+      }
       verdicts_.Find(event, "links.crypto",
                      fmt::format("has the cipher and hash {}, but joins {}, which has {}",
                                  node.crypto, plan_.NameOf(index), other.crypto),
@@ -104,7 +140,8 @@ class LinkJudge : public EventJudge {
     LinkedNode& node = nodes_[index];
     const Settings& settings = cluster_.SettingsOf(index);
     node.links.clear();
-    knows_crypto_ = knows_crypto_ && CryptoIn(settings) == node.crypto;
+    knows_crypto_ = knows_crypto_ && CryptoIn(settings) == node.crypto &&
+                    KeyIn(settings, plan_, index) == node.key;
     if (ModeIn(settings) != node.mode) why_unknown_ = "a reload changes `link_mode`";
   }
 

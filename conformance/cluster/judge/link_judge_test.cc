@@ -85,6 +85,23 @@ TEST(LinkJudge, KeepsOutANodeWithAnotherCipher) {
   EXPECT_EQ(restarted("totem.crypto_cipher: aes256", "ab"), "");
 }
 
+TEST(LinkJudge, KeepsOutANodeWithAnotherKey) {
+  const auto restarted = [](const std::string& before, const std::string& after) {
+    return MadeUpCluster(2, before, "files: {/etc/a: one, /etc/b: one, /etc/c: two}")
+        .Kill(1, "b")
+        .Step(2, "start: b, corosync: {" + after + "}")
+        .Event(2, "b", ev::Start())
+        .Ring(3, "ab", true)
+        .Ids("links.");
+  };
+  const std::string with_file = "totem.crypto_hash: sha1, totem.keyfile: /etc/a";
+  EXPECT_EQ(restarted("totem.crypto_hash: sha1", "totem.key: x"), "links.crypto/key");
+  EXPECT_EQ(restarted("totem.crypto_hash: none", "totem.key: x"), "");
+  EXPECT_EQ(restarted(with_file, "totem.keyfile: /etc/c"), "links.crypto/key");
+  EXPECT_EQ(restarted(with_file, "totem.keyfile: /etc/b"), "") << "it has the same key";
+  EXPECT_EQ(restarted(with_file, "totem.key: x"), "") << "the file overrides it";
+}
+
 TEST(LinkJudge, WantsTheStatusToAgreeWithTheStatistics) {
   for (const auto& [states, name] :
        {std::pair("n1", "1 10.0.1.1"), {"d3", "1 10.0.1.1"}, {"n3", "0 10.0.1.1"}}) {

@@ -34,6 +34,8 @@ constexpr Circumstances kCircumstances[] = {
     {"members.return", "forming forming-alone interface-unchecked synchronising stale apart"},
     {"members.answers", "quorum_getquorate flag voters votes"},
     {"links.traffic", "passive active rr"},
+    {"links.crypto", "key"},
+    {"links.status", "addresses connected enabled reachable refused statistics"},
     {"reload.keys", "ignored logging nodelist quorum runtime totem uidgid"},
     {"group.ghost", "of-no-member late-list node-left never-joined never-left ended"},
     {"group.absent,group.whole,group.once,group.change,group.flow", "several"},
