@@ -190,6 +190,7 @@ JudgeMaker MakeCommandJudge;   // programs, oracles and `run`
 JudgeMaker MakeCallJudge;      // the answers that a step `call` expects
 JudgeMaker MakeReloadJudge;    // the keys after a reload
 JudgeMaker MakeLinkJudge;      // which links of knet carry the data
+JudgeMaker MakeStatusJudge;    // what a daemon says about its peers and their links
 JudgeMaker MakeJoinJudge;      // the CPG groups of the steps `join` and `leave`
 JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
 JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds

@@ -42,6 +42,11 @@ bool IsOpen(int from, int to, int ring) {
   return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
 }
 
+bool IsSpoiled(const Link& link) {
+  return link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
+         link.latency + link.jitter > kLongestDelay;
+}
+
 int RingsOf(int one, int other) {
   return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
 }
@@ -114,6 +119,18 @@ NodeSet ReachOf(int node) {
   return reach;
 }
 
+RingStates RingsBetween(int one, int other) {
+  RingStates states;
+  for (int ring = 0; ring < RingsOf(one, other); ++ring) {
+    const Link& out = LinkAt(one, other, ring);
+    const Link& in = LinkAt(other, one, ring);
+    if (out.cut && in.cut) states.cut |= 1U << ring;
+    if (IsOpen(one, other, ring) && IsOpen(other, one, ring) && !IsSpoiled(out) && !IsSpoiled(in))
+      states.whole |= 1U << ring;
+  }
+  return states;
+}
+
 const char* ProblemOfLinks(NodeSet nodes) {
   for (int from = 0; from < TheNodes().count; ++from) {
     for (int to = 0; to < TheNodes().count; ++to) {
@@ -124,11 +141,8 @@ const char* ProblemOfLinks(NodeSet nodes) {
       for (int ring = 0; ring < RingsOf(from, to); ++ring) {
         if (!IsOpen(from, to, ring)) continue;
         if (!IsOpen(to, from, ring)) return "a link works in one direction only";
-        const Link& link = LinkAt(from, to, ring);
-        if (link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
-            link.latency + link.jitter > kLongestDelay) {
+        if (IsSpoiled(LinkAt(from, to, ring)))
           return "a link is still slow, lossy or of a smaller MTU";
-        }
       }
     }
   }

@@ -1,6 +1,8 @@
 // The links between the nodes of a cluster, as the first process changes them.
 #pragma once
 
+#include <cstdint>
+
 #include "sim/cluster/plan/cluster_plan.h"
 
 namespace cmapsim {
@@ -13,6 +15,12 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
+// The rings between two nodes, as sets of bits. A ring with any other fault is in neither.
+struct RingStates {
+  uint32_t whole = 0;
+  uint32_t cut = 0;  // in both directions
+};
+[[nodiscard]] RingStates RingsBetween(int one, int other);
 // Why the links excuse corosync from forming stable memberships of `nodes`. nullptr: they do not.
 [[nodiscard]] const char* ProblemOfLinks(NodeSet nodes);
 // Whether a link between `nodes` reorders datagrams, in which case a cluster need not recover.

@@ -79,6 +79,16 @@ EVENT(Answers, "answers", NUMBER(int, quorate) NUMBER(bool, has_quorate_flag) NU
 EVENT(Link, "link", NUMBER(int, number) NUMBER(NodeSet, connected) NUMBER(NodeSet, changed)
       NUMBERS(uses) NAME(states, "\t") NAME(name, ""))
 
+// Events of a step `call`. Rings and links are sets of bits: rings by their places among the peer's
+// addresses, and links by their numbers.
+// What corosync_cfg_node_status_get says of a peer, and which rings to it the network has whole and
+// which cut, both ways.
+EVENT(PeerStatus, "peer-status", NUMBER(int, peer) NUMBER(bool, is_refused) NUMBER(bool, is_reachable)
+      NUMBER(uint32_t, enabled_links) NUMBER(uint32_t, connected_links) NUMBER(uint32_t, whole_rings)
+      NUMBER(uint32_t, cut_rings))
+// How many addresses corosync_cfg_get_node_addrs names for a peer, and which of its rings they are.
+EVENT(PeerAddresses, "peer-addresses", NUMBER(int, peer) NUMBER(int, count) NUMBER(uint32_t, rings))
+
 // Events of the processes of `join` and `leave`, which record each call and then its result.
 #define IN_GROUP NUMBER(int64_t, process) NAME(group, "")
 EVENT(Asks, "asks", IN_GROUP NUMBER(bool, joins) EXTRA(int, result))

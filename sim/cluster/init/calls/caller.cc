@@ -30,7 +30,6 @@ std::string CallCmap(const ClientCall& call) {
 
 std::string Carry(const ClientCall& call) {
   if (call.function.starts_with("cmap_")) return CallCmap(call);
-  if (call.function.starts_with("corosync_cfg_")) return CallCfg(call);
   if (call.function.starts_with("cpg_")) return CallCpg(call);
   if (call.function.starts_with("quorum_")) return CallQuorum(call);
   if (call.function.starts_with("votequorum_")) return CallVotequorum(call);
@@ -76,7 +75,8 @@ void BecomeCaller(int node, const std::string& calls, int step) {
     if (call.function.starts_with("votequorum_set") ||
         call.function.starts_with("votequorum_qdevice_"))
       Note(node, ev::Effect{CommandEffect::kSetsVotes});
-    const std::string answer = Carry(call);
+    const std::string answer =
+        call.function.starts_with("corosync_cfg_") ? CallCfg(node, call) : Carry(call);
     Note(node, ev::Output{Source::kStep, step, call.text() + ": " + answer});
   }
   _exit(0);

@@ -5,6 +5,9 @@
 
 #include "sim/cluster/init/calls/connection.h"
 #include "sim/cluster/init/corosync_types.h"
+#include "sim/cluster/init/links.h"
+#include "sim/cluster/init/probes/node_ids.h"
+#include "sim/cluster/init/recorder.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -35,9 +38,32 @@ void OnShutdown(uint64_t /*handle*/, uint32_t flags) {
   LastCallback() = "shutdown" + Field("flags", flags);
 }
 
-std::string CfgStatusOfNode(Connection& cfg, uint32_t node) {
+void NoteStatus(int caller, int peer, cs_error_t result, const NodeStatus& status) {
+  if (peer == kStranger || (result != CS_OK && result != CS_ERR_FAILED_OPERATION)) return;
+  const auto [whole, cut] = RingsBetween(caller, peer);
+  ev::PeerStatus event = {peer, result != CS_OK, status.reachable != 0, 0, 0, whole, cut};
+  for (size_t i = 0; i < status.links.size(); ++i) {
+    if (status.links[i].enabled != 0) event.enabled_links |= 1U << i;
+    if (status.links[i].connected != 0) event.connected_links |= 1U << i;
+  }
+  Note(caller, event);
+}
+
+// The bit of the peer's ring that has this address. 0: it has no such address.
+uint32_t RingWith(int peer, const void* address, bool is_ipv4) {
+  Ip ip = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+  const size_t size = is_ipv4 ? sizeof(in_addr) : ip.size();
+  std::memcpy(ip.data() + ip.size() - size, address, size);
+  for (int ring = 0; peer != kStranger && ring < MachineAt(peer).addresses; ++ring) {
+    if (MachineAt(peer).ips[static_cast<size_t>(ring)] == ip) return 1U << ring;
+  }
+  return 0;
+}
+
+std::string CfgStatusOfNode(Connection& cfg, int caller, uint32_t node) {
   NodeStatus status = {};
   const cs_error_t result = cfg.Call("corosync_cfg_node_status_get", node, 1, &status);
+  NoteStatus(caller, NodeOfId(node), result, status);
   std::vector<std::string> enabled;
   std::vector<std::string> connected;
   for (size_t i = 0; i < status.links.size(); ++i) {
@@ -48,12 +74,13 @@ std::string CfgStatusOfNode(Connection& cfg, uint32_t node) {
                               Field("connected", connected) + Field("mtu", status.links[0].mtu));
 }
 
-std::string AddressesOfNode(Connection& cfg, uint32_t node) {
+std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
   std::array<CfgAddress, kMostLinks> all = {};
   int count = 0;
   const cs_error_t result =
       cfg.Call("corosync_cfg_get_node_addrs", node, all.size(), &count, all.data());
   std::vector<std::string> texts;
+  ev::PeerAddresses event = {NodeOfId(node), count};
   for (size_t i = 0; i < std::min(static_cast<size_t>(count), all.size()); ++i) {
     const sockaddr_in6& six = all[i].address;
     sockaddr_in four = {};
@@ -63,13 +90,15 @@ std::string AddressesOfNode(Connection& cfg, uint32_t node) {
         six.sin6_family == AF_INET ? static_cast<void*>(&four.sin_addr) : &all[i].address.sin6_addr;
     inet_ntop(six.sin6_family, ip, text.data(), text.size());
     texts.emplace_back(text.data());
+    event.rings |= RingWith(event.peer, ip, six.sin6_family == AF_INET);
   }
+  if (result == CS_OK && event.peer != kStranger) Note(caller, event);
   return AnswerOf(result, Field("addresses", texts));
 }
 
 }  // namespace
 
-std::string CallCfg(const ClientCall& call) {
+std::string CallCfg(int caller, const ClientCall& call) {
   static Connection cfg("libcfg.so.7", [](const CorosyncLibrary& library, uint64_t* handle) {
     auto* callback = &OnShutdown;
     return library.Call("corosync_cfg_initialize", handle, &callback);
@@ -79,8 +108,10 @@ std::string CallCfg(const ClientCall& call) {
   if (call.function == "corosync_cfg_dispatch") {
     return cfg.Dispatch("corosync_cfg_fd_get", name, DurationOf(call));
   }
-  if (call.function == "corosync_cfg_node_status_get") return CfgStatusOfNode(cfg, call.number(0));
-  if (call.function == "corosync_cfg_get_node_addrs") return AddressesOfNode(cfg, call.number(0));
+  if (call.function == "corosync_cfg_node_status_get")
+    return CfgStatusOfNode(cfg, caller, call.number(0));
+  if (call.function == "corosync_cfg_get_node_addrs")
+    return AddressesOfNode(cfg, caller, call.number(0));
   if (call.function == "corosync_cfg_local_get") {
     const cs_error_t result = cfg.Call(name, &number);
     return AnswerOf(result, Field("nodeid", number));

@@ -87,7 +87,7 @@ class Connection {
 };
 
 // Each carries out the functions of one library, on one connection for the whole process.
-[[nodiscard]] std::string CallCfg(const ClientCall& call);
+[[nodiscard]] std::string CallCfg(int caller, const ClientCall& call);
 [[nodiscard]] std::string CallCpg(const ClientCall& call);
 [[nodiscard]] std::string CallQuorum(const ClientCall& call);
 [[nodiscard]] std::string CallVotequorum(const ClientCall& call);

@@ -1,0 +1,151 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/judge/verdicts.h"
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+namespace {
+
+std::string NumbersIn(uint32_t links) {
+  std::string text;
+  for (; links != 0; links &= links - 1) AddListed(text, std::to_string(std::countr_zero(links)));
+  return text.empty() ? "none" : text;
+}
+
+// Holds what a daemon at rest says about its peers against the configuration and the network.
+class StatusJudge : public EventJudge {
+ public:
+  using EventJudge::EventJudge;
+
+  void Take(const ClusterEvent& event) override {
+    Follow(event);
+    if (const auto* const status = event.If<ev::PeerStatus>()) JudgeStatus(event, *status);
+    if (const auto* const answer = event.If<ev::PeerAddresses>()) JudgeAddresses(event, *answer);
+    if (const auto* const link = event.If<ev::Link>()) JudgeStatistics(event, *link);
+  }
+
+ private:
+  void Follow(const ClusterEvent& event) {
+    using enum EventKind;
+    const auto change = [this](Nanos until) { changed_at_ = std::max(changed_at_, until); };
+    if (IsListed(event.kind, std::array{kReach, kStart, kStop, kEnd, kKill})) change(event.at);
+    if (const auto* const held = event.If<ev::Held>()) change(held->until);
+    if (const auto* const done = event.If<ev::Effect>())
+      is_known_ = is_known_ && (done->effect == CommandEffect::kSetsVotes ||
+                                done->effect == CommandEffect::kEndsDaemon);
+    if (const auto* const says = event.If<ev::Says>()) {
+      if (says->meaning == LogMeaning::kReloads) change(event.at);
+      is_known_ = is_known_ && says->meaning != LogMeaning::kRefusesReload &&
+                  says->meaning != LogMeaning::kIgnoresSetting;
+    }
+    if (event.kind != kStep) return;
+    const ClusterStep& step = StepOf(event);
+    if (step.reloads()) change(event.at);
+    // A daemon may not use an interface that has come back, and delayed pings are still under way.
+    is_known_ = is_known_ && !step.changes_nodelist() && step.verb != Verb::kDown &&
+                !(step.changes_links() && step.duration != 0);
+  }
+
+  // The time in which knet's pings show that a link has gone down or come up.
+  [[nodiscard]] Nanos TimeOfPings(const Settings& settings) const {
+    const auto greatest = [&](std::string_view name, int64_t least) {
+      for (const auto& [key, value] : settings) {
+        if (NameOfSetting(key) == name)
+          least = std::max<int64_t>(least, ParseNumber<int32_t>(value).value_or(0));
+      }
+      return least;
+    };
+    const int64_t given = greatest("knet_ping_interval", 0) * (greatest("knet_pong_count", 2) + 1) +
+                          greatest("knet_ping_timeout", 0);
+    return case_.rules.timing.token * 2 + given * kMillisecond;
+  }
+
+  // Whether the daemon has had the time to notice each change, and its peer has the same file.
+  [[nodiscard]] bool IsAtRest(TimeAndNode at, int peer) const {
+    const ObservedNode& node = cluster_[at.node];
+    const Settings& settings = cluster_.SettingsOf(at.node);
+    return is_known_ && peer != at.node && Has(plan_.members(), peer) &&
+           node.phase == Phase::kReady &&
+           node.quorum().members == (node.reach & cluster_.running()) &&
+           at.at >= changed_at_ + TimeOfPings(settings) &&
+           (!cluster_[peer].runs || settings == cluster_.SettingsOf(peer));
+  }
+
+  [[nodiscard]] uint32_t LinksOfRings(uint32_t rings) const {
+    uint32_t links = 0;
+    const std::vector<int> numbers = plan_.links();
+    for (size_t ring = 0; ring < numbers.size(); ++ring)
+      links |= (rings >> ring & 1U) << numbers[ring];
+    return links;
+  }
+
+  void JudgeStatus(const ClusterEvent& event, const ev::PeerStatus& status) {
+    const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), status.peer);
+    if (!IsAtRest(event, status.peer) || configured == 0) return;
+    const auto find = [&](const std::string& id, const std::string& text) {
+      verdicts_.Find(
+          event, "links.status/" + id,
+          fmt::format("for {}, corosync_cfg_node_status_get {}", plan_.NameOf(status.peer), text),
+          Only(status.peer));
+    };
+    if (status.is_refused) return find("refused", "fails");
+    if (status.enabled_links != configured) {
+      return find("enabled", fmt::format("calls these links enabled: {}; the nodelist has {}",
+                                         NumbersIn(status.enabled_links), NumbersIn(configured)));
+    }
+    const uint32_t whole = LinksOfRings(status.whole_rings);
+    if ((configured & ~whole & ~LinksOfRings(status.cut_rings)) != 0) return;
+    const uint32_t working = cluster_[status.peer].runs ? configured & whole : 0;
+    if (status.connected_links != working) {
+      return find("connected", fmt::format("calls these links connected: {}; these work: {}",
+                                           NumbersIn(status.connected_links), NumbersIn(working)));
+    }
+    if (status.is_reachable != (working != 0))
+      find("reachable",
+           status.is_reachable ? "says reachable, but no link works" : "says unreachable");
+  }
+
+  void JudgeAddresses(const ClusterEvent& event, const ev::PeerAddresses& answer) {
+    const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), answer.peer);
+    const uint32_t named = LinksOfRings(answer.rings);
+    if (!IsAtRest(event, answer.peer) ||
+        (named == configured && answer.count == std::popcount(named)))
+      return;
+    verdicts_.Find(
+        event, "links.status/addresses",
+        fmt::format("for {}, corosync_cfg_get_node_addrs has {} in all, and those of these "
+                    "links: {}; the nodelist has {}",
+                    plan_.NameOf(answer.peer), answer.count, NumbersIn(named),
+                    NumbersIn(configured)),
+        Only(answer.peer));
+  }
+
+  void JudgeStatistics(const ClusterEvent& event, const ev::Link& link) {
+    const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
+    if (!is_known_ || configured == 0 || (configured >> link.number & 1U) != 0) return;
+    verdicts_.Find(event, "links.status/statistics",
+                   fmt::format("has statistics of link {}; the nodelist has {}", link.number,
+                               NumbersIn(configured)));
+  }
+
+  Nanos changed_at_ = 0;  // when a link or a daemon last changed
+  bool is_known_ = true;  // the files tell the links of each daemon, and steps their state
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeStatusJudge(Judging& all) {
+  return std::make_unique<StatusJudge>(all);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
