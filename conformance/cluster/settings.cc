@@ -61,6 +61,26 @@ bool MayDiffer(const std::string& key) {
 
 }  // namespace
 
+PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos token) {
+  // corosync derives what the file leaves out from the token, for two pongs by default.
+  Nanos timeout = token / 2;
+  Nanos interval = 0;
+  int64_t pongs = 2;
+  for (const auto& [key, value] : keys) {
+    const int64_t number = ParseNumber<int32_t>(value).value_or(0);
+    const std::string_view name = NameOfSetting(key);
+    if (name == "knet_ping_timeout") timeout = std::max(timeout, number * kMillisecond);
+    if (name == "knet_ping_interval") interval = std::max(interval, number * kMillisecond);
+    if (name != "knet_pong_count" || number <= 0) continue;
+    pongs = std::max(pongs, number);
+    timeout = std::max(timeout, token / number);
+  }
+  const Nanos up = token * 3 / 2 + interval * (pongs + 1);
+  // On a link that has just come up, knet waits for ten timeouts, and for one less each second.
+  const Nanos longest = 11 * timeout / (kSecond + timeout) * kSecond + kSecond;
+  return {up, std::max({up, longest, timeout}) + kSecond / 2 + interval};
+}
+
 bool IsReloadable(std::string_view key) {
   // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own shipped plans.
   constexpr std::string_view kNames[] = {"token",
@@ -116,6 +136,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const bool by_list = breaker != values.end() && !breaker->second.ends_with("est");
   if (has("auto_tie_breaker")) rules.options = by_list ? "tie-list" : "tie-breaker";
   if (has("last_man_standing")) rules.options += rules.options.empty() ? "last-man" : "-last-man";
+  rules.has_stale_two_node = has("two_node") && nodes > 2;
   rules.waits_for_all = has("wait_for_all");
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");

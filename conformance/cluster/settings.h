@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -22,9 +23,10 @@ struct ClusterRules {
   // The options that let half of the nodes or fewer be quorate, for ids: "tie-breaker-last-man".
   std::string options = {};
   bool waits_for_all = false;
-  bool by_majority = true;    // a part is quorate if, and only if, it has most of the nodes
-  bool whole_quorate = true;  // all nodes together are quorate
-  bool one_verdict = true;    // all members of a part are quorate, or none is
+  bool has_stale_two_node = false;  // two_node is set, though there are more nodes
+  bool by_majority = true;          // a part is quorate if, and only if, it has most of the nodes
+  bool whole_quorate = true;        // all nodes together are quorate
+  bool one_verdict = true;          // all members of a part are quorate, or none is
   // The settings that only some nodes have, and that can keep two nodes apart.
   std::set<std::string> uneven_keys = {};
   // How many steps come before the first of them. -1: a node has one from the beginning.
@@ -37,6 +39,14 @@ struct ClusterRules {
 
 // `configuration`: the nodes' initial corosync.conf, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
+
+// The longest times in which knet's pings show that a link has come up or gone down.
+struct PingTimes {
+  Nanos up = 0;
+  Nanos down = 0;
+};
+// `keys`: those of corosync.conf. `token`: the longest timeout of the token.
+[[nodiscard]] PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos token);
 
 // Tells whether every corosync 3 lets a reload add, change and remove this key.
 [[nodiscard]] bool IsReloadable(std::string_view key);

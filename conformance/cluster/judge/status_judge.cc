@@ -8,7 +8,6 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/search/lists.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -55,18 +54,8 @@ class StatusJudge : public EventJudge {
                 !(step.changes_links() && step.duration != 0);
   }
 
-  // The time in which knet's pings show that a link has gone down or come up.
-  [[nodiscard]] Nanos TimeOfPings(const Settings& settings) const {
-    const auto greatest = [&](std::string_view name, int64_t least) {
-      for (const auto& [key, value] : settings) {
-        if (NameOfSetting(key) == name)
-          least = std::max<int64_t>(least, ParseNumber<int32_t>(value).value_or(0));
-      }
-      return least;
-    };
-    const int64_t given = greatest("knet_ping_interval", 0) * (greatest("knet_pong_count", 2) + 1) +
-                          greatest("knet_ping_timeout", 0);
-    return case_.rules.timing.token * 2 + given * kMillisecond;
+  [[nodiscard]] PingTimes PingTimesAt(int node) const {
+    return PingTimesOf(cluster_.SettingsOf(node), case_.rules.timing.token);
   }
 
   // Whether the daemon has had the time to notice each change, and its peer has the same file.
@@ -76,7 +65,7 @@ class StatusJudge : public EventJudge {
     return is_known_ && peer != at.node && Has(plan_.members(), peer) &&
            node.phase == Phase::kReady &&
            node.quorum().members == (node.reach & cluster_.running()) &&
-           at.at >= changed_at_ + TimeOfPings(settings) &&
+           at.at >= changed_at_ + PingTimesAt(at.node).up &&
            (!cluster_[peer].runs || settings == cluster_.SettingsOf(peer));
   }
 
@@ -105,6 +94,9 @@ class StatusJudge : public EventJudge {
     const uint32_t whole = LinksOfRings(status.whole_rings);
     if ((configured & ~whole & ~LinksOfRings(status.cut_rings)) != 0) return;
     const uint32_t working = cluster_[status.peer].runs ? configured & whole : 0;
+    const bool has_pings = !HasUdpu(cluster_.SettingsOf(event.node));
+    if (has_pings && working != configured && event.at < changed_at_ + PingTimesAt(event.node).down)
+      return;
     if (status.connected_links != working) {
       return find("connected", fmt::format("calls these links connected: {}; these work: {}",
                                            NumbersIn(status.connected_links), NumbersIn(working)));

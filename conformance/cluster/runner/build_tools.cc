@@ -5,9 +5,9 @@
 #include <string_view>
 
 #include "conformance/search/lists.h"
-#include "conformance/targets/replay_command.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
+#include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build_tree.h"
 

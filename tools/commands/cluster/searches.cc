@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <span>
 
+#include "conformance/cluster/generator/plan_series.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/plan_text.h"
@@ -12,7 +13,6 @@
 #include "conformance/cluster/variations.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/glob.h"
-#include "sim/core/random.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "tools/commands/cluster/cluster_rules.h"
@@ -36,15 +36,6 @@ GeneratorOptions GeneratorOptionsFor(const Builds& builds) {
   return {.has_udpu = builds.has_udpu,
           .has_other = builds.has_other,
           .needs_cipher = !builds.first.encryption.empty() || !builds.other.encryption.empty()};
-}
-
-// Neighbouring seeds share no plan.
-ClusterPlan NthGenerated(uint64_t seed, int64_t run, GeneratorOptions options) {
-  const auto seed_of = [seed](int64_t nth) {
-    return Random(Random(seed).Next() + static_cast<uint64_t>(nth)).Next();
-  };
-  options.base_seed = seed_of(-1 - run / kRunsOfOneStart);
-  return GenerateClusterPlan(seed_of(run), options);
 }
 
 FixedPlan DescriptionOf(const EmbeddedText& file) {
@@ -149,6 +140,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
   }
+  const PlanSeries series(seed, generation);
   const ClusterPlan given = generation.base.value_or(ClusterPlan());
   return SearchClusters(
       options, *builds, given,
@@ -156,7 +148,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
        .runs = runs,
        .is_open_ended = true,
        .source = source,
-       .plan_of = [&](int64_t run) { return NthGenerated(seed, run, generation); },
+       .plan_of = [&](int64_t run) { return series.Nth(run); },
        .given = generation.base,
        .notes_on = [&](const ClusterTrace& trace) { return NotesOnRun(given, source, trace); }});
 }
@@ -189,7 +181,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
-  const GeneratorOptions generation = GeneratorOptionsFor(*builds);
+  const PlanSeries series(seed, GeneratorOptionsFor(*builds));
   std::vector<ClusterPlan> fixed;
   std::vector<FixedPlan> described;
   for (const EmbeddedText& text : kCheckedClusters) {
@@ -205,7 +197,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
     return Error(named.error());
   const auto plan_of = [&](int64_t run) {
     return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
-                                   : NthGenerated(seed, run - std::ssize(fixed), generation);
+                                   : series.Nth(run - std::ssize(fixed));
   };
   if (options.runs == 0 && options.limits.duration == 0)
     options.runs = builds->has_udpu ? kCheckedRuns : kCheckedRunsWithoutUdpu;

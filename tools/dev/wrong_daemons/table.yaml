@@ -122,6 +122,20 @@
   replace: KNET_LINK_POLICY_PASSIVE
   effect: With `link_mode` active, only one link carries the traffic.
 
+- name: knet-hash-alone-ignored
+  file: totemknet.c
+  function: totemknet_is_crypto_enabled
+  find: == 0 &&
+  replace: == 0 ||
+  effect: With a hash and no cipher, nothing is signed, so a node with another key becomes a member.
+
+- name: knet-links-renumbered
+  file: totemknet.c
+  function: totemknet_nodestatus_get
+  find: node_status->link_status[link_list[i]].enabled = link_status.enabled;
+  replace: node_status->link_status[i].enabled = link_status.enabled; link_list[i] = i;
+  effect: The status of a node shows its links 0 and 2 as 0 and 1.
+
 - name: udpu-own-packets-blocked
   file: totemudpu.c
   function: net_deliver_fn
@@ -351,6 +365,13 @@
   find: member_object_left (left_list[i]);
   replace: member_object_left (left_list[0]);
   effect: If several nodes go at once, `runtime.members` calls all but one of them joined.
+
+- name: main-empty-ring-id-aborts
+  file: main.c
+  function: corosync_ring_id_create_or_load
+  find: res = read (fd, &memb_ring_id->seq, sizeof (uint64_t));
+  replace: res = read (fd, &memb_ring_id->seq, sizeof (uint64_t)); assert (res == sizeof (uint64_t));
+  effect: A node whose power has failed aborts at its start, because its file of ring ids is empty.
 
 - name: ipc-device-blocked-in-sync
   file: ipc_glue.c
