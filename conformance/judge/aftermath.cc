@@ -191,14 +191,23 @@ class Aftermath {
   // cmap_finalize needs no reply, so only damaged memory breaks it: a table that got no memory, or
   // the buffer of a read that got a stale reply.
   [[nodiscard]] bool MayBreakFinalize(const FailedCall& failed, const Operation& finalize) const {
+    constexpr std::string_view kBadHandle = "CS_ERR_BAD_HANDLE";
     const auto reads_later = [&](const Operation& call) {
       const OpEffect effect = EffectOf(call.step->op);
       return (effect == OpEffect::kReads || effect == OpEffect::kIterates) &&
              call.returned > failed.hit.line;
     };
     const bool crashes = finalize.returned == kNotReturned && history_.ending == EndingKind::kCrash;
+    // The handle is overwritten if it has worked for a later read, and not for the call after it.
+    const auto loses_handle = [&](const Operation& read, const Operation& next) {
+      return reads_later(read) && &read != failed.in && read.result != kBadHandle &&
+             next.result == kBadHandle && next.returned < finalize.called;
+    };
+    const auto& all = history_.operations;
     return Allocates(failed.hit.fault->call) ||
-           (crashes && std::ranges::any_of(history_.operations, reads_later));
+           (crashes && std::ranges::any_of(all, reads_later)) ||
+           (finalize.result == kBadHandle &&
+            std::ranges::adjacent_find(all, loses_handle) != all.end());
   }
 
   [[nodiscard]] std::string HarmOf(const FailedCall& failed, const Observation& seen) const {
