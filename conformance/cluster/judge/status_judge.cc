@@ -112,9 +112,13 @@ class StatusJudge : public EventJudge {
     if (!IsAtRest(event, answer.peer) ||
         (named == configured && answer.count == std::popcount(named)))
       return;
+    const bool is_listed_twice =
+        named == configured && answer.count == 2 &&
+        !cluster_.SettingsOf(event.node)
+             .contains(fmt::format("nodelist.node.{}.nodeid", answer.peer));
     verdicts_.Find(
-        event, "links.status/addresses",
-        fmt::format("for {}, corosync_cfg_get_node_addrs has {} in all, and those of these "
+        event, is_listed_twice ? "links.status/listed-twice" : "links.status/addresses",
+        fmt::format("for {}, corosync_cfg_get_node_addrs has {} addresses, those of these "
                     "links: {}; the nodelist has {}",
                     plan_.NameOf(answer.peer), answer.count, NumbersIn(named),
                     NumbersIn(configured)),

@@ -35,7 +35,7 @@ constexpr Circumstances kCircumstances[] = {
     {"members.answers", "quorum_getquorate flag voters votes"},
     {"links.traffic", "passive active rr"},
     {"links.crypto", "key"},
-    {"links.status", "addresses connected enabled reachable refused statistics"},
+    {"links.status", "addresses connected enabled listed-twice reachable refused statistics"},
     {"reload.keys", "ignored logging nodelist quorum runtime totem uidgid"},
     {"group.ghost", "of-no-member late-list node-left never-joined never-left ended"},
     {"group.absent,group.whole,group.once,group.change,group.flow", "several"},
