@@ -40,6 +40,10 @@ TEST(KnownDefects, HaveIdsAndVersions) {
   EXPECT_FALSE(Loaded("id: group.leave"));
 }
 
+TEST(ShippedPlans, AreAsManyAsTheTutorialRuns) {
+  EXPECT_EQ(kCheckedClusters.size(), 137U) << "change docs/tutorials/check-a-build.md, too";
+}
+
 // tools/tests/cluster runs these plans. The rare ones depend on the timing of one build.
 TEST(KnownDefects, HaveAFixedPlanThatNamesTheirId) {
   for (const KnownDefect& defect : CorosyncDefects()) {

@@ -1,0 +1,73 @@
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+namespace {
+
+constexpr uint32_t kLinks0And2 = 0b101;
+constexpr uint32_t kAllRings = 0b111;
+
+MadeUpCluster WithLinks0And2() {
+  const std::string node = "{ring0_addr: x, ring2_addr: y}";
+  return {2, "nodelist.node: [" + node + ", " + node + "]", "rings: 3"};
+}
+
+// What the node a says about b at this time, when the ring 2 has been cut since the start.
+std::string Judged(double at, uint32_t enabled, uint32_t connected, bool is_reachable = true) {
+  return WithLinks0And2()
+      .Event(at, "a", ev::PeerStatus{1, false, is_reachable, enabled, connected, 0b011, 0b100})
+      .Ids("links.");
+}
+
+TEST(StatusJudge, WantsTheLinksByTheirNumbers) {
+  EXPECT_EQ(Judged(60, kLinks0And2, 0b001), "");
+  EXPECT_EQ(Judged(60, 0b011, 0b001), "links.status/enabled");
+  EXPECT_EQ(Judged(60, kLinks0And2, kLinks0And2), "links.status/connected");
+  EXPECT_EQ(Judged(60, kLinks0And2, 0), "links.status/connected");
+  EXPECT_EQ(Judged(60, kLinks0And2, 0b001, false), "links.status/reachable");
+}
+
+TEST(StatusJudge, GivesKnetTheTimeToNoticeACut) {
+  EXPECT_EQ(Judged(6, kLinks0And2, kLinks0And2), "");
+}
+
+TEST(StatusJudge, LeavesOutALinkThatIsNeitherWholeNorCut) {
+  const auto judged = [](uint32_t whole_rings) {
+    return WithLinks0And2()
+        .Event(60, "a", ev::PeerStatus{1, false, true, kLinks0And2, 0b001, whole_rings, 0})
+        .Ids("links.");
+  };
+  EXPECT_EQ(judged(kAllRings), "links.status/connected");
+  EXPECT_EQ(judged(0b011), "");
+}
+
+TEST(StatusJudge, WantsEachAddressOnce) {
+  const auto judged = [](int count, uint32_t rings) {
+    return WithLinks0And2().Event(60, "a", ev::PeerAddresses{1, count, rings}).Ids("links.");
+  };
+  EXPECT_EQ(judged(2, kLinks0And2), "");
+  EXPECT_EQ(judged(3, kLinks0And2), "links.status/addresses");
+  EXPECT_EQ(judged(2, 0b011), "links.status/addresses");
+}
+
+TEST(ReloadJudge, LetsADaemonIgnoreOnlyWhatCannotBeReloaded) {
+  const auto judged = [](const std::string& settings) {
+    return MadeUpCluster(2, "")
+        .Step(1, "reload: {" + settings + "}")
+        .Event(2, "a", ev::Says{LogMeaning::kReloads})
+        .Event(2, "a", ev::Says{LogMeaning::kIgnoresSetting})
+        .Ids("reload.");
+  };
+  EXPECT_EQ(judged("totem.token: 5000"), "reload.keys/ignored");
+  EXPECT_EQ(judged("totem.token: 5000, totem.netmtu: 1200"), "");
+}
+
+}  // namespace
+
+}  // namespace cluster
+}  // namespace cmapsim
