@@ -196,6 +196,10 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
       "1 1 got 1 4;2 0 log : A new membership (1.8) was formed;2 0 got 1 5;3 1 got 1 6";
   EXPECT_EQ(Found(apart), Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 0 phase 3;" + apart), Ids{"group.gap/were-apart"});
+  const std::string ended_early =
+      "1 1 phase recovery;1 1 log : entering GATHER state from 5(;"
+      "1 1 log : retrans flag count 7 token aru 0 install seq 0 aru b 17;";
+  EXPECT_EQ(Found(ended_early + apart), Ids{"group.gap/old-count"});
   EXPECT_EQ(
       Found("2 0 log : A new membership (1.8) was formed;2 1 got 1 4;2 0 got 1 5;3 1 got 1 6"),
       Ids{"group.gap/not-told"});

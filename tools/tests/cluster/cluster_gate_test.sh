@@ -25,6 +25,22 @@ grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the
 call 0 compare "$work/new.json" "$work/old.json"
 prints '0 newly failing, 1 fixed'
 
+# --- the build's own tools
+
+mkdir -p "$work/build/exec" "$work/build/tools"
+ln -s "$(command -v corosync)" "$work/build/exec/corosync"
+printf '#!/bin/sh\necho "own tool: $*"\n' >"$work/build/tools/corosync-cfgtool"
+chmod +x "$work/build/tools/corosync-cfgtool"
+pair 0 "steps: [{run: corosync-cfgtool -s, prints: 'own tool: -s'}, {run: corosync-quorumtool, prints: Quorate}]" \
+  --corosync="$work/build"
+call 0 "${first[@]}" --corosync="$work/build"
+prints 'tools and libraries of the build: corosync-cfgtool; of this machine: corosync-cmapctl'
+
+# --- generated configurations
+
+call 0 fuzz --cluster --runs=8 --shard=2/2 --clause='links.crypto' --findings="$work/found"
+prints 'links.crypto: broken in 0 of '
+
 # --- one generated plan
 
 generated=("${gate[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")

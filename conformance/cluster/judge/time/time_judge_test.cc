@@ -34,6 +34,33 @@ TEST(TimeJudge, WantsADeathNoticedWithinTheTimeouts) {
   EXPECT_EQ(Three("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
 }
 
+TEST(TimeJudge, JudgesAgainOnceTheLinksAreGood) {
+  const auto judged = [](const std::string& fault, const std::string& repair) {
+    return Three("rings: 2")
+        .Step(1, fault)
+        .Step(2, repair)
+        .Kill(50, "c")
+        .Ring(59, "ab", true)
+        .Ids("members.");
+  };
+  const std::string late = "members.prompt/death";
+  EXPECT_EQ(judged("loss: 30%, on: a", "loss: 0%, on: a"), late);
+  EXPECT_EQ(judged("loss: 30%, on: a", "heal: a"), late);
+  EXPECT_EQ(judged("loss: 30%", "heal: a"), "");
+  EXPECT_EQ(judged("down: a", "heal: a"), late);
+  EXPECT_EQ(judged("cut: a, and: b, ring: 1", "heal: a, ring: 1"), late);
+  EXPECT_EQ(judged("cut: a, and: b, ring: 1", "heal: a, ring: 0"), "");
+}
+
+TEST(TimeJudge, JudgesUntilTheSettingsDiffer) {
+  EXPECT_EQ(Three()
+                .Kill(1, "c")
+                .Ring(3.8, "ab", true)
+                .Step(9, "start: c, corosync: {totem.key: x}")
+                .Ids("members."),
+            "members.prompt/death");
+}
+
 TEST(TimeJudge, WantsPartsToMergeWithoutATimeout) {
   const auto healed = [](MadeUpCluster cluster) {
     cluster.Step(1, "cut: c").Reach(1, "ab").Reach(1, "c").Ring(3, "ab", true).Ring(3, "c", false);
