@@ -86,6 +86,13 @@ std::string SettingIn(const Settings& settings, const std::string& key, const st
 
 bool HasUdpu(const Settings& settings) { return SettingIn(settings, kTransportKey, "") == "udpu"; }
 
+bool HasOnlyAddress(const Settings& settings, int node) {
+  const auto has = [&](std::string_view name) {
+    return settings.contains(fmt::format("nodelist.node.{}.{}", node, name));
+  };
+  return has("ring0_addr") && !has("nodeid") && !has("name");
+}
+
 uint32_t LinksOfNode(const Settings& settings, int node) {
   uint32_t links = 0;
   for (int link = 0; link < kMostPlannedRings; ++link) {

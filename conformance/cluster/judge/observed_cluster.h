@@ -50,6 +50,8 @@ using Settings = std::map<std::string, std::string>;
 [[nodiscard]] std::string SettingIn(const Settings& settings, const std::string& key,
                                     const std::string& usual);
 [[nodiscard]] bool HasUdpu(const Settings& settings);
+// Whether the node at this position has a first address, but neither an id nor a name.
+[[nodiscard]] bool HasOnlyAddress(const Settings& settings, int node);
 // The numbers of the links for which the node at this position has an address, as a set of bits.
 [[nodiscard]] uint32_t LinksOfNode(const Settings& settings, int node);
 

@@ -112,12 +112,17 @@ class StatusJudge : public EventJudge {
     if (!IsAtRest(event, answer.peer) ||
         (named == configured && answer.count == std::popcount(named)))
       return;
-    const bool is_listed_twice =
-        named == configured && answer.count == 2 &&
-        !cluster_.SettingsOf(event.node)
-             .contains(fmt::format("nodelist.node.{}.nodeid", answer.peer));
+    // The first two are known defects.
+    const uint32_t with_ipv4 = configured & LinksOfRings(answer.ipv4_rings);
+    const char* const how =
+        with_ipv4 != 0 && with_ipv4 != configured && answer.count == std::popcount(configured)
+            ? "mixed-families"
+        : named == configured && answer.count == 2 &&
+                HasOnlyAddress(cluster_.SettingsOf(event.node), answer.peer)
+            ? "listed-twice"
+            : "addresses";
     verdicts_.Find(
-        event, is_listed_twice ? "links.status/listed-twice" : "links.status/addresses",
+        event, std::string("links.status/") + how,
         fmt::format("for {}, corosync_cfg_get_node_addrs has {} addresses, those of these "
                     "links: {}; the nodelist has {}",
                     plan_.NameOf(answer.peer), answer.count, NumbersIn(named),

@@ -249,7 +249,10 @@ class TimeJudge : public EventJudge {
     ++node.rings;
     if (Awaits(Notice::kDeath) && Has(notice_->owing, event.node) && is_good() &&
         now_ < notice_->earliest) {
-      verdicts_.Find(event, "members.stable/hasty",
+      // A known defect: corosync counts the nodes for `token_coefficient` by their link 0.
+      const uint32_t links = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
+      const bool lacks_link_0 = links != 0 && links % 2 == 0 && std::popcount(plan_.members()) > 2;
+      verdicts_.Find(event, lacks_link_0 ? "members.stable/no-link-0" : "members.stable/hasty",
                      fmt::format("gives up {} after {}, before `token` and `consensus` are over",
                                  trace_.NamesOf(notice_->lost & MembersOf(event.node)),
                                  FormatTenths(undisturbed())));
@@ -327,8 +330,11 @@ class TimeJudge : public EventJudge {
     if (notice.owing == 0) return;
     const bool is_leave = notice.kind == Notice::kLeave;
     const int node = std::countr_zero(notice.owing);
-    verdicts_.Find({*notice.since + bound, node},
-                   is_leave ? "members.prompt/leave" : "members.prompt/death",
+    // A known defect: such nodes count twice for `token_coefficient`.
+    const char* const death = HasOnlyAddress(cluster_.SettingsOf(node), node)
+                                  ? "members.prompt/listed-twice"
+                                  : "members.prompt/death";
+    verdicts_.Find({*notice.since + bound, node}, is_leave ? "members.prompt/leave" : death,
                    fmt::format("has no new membership {} after it has lost {}{}",
                                FormatTenths(bound), trace_.NamesOf(notice.lost & MembersOf(node)),
                                is_leave ? ", which has left cleanly" : ""),

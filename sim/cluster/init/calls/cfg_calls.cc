@@ -49,15 +49,17 @@ void NoteStatus(int caller, int peer, cs_error_t result, const NodeStatus& statu
   Note(caller, event);
 }
 
-// The bit of the peer's ring that has this address. 0: it has no such address.
-uint32_t RingWith(int peer, const void* address, bool is_ipv4) {
-  Ip ip = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
-  const size_t size = is_ipv4 ? sizeof(in_addr) : ip.size();
-  std::memcpy(ip.data() + ip.size() - size, address, size);
+constexpr Ip kIpv4Prefix = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+constexpr size_t kIpv4PrefixSize = sizeof(Ip) - sizeof(in_addr);
+
+// The peer's rings whose addresses have the first `size` bytes of `ip`, as a set of bits.
+uint32_t RingsWith(int peer, const Ip& ip, size_t size) {
+  uint32_t rings = 0;
   for (int ring = 0; peer != kStranger && ring < MachineAt(peer).addresses; ++ring) {
-    if (MachineAt(peer).ips[static_cast<size_t>(ring)] == ip) return 1U << ring;
+    if (std::memcmp(MachineAt(peer).ips[static_cast<size_t>(ring)].data(), ip.data(), size) == 0)
+      rings |= 1U << ring;
   }
-  return 0;
+  return rings;
 }
 
 std::string CfgStatusOfNode(Connection& cfg, int caller, uint32_t node) {
@@ -80,7 +82,8 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
   const cs_error_t result =
       cfg.Call("corosync_cfg_get_node_addrs", node, all.size(), &count, all.data());
   std::vector<std::string> texts;
-  ev::PeerAddresses event = {NodeOfId(node), count};
+  ev::PeerAddresses event = {NodeOfId(node), count, 0,
+                             RingsWith(NodeOfId(node), kIpv4Prefix, kIpv4PrefixSize)};
   for (size_t i = 0; i < std::min(static_cast<size_t>(count), all.size()); ++i) {
     const sockaddr_in6& six = all[i].address;
     sockaddr_in four = {};
@@ -90,7 +93,10 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
         six.sin6_family == AF_INET ? static_cast<void*>(&four.sin_addr) : &all[i].address.sin6_addr;
     inet_ntop(six.sin6_family, ip, text.data(), text.size());
     texts.emplace_back(text.data());
-    event.rings |= RingWith(event.peer, ip, six.sin6_family == AF_INET);
+    Ip whole = kIpv4Prefix;
+    const size_t kept = six.sin6_family == AF_INET ? kIpv4PrefixSize : 0;
+    std::memcpy(whole.data() + kept, ip, whole.size() - kept);
+    event.rings |= RingsWith(event.peer, whole, whole.size());
   }
   if (result == CS_OK && event.peer != kStranger) Note(caller, event);
   return AnswerOf(result, Field("addresses", texts));
