@@ -23,10 +23,12 @@ PATH=$work/bin:$PATH
 check=(--service=sim --transport=shm --clause='cmap_get.*' --cases=200 --findings="$work/findings")
 ends 0 "$tree/tools/check" "${check[@]}" --json="$work/core.json"
 says ' //tools:core_check'
-prints "again: $tree/tools/run check "
 call 0 check "${check[@]}" --json="$work/whole.json"
 for name in core whole; do jq 'map(del(.identity, .wall))' "$work/$name.json" >"$work/$name"; done
 same_files 'the two programs differ' "$work/core" "$work/whole"
+# In a test, printed commands would begin with "cmapsim".
+ends 0 env -u TEST_TMPDIR "$tree/tools/check" "${check[@]}"
+prints "again: $tree/tools/run check "
 ends 2 tools/core_check check --cluster
 says 'use tools/check, or cmapsim'
 
