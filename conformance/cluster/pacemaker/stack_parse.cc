@@ -143,6 +143,9 @@ class StackReader {
   }
 
   void ReadLinks() {
+    // The plan's reader comes to this field only later.
+    if (const YamlNode* node = map_["rings"])
+      plan_.rings = ReadNumber<int>(*node, 1, kMostPlannedRings);
     std::vector<int> numbers;
     for (int link = 0; link < kMostPlannedRings; ++link) {
       if ((plan_.configuration.empty() && link < plan_.rings) ||
