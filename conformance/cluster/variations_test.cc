@@ -196,7 +196,7 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{call: cpg_finalize ->}]", "nothing follows ->"},
       {"steps: [{join: cmapsim}]", "expected another group than that of `talk`"},
       {"steps:\n- reload:\n    totem.token:", R"(a value for "token", or null to remove it)"},
-      {"corosync: {totem.token: ~}", R"(a value for "token")"},
+      {"corosync:\n  totem.token:", R"(a value for "token")"},
       {"loss: 0.5", "a share from 0% to 100%"},
       {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},

@@ -120,7 +120,7 @@ TEST(ClusterJudge, KnowsWhichSettingsLetAClusterSplit) {
   EXPECT_EQ(Found("1 0 phase 3;1 1 phase 3;" + split + ";9 0 phase 3",
                   "corosync: {quorum.auto_tie_breaker: 1}"),
             Ids{"quorum.split/tie-breaker"});
-  EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split"});  // there are three nodes
+  EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split/two-node"});  // there are three nodes
   EXPECT_EQ(Found(split, "allow: quorum.*"), Ids{});
 }
 
@@ -175,9 +175,15 @@ TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
   EXPECT_EQ(Found("9 1 stop;9 1 end 0;90 -1 restless"), Ids{"members.return/stale"});
   EXPECT_EQ(Found("9 1 stop;89 1 end 0;90 -1 restless"), Ids{});
   EXPECT_EQ(Found("9 1 stop;90 -1 restless"), Ids{"daemon.hang/at-stop"});
-  EXPECT_EQ(Found("9 1 quorum 0 2;90 -1 restless",
-                  R"(steps: [{start: b, corosync: "totem {\ncluster_name: x\n}"}])"),
-            Ids{});
+  const std::string renames =
+      "steps: [{start: b, corosync: {totem.cluster_name: x}}, {start: b, corosync: "
+      "{totem.cluster_name: null}}]";
+  const auto restart = [](const std::string& step) {
+    return "8 1 kill;8 -1 step " + step + ";8 1 start;8 1 phase 9;";
+  };
+  const std::string alone = "9 1 quorum 0 2;90 -1 restless";
+  EXPECT_EQ(Found(restart("0") + alone, renames), Ids{});
+  EXPECT_EQ(Found(restart("0") + restart("1") + alone, renames), Ids{"members.return/apart"});
 }
 
 TEST(ClusterJudge, WantsEachMessageOnceAndInOrder) {
@@ -197,7 +203,7 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
   EXPECT_EQ(Found(apart), Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 0 phase 3;" + apart), Ids{"group.gap/were-apart"});
   const std::string ended_early =
-      "1 1 phase recovery;1 1 log : entering GATHER state from 5(;"
+      "1 1 phase 2;1 1 log : entering GATHER state from 5(;"
       "1 1 log : retrans flag count 7 token aru 0 install seq 0 aru b 17;";
   EXPECT_EQ(Found(ended_early + apart), Ids{"group.gap/old-count"});
   EXPECT_EQ(
