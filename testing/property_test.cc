@@ -93,8 +93,8 @@ TEST(Faults, AreOfTheChosenKinds) {
 
 TEST(Faults, ShrinkToFewerEarlierAndShorterOnes) {
   const auto fails = [](const std::vector<cmapsim::Fault>& faults) {
-    return std::ranges::any_of(faults,
-                               [](const auto& one) { return one.delay > std::chrono::seconds(2); });
+    return std::ranges::any_of(
+        faults, [](const auto& one) { return one.delay - one.after > std::chrono::seconds(2); });
   };
   int shrunk = 0;
   for (uint64_t seed = 0; seed < 20; ++seed) {

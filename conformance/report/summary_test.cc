@@ -126,9 +126,10 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
 TEST(Summary, NamesKnownDeparturesThatAreMended) {
   TargetReport report = Named("libcmap, simulated, shm");
   report.situations[1].mended = true;
-  EXPECT_TRUE(Has(SummaryOf({report}),
-                  "\nfixed: known departure cmap_dispatch.one [deleted_tracker.only] no longer "
-                  "shows\n"));
+  EXPECT_TRUE(Has(
+      SummaryOf({report}),
+      "\nfixed in this build: known departure cmap_dispatch.one [deleted_tracker.only] no longer "
+      "shows\n"));
 }
 
 TEST(Summary, BeginsWithTheIdentity) {
