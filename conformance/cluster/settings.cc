@@ -1,5 +1,7 @@
 #include "conformance/cluster/settings.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <bit>
 #include <map>
@@ -81,6 +83,11 @@ PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos toke
   return {up, std::max({up, longest, timeout}) + kSecond / 2 + interval};
 }
 
+std::string UnusedAddress(int node, int ring, bool is_ipv6) {
+  return is_ipv6 ? fmt::format("fd00:0:0:{}::{}", ring, node + 1)
+                 : fmt::format("10.0.{}.{}", ring, node + 1);
+}
+
 bool IsReloadable(std::string_view key) {
   // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own shipped plans.
   constexpr std::string_view kNames[] = {"token",
@@ -136,7 +143,6 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const bool by_list = breaker != values.end() && !breaker->second.ends_with("est");
   if (has("auto_tie_breaker")) rules.options = by_list ? "tie-list" : "tie-breaker";
   if (has("last_man_standing")) rules.options += rules.options.empty() ? "last-man" : "-last-man";
-  rules.has_stale_two_node = has("two_node") && nodes > 2;
   rules.waits_for_all = has("wait_for_all");
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");

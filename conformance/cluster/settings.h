@@ -23,10 +23,9 @@ struct ClusterRules {
   // The options that let half of the nodes or fewer be quorate, for ids: "tie-breaker-last-man".
   std::string options = {};
   bool waits_for_all = false;
-  bool has_stale_two_node = false;  // two_node is set, though there are more nodes
-  bool by_majority = true;          // a part is quorate if, and only if, it has most of the nodes
-  bool whole_quorate = true;        // all nodes together are quorate
-  bool one_verdict = true;          // all members of a part are quorate, or none is
+  bool by_majority = true;    // a part is quorate if, and only if, it has most of the nodes
+  bool whole_quorate = true;  // all nodes together are quorate
+  bool one_verdict = true;    // all members of a part are quorate, or none is
   // The settings that only some nodes have, and that can keep two nodes apart.
   std::set<std::string> uneven_keys = {};
   // How many steps come before the first of them. -1: a node has one from the beginning.
@@ -47,6 +46,9 @@ struct PingTimes {
 };
 // `keys`: those of corosync.conf. `token`: the longest timeout of the token.
 [[nodiscard]] PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos token);
+
+// The address that a machine has on one of the plan's `rings` if the file gives it none there.
+[[nodiscard]] std::string UnusedAddress(int node, int ring, bool is_ipv6);
 
 // Tells whether every corosync 3 lets a reload add, change and remove this key.
 [[nodiscard]] bool IsReloadable(std::string_view key);

@@ -73,9 +73,7 @@ class ProbeMaker {
     const bool is_added = link == added_link_;
     if (!is_added && row_["addresses"] == "names")
       return fmt::format("node{}-link{}", node + 1, link);
-    return (is_added ? row_["totem.ip_version"] == "ipv6" : has_ipv6())
-               ? fmt::format("fd00:0:0:{}::{}", link, node + 1)
-               : fmt::format("10.0.{}.{}", link, node + 1);
+    return UnusedAddress(node, link, is_added ? row_["totem.ip_version"] == "ipv6" : has_ipv6());
   }
 
   [[nodiscard]] std::string ValueOfKey(std::string_view key) const {

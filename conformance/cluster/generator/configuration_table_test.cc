@@ -36,6 +36,7 @@ TEST(ConfigurationTable, HasEachAcceptedPairInTheRunsOfADefaultCheck) {
 
 TEST(ConfigurationTable, SuitsABuildThatNeedsKnetAndACipher) {
   const ConfigurationTable table(1, {.has_udpu = false, .needs_cipher = true});
+  EXPECT_LE(table.rows_of_all_pairs(), 40U) << "a default check of such a build has no more";
   for (size_t nth = 0; nth < 100; ++nth) {
     const ConfigurationRow row = table.Nth(nth);
     EXPECT_FALSE(row.has_udpu());

@@ -85,7 +85,7 @@ class MembersJudge : public EventJudge {
             continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
-          if (rules_.has_stale_two_node) id = "quorum.split/two-node";
+          if (HasStaleTwoNode(i) && id != "quorum.split/old-vote") id = "quorum.split/two-node";
           verdicts_.Find({now}, id, text, one.members | other.members);
         } else if (case_.rules.may_split.empty()) {
           verdicts_.Remark({now}, text);
@@ -95,6 +95,11 @@ class MembersJudge : public EventJudge {
         }
       }
     }
+  }
+
+  [[nodiscard]] bool HasStaleTwoNode(int node) const {
+    return std::popcount(plan_.members()) > 2 &&
+           SettingIn(cluster_.SettingsOf(node), "quorum.two_node", "0") != "0";
   }
 
   void OnEffect(Nanos now, const ev::Effect& done) {

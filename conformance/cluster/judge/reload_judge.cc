@@ -1,11 +1,8 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <iterator>
 #include <map>
 
 #include "conformance/cluster/judge/verdicts.h"
-#include "sim/cluster/trace/corosync_log.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -65,19 +62,16 @@ class ReloadJudge : public EventJudge {
     }
     if (event.node == kNoNode || event.node >= plan_.size()) return;
     Reloader& node = nodes_[static_cast<size_t>(event.node)];
-    if (event.kind == EventKind::kStart) {
-      node.has_objected = false;
-      node.first_settings = cluster_.SettingsOf(event.node);
-    }
+    if (event.kind == EventKind::kStart) node.has_objected = false;
     if (const auto* says = event.If<ev::Says>()) {
-      if (says->meaning == LogMeaning::kIgnoresSetting) JudgeIgnoring(event, node);
+      if (says->meaning == LogMeaning::kIgnoresSetting && IsReloadable(says->name))
+        verdicts_.Find(event, "reload.keys/ignored", "ignores a reload of " + says->name);
       node.has_objected |= says->meaning == LogMeaning::kIgnoresSetting ||
                            says->meaning == LogMeaning::kRefusesReload;
     }
     if (const auto* done = event.If<ev::Effect>())
       sets_keys_ |=
           done->effect == CommandEffect::kSetsKey || done->effect == CommandEffect::kUsesSockets;
-    has_set_keys_ |= sets_keys_;
     const auto* const read = event.If<ev::Keys>();
     if (read == nullptr) return;
     if (!read->is_of_new_daemon) {
@@ -97,22 +91,9 @@ class ReloadJudge : public EventJudge {
 
  private:
   struct Reloader {
-    bool has_objected = false;     // the daemon has said that it does not take a file as it is
-    Settings first_settings = {};  // those with which it has started
+    bool has_objected = false;  // the daemon has said that it does not take a file as it is
     std::map<int64_t, ClusterEvent> reloaded = {};
   };
-
-  void JudgeIgnoring(const ClusterEvent& event, const Reloader& node) {
-    Settings changed;
-    std::ranges::set_symmetric_difference(node.first_settings, cluster_.SettingsOf(event.node),
-                                          std::inserter(changed, changed.end()));
-    if (cluster_[event.node].may_have_edits || has_set_keys_ || changed.empty() ||
-        !std::ranges::all_of(changed, IsReloadable, &Settings::value_type::first))
-      return;
-    verdicts_.Find(event, "reload.keys/ignored",
-                   fmt::format("ignores a reload of {}: {}", changed.begin()->first,
-                               MessageInLog(event.As<ev::Says>().line)));
-  }
 
   void Compare(const ClusterEvent& reloaded, const KeyValues& restarted) {
     is_owed_ = false;
@@ -146,9 +127,8 @@ class ReloadJudge : public EventJudge {
   }
 
   std::vector<Reloader> nodes_ = std::vector<Reloader>(plan_.nodes.size());
-  bool is_owed_ = false;       // the keys have not been compared since the last reload
-  bool sets_keys_ = false;     // a command or a call may have set keys since the last reload
-  bool has_set_keys_ = false;  // or at any time
+  bool is_owed_ = false;    // the keys have not been compared since the last reload
+  bool sets_keys_ = false;  // a command or a call may have set keys since the last reload
 };
 
 }  // namespace

@@ -49,9 +49,33 @@ class StatusJudge : public EventJudge {
     if (event.kind != kStep) return;
     const ClusterStep& step = StepOf(event);
     if (step.reloads()) change(event.at);
-    // A daemon may not use an interface that has come back, and delayed pings are still under way.
-    is_known_ = is_known_ && !step.changes_nodelist() && step.verb != Verb::kDown &&
-                !(step.changes_links() && step.duration != 0);
+    const NodeSet named = step.nodes != 0 ? step.nodes : plan_.all();
+    if (step.verb == Verb::kDown) down_ |= named;
+    if (step.has(StepRow::kRestoresLinks)) {
+      // A daemon takes its time to use an interface that has come back.
+      if ((down_ & named) != 0) change(event.at + case_.rules.timing.patience);
+      down_ &= ~named;
+    }
+    if (step.changes_links()) longest_delay_ = std::max(longest_delay_, step.duration);
+    if (step.changes_links()) change(event.at + 2 * longest_delay_);
+    is_known_ = is_known_ && !step.changes_nodelist() &&
+                (step.sections.empty() || HasOnlyOwnAddresses(step.sections));
+  }
+
+  // A machine keeps its addresses, so a link with any other one does not work.
+  [[nodiscard]] bool HasOnlyOwnAddresses(const std::string& sections) const {
+    Settings own = ConfigurationFile(plan_.corosync).Keys();
+    for (int node = 0; node < plan_.size() && plan_.configuration.empty(); ++node) {
+      for (int ring = 0; ring < plan_.rings; ++ring) {
+        std::string& address = own[fmt::format("nodelist.node.{}.ring{}_addr", node, ring)];
+        if (address.empty() || address == kRemovedValue)
+          address = UnusedAddress(node, ring, own["totem.ip_version"] == "ipv6");
+      }
+    }
+    return std::ranges::all_of(ConfigurationFile(sections).Keys(), [&](const auto& setting) {
+      const auto& [key, value] = setting;
+      return !key.ends_with("_addr") || value == kRemovedValue || value == own[key];
+    });
   }
 
   [[nodiscard]] PingTimes PingTimesAt(int node) const {
@@ -62,8 +86,8 @@ class StatusJudge : public EventJudge {
   [[nodiscard]] bool IsAtRest(TimeAndNode at, int peer) const {
     const ObservedNode& node = cluster_[at.node];
     const Settings& settings = cluster_.SettingsOf(at.node);
-    return is_known_ && peer != at.node && Has(plan_.members(), peer) &&
-           node.phase == Phase::kReady &&
+    return is_known_ && peer != at.node && Has(plan_.members() & ~plan_.unlisted(), peer) &&
+           down_ == 0 && node.phase == Phase::kReady &&
            node.quorum().members == (node.reach & cluster_.running()) &&
            at.at >= changed_at_ + PingTimesAt(at.node).up &&
            (!cluster_[peer].runs || settings == cluster_.SettingsOf(peer));
@@ -138,7 +162,9 @@ class StatusJudge : public EventJudge {
                                NumbersIn(configured)));
   }
 
-  Nanos changed_at_ = 0;  // when a link or a daemon last changed
+  Nanos changed_at_ = 0;     // when a link or a daemon last changed
+  Nanos longest_delay_ = 0;  // pings may be under way for so long
+  NodeSet down_ = 0;
   bool is_known_ = true;  // the files tell the links of each daemon, and steps their state
 };
 

@@ -46,6 +46,30 @@ TEST(StatusJudge, LeavesOutALinkThatIsNeitherWholeNorCut) {
   EXPECT_EQ(judged(0b011), "");
 }
 
+TEST(StatusJudge, JudgesAgainOnceTheLinksAreGood) {
+  const auto judged = [](const std::string& fault, const std::string& repair) {
+    return WithLinks0And2()
+        .Step(1, fault)
+        .Step(2, repair)
+        .Event(90, "a", ev::PeerStatus{1, true})
+        .Ids("links.");
+  };
+  EXPECT_EQ(judged("down: b", "heal: all"), "links.status/refused");
+  EXPECT_EQ(judged("latency: 2s", "heal: all"), "links.status/refused");
+  EXPECT_EQ(judged("down: b", "heal: a"), "");
+}
+
+TEST(StatusJudge, LeavesOutAnAddressThatTheMachineLacks) {
+  const auto judged = [](const std::string& address) {
+    return WithLinks0And2()
+        .Step(1, "reload: {nodelist.node.0.ring1_addr: " + address + "}")
+        .Event(90, "a", ev::PeerStatus{1, true})
+        .Ids("links.");
+  };
+  EXPECT_EQ(judged("10.0.1.1"), "links.status/refused");
+  EXPECT_EQ(judged("192.168.5.1"), "");
+}
+
 TEST(StatusJudge, WantsEachAddressOnce) {
   const auto judged = [](int count, uint32_t rings) {
     return WithLinks0And2().Event(60, "a", ev::PeerAddresses{1, count, rings}).Ids("links.");
@@ -56,15 +80,16 @@ TEST(StatusJudge, WantsEachAddressOnce) {
 }
 
 TEST(ReloadJudge, LetsADaemonIgnoreOnlyWhatCannotBeReloaded) {
-  const auto judged = [](const std::string& settings) {
+  const auto judged = [](const std::string& key) {
     return MadeUpCluster(2, "")
-        .Step(1, "reload: {" + settings + "}")
-        .Event(2, "a", ev::Says{LogMeaning::kReloads})
-        .Event(2, "a", ev::Says{LogMeaning::kIgnoresSetting})
+        .Step(1, "reload: {totem.token: 5000, totem.transport: udpu}")
+        .Event(
+            2, "a",
+            ev::Log{"Modified entry '" + key + "' in corosync.conf cannot be changed at run-time"})
         .Ids("reload.");
   };
-  EXPECT_EQ(judged("totem.token: 5000"), "reload.keys/ignored");
-  EXPECT_EQ(judged("totem.token: 5000, totem.netmtu: 1200"), "");
+  EXPECT_EQ(judged("totem.token"), "reload.keys/ignored");
+  EXPECT_EQ(judged("totem.transport"), "");
 }
 
 }  // namespace

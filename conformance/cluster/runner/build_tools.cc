@@ -47,7 +47,9 @@ std::string LineOfTools(const CorosyncBuild& build) {
           return !directory.empty() && IsFile((std::string(directory) + "/").append(name));
         }));
   }
-  if (own.empty()) return "tools and libraries: those of this machine; the build has none\n";
+  if (own.empty())
+    return "tools and libraries: those of this machine; a build's own are used if --corosync names "
+           "its directory\n";
   if (others.empty()) return "tools and libraries: those of the build\n";
   return "tools and libraries of the build: " + own + "; of this machine: " + others + "\n";
 }

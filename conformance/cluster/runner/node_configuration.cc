@@ -80,7 +80,9 @@ void AddUnusedAddresses(const ClusterPlan& plan, const std::string& configuratio
       if (keys.contains(fmt::format("nodelist.node.{}.ring{}_addr", i, ring))) continue;
       auto& addresses = nodes[i].addresses;
       addresses.insert(addresses.begin() + static_cast<ptrdiff_t>(ring),
-                       AddressOf("", ring, i + 1, UsesIpv6(configuration)));
+                       AddressOf(UnusedAddress(static_cast<int>(i), static_cast<int>(ring),
+                                               UsesIpv6(configuration)),
+                                 ring, i + 1));
     }
   }
 }

@@ -86,7 +86,13 @@ std::optional<ev::Says> MeaningOfLog(std::string_view line) {
     if (before.ends_with(' ')) before.remove_suffix(1);
     before.remove_prefix(before.rfind(' ') + 1);
     std::string_view rest = line.substr(at + words.size());
-    const std::string_view after = TakeTo(rest, " ()");
+    std::string_view after = TakeTo(rest, " ()");
+    if (meaning ==
+        kIgnoresSetting) {  // "Modified entry 'totem.netmtu' in corosync.conf cannot ..."
+      rest = line;
+      static_cast<void>(TakeTo(rest, "'"));
+      after = TakeTo(rest, "'");
+    }
     const uint32_t message = ParseNumber<uint32_t>(after, 16).value_or(0);
     const bool follows_name = meaning == kAssertionFails || meaning == kNodeShutsDown;
     return ev::Says{meaning,

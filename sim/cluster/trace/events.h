@@ -91,8 +91,8 @@ enum class LogMeaning : uint8_t {
   kDropsFragment,
   kDropsUnknownSender,
   kReloads,
-  kRefusesReload,  // with CS_ERR_INVALID_PARAM
-  kIgnoresSetting,
+  kRefusesReload,   // with CS_ERR_INVALID_PARAM
+  kIgnoresSetting,  // `name` is its key
   kLacksLink,
   kAssertionFails,   // in the function `name`
   kNodeShutsDown,    // on request; each daemon logs it, and `name` is the node's id

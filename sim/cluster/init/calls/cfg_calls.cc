@@ -38,8 +38,14 @@ void OnShutdown(uint64_t /*handle*/, uint32_t flags) {
   LastCallback() = "shutdown" + Field("flags", flags);
 }
 
+// Other errors are about the connection, or come from a daemon that is too old for the request.
+bool IsAboutNode(cs_error_t result) {
+  return result == CS_OK || result == CS_ERR_FAILED_OPERATION || result == CS_ERR_NOT_EXIST ||
+         result == CS_ERR_EXIST;
+}
+
 void NoteStatus(int caller, int peer, cs_error_t result, const NodeStatus& status) {
-  if (peer == kStranger || (result != CS_OK && result != CS_ERR_FAILED_OPERATION)) return;
+  if (peer == kStranger || !IsAboutNode(result)) return;
   const auto [whole, cut] = RingsBetween(caller, peer);
   ev::PeerStatus event = {peer, result != CS_OK, status.reachable != 0, 0, 0, whole, cut};
   for (size_t i = 0; i < status.links.size(); ++i) {
@@ -98,7 +104,7 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
     std::memcpy(whole.data() + kept, ip, whole.size() - kept);
     event.rings |= RingsWith(event.peer, whole, whole.size());
   }
-  if (result == CS_OK && event.peer != kStranger) Note(caller, event);
+  if (IsAboutNode(result) && event.peer != kStranger) Note(caller, event);
   return AnswerOf(result, Field("addresses", texts));
 }
 
