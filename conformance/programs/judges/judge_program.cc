@@ -354,6 +354,8 @@ class OutcomeJudge {
   MaybeFinding JudgeMap() {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
     if (run_.keys.empty()) return {};
+    // Under a fault that never ends, the program may still have been trying when it was stopped.
+    if (baseline_.signal_ns >= 0 && DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX) return {};
     if (const std::string key = StillThere(); !key.empty()) {
       return ProgramFinding{
           FindingKind::kLostChange,
