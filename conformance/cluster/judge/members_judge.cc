@@ -84,6 +84,7 @@ class MembersJudge : public EventJudge {
           if (cluster_.With(&ObservedNode::may_have_edits) != 0 && now < begin + kLogDelay)
             continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
+          if (BreaksTiesOfWeights(i)) id = "quorum.split/tie-votes";
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           if (HasStaleTwoNode(i) && id != "quorum.split/old-vote") id = "quorum.split/two-node";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -97,6 +98,14 @@ class MembersJudge : public EventJudge {
     }
   }
 
+  [[nodiscard]] bool BreaksTiesOfWeights(int node) const {
+    const Settings& settings = cluster_.SettingsOf(node);
+    const auto weighs = [](const auto& one) {
+      return one.first.ends_with(".quorum_votes") && one.second != "1";
+    };
+    return SettingIn(settings, "quorum.auto_tie_breaker", "0") != "0" &&
+           std::ranges::any_of(settings, weighs);
+  }
   [[nodiscard]] bool HasStaleTwoNode(int node) const {
     return std::popcount(plan_.members()) > 2 &&
            SettingIn(cluster_.SettingsOf(node), "quorum.two_node", "0") != "0";

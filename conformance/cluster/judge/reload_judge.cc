@@ -40,6 +40,10 @@ bool IsUsedAsWritten(const std::string& key, const std::string& value, const std
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
 Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {
+  // After 3.1.7, corosync stores the port of a link, but only at its start.
+  if (key.starts_with(kRuntime) && NameOfSetting(key) == "mcastport" &&
+      reloaded.contains(key) != restarted.contains(key))
+    return Habit::kUnused;
   // corosync derives bindnetaddr only at its start, and a reload deletes it.
   if (NameOfSetting(key) == "bindnetaddr" && !reloaded.contains(key)) return Habit::kUnused;
   if (!key.starts_with(kRuntime) || !NameOfSetting(key).starts_with("knet_ping_") ||

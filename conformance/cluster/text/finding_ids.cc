@@ -23,7 +23,7 @@ struct Circumstances {
 constexpr Circumstances kCircumstances[] = {
     {"quorum.split,quorum.agreed,quorum.majority",
      "tie-breaker tie-list last-man tie-breaker-last-man tie-list-last-man"},
-    {"quorum.split", "old-vote two-node unfenced"},
+    {"quorum.split", "old-vote tie-votes two-node unfenced"},
     {"quorum.agreed", "wait-for-all"},
     {"quorum.votes",
      "majority minority last_man_standing never_decreases override override-tracking tie_breaker "
