@@ -56,7 +56,7 @@ ValuePair PairIn(const ConfigurationRow& row, size_t one, size_t other) {
   return {{{one, row.choices[one]}, {other, row.choices[other]}}};
 }
 
-// Gives the setting the value with the fewest conflicts, and among those with the most wanted pairs.
+// Gives the setting the value with the fewest conflicts, and then with the most wanted pairs.
 void Improve(ConfigurationRow& row, size_t setting, const std::set<ValuePair>& wanted,
              const GeneratorOptions& options, Random& random) {
   const size_t count = VariedSettings()[setting].values.size();

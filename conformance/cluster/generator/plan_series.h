@@ -13,8 +13,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Without a plan of the user, every second plan varies the configuration, and the others the faults.
-// Neighbouring seeds share no plan.
+// Without a plan of the user, every second plan varies the configuration, and the others vary the
+// faults. Neighbouring seeds share no plan.
 class PlanSeries {
  public:
   PlanSeries(uint64_t seed, GeneratorOptions options);
