@@ -17,6 +17,7 @@
 #include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/coverage.h"
 #include "conformance/cluster/runner/node_configuration.h"
+#include "conformance/cluster/runner/node_environment.h"
 #include "conformance/cluster/runner/stack_reader.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/text/cluster_files.h"
@@ -32,7 +33,6 @@
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
 #include "sim/sandbox/sandbox.h"
-#include "sim/world/environment.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
 
@@ -41,15 +41,6 @@ inline namespace cluster {
 namespace {
 
 constexpr std::string_view kCoverageLibrary = "sim/init/coverage/libcmapsim_coverage.so";
-
-std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
-  std::vector<std::string> variables = ProgramEnvironment({});
-  std::erase_if(variables, [](const std::string& variable) {
-    return variable.starts_with("LD_LIBRARY_PATH=");
-  });
-  if (!corosync.libraries.empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries);
-  return variables;
-}
 
 // Root can become other users, unless its user namespace maps no others.
 bool CanBecomeOtherUsers() {
@@ -234,7 +225,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
       .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(),
                             .disks = plan.disks,
                             .is_real = builds.real_time},
-      .variables = VariablesOfNodes(builds.first),
+      .variables = VariablesOfNodes(plan, builds.first),
       .corosync = *corosync,
       .files = {.changes =
                     options.is_single && !builds.real_time ? FileSpec::kNodes : FileSpec::kPrivate,

@@ -1,0 +1,84 @@
+#include "conformance/cluster/runner/node_environment.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <string_view>
+
+#include "conformance/search/lists.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
+#include "sim/core/text.h"
+#include "sim/world/environment.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+namespace {
+
+constexpr std::string_view kPathOfSystemd =
+    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+// The programs that services, agents and the rows of a table start by their names.
+constexpr std::string_view kProgramsOfStack[] = {
+    "pacemakerd",     "attrd_updater", "cibadmin",   "crm_attribute", "crm_mon",
+    "crm_resource",   "crm_simulate",  "crm_ticket", "sbd",           "corosync-qdevice",
+    "corosync-qnetd", "certutil",      "pkill"};
+
+// Whether the command is more than one call of a program of the stack.
+bool MayStartOtherProgram(std::string_view command) {
+  return !command.empty() && (command.find_first_of(";&|`$~\n") != command.npos ||
+                              !IsListed(command.substr(0, command.find(' ')), kProgramsOfStack));
+}
+
+bool HasOwnCommands(const ClusterPlan& plan) {
+  return !plan.oracles.empty() || !plan.files.empty() ||
+         std::ranges::any_of(plan.resources, &PlannedResource::is_real) ||
+         std::ranges::any_of(plan.steps, &MayStartOtherProgram, &ClusterStep::command) ||
+         plan.Where([&](int node) { return !plan.ProgramsOf(node).empty(); }) != 0;
+}
+
+// Whether the first program of this name in the directories is the file `wanted`.
+bool FindsFirst(std::string_view directories, std::string_view name, const std::string& wanted) {
+  while (!directories.empty()) {
+    const auto path = std::filesystem::path(TakeTo(directories, ":")) / name;
+    if (std::error_code error; IsFile(path, X_OK))
+      return std::filesystem::equivalent(path, wanted, error);
+  }
+  return false;
+}
+
+// The PATH of systemd, behind those directories of the caller's that have another program of the
+// stack. They keep their order.
+std::string PathOfStack() {
+  const char* const given = std::getenv("PATH");
+  std::string path;
+  for (std::string_view rest = given == nullptr ? "" : given; !rest.empty();) {
+    const std::string directory(TakeTo(rest, ":"));
+    const auto supplies = [&](std::string_view name) {
+      const std::string program = (directory + "/").append(name);
+      return FindInPath(std::string(name), "") == program &&
+             !FindsFirst(path + std::string(kPathOfSystemd), name, program);
+    };
+    if (std::ranges::any_of(kProgramsOfStack, supplies)) path += directory + ":";
+  }
+  return path.append(kPathOfSystemd);
+}
+
+}  // namespace
+
+std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan, const CorosyncBuild& corosync) {
+  std::vector<std::string> variables =
+      HasOwnCommands(plan) ? ProgramEnvironment({})
+                           : ProgramEnvironment({"PATH=" + PathOfStack(), "HOME=/nonexistent"});
+  std::erase_if(variables, [](const std::string& variable) {
+    return variable.starts_with("LD_LIBRARY_PATH=");
+  });
+  if (!corosync.libraries.empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries);
+  return variables;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
