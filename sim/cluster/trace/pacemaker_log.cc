@@ -116,7 +116,13 @@ std::optional<ControllerState> NewControllerState(std::string_view line) {
   if (name == "S_INTEGRATION" || name == "S_IDLE") state.is_coordinator = true;
   if (name == "S_NOT_DC" || name == "S_PENDING" || name == "S_RELEASE_DC")
     state.is_coordinator = false;
+  state.is_of_transition =
+      name == "S_POLICY_ENGINE" || name == "S_TRANSITION_ENGINE" || name == "S_IDLE";
   return state;
+}
+
+bool InitiatesOperation(std::string_view line) {
+  return line.starts_with("pacemaker-controld") && Skip(line, ": Initiating ");
 }
 
 std::optional<ClusterEvent> EventInLog(std::string_view line, std::span<const std::string> names) {

@@ -17,9 +17,13 @@ inline namespace trace {
 struct ControllerState {
   bool is_busy;
   std::optional<bool> is_coordinator;  // nothing: as before
+  bool is_of_transition = false;       // the DC computes or executes a transition, or has ended one
 };
 // Nothing: the line is about something else.
 [[nodiscard]] std::optional<ControllerState> NewControllerState(std::string_view line);
+
+// Whether the DC begins an operation of a resource.
+[[nodiscard]] bool InitiatesOperation(std::string_view line);
 
 // The event lacks its time and node. `names` are those of the nodes.
 [[nodiscard]] std::optional<ClusterEvent> EventInLog(std::string_view line,

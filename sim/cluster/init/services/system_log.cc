@@ -26,8 +26,13 @@ void SetCoordinator(int node, bool is_it) {
   Note(node, ev::Coordinator{is_it});
 }
 
-void FollowController(int node, const ControllerState& state) {
-  TheCluster().changed_at = WorldTime();
+// `empty_transitions`: how often in a row the DC has become idle without having changed anything. It
+// does so after each cluster-recheck-interval, which must not keep the cluster from coming to rest.
+void FollowController(int node, const ControllerState& state, int& empty_transitions) {
+  constexpr int kMostEmptyTransitions = 4;
+  if (!state.is_of_transition) empty_transitions = 0;
+  if (empty_transitions < kMostEmptyTransitions) TheCluster().changed_at = WorldTime();
+  if (state.is_of_transition && !state.is_busy) ++empty_transitions;
   StatusOfNode(node).is_busy = state.is_busy;
   if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
 }
@@ -67,6 +72,7 @@ std::string_view WithoutHead(std::string_view message) {
   names.reserve(kMostNodes);
   for (int i = 0; i < TheNodes().count; ++i) names.emplace_back(MachineAt(i).name.data());
   std::set<int> terminated;
+  int empty_transitions = 0;
   std::array<char, 2048> bytes;
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
     const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
@@ -75,9 +81,12 @@ std::string_view WithoutHead(std::string_view message) {
       Note(node, *event);
       FollowFencing(node, *event, terminated);
       if (event->kind == EventKind::kOperationFails) ++TheCluster().failed_operations;
+      if (const auto* result = event->If<ev::FenceResult>(); result && result->succeeds)
+        empty_transitions = 0;
     }
+    if (InitiatesOperation(line)) empty_transitions = 0;
     if (const auto state = NewControllerState(line); state && follows_controller)
-      FollowController(node, *state);
+      FollowController(node, *state, empty_transitions);
   }
   _exit(1);
 }
