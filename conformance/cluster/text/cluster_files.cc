@@ -46,6 +46,20 @@ constexpr MemberRow kMemberRows[] = {
     {"sbd.txt", ClusterFileKind::kSbdDump, "(msgwait)"},
     {"pcs_stonith_sbd_status_--full", ClusterFileKind::kSbdDump, "(msgwait)"}};
 
+// A number among the attributes of <cib>. 0: there is none.
+int64_t NumberOfCib(const ClusterFile& file, std::string_view name) {
+  std::string_view tag = file.text ? *file.text : std::string_view();
+  tag.remove_prefix(std::min(tag.find("<cib"), tag.size()));
+  for (tag = TakeTo(tag, ">"); !tag.empty();) {
+    std::string_view words = Trimmed(TakeTo(tag, "="));
+    words.remove_prefix(words.find_last_of(" \t\r\n") + 1);
+    static_cast<void>(TakeTo(tag, "\"'"));
+    const std::string_view value = TakeTo(tag, "\"'");
+    if (words == name) return ParseNumber<uint32_t>(value).value_or(0);
+  }
+  return 0;
+}
+
 // Lower is better. A report has the files of each node, and perhaps old copies.
 auto RankOfMember(const ClusterFile& file) {
   constexpr std::string_view kUsual[] = {"/etc/corosync/corosync.conf",
@@ -56,13 +70,10 @@ auto RankOfMember(const ClusterFile& file) {
   const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
                         std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
   const bool has_status = file.text && file.text->find("<node_state") != path.npos;
-  // Each change of a CIB's configuration raises its epoch.
-  std::string_view rest = file.text ? *file.text : std::string_view();
-  rest.remove_prefix(std::min(rest.find(" epoch="), rest.size()));
-  static_cast<void>(TakeTo(rest, "\"'"));
-  const int64_t epoch = ParseNumber<uint32_t>(TakeTo(rest, "\"'")).value_or(0);
-  return std::tuple(!is_usual, !file.text, !is_live, !has_status, -epoch,
-                    std::ranges::count(path, '/'), path);
+  // pacemaker compares CIBs by these numbers, in this order. Only a status raises the last one.
+  return std::tuple(!is_usual, !file.text, -NumberOfCib(file, "admin_epoch"),
+                    -NumberOfCib(file, "epoch"), !is_live, !has_status,
+                    -NumberOfCib(file, "num_updates"), std::ranges::count(path, '/'), path);
 }
 
 // Keeps the best member of each kind.

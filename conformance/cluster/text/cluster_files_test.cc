@@ -36,8 +36,14 @@ TEST(ClusterFiles, PreferTheLiveCibAndTheUsualPath) {
   EXPECT_EQ(Chosen({{disk, "disk"}, {live, "live"}}), "live");
   EXPECT_EQ(Chosen({{disk, "disk"}, {live, ""}, {"root/cib.xml", "<node_state"}}), "disk");
   EXPECT_EQ(Chosen({{"a/cib.xml", ""}, {"b/cib.xml", "b"}, {"b/backup/cib.xml", "old"}}), "b");
-  EXPECT_EQ(Chosen({{"backup/cib.xml", " epoch='9'"}, {"node/cib.xml", " epoch='10'"}}),
-            " epoch='10'");
+}
+
+TEST(ClusterFiles, RankCibsAsPacemakerDoes) {
+  const std::string cibs[] = {
+      "<cib epoch='9' num_updates='7'><node_state>", "<cib admin_epoch='0'\n\tepoch = '10'>",
+      "<cib epoch='10' num_updates='1'>", "<!-- epoch='0' --><cib epoch=\"5\" admin_epoch=\"1\">"};
+  for (size_t i = 1; i < std::size(cibs); ++i)
+    EXPECT_EQ(Chosen({{"a/cib.xml", cibs[i - 1]}, {"b/cib.xml", cibs[i]}}), cibs[i]);
   EXPECT_EQ(Chosen({{"corosync.conf", "totem 1"}, {"etc/corosync/corosync.conf", "totem 2"}},
                    ClusterFileKind::kConfiguration),
             "totem 2");
