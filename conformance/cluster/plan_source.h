@@ -19,7 +19,7 @@ struct PlanSource {
   std::vector<int> keys = {};          // the line of each key
   std::vector<int> steps = {};
   std::string sbd_file = {};  // the file with sbd's settings
-  std::string sbd_dump = {};  // the report that has the timeouts of the disks
+  std::string sbd_dump = {};  // the output of `sbd dump`, or the report that has it
   bool assumes_msgwait = false;
   std::vector<std::string> notes = {};   // notes on the files that the plan names
   std::vector<std::string> unused = {};  // notes on the settings of sbd that have no effect

@@ -126,6 +126,11 @@ class StackReader {
       AddDisk(*map_["disks"], path);
     if (const YamlNode* node = map_["cib"]) ReadCibOfPlan(*node);
     ReadSbd(map_["sbd"]);
+    if (!source_.sbd_dump.empty() && plan_.OfSbd("SBD_DEVICE").empty()) {
+      source_.unused.push_back(source_.sbd_dump +
+                               " has no effect: this cluster has no disk of sbd; expected sbd's "
+                               "settings with SBD_DEVICE, too");
+    }
     if (plan_.watchdog != 0 && !plan_.sbd.empty())
       Fail(*map_["watchdog"], "sbd has the watchdog of each node; expected only one of the two");
     AddQnetd();
@@ -262,9 +267,11 @@ class StackReader {
 
   // Reads lines such as "Timeout (msgwait)  : 120", of the first disk.
   void ReadSbdDump(std::map<std::string, std::string>& variables) const {
-    for (const std::string& path : {source_.sbd_file, plan_.cib, plan_.configuration}) {
-      const std::string dump =
-          IsPacked(path) ? ReadClusterFile(path, ClusterFileKind::kSbdDump).value_or("") : "";
+    for (const std::string& path :
+         {source_.sbd_dump, source_.sbd_file, plan_.cib, plan_.configuration}) {
+      const std::string dump = IsPacked(path) || path == source_.sbd_dump
+                                   ? ReadClusterFile(path, ClusterFileKind::kSbdDump).value_or("")
+                                   : "";
       for (const std::string name : {kSbdDiskWatchdog, kSbdMsgwait}) {
         std::string_view rest = std::string_view(dump).substr(
             std::min(dump.find("Timeout (" + name + ")"), dump.size()));

@@ -228,6 +228,8 @@ std::optional<ClusterFileKind> KindOfText(std::string_view text) {
   }
   if (is_plan) return std::nullopt;
   if (has_totem) return ClusterFileKind::kConfiguration;
+  if (text.find("Timeout (msgwait)") != text.npos && text.find("SBD_") == text.npos)
+    return ClusterFileKind::kSbdDump;
   const bool is_sbd = text.find("SBD_") != text.npos && AdviceOnShownCib(text).empty();
   return is_sbd ? std::optional(ClusterFileKind::kSbd) : std::nullopt;
 }

@@ -76,11 +76,11 @@ std::string AssumedTimes(const ClusterPlanFile& file) {
         plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
   }
   if (file.source.assumes_msgwait) {
-    AddListed(
-        text,
-        fmt::format("sbd's msgwait is assumed to be {} s, and `sbd{} dump` shows the real one",
-                    plan.OfSbd(kSbdMsgwait), OptionsForSbdDisks(plan)),
-        "; ");
+    AddListed(text,
+              fmt::format("sbd's msgwait is assumed to be {} s, unless you add a file with the "
+                          "output of `sbd{} dump`",
+                          plan.OfSbd(kSbdMsgwait), OptionsForSbdDisks(plan)),
+              "; ");
   }
   return text;
 }
@@ -103,6 +103,8 @@ Identity IdentityOfTable(const SearchOptions& options, const Builds& builds,
   Identity identity = IdentityOfClusters(options, builds, file.plan);
   if (!file.source.sbd_file.empty())
     identity.shard.inputs.push_back(HashedFile("sbd's settings", file.source.sbd_file));
+  if (!file.source.sbd_dump.empty())
+    identity.shard.inputs.push_back(HashedFile("the output of sbd dump", file.source.sbd_dump));
   std::vector<std::string> paths;
   for (const FileIdentity& one : identity.files) paths.push_back(one.path);
   const std::vector<std::string> versions = PackageVersions(paths);

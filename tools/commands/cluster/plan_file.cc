@@ -36,12 +36,13 @@ namespace {
 
 constexpr char kExpectedFiles[] =
     "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and optionally sbd's "
-    "settings, or an archive of them";
+    "settings and the output of `sbd dump`, or an archive of them";
 
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
-    if (files) files->erase(ClusterFileKind::kSbdDump);
+    // The plan's reader looks for a dump in each archive.
+    if (files && files->size() > 1) files->erase(ClusterFileKind::kSbdDump);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
     // Any machine with sbd has its settings. The plan's reader takes them if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
@@ -55,8 +56,9 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
                (advice.empty() ? "is of an unknown type" + std::string(kExpectedFiles) : advice));
 }
 
-// A plan for the files of a real cluster, each of which is known by what it has.
-ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
+// A plan for the files of a real cluster, each of which is known by what it has. A plan has no field
+// for the output of `sbd dump`, so its path goes into `source`.
+ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSource& source) {
   std::map<ClusterFileKind, std::string> given;
   std::map<ClusterFileKind, std::string> members;  // a file of its own takes their place
   for (const std::string& path : paths) {
@@ -70,6 +72,7 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
   given.merge(members);
   if (!given.contains(ClusterFileKind::kConfiguration))
     return Error("the cluster's corosync.conf is missing; expected it beside " + paths[0]);
+  if (const auto dump = given.extract(ClusterFileKind::kSbdDump)) source.sbd_dump = dump.mapped();
   constexpr std::array kFields = {"configuration", "cib", "sbd"};
   std::string plan = "cmapsim: 1\ntalk: none\n";
   for (const auto& [kind, path] : given) {
@@ -147,7 +150,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   const bool is_of_files =
       paths.size() > 1 || IsPacked(path) ||
       (!IsClusterPlan(*text) && (KindOfText(*text) || !AdviceOnShownCib(*text).empty()));
-  if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
+  PlanSource source;
+  if (is_of_files && !(text = PlanForFiles(paths, source))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
     return ReadClusterFile(configuration, ClusterFileKind::kConfiguration)
         .and_then([&](const std::string& all) {
@@ -156,7 +160,6 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
               .map_error([&](const std::string& why) { return configuration + ": " + why; });
         });
   };
-  PlanSource source;
   auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
   // A command may name the device's daemons without starting them, as `grep` does. If the plan
   // does not work on the assumption that it starts them, cmapsim does so.
