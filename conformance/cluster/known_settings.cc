@@ -95,11 +95,29 @@ const std::vector<KnownSetting>& KnownSettings() {
   return all;
 }
 
+// Whether the key stands outside of all sections, in one that corosync has, or in a misspelt one of
+// `known`. A section of another program may have any names.
+bool MayMeanSectionOf(std::string_view key, std::string_view known) {
+  if (key.find('.') == key.npos) return true;
+  const std::string_view section = TakeTo(key, ".");
+  const auto has_it = [&](const KnownNames& row) {
+    return std::ranges::count(SplitAt(row.section, '.'), section) != 0;
+  };
+  std::vector<std::string_view> sections;
+  for (known = SectionOfSetting(known); !known.empty();) sections.push_back(TakeTo(known, "."));
+  return std::ranges::any_of(kKnownNames, has_it) || NearestWord(section, sections).has_value();
+}
+
 }  // namespace
 
 bool IsKnownSetting(std::string_view key) {
   return std::ranges::count(KnownSettings(), key, &KnownSetting::key) != 0 ||
          std::ranges::any_of(kOpenPrefixes, [&](auto prefix) { return key.starts_with(prefix); });
+}
+
+bool IsInObsoleteSection(std::string_view key) {
+  constexpr std::string_view kSections[] = {"service.", "aisexec.", "amf.", "event."};
+  return std::ranges::any_of(kSections, [&](auto section) { return key.starts_with(section); });
 }
 
 std::string SettingMeantBy(std::string_view key) {
@@ -111,7 +129,7 @@ std::string SettingMeantBy(std::string_view key) {
   for (const KnownSetting& known : KnownSettings()) {
     if (NameOfSetting(known.key) != name) continue;
     const bool is_there = SectionOfSetting(known.key) == SectionOfSetting(key);
-    if (meant.empty() || is_there) meant = known.key;
+    if (is_there || (meant.empty() && MayMeanSectionOf(key, known.key))) meant = known.key;
   }
   return meant;
 }

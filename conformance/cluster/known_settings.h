@@ -8,6 +8,8 @@ namespace cmapsim {
 inline namespace cluster {
 
 [[nodiscard]] bool IsKnownSetting(std::string_view key);
+// Whether the key is in a section that only corosync 1 reads, such as `service`.
+[[nodiscard]] bool IsInObsoleteSection(std::string_view key);
 // The known key that is most likely meant: the same name in its section, or a similar name. Empty:
 // there is none.
 [[nodiscard]] std::string SettingMeantBy(std::string_view key);

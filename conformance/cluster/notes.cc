@@ -160,7 +160,9 @@ std::vector<std::string> NotesOnSettings(
     if (IsKnownSetting(setting.key) || build_knows(setting.key)) continue;
     const std::string meant = SettingMeantBy(setting.key);
     std::string& note = notes.emplace_back(source.Place(setting.line));
-    if (NameOfSetting(meant) == NameOfSetting(setting.key)) {
+    if (IsInObsoleteSection(setting.key)) {
+      note += setting.key + " has no effect: only corosync 1 reads that section; remove it";
+    } else if (NameOfSetting(meant) == NameOfSetting(setting.key)) {
       note += setting.key + " is in the wrong section, and has no effect; expected " + meant;
     } else {
       note += "corosync does not know the setting " + setting.key;
