@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "conformance/cluster/pacemaker/cib.h"
@@ -46,12 +47,25 @@ bool IsShared(const XmlElement& root, const XmlElement& element) {
          (!id.empty() && !root.All(element.name, "id-ref", id).empty());
 }
 
-// The schema 3.7 has brought Promoted and Unpromoted.
-bool HasOlderRoles(const XmlElement& root) {
-  const std::string schema = root.Get("validate-with");
-  const std::string version = schema.substr(schema.find('-') + 1);
-  return (IsVersion(version) && !IsAtLeast(version, "3.7")) ||
-         !root.All("op", "role", "Master").empty() || !root.All("op", "role", "Slave").empty();
+// Whether the first version in the text is below `least`. Nothing: the text has none.
+std::optional<bool> IsVersionBelow(std::string text, std::string_view least) {
+  text.erase(0, text.find_first_of("0123456789"));
+  text.resize(std::min(text.find_first_not_of("0123456789."), text.size()));
+  return IsVersion(text) ? std::optional(!IsAtLeast(text, least)) : std::nullopt;
+}
+
+// pacemaker 2.1 has brought the roles Promoted and Unpromoted, with the schema 3.7.
+bool HasOlderSchema(const XmlElement& root) {
+  return IsVersionBelow(root.Get("validate-with"), "3.7").value_or(false);
+}
+
+// Whether the cluster's pacemaker, and so its pcs, knows only Master and Slave. An updated cluster
+// may keep its schema and those roles in the CIB, though pcs 0.12 refuses them in a command.
+bool HasOlderPacemaker(const XmlElement& root) {
+  const auto versions = root.All("nvpair", "name", "dc-version");
+  const auto is_older = versions.empty() ? IsVersionBelow(root.Get("crm_feature_set"), "3.8")
+                                         : IsVersionBelow(versions[0]->Get("value"), "2.1");
+  return is_older.value_or(HasOlderSchema(root));
 }
 
 }  // namespace
@@ -249,14 +263,17 @@ void CibEdits::RemoveConstraint(const std::string& id) {
 }
 
 void CibEdits::AddMonitor(const std::string& resource, std::string role, int seconds) {
-  if (!role.empty() && HasOlderRoles(root_)) role = IsPromotedRole(role) ? "Master" : "Slave";
+  const std::string older = role.empty() ? "" : IsPromotedRole(role) ? "Master" : "Slave";
+  if (HasOlderPacemaker(root_)) role = older;
+  const std::string of_pcs = role.empty() ? "" : " role=" + role;  // it writes what the schema has
+  if (HasOlderSchema(root_)) role = older;
   const std::string interval = std::to_string(seconds) + "s";
   XmlElement operation = {"op",
                           {{"id", UnusedId(resource + "-monitor-" + interval)},
                            {"name", "monitor"},
                            {"interval", interval}}};
   if (!role.empty()) operation.Set("role", role);
-  const std::string words = "monitor interval=" + interval + (role.empty() ? "" : " role=" + role);
+  const std::string words = "monitor interval=" + interval + of_pcs;
   XmlElement& primitive = *Find("primitive", resource);
   XmlElement& operations = primitive.NeededChild("operations");
   if (IsShared(root_, operations))

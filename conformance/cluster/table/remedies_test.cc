@@ -84,6 +84,24 @@ TEST(Remedies, GiveEachRoleAMonitorWithItsOwnInterval) {
       30 * kSecond);
 }
 
+TEST(Remedies, NameRolesAsTheClustersPcsDoes) {
+  const auto commands = [](const std::string& attributes) {
+    CibEdits edits(ParseXml("<cib " + attributes +
+                                "><primitive id='db'><operations><op name='monitor' role='Slave'/>"
+                                "</operations></primitive></cib>",
+                            {})
+                       .value());
+    edits.AddMonitor("db", "Promoted", 9);
+    return edits.pcs().at(0).substr(edits.pcs().at(0).rfind(' ') + 1) + ", " +
+           edits.root().All("op").back()->Get("role");
+  };
+  EXPECT_EQ(commands("validate-with='pacemaker-3.9'"), "role=Promoted, Promoted");
+  EXPECT_EQ(commands("validate-with='pacemaker-3.2' crm_feature_set='3.20.0'"),
+            "role=Promoted, Master");
+  EXPECT_EQ(commands("validate-with='pacemaker-3.2' crm_feature_set='3.2.0'"),
+            "role=Master, Master");
+}
+
 TEST(Remedies, LeaveAloneWhatNeverRan) {
   const UserFiles files = FilesWith("nodes: [a, b]\nsteps: [{kill: a}]",
                                     CibWith(Boards() + Monitored("vip") + Monitored("idle")), "");
