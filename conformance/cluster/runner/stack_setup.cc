@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "conformance/cluster/pacemaker/missing_parts.h"
 #include "conformance/cluster/pacemaker/node_attributes.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/runner/cib_checks.h"
@@ -193,8 +194,9 @@ ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {
   const std::string rewritten = WithStandIns(*cib, plan, schema, {}).text;
   if (auto fits = CheckSchema(rewritten, schema, plan.cib); !fits) return Error(fits.error());
   std::vector<std::string> notes = NotesOnStandIns(*cib, plan);
-  for (const auto& more : {NotesOnAttributes(plan, *cib), NotesOnProperties(*cib, plan.cib),
-                           NotesOnRewriting(plan, *cib, rewritten)})
+  for (const auto& more :
+       {MissingPartsOf(plan, *cib).notes, NotesOnAttributes(plan, *cib),
+        NotesOnProperties(*cib, plan.cib), NotesOnRewriting(plan, *cib, rewritten)})
     notes.insert(notes.end(), more.begin(), more.end());
   if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
     notes.emplace_back(

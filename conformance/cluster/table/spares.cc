@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <numeric>
 
 #include "conformance/cluster/judge/votequorum/demand.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
@@ -16,30 +15,39 @@ namespace {
 
 constexpr size_t kMostSpareNames = 4;
 
-// How many nodes may go at once, whichever they are: those with the most votes go first, and of
-// those the tie breaker. A quorum device votes for the rest.
-int NodesToSpare(const Voting& voting, NodeSet all) {
-  std::vector<int> order(static_cast<size_t>(std::popcount(all)));
-  std::iota(order.begin(), order.end(), 0);
+// How many of the `present` nodes may go at once, whichever they are: those with the most votes go
+// first, and of those the tie breaker. A quorum device votes for the rest. -1: they have no quorum.
+int NodesToSpare(const Voting& voting, NodeSet all, NodeSet present) {
+  std::vector<int> order;
+  for (NodeSet left = present; left != 0; left &= left - 1) order.push_back(std::countr_zero(left));
   std::ranges::stable_sort(order, std::greater(), [&](int node) {
     return std::pair(voting.VotesOf(Only(node)), voting.TieBreakerOf(all) == node);
   });
   const int64_t expected =
       std::max(voting.expected(), voting.listed() + voting.features.device_votes);
-  Standing rest = {.members = all,
+  Standing rest = {.members = present,
                    .least = expected,
                    .most = expected,
                    .before = all,
                    .was_quorate = true,
                    .has_device = true};
+  const auto is_quorate = [&] {
+    return rest.members != 0 && DemandOn(voting, rest).value_or(Demand()).quorate;
+  };
+  if (present != all && !is_quorate()) return -1;
   int gone = 0;
   for (const int node : order) {
     rest.members &= ~Only(node);
-    const std::optional<Demand> demand = DemandOn(voting, rest);
-    if (rest.members == 0 || !demand || !demand->quorate) break;
+    if (!is_quorate()) break;
     ++gone;
   }
   return gone;
+}
+
+std::string NamesOfNodes(const ClusterPlan& plan, NodeSet nodes) {
+  std::vector<std::string> names;
+  for (; nodes != 0; nodes &= nodes - 1) names.push_back(plan.NameOf(std::countr_zero(nodes)));
+  return Few(names, kMostSpareNames);
 }
 
 std::string_view WithoutQuorum(const UserFiles& files) {
@@ -62,9 +70,19 @@ std::string_view WithoutQuorum(const UserFiles& files) {
 }
 
 std::string SpareVotes(const UserFiles& files, const Voting& voting) {
-  const int all = std::popcount(files.plan.members());
-  const int spare = NodesToSpare(voting, files.plan.members());
-  std::string text = fmt::format("to spare: {} of {}", spare, Count(all, "node"));
+  const NodeSet present = files.plan.members() & ~files.missing.voters;
+  const int all = std::popcount(present);
+  const int spare = NodesToSpare(voting, files.plan.members(), present);
+  const std::string missing = NamesOfNodes(files.plan, files.missing.voters);
+  if (spare < 0) return "to spare: no node; there is no quorum without " + missing;
+  // A node whose pacemaker is offline votes, but cannot be the one that is left.
+  const int working = std::popcount(files.plan.members() & ~files.missing.nodes);
+  std::string text =
+      fmt::format("to spare: {} of {}", std::clamp(working - 1, 0, spare), Count(all, "node"));
+  if (!missing.empty()) text += " without " + missing;
+  if (working < all && working - 1 <= spare)
+    return text + "; pacemaker is offline on " +
+           NamesOfNodes(files.plan, files.missing.nodes & present);
   if (voting.features.device) text += " while the quorum device votes";
   if (spare + 1 == all)
     return text + (spare > 0 && voting.waits_for_all()
@@ -76,7 +94,8 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
                             spare == 0 ? "a" : "another", WithoutQuorum(files));
 }
 
-void AddSingleNodes(const ClusterPlan& plan, const ClusterTrace& at_rest, std::string& text) {
+void AddSingleNodes(const UserFiles& files, const ClusterTrace& at_rest, std::string& text) {
+  const ClusterPlan& plan = files.plan;
   std::string output;
   for (const ClusterEvent& event : at_rest.events) {
     if (IsOfScheduler(event.If<ev::Output>())) output += event.As<ev::Output>().line;
@@ -85,10 +104,16 @@ void AddSingleNodes(const ClusterPlan& plan, const ClusterTrace& at_rest, std::s
   InOrder<std::string, std::vector<std::string>> by_place;
   for (const PlannedResource& resource : plan.resources) {
     if (resource.is_fence_device() || answer.NodesOf(resource.id).empty()) continue;
-    const std::set<std::string> nodes = answer.PossibleNodes(resource.id, resource.is_promotable);
-    if (nodes.size() != 1) continue;
-    by_place[(resource.is_promotable ? " can be promoted only on " : " can run only on ") +
-             *nodes.begin()]
+    std::set<std::string> nodes = answer.PossibleNodes(resource.id, resource.is_promotable);
+    const auto scores = files.missing.unpromotable.find(resource.id);
+    const bool had_nodes = !nodes.empty();
+    for (NodeSet left = files.missing.nodes |
+                        (scores == files.missing.unpromotable.end() ? 0 : scores->second);
+         left != 0; left &= left - 1)
+      nodes.erase(plan.NameOf(std::countr_zero(left)));
+    if (!had_nodes || nodes.size() > 1) continue;
+    by_place[(resource.is_promotable ? " can be promoted " : " can run ") +
+             (nodes.empty() ? "nowhere" : "only on " + *nodes.begin())]
         .push_back(resource.id);
   }
   for (const auto& [place, ids] : by_place)
@@ -127,7 +152,9 @@ std::vector<std::string> SparesOf(const UserFiles& files, const ClusterTrace& at
   if (std::has_single_bit(plan.members())) return lines;
   std::string single = plan.links().size() == 1 ? "corosync has only one link" : "";
   AddSingleDevices(files, single);
-  AddSingleNodes(plan, at_rest, single);
+  AddSingleNodes(files, at_rest, single);
+  if (const auto& dlms = files.missing.unfenced_dlms; !dlms.empty())
+    AddListed(single, Few(dlms, kMostSpareNames) + " cannot work without fencing", "; ");
   if (!single.empty()) lines.push_back("no spare: " + single);
   return lines;
 }

@@ -1,5 +1,7 @@
 #include "conformance/cluster/table/spares.h"
 
+#include <fmt/format.h>
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "conformance/cluster/table/table_for_test.h"
@@ -25,6 +27,55 @@ TEST(Spares, FollowFromTheVotes) {
                   .starts_with("to spare: 1 of 2 nodes; if the last one reboots"));
   EXPECT_EQ(with({.votes = {1, 1, 1, 1}, .features = {.device = true, .device_votes = 1}}),
             "to spare: 2 of 4 nodes while the quorum device votes; if another" + stop);
+}
+
+// The notes and the lines on spares, for the nodes a to d.
+std::string SparesWith(const std::string& nodes, const std::string& status,
+                       const std::string& resources = Monitored("vip")) {
+  UserFiles files = FilesWith(
+      "nodes: [a, b, c, d]\nrings: 2",
+      "<cib><configuration><crm_config><cluster_property_set>" + Pair("stonith-enabled", "no") +
+          "</cluster_property_set></crm_config><nodes>" + nodes + "</nodes><resources>" +
+          resources + "</resources></configuration><status>" + status + "</status></cib>");
+  files.voting = {{1, 1, 1, 1}};
+  const std::string answer =
+      "<r><node name='a' online='true'/><node name='b' online='true'/><resources><resource "
+      "id='db'><node name='a'/></resource></resources></r><s/><configuration>" +
+      resources + "</configuration>";
+  const ev::Output output = {Source::kService, static_cast<int>(Service::kSimulation), answer};
+  return fmt::format("{}\n{}", fmt::join(files.missing.notes, "\n"),
+                     fmt::join(SparesOf(files, TraceOf(files, {At(0, 0, output)})), "\n"));
+}
+
+TEST(Spares, LeaveOutNodesThatTheCibLacksOrHasAsOffline) {
+  using testing::HasSubstr;
+  const std::string three = "<node uname='a'/><node uname='b'/><node uname='c'/>";
+  const std::string four = three + "<node uname='d'/>";
+  const std::string two_online =
+      "<node_state uname='a' in_ccm='true' crmd='online'/><node_state uname='b' in_ccm='17' "
+      "crmd='17'/>";
+  EXPECT_THAT(SparesWith(four, ""), testing::StartsWith("\nto spare: 1 of 4 nodes;"));
+  EXPECT_THAT(SparesWith("", ""), testing::StartsWith("\nto spare: 1 of 4 nodes;"));
+  EXPECT_THAT(SparesWith(three, ""), HasSubstr("d is only in corosync.conf"));
+  EXPECT_THAT(SparesWith(three, ""), HasSubstr("to spare: 0 of 3 nodes without d;"));
+  const std::string offline =
+      SparesWith(four, two_online + "<node_state uname='c' in_ccm='0' crmd='0'/>");
+  EXPECT_THAT(offline, HasSubstr("c is offline in the status"));
+  EXPECT_THAT(offline, HasSubstr("there is no quorum without c, d"));
+}
+
+TEST(Spares, CountPermanentScoresAndADlmWithoutFencing) {
+  using testing::HasSubstr;
+  const std::string scores =
+      SparesWith("<node uname='a'/><node uname='b'>" + SetOf("instance", Pair("master-db", "-1")) +
+                     "</node><node uname='c'/><node uname='d'/>",
+                 "", "<master id='m'>" + Monitored("db") + "</master>");
+  EXPECT_THAT(scores, HasSubstr("b has the promotion score master-db=-1, which forbids"));
+  EXPECT_THAT(scores, HasSubstr("db can be promoted only on a"));
+  const std::string dlm =
+      SparesWith("", "", Primitive("dlm", "", "class='ocf' provider='pacemaker' type='controld'"));
+  EXPECT_THAT(dlm, HasSubstr("with stonith-enabled=false, the real DLM does not start"));
+  EXPECT_THAT(dlm, HasSubstr("dlm cannot work without fencing"));
 }
 
 TEST(Spares, NameWhatReliesOnOneLinkDeviceOrNode) {

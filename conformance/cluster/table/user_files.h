@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/judge/votequorum/voting.h"
 #include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/cluster/pacemaker/missing_parts.h"
 #include "conformance/cluster/settings.h"
 
 namespace cmapsim {
@@ -34,6 +35,7 @@ struct UserFiles {
   XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
   std::optional<Voting> voting = {};
+  MissingParts missing = {};
   bool is_proxmox = false;        // the files look like those of Proxmox VE
   bool guesses_watchdog = false;  // `plan` has a watchdog only because of `is_proxmox`
 

@@ -1,0 +1,93 @@
+#include "conformance/cluster/pacemaker/missing_parts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+
+#include "sim/cluster/trace/events.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+namespace {
+
+// pacemaker 2.1.7 and later write a time or 0 in place of these words.
+bool SaysOffline(const std::string& value) {
+  return value == "false" || value == "offline" || value == "0";
+}
+
+void AddMissingNode(const ClusterPlan& plan, const Cib& cib, int node, MissingParts& missing) {
+  const std::string& name = plan.NameOf(node);
+  const auto has_name = [&](const CibNode& one) { return LowerCase(one.name) == LowerCase(name); };
+  const auto listed = std::ranges::find_if(cib.nodes, has_name);
+  const auto states =
+      cib.status.All("node_state", "uname", listed == cib.nodes.end() ? name : listed->name);
+  const bool is_unlisted = !cib.nodes.empty() && listed == cib.nodes.end();
+  // A CIB from the disk has no status at all.
+  const bool is_unseen = states.empty() && !cib.status.All("node_state").empty();
+  const bool lacks_vote =
+      is_unlisted || is_unseen || (!states.empty() && SaysOffline(states[0]->Get("in_ccm")));
+  if (!lacks_vote && (states.empty() || !SaysOffline(states[0]->Get("crmd")))) return;
+  missing.nodes |= Only(node);
+  if (lacks_vote) missing.voters |= Only(node);
+  missing.notes.push_back(fmt::format(
+      "{}: {} {}, but the simulation starts that node, so rows may be better than your cluster is "
+      "now",
+      plan.cib, name, is_unlisted ? "is only in corosync.conf" : "is offline in the status"));
+}
+
+void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedResource& resource,
+                        MissingParts& missing) {
+  const std::string name = "master-" + resource.id;
+  for (int node = 0; node < std::popcount(plan.members()); ++node) {
+    if (std::ranges::count(resource.scores, plan.NameOf(node), &PlannedKey::key) != 0) continue;
+    for (const XmlElement* const element : cib.root.All("node", "uname", plan.NameOf(node))) {
+      for (const XmlElement* const pair : element->All("nvpair")) {
+        if (ResourceOfInstance(pair->Get("name")) != name) continue;
+        const bool forbids = pair->Get("value").starts_with('-');
+        if (forbids) missing.unpromotable[resource.id] |= Only(node);
+        missing.notes.push_back(fmt::format(
+            "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own; a "
+            "plan "
+            "can set `scores`",
+            plan.cib, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
+            forbids ? "which forbids a promotion there, " : "", resource.id));
+      }
+    }
+  }
+}
+
+void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResource& resource,
+                    MissingParts& missing) {
+  const auto enabled = cib.root.All("nvpair", "name", "stonith-enabled");
+  if (enabled.empty() || IsTrueInCib(enabled[0]->Get("value"))) return;
+  const XmlElement& primitive = *cib.root.All("primitive", "id", resource.id).at(0);
+  const bool starts =
+      IsTrueInCib(ValueInSets(primitive, "instance_attributes", "allow_stonith_disabled"));
+  missing.unfenced_dlms.push_back(resource.id);
+  missing.notes.push_back(fmt::format(
+      "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} goes on, so the rows are "
+      "wrong "
+      "for all resources that need the DLM",
+      plan.cib, enabled[0]->line,
+      starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
+      resource.id));
+}
+
+}  // namespace
+
+MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
+  MissingParts missing;
+  for (int node = 0; node < std::popcount(plan.members()); ++node)
+    AddMissingNode(plan, cib, node, missing);
+  for (const PlannedResource& resource : plan.resources) {
+    if (resource.is_real || !resource.is_enabled) continue;
+    if (resource.is_promotable) AddPermanentScores(plan, cib, resource, missing);
+    if (resource.agent == "ocf:pacemaker:controld") AddUnfencedDlm(plan, cib, resource, missing);
+  }
+  return missing;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
