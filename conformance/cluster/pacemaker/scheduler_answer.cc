@@ -1,5 +1,7 @@
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "conformance/cluster/pacemaker/cib.h"
@@ -190,6 +192,24 @@ std::string SchedulerAnswer::WhyAllStopped() const {
   return {};
 }
 
+// pacemaker does not start an unmanaged group, even if its members say that they are managed.
+std::string SchedulerAnswer::WhyUnmanaged(const std::string& id) const {
+  Path path;
+  FindPrimitive(configuration_, id, path);
+  for (bool is_own = true; !path.empty(); path.erase(path.begin()), is_own = false) {
+    for (const XmlElement* const pair : MetaAttributesOf(is_own ? path : Path{path[0]})) {
+      // The defaults of resources hold for a group only through its members.
+      const bool applies = is_own || !path[0]->All("nvpair", "id", pair->Get("id")).empty();
+      if (!applies || pair->Get("name") == "target-role" || !PreventsStart(*pair, false)) continue;
+      return WithId(
+          fmt::format("it is unmanaged, because {} has {}={}", is_own ? "it" : path[0]->Get("id"),
+                      pair->Get("name"), pair->Get("value")),
+          pair->Get("id"));
+    }
+  }
+  return {};
+}
+
 SchedulerAnswer::Path SchedulerAnswer::MetaAttributesOf(Path path) const {
   if (const XmlElement* const defaults = configuration_.Child("rsc_defaults"))
     path.push_back(defaults);
@@ -309,6 +329,7 @@ SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanup(const std::string& id,
                                                      const std::string& node) const {
   Path path;
   if (!online_.contains(node) || !FindPrimitive(configuration_, id, path)) return {};
+  if (!(WhyAllStopped() + WhyUnmanaged(id)).empty()) return {};  // a cleanup would not start it
   for (const XmlElement* const one : status_.All("resource", "failed", "true")) {
     if (ResourceOfInstance(one->Get("id")) == id && one->Get("managed") == "false" &&
         !one->All("node", "name", node).empty())
@@ -376,6 +397,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
 
 std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) const {
   if (std::string why = WhyAllStopped(); !why.empty()) return why;
+  if (std::string why = WhyUnmanaged(id); !why.empty()) return why;
   if (Starts(id)) return "pacemaker has not executed its start";
   Path path;
   if (!FindPrimitive(configuration_, id, path))

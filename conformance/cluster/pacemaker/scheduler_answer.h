@@ -58,6 +58,8 @@ class SchedulerAnswer {
   }
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
+  // The setting that makes the primitive, or its group or clone, unmanaged. Empty: there is none.
+  [[nodiscard]] std::string WhyUnmanaged(const std::string& id) const;
   // Why the primitive is stopped, with the ids of the constraints and settings. With `promoted`:
   // why it runs but is not promoted.
   [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;

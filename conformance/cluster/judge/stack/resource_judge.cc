@@ -347,6 +347,8 @@ class ResourceJudge : public EventJudge {
                                                                     const ResourceState& state,
                                                                     bool fencing_fails) const {
     if (const std::string why = Answer().WhyAllStopped(); !why.empty()) return {"", ": " + why};
+    if (const std::string why = Answer().WhyUnmanaged(resource.id); !why.empty())
+      return {"", ": " + why};
     for (const auto& [key, instance] : state.instances) {
       if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
         return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
@@ -370,6 +372,8 @@ class ResourceJudge : public EventJudge {
         return {"no-quorum", though + ": there is no quorum"};
     }
     if (!has_quorum) return {"", ": there is no quorum"};
+    if ((quorate_ & ~cluster_.With(&ObservedNode::stays_out)) == 0)
+      return {"", ": pacemaker does not run on " + trace_.NamesOf(quorate_)};
     if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); stuck != 0) {
       return {"failed-stop",
               ": its stop has failed on " + trace_.NamesOf(stuck) +
