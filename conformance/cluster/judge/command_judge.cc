@@ -327,8 +327,17 @@ class CommandJudge : public EventJudge {
   void Blame(const ClusterEvent& event) {
     const auto& [source, index, status] = event.As<ev::Status>();
     const std::string text = TextOf(KeyOf<ev::Status>(event));
+    std::string fatal;
+    for (const std::string& line : errors_logged_[event.node]) {
+      // pacemakerd ends because a child has, so the child's line names the cause.
+      const bool is_own =
+          line.starts_with(ProgramIn(text)) || (IsLineOfPacemaker(text) && IsLineOfPacemaker(line));
+      const bool is_echo = !fatal.empty() && line.starts_with("pacemakerd");
+      if (is_own && !is_echo && !FatalMessageIn(line).empty())
+        fatal = ", after it has logged \"" + FatalMessageIn(line) + "\"";
+    }
     verdicts_.FindIn(FailedCommand(source, index, status), event, "program.exit/" + ProgramIn(text),
-                     fmt::format("{} ends with status {}", Quoted(text), status),
+                     fmt::format("{} ends with status {}{}", Quoted(text), status, fatal),
                      /*names_function=*/false, LastErrorsOn(event.node));
   }
 

@@ -107,6 +107,10 @@ bool IsErrorLine(std::string_view line) {
          (line.starts_with("sbd") && Skip(line, " warning: "));
 }
 
+std::string FatalMessageIn(std::string_view line) {
+  return Skip(line, " crit: ") || Skip(line, " emerg: ") ? Sentence(line) : "";
+}
+
 std::optional<ControllerState> NewControllerState(std::string_view line) {
   if (!line.starts_with("pacemaker-controld") || !Skip(line, "State transition ") ||
       !Skip(line, " -> "))

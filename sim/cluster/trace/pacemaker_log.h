@@ -13,6 +13,8 @@ inline namespace trace {
 
 [[nodiscard]] bool IsLineOfPacemaker(std::string_view line);
 [[nodiscard]] bool IsErrorLine(std::string_view line);
+// The message of a line with the priority crit or emerg. Empty: the line has another priority.
+[[nodiscard]] std::string FatalMessageIn(std::string_view line);
 
 struct ControllerState {
   bool is_busy;
