@@ -10,6 +10,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "conformance/search/lists.h"
 
@@ -218,6 +219,11 @@ bool LosesMember(const ObservedCluster& cluster, const ClusterEvent& event) {
   return false;
 }
 
+// The nodes that run, but that a fence device has cut off from the storage.
+NodeSet WithoutStorage(const ObservedCluster& cluster) {
+  return cluster.With(&ObservedNode::lacks_storage) & cluster.With(&ObservedNode::has_power);
+}
+
 bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
   return std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
     const auto* const allowed = event.If<ev::Allowed>();
@@ -240,7 +246,8 @@ bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const R
                                [](auto& one) { return one.second.has_crashed; });
   };
   const ObservedCluster& cluster = states.cluster();
-  return (cluster.InSplitBrain() | cluster.With(&ObservedNode::stays_out)) != 0 ||
+  return (cluster.InSplitBrain() | cluster.With(&ObservedNode::stays_out) |
+          WithoutStorage(cluster)) != 0 ||
          std::ranges::any_of(trace.events, lasts) ||
          std::ranges::any_of(states.all(), has_dead_instance);
 }
@@ -255,6 +262,10 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (const NodeSet out = cluster.With(&ObservedNode::stays_out); out != 0) {
     sentences.push_back(trace.NamesOf(out) + (std::has_single_bit(out) ? " stays" : " stay") +
                         " out of the cluster");
+  }
+  if (const NodeSet nodes = WithoutStorage(cluster); nodes != 0) {
+    sentences.push_back(trace.NamesOf(nodes) + (std::has_single_bit(nodes) ? " stays" : " stay") +
+                        " fenced from the storage");
   }
   std::map<Course, std::vector<std::string>> by_course;
   const NodeSet quorate = cluster.quorate();
@@ -332,7 +343,9 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   // Resources may run without quorum, as with no-quorum-policy=ignore.
   const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
   const bool is_harsh = rules.kind != RowRules::kUsual;
-  const bool is_down = stays_down || (is_harsh && HasAllowed(trace, "fencing.all-off"));
+  const Fencings fencings = FencingsIn(trace);
+  const bool is_down =
+      stays_down || fencings.racing != 0 || (is_harsh && HasAllowed(trace, "fencing.all-off"));
   const Severity severity = !is_judged                         ? Severity::kNotJudged
                             : !clauses.empty()                 ? Severity::kFinding
                             : is_down                          ? Severity::kDown
@@ -350,6 +363,11 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       .outage_lasts = worst.lasts,
       .has_fencing = has_fencing,
       .cleanups = std::move(cleanups)};
+  const bool needs_fencing =
+      HasAllowed(trace, "fencing.fails") || !trace.findings("fencing.fails").empty();
+  for (int node = 0; node < std::ssize(trace.names); ++node) {
+    if (needs_fencing && Has(fencings.failed, node)) row.unfenced.push_back(trace.NameOf(node));
+  }
   row.is_advisory = is_harsh && row.warns() && !stays_down;
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);

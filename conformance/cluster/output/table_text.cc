@@ -73,7 +73,9 @@ std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told) {
   for (const std::string& remark : row.remarks) {
     if (AddIfNew(remark, told)) text += "  " + remark + "\n";
   }
-  return row.advice.empty() ? text : text + "  " + row.advice + "\n";
+  for (std::string_view lines = row.advice; !lines.empty();)
+    text.append("  ").append(TakeTo(lines, "\n")).append("\n");
+  return text;
 }
 
 // Each kind of failure once, with its longest outage.

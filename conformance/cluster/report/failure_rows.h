@@ -34,6 +34,7 @@ struct FailureRow {
   bool outage_lasts = false;
   bool has_fencing = false;                // a node is fenced or reset
   std::vector<std::string> cleanups = {};  // the resources that need one
+  std::vector<std::string> unfenced = {};  // the nodes that pacemaker still has to fence
   bool is_advisory = false;                // its verdict warns, and does not count for --strict
   // Only in a table.
   int64_t number = 0;       // 0: the row without a failure
@@ -44,7 +45,7 @@ struct FailureRow {
   bool is_allowed = false;   // to be down, degraded or unstable
   bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
   std::vector<std::string> remedies = {};  // ids
-  std::string advice = {};                 // whether to act, if it warns
+  std::string advice = {};  // whether to act, and the commands that recover the cluster
   // Of its worst run.
   std::vector<std::string> remarks = {};
   std::string path = {};

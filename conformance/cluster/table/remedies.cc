@@ -10,6 +10,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/failure_table.h"
+#include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
@@ -26,10 +27,9 @@ struct RunEvidence {
   const ClusterTrace& trace;
   const std::set<std::string>& subjects;  // the Changes::subjects of other runs
   NodeSet quorate = QuorateInEnd(trace);
+  Fencings fencings = FencingsIn(trace);
   std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
-  NodeSet unfenced = 0;                           // nodes whose last fencing has failed
-  NodeSet racing = 0;                             // nodes that have fenced each other
   bool is_split = false;                          // two partitions are quorate in the end
 
   [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
@@ -93,20 +93,20 @@ std::string DelaysOfOtherNodes(const RunEvidence& run, const FenceDevice& device
     const std::string_view entry = TakeTo(rest, "; \t");
     const NodeSet node =
         run.plan.Where([&](int i) { return entry.starts_with(run.plan.NameOf(i) + ":"); });
-    if ((node & ~run.racing) != 0) AddListed(kept, entry, ";");
+    if ((node & ~run.fencings.racing) != 0) AddListed(kept, entry, ";");
   }
   return kept;
 }
 
 std::string FenceRace(const RunEvidence& run, Changes& changes) {
-  if (run.racing == 0 || !run.Finds("fencing.all-off")) return {};
-  const int winner = BusiestNode(run.trace, run.racing);
+  if (run.fencings.racing == 0) return {};
+  const int winner = BusiestNode(run.trace, run.fencings.racing);
   const std::string& name = run.plan.NameOf(winner);
   std::string place;
   std::string version;
   std::map<std::string, std::string> delays;
   for (const FenceDevice& device : run.files.devices) {
-    if ((device.targets & run.racing) == 0) continue;
+    if ((device.targets & run.fencings.racing) == 0) continue;
     std::string& delay = delays[device.id()] = DelaysOfOtherNodes(run, device);
     if (!Has(device.targets, winner)) continue;
     if (place.empty()) place = run.Place(device.primitive);
@@ -128,7 +128,7 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
 }
 
 std::string FenceLoop(const RunEvidence& run, Changes& changes) {
-  if (!run.Finds("fencing.loop") || run.racing == 0) return {};
+  if (!run.Finds("fencing.loop") || run.fencings.mutual == 0) return {};
   if (run.files.Property("no-quorum-policy") == "ignore") {
     changes.cib.SetProperty("no-quorum-policy", "stop");
     if (run.members() == 2 && run.plan.qnetd < 0) {
@@ -211,7 +211,7 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   const bool is_all_off =
       (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) && run.Finds("fencing.all-off");
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
-  const bool lacks_quorum = run.quorate == 0 && run.racing == 0 &&
+  const bool lacks_quorum = run.quorate == 0 && run.fencings.mutual == 0 &&
                             (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
   if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
@@ -272,7 +272,7 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
   // Without any device, pacemaker starts nothing.
   const bool shows = is_off
                          ? run.Finds("resource.once") || (has_failed_stop && !run.down.empty())
-                         : !has_strangers && ((run.unfenced & lacking) != 0 ||
+                         : !has_strangers && ((run.fencings.failed & lacking) != 0 ||
                                               (lacking == run.plan.members() && !run.down.empty()));
   if (!shows) return {};
   const std::string delay = run.plan.NameOf(0) + ":" + std::string(kRaceDelay);
@@ -292,7 +292,7 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
 
 std::string HostList(const RunEvidence& run, Changes& changes) {
   NodeSet lacking = run.plan.members() & ~FenceableNodes(run.files);
-  if ((run.unfenced & lacking) == 0) return {};
+  if ((run.fencings.failed & lacking) == 0) return {};
   std::string cause;
   for (const FenceDevice& device : run.files.devices) {
     const auto is_given = [&](std::string_view name) { return !device.Parameter(name).empty(); };
@@ -343,7 +343,7 @@ std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
     AddListed(cause, run.Place(*ban) + "a move or a ban has left " + ban->Get("id") + " behind",
               "; ");
   }
-  return shows && run.unfenced == 0 ? cause : "";
+  return shows && run.fencings.failed == 0 ? cause : "";
 }
 
 std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
@@ -355,7 +355,7 @@ std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
     const int node = std::countr_zero(device.targets);
     nodes |= device.targets;
     levels[run.plan.NameOf(node)].push_back(device.id());
-    if (Has(run.unfenced, node) && run.plan.FindResource(device.id())->host == node)
+    if (Has(run.fencings.failed, node) && run.plan.FindResource(device.id())->host == node)
       place = run.Place(device.primitive);
   }
   if (place.empty()) return {};
@@ -449,7 +449,7 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
            power->cause != PowerCause::kFenced && !power->is_asked;
   });
   const bool is_short = 2 * delay + kSecond >= now * kSecond || delay >= kUsualIoTimeout;
-  if (delay == 0 || now == 0 || !is_short || !(is_reset || run.unfenced != 0)) return {};
+  if (delay == 0 || now == 0 || !is_short || !(is_reset || run.fencings.failed != 0)) return {};
   SetVariable(changes, "SBD_WATCHDOG_TIMEOUT", std::to_string(timeout));
   // The nodes may differ in their other options, such as -n.
   const std::string option = fmt::format("-I {}", SecondsAbove(delay) + 1);
@@ -582,18 +582,6 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
       run.down.push_back(&resource);
     if (std::ranges::any_of(state.instances, [](auto& one) { return one.second.has_crashed; }))
       run.crashed.push_back(resource.id);
-  }
-  std::set<std::pair<int, int>> fences;
-  for (const ClusterEvent& event : trace.events) {
-    if (const auto* const result = event.If<ev::FenceResult>()) {
-      run.unfenced &= ~Only(result->target);
-      if (!result->succeeds) run.unfenced |= Only(result->target);
-    }
-    const auto* const fence = event.If<ev::Fence>();
-    if (fence == nullptr || !FencesNode(fence->effect) || fence->target == event.node) continue;
-    fences.emplace(event.node, fence->target);
-    if (fences.contains({fence->target, event.node}))
-      run.racing |= Only(event.node) | Only(fence->target);
   }
   std::vector<Changes> found;
   for (const RemedyRow& row : kRemedyRows) {

@@ -331,25 +331,6 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   return plan;
 }
 
-std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
-  std::string advice(planned.advice);
-  if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? advice : "";
-  if (row.is_allowed) {
-    advice = "no need to act: the plan allows this";
-  } else if (!row.remedies.empty()) {
-    advice = fmt::format("act: {}", fmt::join(row.remedies, ", "));
-  } else if (planned.steps.empty()) {
-    advice = "act unless this is intended: it needs no failure";
-  } else if (advice.empty()) {
-    advice = row.severity == Severity::kDegraded
-                 ? "act after such a failure: the cluster does not recover fully by itself"
-                 : "act if the services must survive this failure: these files do not let them";
-  }
-  if (row.cleanups.empty()) return advice;
-  return advice + "; clean up: crm_resource --cleanup" +
-         (row.cleanups.size() == 1 ? " --resource=" + ShellWord(row.cleanups[0]) : "");
-}
-
 std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest) {
   int coordinator = 0;
   for (const ClusterEvent& event : at_rest.events) {

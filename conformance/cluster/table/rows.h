@@ -38,9 +38,6 @@ struct PlannedRow {
 [[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files,
                                                   const ClusterTrace& at_rest);
 
-// Whether to act on a row that is down, degraded or unstable, or has a finding of a rare failure.
-[[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned);
-
 // The DC and one other node, if possible one with resources.
 [[nodiscard]] std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest);
 

@@ -19,6 +19,7 @@ constexpr std::string_view kStyle = R"(<style>
 table { border-collapse: collapse; width: 100%; font-size: .9rem; } .wide { overflow-x: auto; }
 th, td { text-align: left; vertical-align: top; padding: .2rem .75rem .2rem 0;
   border-bottom: 1px solid var(--line); overflow-wrap: normal; }
+td div { white-space: pre-wrap; }
 td code { overflow-wrap: anywhere; } .rows td:nth-child(3) { white-space: nowrap; }
 .rows th:first-child, .rows th:last-child { width: 25%; }
 a { color: var(--step); } h3 { font-size: 1rem; margin: 1.5rem 0 0; }

@@ -17,6 +17,7 @@
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/margins.h"
 #include "conformance/cluster/runner/table/remedy_trial.h"
+#include "conformance/cluster/table/advice.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/table/spares.h"
 #include "conformance/cluster/variations.h"

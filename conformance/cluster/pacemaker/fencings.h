@@ -1,0 +1,18 @@
+// Which nodes of a run have fenced each other, and which could not be fenced.
+#pragma once
+
+#include "conformance/cluster/cluster_trace.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct Fencings {
+  NodeSet failed = 0;  // the nodes whose last fencing has failed
+  NodeSet mutual = 0;  // the nodes that have fenced a node that has also fenced them
+  NodeSet racing = 0;  // those of `mutual` that have done so before either had come back
+};
+
+[[nodiscard]] Fencings FencingsIn(const ClusterTrace& trace);
+
+}  // namespace cluster
+}  // namespace cmapsim

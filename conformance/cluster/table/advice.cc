@@ -1,0 +1,50 @@
+#include "conformance/cluster/table/advice.h"
+
+#include <fmt/format.h>
+
+#include "conformance/search/lists.h"
+#include "sim/core/shell.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+namespace {
+
+std::string WhetherToAct(const FailureRow& row, const PlannedRow& planned) {
+  const std::string own(planned.advice);
+  if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? own : "";
+  if (row.is_allowed) return "no need to act: the plan allows this";
+  if (!row.remedies.empty()) return fmt::format("act: {}", fmt::join(row.remedies, ", "));
+  if (planned.steps.empty()) return "act unless this is intended: it needs no failure";
+  if (!own.empty()) return own;
+  return row.severity == Severity::kDegraded
+             ? "act after such a failure: the cluster does not recover fully by itself"
+             : "act if the services must survive this failure: these files do not let them";
+}
+
+}  // namespace
+
+std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
+  std::string lines = WhetherToAct(row, planned);
+  if (row.severity == Severity::kNotJudged) return lines;
+  for (const std::string& node : row.unfenced) {
+    AddListed(
+        lines,
+        fmt::format("pacemaker waits for the fencing of {}; only after you have seen that this "
+                    "node is off, run:\n  stonith_admin --confirm={}",
+                    node, ShellWord(node)),
+        "\n");
+  }
+  if (row.cleanups.empty()) return lines;
+  AddListed(
+      lines,
+      fmt::format(
+          "to clear the failure of {}, repair its cause, and run:\n  crm_resource --cleanup{}",
+          Few(row.cleanups, 4),
+          row.cleanups.size() == 1 ? " --resource=" + ShellWord(row.cleanups[0]) : ""),
+      "\n");
+  return lines;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
