@@ -4,6 +4,7 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/cluster_files.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -15,7 +16,7 @@ void Changes::SetQuorum(const std::string& name, const std::string& value) {
 
 void Changes::SetSbd(const std::string& key, const std::string& value, const std::string& line) {
   sbd.push_back({key, value});
-  if (!line.empty()) lines.push_back(line);
+  for (std::string_view rest = line; !rest.empty();) lines.emplace_back(TakeTo(rest, "\n"));
 }
 
 std::string Changes::WhyNotTried() const {

@@ -29,7 +29,8 @@ struct Changes {
   std::optional<Nanos> boot = {};
   // The resources or constraints that the remedy is about, if any.
   std::set<std::string> subjects = {};
-  bool is_setting = true;  // false: the change exists only as commands and lines
+  bool protects_membership = false;  // it helps only if a bad link then leaves the membership alone
+  bool is_setting = true;            // false: the change exists only as commands and lines
 
   void SetQuorum(const std::string& name, const std::string& value);
   // Sets a key of ClusterPlan::sbd. `line` tells the user how to set it.

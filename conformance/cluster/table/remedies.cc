@@ -30,9 +30,18 @@ struct RunEvidence {
   Fencings fencings = FencingsIn(trace);
   std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
+  NodeSet outside = 0;                            // nodes whose pacemaker has ended for good
   bool is_split = false;                          // two partitions are quorate in the end
 
   [[nodiscard]] bool Finds(const std::string& glob) const { return !trace.findings(glob).empty(); }
+  // Whether a daemon has reported such a quorum since time 0.
+  [[nodiscard]] bool HasQuorumEvent(bool (*matches)(const ev::Quorum&)) const {
+    const Nanos formed = trace.formed();
+    return std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
+      return event.at > formed && event.kind == EventKind::kQuorum &&
+             matches(event.As<ev::Quorum>());
+    });
+  }
   [[nodiscard]] int members() const { return std::popcount(plan.members()); }
   [[nodiscard]] std::string Place(const XmlElement& element) const {
     return fmt::format("{}:{}: ", FileName(files.plan.cib, "the CIB"), element.line);
@@ -52,6 +61,9 @@ namespace {
 
 // More than a fence device takes to switch the power, and than two nodes differ in detecting a cut.
 constexpr std::string_view kRaceDelay = "10s";
+
+// pacemaker's default for stonith-timeout.
+constexpr Nanos kUsualFenceTimeout = 60 * kSecond;
 
 int64_t SecondsAbove(Nanos duration) { return duration / kSecond + 1; }
 int64_t NumberOfSbd(const ClusterPlan& plan, std::string_view key) {
@@ -138,7 +150,11 @@ std::string FenceLoop(const RunEvidence& run, Changes& changes) {
     return run.PlaceOfProperty("no-quorum-policy") +
            "with no-quorum-policy=ignore, a node that boots alone fences the others";
   }
-  if (run.files.Setting("quorum.wait_for_all") != "1" && run.plan.qnetd < 0) {
+  const bool was_quorate_alone = run.HasQuorumEvent([](const ev::Quorum& quorum) {
+    return quorum.is_quorate && std::has_single_bit(quorum.members);
+  });
+  if (!run.files.voting.value_or(Voting()).waits_for_all() && run.plan.qnetd < 0 &&
+      was_quorate_alone) {
     changes.SetQuorum("wait_for_all", "1");
     return run.configuration() +
            ": without wait_for_all, a node that boots alone is quorate, and fences the others";
@@ -184,6 +200,7 @@ std::string SecondLink(const RunEvidence& run, Changes& changes) {
   if (!run.files.is_proxmox || !has_knet || plan.links().size() != 1 || plan.steps.size() < 2 ||
       plan.steps[0].ring < 0 || !IsDisturbed(run.trace))
     return {};
+  changes.protects_membership = true;
   const int old = plan.links().front();
   const int added = old == 0 ? 1 : 0;
   const auto priority_of = [](int link) {
@@ -208,11 +225,14 @@ std::string SecondLink(const RunEvidence& run, Changes& changes) {
 
 std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
-  const bool is_all_off =
-      (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) && run.Finds("fencing.all-off");
+  // Watchdogs also reset nodes whose pacemaker has ended, and then the votes are not the cause.
+  const bool is_all_off = (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) &&
+                          run.Finds("fencing.all-off") && run.outside == 0;
+  const bool needs_quorum = LowerCase(run.files.Property("no-quorum-policy")) != "ignore";
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
   const bool lacks_quorum = run.quorate == 0 && run.fencings.mutual == 0 &&
-                            (run.plan.cib.empty() || !run.down.empty()) && !has_two_node;
+                            (run.plan.cib.empty() || (needs_quorum && !run.down.empty())) &&
+                            !has_two_node;
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
   if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
   if (run.files.is_proxmox) return AddQdevice(run, changes);
@@ -458,7 +478,7 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
   const int64_t msgwait = std::max(2 * timeout, NumberOfSbd(run.plan, kSbdMsgwait));
   changes.SetSbd(kSbdDiskWatchdog, std::to_string(timeout), "");
   changes.SetSbd(kSbdMsgwait, std::to_string(msgwait),
-                 fmt::format("with the cluster stopped: sbd{} -1 {} -4 {} create",
+                 fmt::format("with the cluster stopped, run:\n  sbd{} -1 {} -4 {} create",
                              OptionsForSbdDisks(run.plan), timeout, msgwait));
   // pacemaker shuts down if this is below the timeout of sbd.
   const Nanos waits = ParseInterval(run.files.Property("stonith-watchdog-timeout"));
@@ -467,12 +487,56 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
   // A message takes about ten reads and writes, and then msgwait.
   const int64_t fencing = msgwait + 12 * SecondsAbove(delay);
   const Nanos given = ParseInterval(run.files.Property("stonith-timeout"));
-  if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : 60 * kSecond))
+  if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : kUsualFenceTimeout))
     changes.cib.SetProperty("stonith-timeout", fmt::format("{}s", fencing));
   return fmt::format(
       "a read of sbd's disk takes {}, too long for its watchdog timeout of {} s and for `sbd "
       "-I`",
       FormatDuration(delay), now);
+}
+
+// pacemaker refuses to run with a stonith-watchdog-timeout below the timeout of sbd.
+std::string ShortWatchdogTimeout(const RunEvidence& run, Changes& changes) {
+  constexpr char kProperty[] = "stonith-watchdog-timeout";
+  const int64_t of_sbd = NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT");
+  const Nanos given = ParseInterval(run.files.Property(kProperty));
+  if (run.outside == 0 || given == 0 || given >= of_sbd * kSecond) return {};
+  changes.cib.SetProperty(kProperty, fmt::format("{}s", 2 * of_sbd));
+  return fmt::format(
+      "{}{} is {} s, which is below SBD_WATCHDOG_TIMEOUT of {} s, so pacemaker shuts down",
+      run.PlaceOfProperty(kProperty), kProperty, given / kSecond, of_sbd);
+}
+
+// `sbd message` returns only after msgwait, so a shorter timeout ends each fencing as a failure.
+std::string FenceTimeout(const RunEvidence& run, Changes& changes) {
+  const int64_t msgwait = NumberOfSbd(run.plan, kSbdMsgwait);
+  const auto is_of_disk = [&](const ClusterStep& step) {
+    return IsListed(step.part, run.plan.disks);
+  };
+  if (std::ranges::any_of(run.plan.steps, is_of_disk)) return {};
+  const std::string enough = fmt::format("{}s", msgwait * 6 / 5 + 5);
+  for (const FenceDevice& device : run.files.devices) {
+    if (MethodOfFenceAgent(run.plan.FindResource(device.id())->agent) != "sbd" ||
+        (device.targets & run.fencings.failed) == 0)
+      continue;
+    const bool switches_off = LowerCase(run.files.Property("stonith-action")).ends_with("off");
+    const std::string parameter = switches_off ? "pcmk_off_timeout" : "pcmk_reboot_timeout";
+    const bool has_own = !device.Parameter(parameter).empty();
+    const std::string name = has_own ? parameter : "stonith-timeout";
+    const std::string text = has_own ? device.Parameter(name) : run.files.Property(name);
+    const Nanos given = text.empty() ? kUsualFenceTimeout : ParseInterval(text);
+    if (given > msgwait * kSecond) continue;
+    if (has_own) {
+      changes.cib.SetParameter(name, {{device.id(), enough}});
+    } else {
+      changes.cib.SetProperty(name, enough);
+    }
+    return fmt::format(
+        "{}{} is {} s, but a fencing by {} takes sbd's msgwait of {} s",
+        has_own || text.empty() ? run.Place(device.primitive) : run.PlaceOfProperty(name), name,
+        given / kSecond, device.id(), msgwait);
+  }
+  return {};
 }
 
 std::string NoMonitor(const RunEvidence& run, Changes& changes) {
@@ -555,6 +619,14 @@ constexpr RemedyRow kRemedyRows[] = {
      "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
      "timeout, msgwait, `sbd -I` and pacemaker's timeouts for fencing must grow together.",
      SlowDisk},
+    {"remedy.fence-timeout", "fencing.fails", "failed fencing",
+     "A fencing by sbd's disk takes msgwait. If stonith-timeout, or the device's "
+     "pcmk_reboot_timeout, is not longer than that, each fencing fails.",
+     FenceTimeout},
+    {"remedy.watchdog-timeout", "program.exit", "a node that stays out",
+     "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT. It should be "
+     "twice as long.",
+     ShortWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
      "promotable "
@@ -570,6 +642,8 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
                               const ClusterTrace& trace, const std::set<std::string>& subjects) {
   RunEvidence run = {files, plan, trace, subjects};
   const ResourceStates states(trace);
+  for (const ClusterEvent& event : trace.events)
+    run.outside |= PacemakerStaysDown(event) ? Only(event.node) : 0;
   run.is_split = states.cluster().InSplitBrain() != 0;
   for (const PlannedResource& resource : plan.resources) {
     const auto found = states.all().find(resource.id);

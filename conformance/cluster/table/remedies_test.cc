@@ -44,6 +44,36 @@ TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
   EXPECT_EQ(Advice(files, {Fences(0), Found("fencing.all-off")}), "");
 }
 
+TEST(Remedies, BlameNoRaceForNodesThatFenceEachOtherInTurn) {
+  const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
+  EXPECT_EQ(Advice(files, {Fences(0), At(70, 1, ev::Start()), Fences(1), Found("fencing.all-off")}),
+            "");
+}
+
+TEST(Remedies, RaiseTimeoutsOfPacemakerAboveThoseOfSbd) {
+  const auto with = [](const std::string& sbd, const std::string& property,
+                       const std::string& devices) {
+    return FilesWith("nodes: [a, b, c]\nsbd: " + sbd,
+                     CibWith(devices + Monitored("vip"),
+                             "<crm_config><cluster_property_set id='cib-bootstrap-options'>" +
+                                 property + "</cluster_property_set></crm_config>"));
+  };
+  const ClusterEvent ends =
+      At(1, 0,
+         ev::Status{Source::kService, static_cast<int>(Service::kPacemaker), kPacemakerStaysDown});
+  const UserFiles diskless =
+      with("{SBD_WATCHDOG_TIMEOUT: 35}", Pair("stonith-watchdog-timeout", "30"), "");
+  EXPECT_EQ(Advice(diskless, {ends}),
+            "remedy.watchdog-timeout\ncrm_attribute --name=stonith-watchdog-timeout --update=70s");
+  EXPECT_EQ(Advice(diskless, {}), "");
+  const std::string device = Primitive("disk", "", "class='stonith' type='fence_sbd'");
+  const ClusterEvent fails = At(99, 0, ev::FenceResult{1, false});
+  EXPECT_EQ(Advice(with("{msgwait: 120}", "", device), {fails}),
+            "remedy.fence-timeout\npcs property set stonith-timeout=149s");
+  EXPECT_EQ(Advice(with("{msgwait: 120}", "", device), {}), "");
+  EXPECT_EQ(Advice(with("{msgwait: 120}", Pair("stonith-timeout", "3min"), device), {fails}), "");
+}
+
 TEST(Remedies, GuessTheNodeThatAHostListMeans) {
   const UserFiles files = FilesWith(
       "nodes: [north, south]",
