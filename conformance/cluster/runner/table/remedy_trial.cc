@@ -29,6 +29,7 @@ std::string CostIn(const FailureRow& now, const FailureRow& before) {
 struct RemedyTrial {
   int64_t runs = 0;
   int64_t failing_runs = 0;
+  int64_t unjudged_runs = 0;
   std::vector<std::string> verdicts = {};  // of the failing runs
   std::string course = {};                 // of the first failing run
   std::vector<std::string> costs = {};
@@ -44,6 +45,10 @@ struct RemedyTrial {
       return;
     }
     ++runs;
+    if (row.severity == Severity::kNotJudged) {
+      ++unjudged_runs;
+      return;
+    }
     bool persists = false;
     for (Changes& cause : DiagnoseRun(files, run.plan, trace, run.rules.must_serve,
                                       next ? next->subjects : std::set<std::string>())) {
@@ -98,6 +103,12 @@ void AddSecondRemedy(const Remedy& second, Remedy& remedy) {
 }
 
 Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
+  const std::string unjudged = fmt::format("{} of {} with the change could not be judged",
+                                           trial.unjudged_runs, Count(trial.runs, "run"));
+  if (trial.unjudged_runs > 0 && trial.failing_runs == 0) {
+    remedy.outcome = unjudged;
+    return remedy;
+  }
   if (trial.failing_runs == trial.runs) remedy.pcs = remedy.crm = remedy.lines = {};
   remedy.runs = trial.runs;
   remedy.failing_runs = trial.failing_runs;
@@ -106,6 +117,7 @@ Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
       fmt::format("{} in {} of {}", trial.verdicts.empty() ? symptom : Few(trial.verdicts, 3),
                   remedy.failing_runs, Count(remedy.runs, "run"));
   if (!trial.course.empty()) remedy.outcome += " (" + trial.course + ")";
+  if (trial.unjudged_runs > 0) remedy.outcome += "; " + unjudged;
   if (!trial.costs.empty()) remedy.outcome += "; " + Few(trial.costs, 3);
   return remedy;
 }
@@ -113,6 +125,7 @@ Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
 }  // namespace
 
 bool TrialRun::Fails(Severity severity, const ClusterTrace& trace) const {
+  if (severity == Severity::kNotJudged) return false;
   const bool was_sound = control != nullptr && control->severity == Severity::kOk;
   return severity >= (was_sound ? Severity::kDegraded : Severity::kDown) ||
          (rules.kind == RowRules::kBadLink && IsDisturbed(trace));

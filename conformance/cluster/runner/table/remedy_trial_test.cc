@@ -17,7 +17,8 @@ TEST(RemedyTrial, FailsIfItDegradesARowThatWasSound) {
   EXPECT_FALSE(fails(&degraded, Severity::kDegraded));
   EXPECT_FALSE(fails(nullptr, Severity::kDegraded));
   EXPECT_TRUE(fails(nullptr, Severity::kDown));
-  EXPECT_TRUE(fails(nullptr, Severity::kNotJudged));
+  EXPECT_TRUE(fails(nullptr, Severity::kFinding));
+  EXPECT_FALSE(fails(nullptr, Severity::kNotJudged));
 }
 
 }  // namespace
