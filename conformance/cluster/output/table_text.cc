@@ -192,7 +192,7 @@ std::string RowsOfRemedy(const FailureTable& table, const std::string& id) {
 
 std::string FormatTrial(const Remedy& remedy) {
   if (remedy.runs == 0) return "not tried" + (remedy.outcome.empty() ? "" : ": " + remedy.outcome);
-  return (remedy.failing_runs == 0            ? "tried, and it helps: "
+  return (remedy.helps()                      ? "tried, and it helps: "
           : remedy.failing_runs < remedy.runs ? "tried, and it is not enough: "
                                               : "tried, and it does not help: ") +
          remedy.outcome;
@@ -249,6 +249,9 @@ std::string LastLineOfTable(const FailureTable& table) {
     line += fmt::format(", in {} only by the guess of HA", guessed);
     if (!table.is_strict) line += ", which counts only with --strict";
   }
+  if (const auto excused = std::ranges::count(rows, true, &FailureRow::needs_strict);
+      excused > 0 && !table.is_strict)
+    line += fmt::format(", of which only --strict counts {}", excused);
   for (const Severity severity :
        {Severity::kDown, Severity::kDegraded, Severity::kUnstable, Severity::kNotJudged}) {
     if (count(severity) == 0) continue;

@@ -41,6 +41,7 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("on_baseline", finding.repeats.on_reference);
   field("by_chance", finding.is_by_chance, Key::kLater);
   field("guessed", finding.is_guessed, Key::kIfSet);
+  field("needs_strict", finding.needs_strict, Key::kIfSet);
   field("runs", finding.numbers, Key::kLater);
   field("example", finding.example, Key::kLater);
   field("rank", finding.rank, Key::kLater);
@@ -64,6 +65,7 @@ void Fields(auto& field, FailureRow& row) {
   field("allowed", row.is_allowed, Key::kIfSet);
   field("advisory", row.is_advisory, Key::kIfSet);
   field("needs_guess", row.needs_guess, Key::kIfSet);
+  field("needs_strict", row.needs_strict, Key::kIfSet);
   field("runs", row.runs, Key::kLater);
   field("worst_runs", row.worst_runs, Key::kLater);
   field("short_runs", row.short_runs, Key::kIfSet);

@@ -162,15 +162,21 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
     const ClauseRuns runs = RunsOfClause(results, clause.id);
     std::string elements =
         runs.judged > 0 ? "" : JunitElement("skipped", {{"message", "not judged: " + runs.why}});
+    std::string output;
     for (const ClusterFinding& finding : results.clusters.findings) {
-      if (ClauseOfId(finding.id) != clause.id || !finding.counts()) continue;
+      if (ClauseOfId(finding.id) != clause.id || !(finding.counts() || finding.needs_strict))
+        continue;
       std::string evidence = "# replay: " + finding.replay + "\n" + finding.plan;
       if (!finding.fixed_plan.empty()) evidence.insert(0, "# " + PromiseOf(finding) + "\n");
       for (const std::string& line : finding.report) evidence += "# " + line + "\n";
-      elements += JunitElement(
-          "failure", {{"message", finding.id + ": " + finding.detail}, {"type", "finding"}},
-          evidence);
+      const std::string message = finding.id + ": " + finding.detail;
+      if (finding.counts()) {
+        elements += JunitElement("failure", {{"message", message}, {"type", "finding"}}, evidence);
+      } else {
+        output.append(message).append("\n").append(evidence);
+      }
     }
+    if (!output.empty()) elements += JunitElement("system-out", {}, output);
     suite.AddCase(SelectedId(clause.id, results.asking.clause_glob), elements);
   }
   for (const FailureRow& row : results.clusters.table.rows) {

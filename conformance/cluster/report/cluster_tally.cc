@@ -38,8 +38,8 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   ClusterFinding other = more;
   const auto order = [](const ClusterFinding& one) {
     const bool is_confirmed = !one.is_by_chance && one.repeats.on_build.showing > 0;
-    return std::tuple(one.is_excused_by_reference() || one.is_guessed, !is_confirmed, one.rank,
-                      one.example);
+    return std::tuple(one.is_excused_by_reference() || one.counts_only_if_strict(), !is_confirmed,
+                      one.rank, one.example);
   };
   if (order(other) < order(sum)) {
     std::swap(other, sum);

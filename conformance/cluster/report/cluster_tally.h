@@ -60,10 +60,15 @@ struct ClusterFinding : Finding {
   RunsOnBoth repeats = {};
   bool is_by_chance = false;  // its repeats do not blame this build, so it does not count
   bool is_guessed = false;    // it needs a guess about the cluster, so it does not count
+  bool needs_strict = false;  // as in FailureRow, and the table is not strict
 
   // Without a reference, only such a finding can be a matter of chance.
   [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && fixed_plans.empty(); }
-  [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance && !is_guessed; }
+  [[nodiscard]] bool counts() const {
+    return !is_expected && !is_by_chance && !counts_only_if_strict();
+  }
+  // Whether only a table with --strict would count it.
+  [[nodiscard]] bool counts_only_if_strict() const { return is_guessed || needs_strict; }
   [[nodiscard]] bool is_excused_by_reference() const {
     return is_by_chance && repeats.are_compared();
   }

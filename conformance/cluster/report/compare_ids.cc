@@ -78,7 +78,7 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
     if (old != nullptr && (finding.is_expected || !was_clean)) return;
     if (old == nullptr) change.kind = KindOfNew(finding, on_old, was_clean);
   }
-  if (finding.is_guessed) change.kind = Change::Kind::kOutcomeChanged;
+  if (finding.counts_only_if_strict()) change.kind = Change::Kind::kOutcomeChanged;
   if (change.kind == Change::Kind::kNewlyFailing) {
     change.detail = finding.detail;
     change.plan = finding.path;

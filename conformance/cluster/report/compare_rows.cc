@@ -55,9 +55,11 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       out.problem = "the new table has a row that is not judged";
     } else if (now.severity > was ||
                (old != nullptr &&
-                (HasNewClause(now, *old) || (old->is_advisory && now.fails_if_strict())))) {
-      const bool is_guessed = now.needs_guess && !after.clusters.table.is_strict;
-      add(now.is_allowed || now.is_advisory || is_guessed ? kOutcomeChanged : kNewlyFailing,
+                (HasNewClause(now, *old) || (old->is_advisory && now.fails_if_strict()) ||
+                 (old->needs_strict && now.always_fails())))) {
+      const bool is_excused =
+          (now.needs_guess || now.needs_strict) && !after.clusters.table.is_strict;
+      add(now.is_allowed || now.is_advisory || is_excused ? kOutcomeChanged : kNewlyFailing,
           "the row became worse");
     } else if (now.severity < was) {
       // Fewer runs may only have missed a race.

@@ -44,6 +44,8 @@ struct FailureRow {
   int64_t short_runs = 0;    // those in which a fenced node does not return
   bool is_allowed = false;   // to be down, degraded or unstable
   bool needs_guess = false;  // each of its findings needs the guessed watchdog of Proxmox HA
+  // No change of the files is shown to end its findings, so they count only with --strict.
+  bool needs_strict = false;
   std::vector<std::string> remedies = {};  // ids
   std::string advice = {};  // whether to act, and the commands that recover the cluster
   // Of its worst run.
@@ -72,6 +74,10 @@ struct FailureRow {
     return severity > Severity::kOk && severity <= Severity::kDown;
   }
   [[nodiscard]] bool fails_if_strict() const { return warns() && !is_allowed && !is_advisory; }
+  // Whether it has a finding that gives status 1 even without --strict.
+  [[nodiscard]] bool always_fails() const {
+    return severity == Severity::kFinding && !needs_guess && !needs_strict;
+  }
   // "down, 4 of 10"
   [[nodiscard]] std::string CountedVerdict() const {
     const std::string count = ", " + std::to_string(worst_runs) + " of " + std::to_string(runs);
@@ -92,6 +98,8 @@ struct Remedy {
   std::string outcome = {};  // what these runs show, and what the change costs
   // The resources or constraints, if it is about single ones.
   std::vector<std::string> subjects = {};
+
+  [[nodiscard]] bool helps() const { return runs > 0 && failing_runs == 0; }
 };
 
 // How long a fault can last, or how large it can be, without fencing.

@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <vector>
+
+#include "conformance/cluster/clauses.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 
@@ -24,8 +27,22 @@ std::string WhetherToAct(const FailureRow& row, const PlannedRow& planned) {
 
 }  // namespace
 
+std::string WhoseDefect(const std::string& id, const FailureRow& row) {
+  if (!row.remedies.empty()) return "no trial has shown that a change of your files ends this";
+  return NamesClause("resource.once,program.*", ClauseOfId(id))
+             ? "this is most likely a defect of pacemaker, and not of your files"
+             : "this is most likely a defect of corosync on links that work only in part, and not "
+               "of your files";
+}
+
 std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
-  std::string lines = WhetherToAct(row, planned);
+  std::vector<std::string> owners;
+  for (const std::string& clause : row.clauses) {
+    if (row.needs_strict)
+      AddIfNew(WhoseDefect(clause, row) + ", so it counts only with --strict", owners);
+  }
+  std::string lines = fmt::format("{}", fmt::join(owners, "\n"));
+  if (const std::string act = WhetherToAct(row, planned); !act.empty()) AddListed(lines, act, "\n");
   if (row.severity == Severity::kNotJudged) return lines;
   for (const std::string& node : row.unfenced) {
     AddListed(

@@ -9,6 +9,9 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// Whose defect a finding is that counts only with --strict. `id` may also be a clause.
+[[nodiscard]] std::string WhoseDefect(const std::string& id, const FailureRow& row);
+
 // Each command has a line of its own. Empty: there is nothing to say.
 [[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned);
 

@@ -111,6 +111,7 @@ void Congest(const Subject& one, PlannedRow& row) {
   if (!HasPeers(one)) return;
   row.kind = fmt::format("link {} of {{}} is congested", one.link);
   row.duration = 300 * kSecond;
+  row.has_partial_links = true;
   row.steps = {one.Step(Verb::kLoss), one.Step(Verb::kLatency, kDelay), HealAfter(row.duration)};
   row.steps[0].share_ppm = kLossPpm;
   row.steps[0].ring = row.steps[1].ring = one.link;
@@ -349,9 +350,9 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   std::vector<PlannedRow> rows;
   for (const auto& [kind, step, node] : SingleFailures(plan, placed)) {
     rows.push_back({.kind = kind, .node = node, .steps = {step}, .duration = step.duration});
-    if ((step.others & plan.members()) != 0)
-      rows.back().advice =
-          "act only if one path can fail alone, as in a mesh or by a firewall rule";
+    if ((step.others & plan.members()) == 0) continue;
+    rows.back().advice = "act only if one path can fail alone, as in a mesh or by a firewall rule";
+    rows.back().has_partial_links = true;
   }
   std::map<RowKind::For, std::vector<Subject>> subjects;
   subjects[RowKind::kCluster].push_back({files});
@@ -438,10 +439,13 @@ std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) 
   return row;
 }
 
+bool IsCrashOrHang(const std::string& id) {
+  return IsIdOfCrash(id) || NamesClause("program.crash,program.sanitizer,run.ends", ClauseOfId(id));
+}
+
 NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace) {
   if (MatchesId("fencing.*", id) || id == "quorum.split/unfenced") return NeedsWatchdog::kYes;
-  if (IsIdOfCrash(id) || NamesClause("program.crash,program.sanitizer,run.ends", ClauseOfId(id)))
-    return NeedsWatchdog::kNo;
+  if (IsCrashOrHang(id)) return NeedsWatchdog::kNo;
   // Some findings stand at the end of the trace, with the time of their cause.
   std::optional<Nanos> reset;
   for (const ClusterEvent& event : trace.events) {

@@ -24,6 +24,8 @@ struct PlannedRow {
   RowRules rules = {};
   Nanos duration = 0;            // as in FailureRow
   std::string_view advice = {};  // shown if the row warns, and no remedy is known
+  // The links work only in part, which no corosync.conf and no CIB can make safe.
+  bool has_partial_links = false;
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);
@@ -51,8 +53,11 @@ inline constexpr int64_t kMostRepeats = 100;
 // If pacemaker has made the start that is to fail on another node, or later: the row that hits it.
 [[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
+// Such a finding counts whatever has led to it.
+[[nodiscard]] bool IsCrashOrHang(const std::string& id);
+
 // Whether a finding of a cluster that only its watchdogs fence needs them. kPerhaps: it follows a
-// reset, so only a run without them can tell. A crash is a defect whatever has led to it.
+// reset, so only a run without them can tell.
 enum class NeedsWatchdog : uint8_t { kNo, kPerhaps, kYes };
 [[nodiscard]] NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace);
 

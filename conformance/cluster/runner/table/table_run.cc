@@ -50,6 +50,9 @@ std::string NodeOfFinding(const ClusterTrace& trace, const std::string& id) {
 std::vector<std::string> RemarksOn(const FailureRow& row, const ClusterTrace& trace) {
   std::vector<std::string> remarks;
   for (const ClusterEvent& event : trace.events) {
+    const auto* const allowed = event.If<ev::Allowed>();
+    if (allowed != nullptr && row.warns() && ClauseOfId(allowed->id) == "program.exit")
+      remarks.push_back("on " + trace.NameOf(event.node) + ", " + allowed->text);
     const bool tells = row.severity == Severity::kNotJudged
                            ? event.kind == EventKind::kLeftOut
                            : event.kind == EventKind::kRemark && event.node == kNoNode;
@@ -80,10 +83,15 @@ struct RowRuns {
   std::vector<RowRun> kept = {};
   std::vector<std::string> ids = {};
   std::set<std::string> certain_ids = {};  // those that needed no watchdog in some run
+  std::set<std::string> guessed_ids = {};  // those that need the guessed watchdog
   bool lacks_verdict = false;              // of a clause in some run
   bool may_race = false;
   int64_t short_runs = 0;
+  std::vector<ClusterFinding> findings = {};  // one for each of `ids`
+  bool is_remedied = false;                   // it was in the trial of a remedy that helps
 
+  // Whether its findings count only if a remedy ends them.
+  [[nodiscard]] bool needs_trial() const { return planned.has_partial_links && !ids.empty(); }
   [[nodiscard]] const RowRun& worst() const {
     return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
   }
@@ -158,10 +166,11 @@ class TableRun {
       Repeat(RepeatsOfRows(planned, settings_.runs));
     }
     if (first->start.obstacle.empty()) NoteRefusal(store_.WhyRejected());
-    for (const RowRuns& row : rows_) {
+    for (RowRuns& row : rows_) {
       if (!row.kept.empty()) Conclude(row);
     }
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
+    for (FailureRow& row : results_.clusters.table.rows) AddFindings(row);
     if (is_sound && is_first_shard && settings_.finds_margins && results_.problem.empty()) {
       progress_.Begin("margins");
       progress_.Update(0, 1);
@@ -177,7 +186,7 @@ class TableRun {
  private:
   struct Diagnosed {
     Changes changes;
-    std::vector<std::pair<const RowRuns*, const RowRun*>> runs;  // one for each row
+    std::vector<std::pair<RowRuns*, const RowRun*>> runs;  // one for each row
   };
 
   // All shards give a row the same file.
@@ -379,7 +388,7 @@ class TableRun {
     return WriteFindingFile(path + ".yaml", Commented(head) + FormatClusterPlan(run.plan));
   }
 
-  void Conclude(const RowRuns& runs) {
+  void Conclude(RowRuns& runs) {
     FailureRow row = runs.Summary();
     row.number = &runs - rows_.data();
     row.is_allowed = row.warns() && std::ranges::any_of(files_.plan.allow, [&](auto& glob) {
@@ -393,11 +402,29 @@ class TableRun {
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
         Save(runs, run, row, told);
     }
-    // A finding outranks a missing verdict in the row, even one that does not count.
-    if (row.needs_guess && runs.lacks_verdict) Stop(runs.name + ": a run is not judged in full");
-    row.advice = AdviceOn(row, runs.planned);
     if (row.severity != Severity::kOk) row.remarks = RemarksOn(row, runs.worst().trace);
     results_.clusters.table.rows.push_back(std::move(row));
+  }
+
+  // Decides which of the row's findings count, which needs the trials of the remedies.
+  void AddFindings(FailureRow& row) {
+    const RowRuns& runs = rows_[static_cast<size_t>(row.number)];
+    bool has_excused = false;
+    bool has_counting = false;
+    for (ClusterFinding found : runs.findings) {
+      const bool is_excused = runs.needs_trial() && !runs.is_remedied && !IsCrashOrHang(found.id) &&
+                              !runs.guessed_ids.contains(found.id);
+      has_excused |= is_excused;
+      has_counting |= !is_excused && !runs.guessed_ids.contains(found.id);
+      found.needs_strict = is_excused && !settings_.is_strict;
+      if (is_excused) found.detail += "; " + WhoseDefect(found.id, row);
+      results_.clusters.Add(found);
+    }
+    row.needs_strict = has_excused && !has_counting;
+    // A finding outranks a missing verdict in the row, even one that does not count.
+    if ((row.needs_guess || row.needs_strict) && runs.lacks_verdict)
+      Stop(runs.name + ": a run is not judged in full");
+    row.advice = AdviceOn(row, runs.planned);
   }
 
   // The ids of the run's findings that need the guessed watchdog.
@@ -422,8 +449,7 @@ class TableRun {
     return guessed;
   }
 
-  void Save(const RowRuns& runs, const RowRun& run, FailureRow& row,
-            std::vector<std::string>& told) {
+  void Save(RowRuns& runs, const RowRun& run, FailureRow& row, std::vector<std::string>& told) {
     const ClusterTrace& trace = run.trace;
     const bool is_worst = &run == &runs.worst();
     const std::string path = PathOf(runs) + (is_worst ? "" : fmt::format("-run-{}", run.number));
@@ -452,7 +478,8 @@ class TableRun {
       if (needs_guess) found.detail += std::string("; ") + kNeedsGuess;
       found.is_guessed = needs_guess && !settings_.is_strict;
       row.needs_guess &= needs_guess;
-      results_.clusters.Add(found);
+      if (needs_guess) runs.guessed_ids.insert(found.id);
+      runs.findings.push_back(found);
     }
     if (row.is_allowed) return;
     for (Changes& changes :
@@ -474,15 +501,28 @@ class TableRun {
     constexpr size_t kMostControls = 3;
     std::vector<TrialRun> trial;
     std::vector<const RowRuns*> racing;
+    std::vector<RowRuns*> tried;
+    const auto rules_of = [&](const RowRuns& row) {
+      RowRules rules = row.planned.rules;
+      if (rules.kind == RowRules::kBadLink && !found.changes.protects_membership)
+        rules.kind = RowRules::kHarsh;
+      return rules;
+    };
+    // A row whose findings count anyway makes the status 1, so others then need no trial of their own.
+    const bool fails_anyway =
+        std::ranges::any_of(results_.clusters.table.rows, [&](const FailureRow& one) {
+          return one.always_fails() && !rows_[static_cast<size_t>(one.number)].needs_trial();
+        });
     for (const auto& [row, run] : found.runs) {
-      if (trial.size() == kMostRuns / 2) break;
-      trial.push_back({run->plan, row->planned.rules});
+      if (trial.size() >= kMostRuns / 2 && (fails_anyway || !row->needs_trial())) continue;
+      trial.push_back({run->plan, rules_of(*row)});
+      tried.push_back(row);
       if (row->may_race) racing.push_back(row);
     }
     for (size_t i = 0; !racing.empty() && trial.size() < kMostRuns; ++i) {
       const RowRuns& row = *racing[i % racing.size()];
       const auto variation = static_cast<int64_t>(kMostRepeats + i / racing.size());
-      trial.push_back({Varied(row, variation), row.planned.rules});
+      trial.push_back({Varied(row, variation), rules_of(row)});
     }
     std::vector<const RowRuns*> controls;
     for (const RowRuns& row : rows_) {
@@ -498,8 +538,9 @@ class TableRun {
     for (const RowRuns* const row : controls) trial.push_back({PlanOf(*row), {}, row->all.data()});
     progress_.Begin(found.changes.id);
     progress_.Update(0, std::ssize(trial));
-    results_.clusters.table.remedies.push_back(
+    const Remedy& remedy = results_.clusters.table.remedies.emplace_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
+    for (RowRuns* const row : tried) row->is_remedied |= remedy.helps();
   }
 
   const TableSettings& settings_;
