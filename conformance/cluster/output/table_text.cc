@@ -61,21 +61,11 @@ struct RowGroup {
 
 std::vector<std::string> NamesOfRows(std::vector<FailureRow> rows, const auto& is_named) {
   std::erase_if(rows, [&](const FailureRow& row) { return !is_named(row); });
-  for (FailureRow& row : rows) row = {.kind = row.kind, .node = row.node};
+  for (FailureRow& row : rows)
+    row = {.kind = row.number == 0 ? "the cluster without a failure" : row.kind, .node = row.node};
   std::vector<std::string> names;
   for (const FailureRow& row : MergedRows(rows)) names.push_back(row.failure());
   return names;
-}
-
-// The remarks that are not `told` yet, and the advice.
-std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told) {
-  std::string text;
-  for (const std::string& remark : row.remarks) {
-    if (AddIfNew(remark, told)) text += "  " + remark + "\n";
-  }
-  for (std::string_view lines = row.advice; !lines.empty();)
-    text.append("  ").append(TakeTo(lines, "\n")).append("\n");
-  return text;
 }
 
 // Each kind of failure once, with its longest outage.
@@ -98,12 +88,23 @@ std::string OkRowsInBrief(const std::vector<FailureRow>& rows) {
           "; ");
     }
     if (!list.empty())
-      text += fmt::format("ok{} (longest outage): {}\n", has_fencing ? ", with fencing" : "", list);
+      text +=
+          fmt::format("\nok{} (longest outage): {}\n", has_fencing ? ", with fencing" : "", list);
   }
   return text;
 }
 
 }  // namespace
+
+std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told) {
+  std::string text;
+  for (const std::string& remark : row.remarks) {
+    if (AddIfNew(remark, told)) text += "  " + remark + "\n";
+  }
+  for (std::string_view lines = row.advice; !lines.empty();)
+    text.append("  ").append(TakeTo(lines, "\n")).append("\n");
+  return text;
+}
 
 std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows) {
   std::vector<RowGroup> groups;
@@ -155,8 +156,10 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
       text.erase(text.find_last_not_of(' ') + 1);
       text += '\n';
     }
+    std::string below;
     if (const auto index = static_cast<size_t>(&row - cells.data()); index > 0)
-      text += LinesBelow(merged[index - 1], told);
+      below = LinesBelow(merged[index - 1], told);
+    text += below + (below.empty() || &row == &cells.back() ? "" : "\n");
   }
   return text;
 }
@@ -174,7 +177,7 @@ std::string FormatBriefTable(std::vector<FailureRow> rows) {
   }
   std::vector<std::string> told;
   for (const FailureRow& row : MergedRows(rows)) {
-    text += fmt::format("{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
+    text += fmt::format("\n{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
     if (!row.course.empty()) text += "  " + row.course + "\n";
     text += LinesBelow(row, told);
   }
@@ -202,10 +205,12 @@ std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
                          std::string (*fit)(const std::string&)) {
   std::string text =
       fit(remedy.id + (rows.empty() ? "" : " (" + rows + ")") + ": " + remedy.cause + "\n");
-  for (const auto* const commands : {&remedy.pcs, &remedy.crm}) {
-    if (!commands->empty() && (commands == &remedy.pcs || remedy.crm != remedy.pcs))
-      text += fmt::format("  {}\n", fmt::join(*commands, " && "));
-  }
+  const auto add = [&](const std::string& head, const std::vector<std::string>& commands) {
+    if (!commands.empty())
+      text += fmt::format("  {}\n    {}\n", head, fmt::join(commands, "\n    "));
+  };
+  add(remedy.pcs == remedy.crm ? "run:" : "with pcs, run:", remedy.pcs);
+  if (remedy.pcs != remedy.crm) add("or with crm:", remedy.crm);
   for (const std::string& line : remedy.lines) text += "  " + line + "\n";
   return text + fit("  " + FormatTrial(remedy) + "\n");
 }

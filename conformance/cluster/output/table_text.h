@@ -12,8 +12,12 @@ inline namespace cluster {
 // Rows that say the same for several nodes become one: "alpha or beta dies".
 [[nodiscard]] std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows);
 [[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
-// For a screen: the rows that are `ok` in brief, and then the others. The lines are not wrapped.
+// For a screen: the rows that are `ok` in brief, and then the others. Each paragraph begins
+// with a blank line. The lines are not wrapped.
 [[nodiscard]] std::string FormatBriefTable(std::vector<FailureRow> rows);
+
+// The row's remarks that are not `told` yet, and its advice, as indented lines.
+[[nodiscard]] std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told);
 
 // The merged names of the rows with this remedy. An empty id: those that need one and have none.
 [[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);

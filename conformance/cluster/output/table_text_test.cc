@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/cluster/output/worst_problem.h"
+
 namespace cmapsim {
 inline namespace cluster {
 namespace {
@@ -32,8 +34,33 @@ TEST(TableText, HasTheRowsThatAreOkInBrief) {
   rows[1].longest_outage_ms = 2000;
   rows[2].outage_lasts = true;
   rows[2].advice = "act";
-  EXPECT_EQ(FormatBriefTable(rows),
-            "ok (longest outage): a or b dies (2.0 s)\nc dies: down; outage: lasts\n  z\n  act\n");
+  EXPECT_EQ(
+      FormatBriefTable(rows),
+      "\nok (longest outage): a or b dies (2.0 s)\n\nc dies: down; outage: lasts\n  z\n  act\n");
+}
+
+TEST(TableText, EndsWithTheWorstProblemAndItsRemedy) {
+  FailureTable table = {{Dies("a", "x", Severity::kFinding), Dies("b", "y", Severity::kDown),
+                         Dies("c", "z", Severity::kFinding)}};
+  table.rows[0].clauses = {"resource.nowhere", "fencing.all-off"};
+  table.rows[0].remedies = {"first"};
+  table.rows[1].remedies = {"second"};
+  table.rows[1].outage_lasts = true;
+  table.rows[2].clauses = {"resource.once"};
+  table.rows[2].needs_strict = true;
+  table.remedies = {{"first", "cause", {"pcs 1", "pcs 2"}, {"crm 1"}}, {"second", "other"}};
+  const auto text = [&] {
+    return FormatRemediesAndWorstProblem(table, [](const std::string& lines) { return lines; });
+  };
+  EXPECT_EQ(text(),
+            "\nsecond (b dies): other\n  not tried\n\nno remedy is known for: c dies\n\n"
+            "worst problem: if a dies, all nodes are off, and a resource runs nowhere\n"
+            "  what happened: x\n\nfirst (a dies): cause\n  with pcs, run:\n    pcs 1\n    pcs 2\n"
+            "  or with crm:\n    crm 1\n  not tried\n");
+  table.rows[0] = Dies("a", "x");
+  EXPECT_NE(text().find("worst problem: if b dies, the service stays down\n"), std::string::npos);
+  table = {{Dies("a", "x")}};
+  EXPECT_EQ(text(), "");
 }
 
 }  // namespace

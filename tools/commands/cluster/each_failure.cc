@@ -12,6 +12,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/output/worst_problem.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
@@ -37,7 +38,7 @@ namespace {
 std::string ExplanationsOf(const ClusterTally& tally, const std::string& version) {
   std::string text;
   for (const ClusterFinding& finding : tally.findings) {
-    text += fmt::format("{} ({}): {}\n", finding.id, Count(finding.runs, "row"), finding.detail);
+    text += fmt::format("\n{} ({}): {}\n", finding.id, Count(finding.runs, "row"), finding.detail);
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
       text += "  a known defect of corosync: " + known->reason + "\n";
   }
@@ -91,7 +92,7 @@ std::string NoteOnProxmox(const ClusterPlan& plan) {
                                .lexically_proximate(std::filesystem::current_path(error));
   return fmt::format(
       "this looks like Proxmox VE, which is a guess, so the nodes have the watchdog that its HA "
-      "arms; without: printf %s {} | {} cluster --each-failure -",
+      "arms; for a cluster without HA, run:\n  printf %s {} | {} cluster --each-failure -",
       ShellWord("{cmapsim: 1, talk: none, configuration: " +
                 FormatScalar(path.starts_with("..") ? plan.configuration : path) + "}"),
       OwnCommand());
@@ -112,14 +113,6 @@ Identity IdentityOfTable(const SearchOptions& options, const Builds& builds,
     if (identity.files[i].version.empty()) identity.files[i].version = versions[i];
   }
   return identity;
-}
-
-std::string RemediesOf(const FailureTable& table) {
-  std::string text;
-  for (const Remedy& remedy : table.remedies)
-    text += FormatRemedy(remedy, RowsOfRemedy(table, remedy.id), &Fitted);
-  const std::string others = RowsOfRemedy(table, "");
-  return others.empty() ? text : text + Fitted("no remedy is known for: " + others + "\n");
 }
 
 }  // namespace
@@ -161,7 +154,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   };
   if (end->problem) {
     std::fputs(end->problem->details.c_str(), stderr);
-    print(RemediesOf(table));
+    print(FormatRemediesAndWorstProblem(table, &Fitted));
     return Error("not judged: " + end->problem->line);
   }
   SayNotes(NotesOnUnmatched(options.clause, plan, end->ids));
@@ -179,7 +172,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   for (const SavedRun& run : end->saved) {
     if (options.verbose) print(Fitted(DetailsOf(run, builds)));
   }
-  print((is_brief ? "" : "\n") + Fitted(ExplanationsOf(results.clusters, VersionOf(builds))));
+  print(Fitted(ExplanationsOf(results.clusters, VersionOf(builds))) + "\n");
   Inform("cmapsim: " + FormatRepeats(table));
   if (const std::string assumed = AssumedTimes(file); !assumed.empty())
     Inform("cmapsim: " + table.notes.emplace_back(assumed));
@@ -190,13 +183,14 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   if (WriteFindingFile(recorded.json, FormatJson({Concluded(results)}))) {
     if (options.verbose)
       Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
-    fmt::print(stderr, "cmapsim: for a page with each run: {} report --output=table.html {}\n",
+    fmt::print(stderr, "cmapsim: for a page with each run:\n  {} report --output=table.html {}\n",
                OwnCommand(), ShellWord(recorded.json));
   }
   // What to do, and the verdict, come last, so that they stay on the screen.
+  if (!table.spares.empty() || !table.margins.empty()) print("\n");
   for (const std::string& line : table.spares) print(Fitted(line + "\n"));
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));
-  print(RemediesOf(table));
+  print(FormatRemediesAndWorstProblem(table, &Fitted) + "\n");
   auto status = TellClusters(options, results, "");
   for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
   Inform("cmapsim: " + OutcomeOfClusters(results).line);

@@ -6,9 +6,9 @@
 #include <array>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/picture.h"
 #include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/output/worst_problem.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -48,31 +48,8 @@ std::string_view LookOf(const FailureRow& row) {
 
 // "resource.once, 2 of 2 (a resource runs twice)"
 std::string VerdictInWords(const FailureRow& row) {
-  // The first that names a clause counts.
-  constexpr std::pair<std::string_view, std::string_view> kWords[] = {
-      {"resource.once", "a resource runs twice"},
-      {"resource.nowhere", "a resource runs nowhere"},
-      {"resource.place", "a resource is on the wrong node"},
-      {"resource.outage", "the outage is too long"},
-      {"fencing.all-off", "all nodes are off"},
-      {"fencing.loop", "a node is fenced again and again"},
-      {"fencing.healthy", "a healthy node is fenced"},
-      {"fencing.fails", "fencing fails"},
-      {"quorum.split", "split brain"},
-      {"quorum.*", "quorum is wrong"},
-      {"members.*", "the membership is wrong or late"},
-      {"group.*", "group messaging is wrong"},
-      {"daemon.*,links.*,reload.*", "corosync fails"},
-      {"program.*", "a program fails"},
-      {"command.*", "a command or an invariant fails"},
-      {"run.*", "the run does not end"}};
-  std::vector<std::string_view> words;
-  for (const std::string& clause : row.clauses) {
-    const auto* const found =
-        std::ranges::find_if(kWords, [&](auto& one) { return NamesClause(one.first, clause); });
-    if (found != std::end(kWords)) AddIfNew(found->second, words);
-  }
-  return row.CountedVerdict() + (words.empty() ? "" : fmt::format(" ({})", fmt::join(words, "; ")));
+  const std::string words = FindingsInWords(row);
+  return row.CountedVerdict() + (words.empty() ? "" : " (" + words + ")");
 }
 
 std::string Rows(const FailureTable& table) {

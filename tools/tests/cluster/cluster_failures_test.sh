@@ -36,9 +36,10 @@ has_row 'vip fails +vip comes back on alpha +[0-9.]+ to 10.[0-9] s +ok, 2 of 2'
 has_row 'alpha goes to standby and back +vip moves to beta +0.2 s +ok'
 has_row 'alpha loses power and IPMI +fencing of alpha fails.* lasts +down'
 has_row 'the stop of vip fails +beta fences alpha; vip moves to beta .* ok, 2 of 2'
-in_order 'remedy.fence-race' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s' \
-  'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' 'alpha dies: 10.' \
-  'remedy.only-ipmi' 'it helps'
+in_order 'remedy.only-ipmi (' 'it helps' 'worst problem: if alpha is cut off, all nodes are off' \
+  'remedy.fence-race (' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s' \
+  'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' 'alpha dies: 10.'
+has_row '    stonith_admin --confirm=alpha'
 has_row 'the next start of vip fails +vip moves to beta .* ok'
 has_row 'the monitor of vip hangs \(31 s\) +vip comes back on alpha .* ok'
 has_row 'alpha returns behind a smaller MTU .* unstable.*' # udpu does not find the MTU of a path
@@ -112,7 +113,7 @@ has_row 'pve1 dies +pve2 is reset by its watchdog.*'
 prints 'fencing.all-off with HA'
 in_order 'pvecm qdevice setup' 'it helps'
 ! grep '<failure' "$work/pve.xml" || fail "$last" 'JUnit counts a guess'
-PATH=$(dirname "$cmapsim"):$PATH ends 0 sh -c "$(sed -n 's/.*; without: //p' <<<"$err") --runs=1 --shard=1/99 --findings=$work/pve"
+PATH=$(dirname "$cmapsim"):$PATH ends 0 sh -c "$(sed -n 's/^  printf/printf/p' <<<"$err") --runs=1 --shard=1/99 --findings=$work/pve"
 has_row 'pve1 dies +no quorum +lasts +down'
 proxmox 1 --shard=1/99 --strict
 proxmox 0 --shard=23/99 --strict
