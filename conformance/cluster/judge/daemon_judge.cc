@@ -267,10 +267,13 @@ class DaemonJudge : public EventJudge {
     } else if (daemon.joined || formed_) {
       const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                                   : fmt::format("status {}", WEXITSTATUS(status));
+      // corosync logs the cause of a fatal error just before it exits.
+      const std::string last = WIFEXITED(status) && status != 0 ? LastMessageOf(daemon) : "";
       verdicts_.FindIn(
           kDaemonProgram, event, "daemon.exit/" + WordForId(how) + (daemon.stops ? "-at-stop" : ""),
-          "corosync ends with " + how + ", for no reason in the plan", /*names_function=*/false,
-          {daemon.last_lines.begin(), daemon.last_lines.end()});
+          "corosync ends with " + how + ", for no reason in the plan" +
+              (last.empty() ? "" : "; its last message is \"" + last + "\""),
+          /*names_function=*/false, {daemon.last_lines.begin(), daemon.last_lines.end()});
     }
     if (!formed_) GiveUpOnStart(event, home);
   }
@@ -303,12 +306,18 @@ class DaemonJudge : public EventJudge {
                      daemon.assertion->line);
   }
 
-  void GiveUpOnStart(const ClusterEvent& event, const DaemonHome& home) {
-    std::string complaint;
-    for (const std::string& line : home.daemon.last_lines) {
+  // The daemon's last message before those of its exit. Empty: it has logged none.
+  static std::string LastMessageOf(const DaemonLife& daemon) {
+    std::string message;
+    for (const std::string& line : daemon.last_lines) {
       const std::optional<ev::Says> says = MeaningOfLog(line);
-      if (!line.empty() && !(says && ClosesConnections(*says))) complaint = MessageInLog(line);
+      if (!line.empty() && !(says && ClosesConnections(*says))) message = MessageInLog(line);
     }
+    return message;
+  }
+
+  void GiveUpOnStart(const ClusterEvent& event, const DaemonHome& home) {
+    const std::string complaint = LastMessageOf(home.daemon);
     const bool refuses = IsRefusal(event.As<ev::End>().status);
     const std::string place =
         refuses ? PlaceOfComplaint(case_, cluster_.FileOf(event.node), complaint) : "";

@@ -53,10 +53,11 @@ TEST(Remedies, BlameNoRaceForNodesThatFenceEachOtherInTurn) {
 TEST(Remedies, RaiseTimeoutsOfPacemakerAboveThoseOfSbd) {
   const auto with = [](const std::string& sbd, const std::string& property,
                        const std::string& devices) {
-    return FilesWith("nodes: [a, b, c]\nsbd: " + sbd,
-                     CibWith(devices + Monitored("vip"),
-                             "<crm_config><cluster_property_set id='cib-bootstrap-options'>" +
-                                 property + "</cluster_property_set></crm_config>"));
+    return FilesWith(
+        "nodes: [a, b, c]\nsbd: " + sbd,
+        "<cib><configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>" +
+            property + "</cluster_property_set></crm_config><resources>" + devices +
+            Monitored("vip") + "</resources></configuration></cib>");
   };
   const ClusterEvent ends =
       At(1, 0,
