@@ -247,6 +247,7 @@ sh_test(
     "cluster_real_time_test",
     "cluster_runs_test",
     "cluster_summary_test",
+    "cluster_table_test",
     "cluster_units_test",
     "cluster_user_files_test",
 ]]
