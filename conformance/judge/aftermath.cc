@@ -246,7 +246,7 @@ void Restate(const FailedCall& failed, std::string outcome, Observation& seen) {
   seen.part.clear();
 }
 
-bool IsAboutGhosts(const Situation& situation) {
+bool IsAboutStaleEvents(const Situation& situation) {
   return situation.id() == SituationId::kOnlyDeletedTrackers ||
          situation.id() == SituationId::kDeletedTrackerFirst ||
          situation.id() == SituationId::kDeletedTracker;
@@ -273,7 +273,7 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   if (of_handle || (!of_result && !departs)) return 0;
   DispatchRows codes = 0;
   if (of_result) codes = RowOfCode(dispatch.result) | (departs ? dispatch.hits.Codes() : 0);
-  if (IsAboutGhosts(seen.situation)) return Bit(DispatchRow::kDeletedTrackers);
+  if (IsAboutStaleEvents(seen.situation)) return Bit(DispatchRow::kDeletedTrackers);
   const DispatchRows death = dispatch.hits.kinds & Bit(DispatchRow::kDeath);
   if (seen.situation.id() == SituationId::kErrnoInDispatch) {
     if (!of_result || seen.outcome != dispatch.result) return Bit(DispatchRow::kError);

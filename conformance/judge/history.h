@@ -55,7 +55,7 @@ struct Operation {
   // The initialize that made its connection, and the track_add of the tracker that it deletes.
   Index<Operation> connection;
   Index<Operation> tracker;
-  bool shaken = false;  // a system call of its connection had failed before it returned
+  bool had_failed_call = false;  // a system call of its connection had failed before it returned
   Excuse excuse = Excuse::kNone;
   // Its result does not show whether it took effect.
   bool unknown = false;

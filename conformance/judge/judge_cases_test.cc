@@ -140,7 +140,7 @@ std::vector<Observation> SeenIn(const JudgeCase& c) {
     const std::string hash = Sha256Hex(text + trace + (c.live ? "live" : "")).substr(0, 12);
     for (const Observation& o : seen) {
       file << c.name << '\t' << hash << '\t'
-           << ObservationText(o, Weigh(o, CorosyncExpectations(), {})) << '\n';
+           << ObservationText(o, JudgementOf(o, CorosyncExpectations(), {})) << '\n';
     }
     EXPECT_TRUE(file.flush().good()) << path;
   }

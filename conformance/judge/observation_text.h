@@ -1,6 +1,6 @@
 // Formats an observation as a line of text, for tools that compare observations.
 //
-//   ObservationText(seen, Weigh(seen, CorosyncExpectations(), ""))
+//   ObservationText(seen, JudgementOf(seen, CorosyncExpectations(), ""))
 //   // cmap_set.returns <tab> usual <tab> CS_OK <tab> 3 <tab> conforms <tab> pass <tab> pass
 //
 // The fields are separated by tabs: clause, the situation's id, outcome, step, conformity, and the

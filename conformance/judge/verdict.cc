@@ -20,7 +20,7 @@ Known KnownOf(const Expectation* expectation, const Observation& seen,
   return {.accepted = accepted && !mended, .required = !mended && expectation->IsRequiredOf(build)};
 }
 
-Verdict WeighDocumented(const Observation& seen, const Known& own) {
+Verdict DocumentedVerdictOf(const Observation& seen, const Known& own) {
   switch (seen.conformity) {
     case Conformity::kDeparts:
       return own.accepted ? Verdict::kExpectedFail : Verdict::kFail;
@@ -33,8 +33,8 @@ Verdict WeighDocumented(const Observation& seen, const Known& own) {
 
 // `own`: known departures of the target. `corosync`: those of corosync 3.1. `recorded`: one of the
 // two has an expectation for the situation.
-Verdict WeighCompatible(const Observation& seen, const Known& own, const Known& corosync,
-                        bool recorded) {
+Verdict CompatibleVerdictOf(const Observation& seen, const Known& own, const Known& corosync,
+                            bool recorded) {
   if (corosync.accepted) return Verdict::kPass;
   const Verdict failure = own.accepted ? Verdict::kExpectedFail : Verdict::kFail;
   switch (seen.conformity) {
@@ -79,8 +79,8 @@ std::string_view VerdictName(Verdict verdict) {
   }
 }
 
-Judgement Weigh(const Observation& observation, const Expectations& expectations,
-                const TestedVersions& tested) {
+Judgement JudgementOf(const Observation& observation, const Expectations& expectations,
+                      const TestedVersions& tested) {
   if (observation.conformity == Conformity::kUnknown) {
     return {Verdict::kInconclusive, Verdict::kInconclusive};
   }
@@ -96,8 +96,8 @@ Judgement Weigh(const Observation& observation, const Expectations& expectations
   }
   Known known = KnownOf(own, observation, build);
   known.required = known.required && !own->is_shipped;
-  return {WeighDocumented(observation, known),
-          WeighCompatible(observation, known, KnownOf(corosync, observation, build), recorded)};
+  return {DocumentedVerdictOf(observation, known),
+          CompatibleVerdictOf(observation, known, KnownOf(corosync, observation, build), recorded)};
 }
 
 Verdict Worse(Verdict a, Verdict b) {

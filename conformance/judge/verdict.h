@@ -42,8 +42,8 @@ struct Judgement {
   Verdict documented;
   Verdict compatible;
 };
-[[nodiscard]] Judgement Weigh(const Observation& observation, const Expectations& expectations,
-                              const TestedVersions& build);
+[[nodiscard]] Judgement JudgementOf(const Observation& observation,
+                                    const Expectations& expectations, const TestedVersions& build);
 
 // Returns the worse of two verdicts: fail > unexpected pass > flaky > expected fail > pass >
 // inconclusive > not reached > skipped.

@@ -6,7 +6,7 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-constexpr SituationId kGhosts = SituationId::kOnlyDeletedTrackers;
+constexpr SituationId kOnlyStale = SituationId::kOnlyDeletedTrackers;
 constexpr char kAsCorosync[] = "CS_ERR_BAD_HANDLE, 0 callbacks";
 
 Observation Seen(std::string_view clause, Situation situation, std::string outcome,
@@ -25,7 +25,7 @@ std::string Both(const Judgement& j) {
 }
 
 std::string OfCorosync(const Observation& seen, std::string_view version) {
-  return Both(Weigh(seen, CorosyncExpectations(), {.corosync = std::string(version)}));
+  return Both(JudgementOf(seen, CorosyncExpectations(), {.corosync = std::string(version)}));
 }
 
 TEST(VerdictTest, AKeptPromisePasses) {
@@ -40,13 +40,14 @@ TEST(VerdictTest, ADepartureFails) {
 }
 
 TEST(VerdictTest, AKnownDepartureIsExpectedAndCompatible) {
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, kAsCorosync, Conformity::kDeparts);
+  const auto seen = Seen("cmap_dispatch.one", kOnlyStale, kAsCorosync, Conformity::kDeparts);
   EXPECT_EQ(OfCorosync(seen, ""), "expected fail / pass");
   EXPECT_EQ(OfCorosync(seen, "3.1.7"), "expected fail / pass");
 }
 
 TEST(VerdictTest, AnotherDepartureInAKnownSituationFails) {
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 0 callbacks", Conformity::kDeparts);
+  const auto seen =
+      Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 0 callbacks", Conformity::kDeparts);
   EXPECT_EQ(OfCorosync(seen, "3.1.7"), "fail / fail");
 }
 
@@ -55,14 +56,16 @@ Expectations CopyOfShippedFile() {
 }
 
 TEST(VerdictTest, ABackportedFixPassesUnderTheShippedFile) {
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
+  const auto seen =
+      Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
   EXPECT_EQ(OfCorosync(seen, "3.1.7-1+deb12u2"), "pass / pass");
 }
 
 TEST(VerdictTest, AVersionWithoutItsKnownDeparturePassesUnexpectedlyUnderAUsersFile) {
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
+  const auto seen =
+      Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
   const auto of = [&, copy = CopyOfShippedFile()](const std::string& version) {
-    return Both(Weigh(seen, copy, {.corosync = version}));
+    return Both(JudgementOf(seen, copy, {.corosync = version}));
   };
   EXPECT_EQ(of("3.1.7"), "unexpected pass / unexpected pass");
   EXPECT_EQ(of("3.1.7-1+deb12u2"), "unexpected pass / unexpected pass");
@@ -74,9 +77,10 @@ TEST(VerdictTest, AVersionWithoutItsKnownDeparturePassesUnexpectedlyUnderAUsersF
 TEST(VerdictTest, TheVersionMayStandInTheFile) {
   Expectations corosync = CopyOfShippedFile();
   corosync.version = "3.1.7";
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(Both(Weigh(seen, corosync, {})), "unexpected pass / unexpected pass");
-  EXPECT_EQ(Both(Weigh(seen, corosync, {.corosync = "3.2.0"})), "pass / pass");
+  const auto seen =
+      Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
+  EXPECT_EQ(Both(JudgementOf(seen, corosync, {})), "unexpected pass / unexpected pass");
+  EXPECT_EQ(Both(JudgementOf(seen, corosync, {.corosync = "3.2.0"})), "pass / pass");
 }
 
 TEST(VerdictTest, AMendedDepartureFailsIfItShowsAgain) {
@@ -86,7 +90,7 @@ TEST(VerdictTest, AMendedDepartureFailsIfItShowsAgain) {
   const auto shown = Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts);
   const auto kept = Seen("cmap_dispatch.all", {}, "CS_OK", Conformity::kConforms);
   const auto of = [&own](const Observation& seen, const std::string& version) {
-    return VerdictName(Weigh(seen, own, {.corosync = version}).documented);
+    return VerdictName(JudgementOf(seen, own, {.corosync = version}).documented);
   };
   EXPECT_EQ(of(shown, "1.4.0"), "expected fail");
   EXPECT_EQ(of(kept, "1.4.0"), "unexpected pass");
@@ -113,19 +117,21 @@ TEST(VerdictTest, ATargetsOwnExpectationExcusesItself) {
       Own("\n  - {clause: cmap_dispatch.all, accept: [waited], reason: slow, evidence: a.yaml}\n"
           "  - {clause: undocumented.order.changes, accept: [not in the order of the changes], "
           "reason: threads, evidence: b.yaml}\n");
-  EXPECT_EQ(Both(Weigh(Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts), own, {})),
-            "expected fail / expected fail");
-  EXPECT_EQ(Both(Weigh(Seen("undocumented.order.changes", {}, "not in the order of the changes",
-                            Conformity::kUndocumented),
-                       own, {})),
+  EXPECT_EQ(
+      Both(JudgementOf(Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts), own, {})),
+      "expected fail / expected fail");
+  EXPECT_EQ(Both(JudgementOf(Seen("undocumented.order.changes", {},
+                                  "not in the order of the changes", Conformity::kUndocumented),
+                             own, {})),
             "pass / expected fail");
 }
 
 TEST(VerdictTest, ATargetMayKeepAPromiseThatCorosyncBreaks) {
-  const auto seen = Seen("cmap_dispatch.one", kGhosts, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(Both(Weigh(seen, Own(" []\n"), {})), "pass / pass");
-  const auto broken = Seen("cmap_dispatch.one", kGhosts, kAsCorosync, Conformity::kDeparts);
-  EXPECT_EQ(Both(Weigh(broken, Own(" []\n"), {})), "fail / pass");
+  const auto seen =
+      Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
+  EXPECT_EQ(Both(JudgementOf(seen, Own(" []\n"), {})), "pass / pass");
+  const auto broken = Seen("cmap_dispatch.one", kOnlyStale, kAsCorosync, Conformity::kDeparts);
+  EXPECT_EQ(Both(JudgementOf(broken, Own(" []\n"), {})), "fail / pass");
 }
 
 TEST(VerdictTest, UnknownIsNeverAPass) {

@@ -269,15 +269,15 @@ class Table {
       ++documented_[row.sum.verdict];
       ++compatible_[row.sum.compatible];
     }
-    size_t untold = not_offered_.size();
-    for (const auto& [reason, clauses] : untested_) untold += clauses.size();
+    size_t unlisted = not_offered_.size();
+    for (const auto& [reason, clauses] : untested_) unlisted += clauses.size();
     const auto words = [&](VerdictCounts counts) {
       counts[Verdict::kPass] += offered_.size();
-      counts[Verdict::kNotReached] += untold;
+      counts[Verdict::kNotReached] += unlisted;
       const std::string text = CountsInWords(counts, [this](Verdict one) { return Coloured(one); });
       return text.empty() ? "none" : text;
     };
-    if (!rows_.empty() || untold > 0 || !offered_.empty()) out_ += "\n";
+    if (!rows_.empty() || unlisted > 0 || !offered_.empty()) out_ += "\n";
     out_ += fmt::format("  clauses, documented: {}\n", words(documented_));
     out_ += fmt::format("  clauses, compatible: {}{}\n", words(compatible_),
                         report_.claims_compatibility ? "" : " (not claimed)");

@@ -19,10 +19,10 @@ std::string_view LostBy(const Upkeep& upkeep, bool in_world) {
 
 }  // namespace
 
-JudgeOptions JudgeOptionsOf(const CaseOptions& options, const Weighing& weighing) {
+JudgeOptions JudgeOptionsOf(const CaseOptions& options, const ObservationJudge& observation_judge) {
   return {.live = options.generate.live,
           .in_world = options.generate.in_world,
-          .known = &weighing.expectations()};
+          .known = &observation_judge.expectations()};
 }
 
 std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
@@ -47,9 +47,9 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
 }
 
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
-                            const CaseOptions& options, const Weighing& weighing) {
+                            const CaseOptions& options, const ObservationJudge& observation_judge) {
   const GenerateOptions& where = options.generate;
-  JudgeOptions judging = JudgeOptionsOf(options, weighing);
+  JudgeOptions judging = JudgeOptionsOf(options, observation_judge);
   judging.blocks_without_faults = BlocksWithoutFaults(target, plan);
   const auto trace = target.Run(plan, level);
   if (!trace && target.unprepared().empty()) return Error(trace.error());
@@ -64,7 +64,9 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   if (options.interrupted()) return Error(std::string(kInterrupted));
   const std::string_view how = LostBy(judged.upkeep, where.in_world);
   // A lost service is reported only if the trace shows no failure, which would be nearer the cause.
-  const auto fails = [&](const Observation& seen) { return weighing.Fails(weighing.Of(seen)); };
+  const auto fails = [&](const Observation& seen) {
+    return observation_judge.Fails(observation_judge.Of(seen));
+  };
   if (!how.empty() && std::ranges::none_of(judged.observations, fails)) {
     judged.observations.push_back(JudgeLostService(plan, how));
   }

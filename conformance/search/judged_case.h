@@ -1,6 +1,6 @@
 // Runs one case, and judges all that it did to the target.
 //
-//   auto judged = RunCase(target, plan, TraceLevel::kApi, options, weighing);
+//   auto judged = RunCase(target, plan, TraceLevel::kApi, options, observation_judge);
 //   for (const Observation& seen : judged->observations) ...
 #pragma once
 
@@ -20,7 +20,8 @@ struct JudgedCase {
   std::string unprepared;  // why the case did not run; empty: it did
 };
 
-[[nodiscard]] JudgeOptions JudgeOptionsOf(const CaseOptions& options, const Weighing& weighing);
+[[nodiscard]] JudgeOptions JudgeOptionsOf(const CaseOptions& options,
+                                          const ObservationJudge& observation_judge);
 
 // Returns the blocks of memory that the plan leaves on a simulated target without its faults.
 // Nothing: no allocation fails in the plan, or it does not finish.
@@ -28,7 +29,8 @@ struct JudgedCase {
 
 // An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
-                                          const CaseOptions& options, const Weighing& weighing);
+                                          const CaseOptions& options,
+                                          const ObservationJudge& observation_judge);
 
 }  // namespace search
 }  // namespace cmapsim

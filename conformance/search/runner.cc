@@ -59,7 +59,7 @@ class CheckRun {
         asked_(options.clause_glob),
         targets_(std::move(targets)),
         info_(targets_[0]->info()),
-        weighing_(*options.expectations, {info_.version, info_.libqb}, real_time()),
+        observation_judge_(*options.expectations, {info_.version, info_.libqb}, real_time()),
         directory_(options.findings_directory, info_, options.seed) {}
 
   TargetReport Run(const std::vector<Property>& properties) {
@@ -100,7 +100,8 @@ class CheckRun {
       auto run = RunFixedCases();
       if (!run) return Error(run.error());
       fixed = std::move(*run);
-      auto flaky = RepeatFixedCases(fixed.cases, *targets_[0], options_.fixed_cases, weighing_);
+      auto flaky =
+          RepeatFixedCases(fixed.cases, *targets_[0], options_.fixed_cases, observation_judge_);
       if (!flaky) return Error(flaky.error());
       flaky_fixed_ = std::move(*flaky);
       return {};
@@ -113,7 +114,7 @@ class CheckRun {
       report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
     }
     AddResults(fixed.cases, report.results);
-    report.situations = SituationsMet(jobs_, fixed.cases, weighing_, info_);
+    report.situations = SituationsMet(jobs_, fixed.cases, observation_judge_, info_);
     std::erase_if(report.situations,
                   [this](const SituationMet& met) { return !asked_.Fits(met.clause); });
     std::vector<const Result*> failing;
@@ -123,7 +124,8 @@ class CheckRun {
       failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
-    report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob, weighing_);
+    report.dispatch_modes =
+        DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
     report.tables = std::move(fixed.tables);
     report.traces = std::move(fixed.traces);
@@ -194,7 +196,7 @@ class CheckRun {
       job.first = std::exchange(first, first + job.cases);
       job.not_offered = LackingCallOf(job);
     }
-    return RunSearch(jobs_, targets_, options_, weighing_, announce_);
+    return RunSearch(jobs_, targets_, options_, observation_judge_, announce_);
   }
 
   // Returns the properties that were asked for and can run. The report names the skipped ones.
@@ -255,7 +257,7 @@ class CheckRun {
       return owed.empty() ? FindLacking(jobs_, asked_, info_, live(), {}, /*hopes=*/true) : owed;
     };
     const auto run = [&](std::vector<SearchJob>& round) {
-      return RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
+      return RunSearch(round, targets_, search, observation_judge_, [](const auto&, auto) {});
     };
     // The first shard gathers the evidence alone, so it may add as many cases as the other shards
     // run.
@@ -310,11 +312,12 @@ class CheckRun {
 
   [[nodiscard]] ErrorOr<Rerun> RunAgain(const SearchJob& job, int64_t index) {
     const Plan plan = CaseOf(job, index);
-    auto ran = RunCase(*targets_[0], plan, TraceLevel::kApi, options_, weighing_);
+    auto ran = RunCase(*targets_[0], plan, TraceLevel::kApi, options_, observation_judge_);
     if (!ran) return Error(ran.error());
     Rerun rerun;
     for (Observation& seen : ran->observations) {
-      if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
+      if (observation_judge_.Fails(observation_judge_.Of(seen)))
+        rerun.failing.push_back(std::move(seen));
     }
     Cost cost;
     cost.Add(ran->trace, ran->upkeep, options_.generate);
@@ -358,10 +361,10 @@ class CheckRun {
     fixed.waits = options_.generate.waits;
     fixed.findings = [this](const Plan& plan, std::string_view trace) {
       std::vector<Observation> seen =
-          options_.judge(plan, trace, JudgeOptionsOf(options_, weighing_));
+          options_.judge(plan, trace, JudgeOptionsOf(options_, observation_judge_));
       std::erase_if(seen, [this](const Observation& one) {
         return one.conformity != Conformity::kDeparts ||
-               weighing_.MustRepeat(one, weighing_.Of(one));
+               observation_judge_.MustRepeat(one, observation_judge_.Of(one));
       });
       return seen;
     };
@@ -449,7 +452,7 @@ class CheckRun {
       // The report shows the shrunk plan, so the description must come from a run of that plan.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
         const auto observations =
-            options_.judge(shrunk.plan.plan, *trace, JudgeOptionsOf(options_, weighing_));
+            options_.judge(shrunk.plan.plan, *trace, JudgeOptionsOf(options_, observation_judge_));
         if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
       }
       CaseFinding small(job.property->name, failing);
@@ -463,14 +466,15 @@ class CheckRun {
 
   [[nodiscard]] bool FailsAgain(const Plan& plan, const Observation& seen) {
     const auto ran = RunCase(*targets_[0], plan, live() ? TraceLevel::kApi : TraceLevel::kHost,
-                             options_, weighing_);
+                             options_, observation_judge_);
     return ran && SeenAgain(ran->observations, seen);
   }
 
   [[nodiscard]] std::optional<Observation> SeenAgain(const std::vector<Observation>& observations,
                                                      const Observation& seen) const {
     for (const Observation& other : observations) {
-      if (FailsInTheSameWay(seen, other) && weighing_.Fails(weighing_.Of(other))) return other;
+      if (FailsInTheSameWay(seen, other) && observation_judge_.Fails(observation_judge_.Of(other)))
+        return other;
     }
     return std::nullopt;
   }
@@ -523,19 +527,19 @@ class CheckRun {
                      .plan = fixed.plan};
     if (fixed.skipped) result.verdict = result.compatible = Verdict::kSkipped;
     if (!fixed.seen) return result;
-    Judgement judgement = JudgementOf(fixed, weighing_);
+    Judgement judgement = JudgementOf(fixed, observation_judge_);
     if (flaky_fixed_.contains(&fixed)) judgement = {Verdict::kFlaky, Verdict::kFlaky};
     result.verdict = judgement.documented;
     result.compatible = judgement.compatible;
     result.cases = fixed.cases;
     result.situation = fixed.seen->situation.Id();
     if (!fixed.plan.empty() || fixed.finding) result.outcome = fixed.seen->outcome;
-    if (const Expectation* known = weighing_.ExpectationFor(*fixed.seen)) {
+    if (const Expectation* known = observation_judge_.ExpectationFor(*fixed.seen)) {
       result.reason = known->reason;
     }
     if (!fixed.tolerated.empty()) result.reason = fixed.tolerated;
-    if (weighing_.Fails(judgement)) {
-      result.detail += weighing_.NoteOn(*fixed.seen);
+    if (observation_judge_.Fails(judgement)) {
+      result.detail += observation_judge_.NoteOn(*fixed.seen);
       Announce(fixed, result);
     }
     return result;
@@ -570,7 +574,7 @@ class CheckRun {
   const ClauseFilter asked_;
   std::vector<std::unique_ptr<Target>> targets_;  // one for each thread, until Repeat
   const TargetInfo info_;
-  Weighing weighing_;
+  ObservationJudge observation_judge_;
   FindingDirectory directory_;
   const FindingFn announce_ = [this](const SearchJob& job, std::string_view clause) {
     if (asked_.Needs(clause)) Announce(job, clause);

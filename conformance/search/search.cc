@@ -29,9 +29,12 @@ struct CaseRun {
 
 class Searcher {
  public:
-  Searcher(std::vector<SearchJob>& jobs, const CaseOptions& options, const Weighing& weighing,
-           const FindingFn& on_finding)
-      : jobs_(jobs), options_(options), weighing_(weighing), on_finding_(on_finding) {
+  Searcher(std::vector<SearchJob>& jobs, const CaseOptions& options,
+           const ObservationJudge& observation_judge, const FindingFn& on_finding)
+      : jobs_(jobs),
+        options_(options),
+        observation_judge_(observation_judge),
+        on_finding_(on_finding) {
     for (const SearchJob& job : jobs) {
       total_ += job.cases;
       first_runs_.push_back(first_runs_.back() + (job.cases + length_ - 1) / length_);
@@ -76,7 +79,7 @@ class Searcher {
       const int64_t number = job.begin + i;
       if (options_.interrupted()) return Error(std::string(kInterrupted));
       const Plan plan = CaseOfJob(job, options_, number);
-      const auto ran = RunCase(target, plan, level, options_, weighing_);
+      const auto ran = RunCase(target, plan, level, options_, observation_judge_);
       const auto about_case = [&](const std::string& text) {
         return job.property->name + ", case " + std::to_string(number) + ": " + text;
       };
@@ -86,7 +89,7 @@ class Searcher {
       for (const Observation& seen : ran->observations) {
         const auto step = static_cast<size_t>(seen.step);
         const Step* judged = step < steps.size() ? steps[step] : nullptr;
-        if (done.tally.Add(number, seen, weighing_, judged)) findings.push_back(&seen);
+        if (done.tally.Add(number, seen, observation_judge_, judged)) findings.push_back(&seen);
       }
       done.tally.NoteCause(findings);
       if (options_.generate.live) done.tally.NoteTrace(number, ran->trace);
@@ -112,7 +115,8 @@ class Searcher {
              const std::string_view form =
                  seen.outcome == kCrashInCall ? "crash" : ExpectedForm(seen.outcome);
              return form == ExpectedForm(ending->words) &&
-                    weighing_.expectations().Accepts(seen.clause, seen.situation, seen.outcome);
+                    observation_judge_.expectations().Accepts(seen.clause, seen.situation,
+                                                              seen.outcome);
            });
   }
 
@@ -142,7 +146,7 @@ class Searcher {
 
   std::vector<SearchJob>& jobs_;
   const CaseOptions& options_;
-  const Weighing& weighing_;
+  const ObservationJudge& observation_judge_;
   const FindingFn& on_finding_;
   const int64_t length_ = options_.generate.live ? kLiveCasesPerRun : kCasesPerRun;
   std::vector<int64_t> first_runs_ = {0};  // the number of each job's first run, and of all runs
@@ -163,9 +167,9 @@ Plan CaseOfJob(const SearchJob& job, const CaseOptions& options, int64_t index) 
 
 ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                         const std::vector<std::unique_ptr<Target>>& targets,
-                        const CaseOptions& options, const Weighing& weighing,
+                        const CaseOptions& options, const ObservationJudge& observation_judge,
                         const FindingFn& on_finding) {
-  return Searcher(jobs, options, weighing, on_finding).Run(targets);
+  return Searcher(jobs, options, observation_judge, on_finding).Run(targets);
 }
 
 }  // namespace search

@@ -1,6 +1,6 @@
 // Runs all cases on several threads, and sums up the observations in the order of the cases.
 //
-//   auto done = RunSearch(jobs, targets, options, weighing, on_finding);   // a thread a target
+//   auto done = RunSearch(jobs, targets, options, observation_judge, on_finding);   // a thread a target
 //
 // Threads take short runs of cases. Their tallies are merged in the order of the cases, so the
 // result does not depend on timing.
@@ -64,7 +64,8 @@ using FindingFn = std::function<void(const SearchJob& job, std::string_view clau
 // the findings until that point.
 [[nodiscard]] ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                                       const std::vector<std::unique_ptr<Target>>& targets,
-                                      const CaseOptions& options, const Weighing& weighing,
+                                      const CaseOptions& options,
+                                      const ObservationJudge& observation_judge,
                                       const FindingFn& on_finding);
 
 }  // namespace search

@@ -49,7 +49,7 @@ std::string NameOf(const Observation& seen) {
 
 PlanJudge::PlanJudge(Target& target, const Expectations& expectations)
     : target_(target),
-      weighing_(expectations, {target.info().version, target.info().libqb}),
+      observation_judge_(expectations, {target.info().version, target.info().libqb}),
       live_(target.info().live()) {}
 
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
@@ -59,13 +59,13 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
        cmapsim::Judge(plan, trace_,
                       {.live = live_,
                       .in_world = target_.info().in_world(),
-                      .known = &weighing_.expectations(),
+                      .known = &observation_judge_.expectations(),
                       .blocks_without_faults = BlocksWithoutFaults(target_, plan)})) {
     if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;
     PlanFinding finding = {{NameOf(seen), seen.detail}, std::string(seen.clause)};
-    const bool fails = weighing_.Fails(weighing_.Of(seen));
+    const bool fails = observation_judge_.Fails(observation_judge_.Of(seen));
     if (!fails && seen.conformity != Conformity::kDeparts) continue;
-    if (const Expectation* expected = weighing_.ExpectationFor(seen)) {
+    if (const Expectation* expected = observation_judge_.ExpectationFor(seen)) {
       finding.known = expected->reason;
     }
     (fails ? unknown : known).push_back(std::move(finding));

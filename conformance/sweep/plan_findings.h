@@ -42,7 +42,7 @@ class PlanJudge {
                                           std::vector<PlanFinding>& known);
 
   Target& target_;
-  Weighing weighing_;
+  ObservationJudge observation_judge_;
   bool live_;
   std::string trace_;
 };

@@ -75,8 +75,8 @@ Written NotePlan(const Plan& plan, Target& target, const std::string& begin,
   // counted.
   std::map<std::string, int64_t> counts;
   for (const Observation& seen : Judge(plan, *host, {})) {
-    ++counts[ObservationText(
-        seen, Weigh(seen, CorosyncExpectations(), {target.info().version, target.info().libqb}))];
+    ++counts[ObservationText(seen, JudgementOf(seen, CorosyncExpectations(),
+                                               {target.info().version, target.info().libqb}))];
   }
   for (const auto& [text, count] : counts) {
     lines.push_back(begin + "seen\t" + text + "\t" + std::to_string(count));
@@ -147,7 +147,7 @@ class Seen {
       // Drops the step, because in generated plans it says nothing and would give each observation
       // its own line.
       seen.step = -1;
-      ++counts_[ObservationText(seen, Weigh(seen, expectations_, build_))];
+      ++counts_[ObservationText(seen, JudgementOf(seen, expectations_, build_))];
     }
     return observations;
   }

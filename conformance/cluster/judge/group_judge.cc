@@ -193,10 +193,10 @@ class GroupJudge {
     if (!member.view.contains(member.self)) return;
     const auto& ring = event.As<ev::Ring>();
     member.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
-    LookForGhosts(event, member, ring.members);
+    LookForProcessesOfAbsentNodes(event, member, ring.members);
   }
 
-  void LookForGhosts(TimeAndNode at, const GroupMember& member, NodeSet members) {
+  void LookForProcessesOfAbsentNodes(TimeAndNode at, const GroupMember& member, NodeSet members) {
     const Ring ring =
         member.stretches.empty() ? Ring() : member.stretches.back().ring.value_or(Ring());
     // Two known defects leave the process of a departed node in the group, both after an
@@ -429,7 +429,7 @@ class GroupJudge {
       const TimeAndNode at = {calm.at, node};
       member->calm = &calm;
       member->nodes = cluster_[node].quorum().members;
-      LookForGhosts(at, *member, member->nodes);
+      LookForProcessesOfAbsentNodes(at, *member, member->nodes);
       for (const Process process : member->view) {
         const int home = NodeOfProcess(process);
         if (Has(member->nodes, home) &&

@@ -54,10 +54,10 @@ std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power) {
   }
 }
 
-std::string StackStory::EndWishes(const ClusterTrace& trace, NodeSet nodes,
-                                  const std::string& why) {
+std::string StackStory::EndWantedFencings(const ClusterTrace& trace, NodeSet nodes,
+                                          const std::string& why) {
   std::string text;
-  for (auto& [ends, is_open] : wishes_) {
+  for (auto& [ends, is_open] : wanted_fencings_) {
     if (!Has(nodes, ends.first) || !std::exchange(is_open, false)) continue;
     AddListed(text, trace.NameOf(ends.first) + " does not fence " + trace.NameOf(ends.second));
   }
@@ -67,14 +67,14 @@ std::string StackStory::EndWishes(const ClusterTrace& trace, NodeSet nodes,
 std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.Take(event);
   if (const auto* const end = event.If<ev::Rest>()) {
-    const bool are_back = std::ranges::all_of(wishes_, [&](const auto& wish) {
-      const auto [node, target] = wish.first;
-      return !wish.second || Has(states_.cluster()[node].last_quorum.members, target);
+    const bool are_back = std::ranges::all_of(wanted_fencings_, [&](const auto& fencing) {
+      const auto [node, target] = fencing.first;
+      return !fencing.second || Has(states_.cluster()[node].last_quorum.members, target);
     });
-    return EndWishes(trace, ~NodeSet{0},
-                     are_back && end->rest == Rest::kAtRest
-                         ? "that node is a member, and pacemaker is idle again"
-                         : "the run ends, and pacemaker has logged no reason");
+    return EndWantedFencings(trace, ~NodeSet{0},
+                             are_back && end->rest == Rest::kAtRest
+                                 ? "that node is a member, and pacemaker is idle again"
+                                 : "the run ends, and pacemaker has logged no reason");
   }
   if (event.node == kNoNode) return {};
   const std::string node = trace.NameOf(event.node);
@@ -82,17 +82,18 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
     case EventKind::kPower:
       return node + " is off: " + CauseOfPowerOff(trace, event.As<ev::Power>());
     case EventKind::kKill:
-      return EndWishes(trace, Only(event.node), "it has lost its own power first");
+      return EndWantedFencings(trace, Only(event.node), "it has lost its own power first");
     case EventKind::kUnresponsive:
       return node + " kills its " + event.As<ev::Unresponsive>().program + ", which hangs";
     case EventKind::kBoot:
       return node + " boots";
     case EventKind::kStart:
-      std::erase_if(wishes_, [](const auto& wish) { return !wish.second; });
+      std::erase_if(wanted_fencings_, [](const auto& fencing) { return !fencing.second; });
       return {};
     case EventKind::kFence: {
       const auto& fence = event.As<ev::Fence>();
-      for (auto& [ends, is_open] : wishes_) is_open = is_open && ends.second != fence.target;
+      for (auto& [ends, is_open] : wanted_fencings_)
+        is_open = is_open && ends.second != fence.target;
       return FenceSentence(node, trace.NameOf(fence.target), fence);
     }
     case EventKind::kResource: {
@@ -107,15 +108,16 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
       return node + " is the DC";
     case EventKind::kFenceWanted: {
       const auto& wanted = event.As<ev::FenceWanted>();
-      if (!wishes_.try_emplace({event.node, wanted.target}, true).second) return {};
+      if (!wanted_fencings_.try_emplace({event.node, wanted.target}, true).second) return {};
       return fmt::format("{} wants to fence {}: {}", node, trace.NameOf(wanted.target), wanted.why);
     }
     case EventKind::kFenceDeclined:
-      return EndWishes(trace, Only(event.node), event.As<ev::FenceDeclined>().why);
+      return EndWantedFencings(trace, Only(event.node), event.As<ev::FenceDeclined>().why);
     case EventKind::kFenceResult: {
       const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
-      const auto wish = wishes_.find({event.node, target});
-      const bool was_open = wish != wishes_.end() && std::exchange(wish->second, false);
+      const auto fencing = wanted_fencings_.find({event.node, target});
+      const bool was_open =
+          fencing != wanted_fencings_.end() && std::exchange(fencing->second, false);
       if (!was_open && !Has(coordinators_, event.node)) return {};
       if (succeeds) return fmt::format("{} considers {} fenced", node, trace.NameOf(target));
       return fmt::format("{} could not fence {}: {}", node, trace.NameOf(target), why);

@@ -21,13 +21,13 @@ class StackStory {
   }
 
  private:
-  // Why each open wish of these nodes has not led to fencing.
-  std::string EndWishes(const ClusterTrace& trace, NodeSet nodes, const std::string& why);
+  // Why each fencing that these nodes have wanted has not happened.
+  std::string EndWantedFencings(const ClusterTrace& trace, NodeSet nodes, const std::string& why);
 
   ResourceStates states_;
   NodeSet coordinators_ = 0;
   // Who has wanted to fence whom since the last boot, and whether nothing has followed yet.
-  std::map<std::pair<int, int>, bool> wishes_;
+  std::map<std::pair<int, int>, bool> wanted_fencings_;
 };
 
 // "fenced by alpha".

@@ -187,7 +187,7 @@ class HistoryJudge {
   void OnReturn(const Operation& operation) {
     const Step& step = *operation.step;
     if (lost_ || operation.result == kNotOfferedResult) return;
-    if (operation.shaken && operation.result == "CS_ERR_LIBRARY") {
+    if (operation.had_failed_call && operation.result == "CS_ERR_LIBRARY") {
       worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
     }
     if (operation.excuse != Excuse::kNone) {
@@ -356,7 +356,7 @@ class HistoryJudge {
                 ", no callback reported its change, and " + std::string(kNoOrder));
   }
 
-  bool MayMeetGhost(const Operation& dispatch) const {
+  bool MayMeetStaleEvent(const Operation& dispatch) const {
     return worlds_.Any([&](const Linearization& world) {
       return std::ranges::any_of(world.pending(), [&](const Linearization::Notification& n) {
         return world.ConnectionOf(n.tracker) == dispatch.connection && world.IsDeleted(n.tracker);
@@ -379,12 +379,12 @@ class HistoryJudge {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
       if (failed) return Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
       if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, SeenBefore(dispatch)) &&
-          !MayMeetGhost(dispatch) && !dispatch.hits.HidesEvents()) {
+          !MayMeetStaleEvent(dispatch) && !dispatch.hits.HidesEvents()) {
         return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
                        dispatch, "the service is gone, so it must return CS_ERR_LIBRARY");
       }
     }
-    if (dispatch.shaken && failed) return;
+    if (dispatch.had_failed_call && failed) return;
     ByMode(dispatch);
   }
 
@@ -405,7 +405,7 @@ class HistoryJudge {
     const std::string_view id = ClauseOf(*dispatch.step);
     std::string outcome = DispatchOutcome(dispatch.result, dispatch.callbacks);
     const bool empty_handed = dispatch.callbacks == 0;
-    if (dispatch.result == "CS_ERR_BAD_HANDLE" && empty_handed && MayMeetGhost(dispatch)) {
+    if (dispatch.result == "CS_ERR_BAD_HANDLE" && empty_handed && MayMeetStaleEvent(dispatch)) {
       Say(Conformity::kDeparts, id, std::move(outcome), dispatch,
           "it took an event of a deleted tracker", SituationId::kDeletedTracker);
       return;
@@ -420,7 +420,7 @@ class HistoryJudge {
       }
       // It may have missed events that a fault delays or hides.
       if (event_delay_ns_ == 0 && !dispatch.hits.HasErrno()) {
-        worlds_.ForEach([&](Linearization& world) { world.DropGhosts(dispatch.connection); });
+        worlds_.ForEach([&](Linearization& world) { world.DropStaleEvents(dispatch.connection); });
       }
     }
     if (dispatch.Ok()) return Conforms(id, outcome, dispatch);

@@ -270,7 +270,7 @@ void Linearization::Doubt(Index<Operation> connection) {
   DoubtPending([&](const Notification& n) { return ConnectionOf(n.tracker) == connection; });
 }
 
-void Linearization::DropGhosts(Index<Operation> connection) {
+void Linearization::DropStaleEvents(Index<Operation> connection) {
   std::erase_if(pending_, [&](const Notification& n) {
     return ConnectionOf(n.tracker) == connection && IsDeleted(n.tracker);
   });

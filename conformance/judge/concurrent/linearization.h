@@ -56,7 +56,7 @@ class Linearization {
   // From now on, notifications on the connection may be missing.
   void Doubt(Index<Operation> connection);
   // Drops the connection's notifications of deleted trackers.
-  void DropGhosts(Index<Operation> connection);
+  void DropStaleEvents(Index<Operation> connection);
 
  private:
   struct Connection {

@@ -23,9 +23,9 @@ bool IsKill(const Moment& moment) {
          moment.step->action == ServiceAction::kKill;
 }
 
-class Relating {
+class RelationFinder {
  public:
-  explicit Relating(History& history)
+  explicit RelationFinder(History& history)
       : history_(history),
         has_delays_(history.stops || std::ranges::any_of(history.plan->faults, &OnlyDelays)) {}
 
@@ -34,7 +34,7 @@ class Relating {
       Follow(moment);
       ++line_;
     }
-    for (Operation& operation : history_.operations) Weigh(operation);
+    for (Operation& operation : history_.operations) SetDerivedFields(operation);
   }
 
  private:
@@ -57,11 +57,12 @@ class Relating {
     const Fault& fault = *moment.fault;
     if (!IsInContract(fault)) EndAt(line_);
     if (MeaningOf(fault.kind) == FaultMeaning::kCuts || IsErrno(fault)) {
-      for (const Operation* operation : open_) shaken_.emplace(ConnectionOf(*operation), line_);
+      for (const Operation* operation : open_)
+        first_failed_call_.emplace(ConnectionOf(*operation), line_);
     }
     // The fault may have hit a thread of the library, which may work for any connection.
     if (!IsErrno(fault) || history_.rest_ns == 0) return;
-    for (const auto& [number, slot] : connections_) shaken_.emplace(slot.holds, line_);
+    for (const auto& [number, slot] : connections_) first_failed_call_.emplace(slot.holds, line_);
   }
 
   void OnCall(Operation& operation) {
@@ -133,13 +134,13 @@ class Relating {
   }
 
   // Sets the members that depend on the whole trace.
-  void Weigh(Operation& operation) {
+  void SetDerivedFields(Operation& operation) {
     if (operation.ByOther()) return;
     const auto before_return = [&](const std::map<Index<Operation>, int32_t>& lines) {
       const auto at = lines.find(operation.connection);
       return operation.connection && at != lines.end() && at->second < operation.returned;
     };
-    operation.shaken = before_return(shaken_);
+    operation.had_failed_call = before_return(first_failed_call_);
     if (operation.outputs != nullptr) {
       NoteWait(*operation.step, has_delays_, operation.Took(), operation.hits);
       operation.excuse = ExcuseFor(operation.hits, operation.result);
@@ -158,7 +159,8 @@ class Relating {
     if (operation.Ok()) return false;
     if (operation.excuse != Excuse::kNone) return operation.excuse != Excuse::kNoEffect;
     if (IsAnswer(operation.result)) return false;
-    const bool may_have_failed = operation.shaken || operation.hits.Has(DispatchRow::kDeath);
+    const bool may_have_failed =
+        operation.had_failed_call || operation.hits.Has(DispatchRow::kDeath);
     return (may_have_failed && operation.result == "CS_ERR_LIBRARY") || OverlapsEnd(operation);
   }
 
@@ -179,7 +181,8 @@ class Relating {
   std::vector<Operation*> open_;
   std::map<int32_t, Slot> connections_;  // by slot
   std::map<int32_t, Slot> trackers_;
-  std::map<Index<Operation>, int32_t> shaken_;  // by connection: where it may have begun to fail
+  std::map<Index<Operation>, int32_t>
+      first_failed_call_;                       // by connection: where it may have begun to fail
   std::map<Index<Operation>, int32_t> shared_;  // where the first of two requests at once began
   std::set<Index<Operation>> at_once_;
 };
@@ -194,7 +197,7 @@ void RelateOperations(History& history) {
   history.beyond = static_cast<int32_t>(history.moments.size());
   history.stops = std::ranges::any_of(StepsById(plan), stops) ||
                   std::ranges::count(plan.faults, FaultKind::kServiceProcessStop, &Fault::kind) > 0;
-  Relating(history).Relate();
+  RelationFinder(history).Relate();
 }
 
 bool OnlyDelays(const Fault& fault) {

@@ -13,10 +13,10 @@ Nanos SaturatingAdd(Nanos a, Nanos b) { return a > kNever - b ? kNever : a + b; 
 
 }  // namespace
 
-SituationId GhostSituation(const Pending& pending) {
-  if (pending.ghosts + pending.uncertain == 0) return SituationId::kUsual;
+SituationId StaleEventSituation(const Pending& pending) {
+  if (pending.stale_events + pending.uncertain == 0) return SituationId::kUsual;
   if (pending.due == 0) return SituationId::kOnlyDeletedTrackers;
-  return pending.ghost_first ? SituationId::kDeletedTrackerFirst : SituationId::kUsual;
+  return pending.stale_first ? SituationId::kDeletedTrackerFirst : SituationId::kUsual;
 }
 
 void Delivery::HoldUp(Nanos now_ns, Nanos until_ns) {
@@ -98,10 +98,10 @@ void Delivery::DueBy(Index<MapChange> change, Nanos now_ns) {
 
 void Delivery::DeleteTracker(Tracker& tracker) {
   tracker.state = Tracker::State::kDeleted;
-  tracker.connection->may_have_ghosts_ = true;
+  tracker.connection->may_have_stale_events_ = true;
   for (const Index<Event> index : tracker.connection->queue_) {
     Event& e = events_[index];
-    if (&trackers_[e.tracker] == &tracker) e.state = Event::State::kGhost;
+    if (&trackers_[e.tracker] == &tracker) e.state = Event::State::kStale;
   }
 }
 
@@ -125,18 +125,18 @@ void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
     }
   }
   if (at != c.queue_.end() && *at == event) c.queue_.erase(at);
-  DropGhostsBefore(c, e.change);
+  DropStaleEventsBefore(c, e.change);
 }
 
-void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change, Nanos now_ns) {
-  if (!std::exchange(c.may_have_ghosts_, false)) return;
+void Delivery::DropStaleEventsBefore(Connection& c, Index<MapChange> change, Nanos now_ns) {
+  if (!std::exchange(c.may_have_stale_events_, false)) return;
   std::erase_if(c.queue_, [&](Index<Event> index) {
     Event& e = events_[index];
-    if (e.state != Event::State::kGhost) return false;
+    if (e.state != Event::State::kStale) return false;
     if (e.change >= change || e.held_back || e.due_ns > now_ns) {
-      // An older ghost that may not have arrived stays, but the dispatch may have taken it.
+      // An older stale event that may not have arrived stays, but the dispatch may have taken it.
       e.optional = e.optional || e.change < change;
-      c.may_have_ghosts_ = true;
+      c.may_have_stale_events_ = true;
       return false;
     }
     e.state = Event::State::kGone;
@@ -144,18 +144,18 @@ void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change, Nanos no
   });
 }
 
-void Delivery::DropOldestGhost(Connection& c) {
-  const auto ghost = std::ranges::find_if(
-      c.queue_, [&](Index<Event> index) { return events_[index].state == Event::State::kGhost; });
-  if (ghost == c.queue_.end()) return;
-  events_[*ghost].state = Event::State::kGone;
-  c.queue_.erase(ghost);
+void Delivery::DropOldestStaleEvent(Connection& c) {
+  const auto stale_event = std::ranges::find_if(
+      c.queue_, [&](Index<Event> index) { return events_[index].state == Event::State::kStale; });
+  if (stale_event == c.queue_.end()) return;
+  events_[*stale_event].state = Event::State::kGone;
+  c.queue_.erase(stale_event);
 }
 
 Pending Delivery::Look(const Connection& c, Nanos now_ns) const {
   Pending pending;
   pending.next = events_.next();
-  Index<MapChange> first_ghost = changes_.next();
+  Index<MapChange> first_stale = changes_.next();
   Index<MapChange> first_waiting = changes_.next();
   for (const Index<Event> index : c.queue_) {
     const Event& e = events_[index];
@@ -165,13 +165,13 @@ Pending Delivery::Look(const Connection& c, Nanos now_ns) const {
       pending.uncertain += TrackerOf(e).state == Tracker::State::kUncertain ? 1 : 0;
       first_waiting = std::min(first_waiting, e.change);
     } else {
-      pending.ghosts += 1;
+      pending.stale_events += 1;
       if (e.optional) continue;
-      pending.sure_ghosts += e.HasArrived(now_ns) ? 1 : 0;
-      first_ghost = std::min(first_ghost, e.change);
+      pending.sure_stale_events += e.HasArrived(now_ns) ? 1 : 0;
+      first_stale = std::min(first_stale, e.change);
     }
   }
-  pending.ghost_first = first_ghost < first_waiting;
+  pending.stale_first = first_stale < first_waiting;
   return pending;
 }
 

@@ -5,7 +5,7 @@
 //   delivery.CountDue(connection, now_ns)           // events that must be dispatched by now
 //   delivery.Dispatched(connection, event, call);   // its callback ran
 //
-// A *ghost* is an event of a tracker that was deleted meanwhile. It may still lie in the queue of
+// A *stale event* is an event of a tracker that was deleted meanwhile. It may still lie in the queue of
 // its connection.
 #pragma once
 
@@ -43,7 +43,7 @@ struct Event {
   enum class State {
     kWaiting,
     kDispatched,
-    kGhost,
+    kStale,
     kGone,  // it will never be dispatched
   };
   Index<MapChange> change;
@@ -71,8 +71,8 @@ struct Connection {
   bool modelled = true;   // false: to another map, which has no model
   int32_t epoch = 0;      // the service's epoch when it was made; kNone: it has failed for good
   bool finalized = false;
-  bool shaken = false;    // a system call of it has failed, so it may fail for good
-  bool answered = false;  // a request over it succeeded
+  bool had_failed_call = false;  // a system call of it has failed, so it may fail for good
+  bool answered = false;         // a request over it succeeded
   std::optional<uint64_t> context = {};
   // The change and the tracker of the last event whose order is certain.
   Index<MapChange> last_change;
@@ -83,9 +83,9 @@ struct Connection {
 
  private:
   friend class Delivery;
-  std::deque<Index<Event>> queue_;  // pending events and ghosts, oldest first
-  Index<Event> last_event_;         // the event that was dispatched last
-  bool may_have_ghosts_ = false;    // else nobody has to look through a long queue
+  std::deque<Index<Event>> queue_;      // pending events and stale events, oldest first
+  Index<Event> last_event_;             // the event that was dispatched last
+  bool may_have_stale_events_ = false;  // else nobody has to look through a long queue
   bool flooded_ = false;  // so much is pending that the daemon may hold events back (live only)
 };
 
@@ -108,14 +108,14 @@ struct Pending {
   Index<Event> next;      // the index that the next event will get
   int32_t due = 0;        // events that must be dispatched
   int32_t waiting = 0;    // all that are pending, also late and optional ones
-  int32_t uncertain = 0;  // of these: perhaps ghosts, as their trackers may be deleted
-  int32_t ghosts = 0;
-  int32_t sure_ghosts = 0;   // of these: surely arrived
-  bool ghost_first = false;  // a ghost surely lies before the others
+  int32_t uncertain = 0;  // of these: perhaps stale events, as their trackers may be deleted
+  int32_t stale_events = 0;
+  int32_t sure_stale_events = 0;  // of these: surely arrived
+  bool stale_first = false;       // a stale event surely lies before the others
 };
 
-// Returns the situation that ghosts cause for a dispatch.
-[[nodiscard]] SituationId GhostSituation(const Pending& pending);
+// Returns the situation that stale events cause for a dispatch.
+[[nodiscard]] SituationId StaleEventSituation(const Pending& pending);
 
 class Delivery {
  public:
@@ -151,20 +151,22 @@ class Delivery {
   }
 
   void Dispatched(Connection& c, Index<Event> event, int32_t serial);
-  // Drops ghosts that are older than this change. The dispatch that reached the change must have
+  // Drops stale events that are older than this change. The dispatch that reached the change must have
   // met them, unless they were held back, or were not due at `now_ns`.
-  void DropGhostsBefore(Connection& c, Index<MapChange> change, Nanos now_ns = kNever);
-  void DropGhosts(Connection& c, Nanos now_ns) { DropGhostsBefore(c, changes_.next(), now_ns); }
-  void DropOldestGhost(Connection& c);
-  // A dispatch has failed, and may have taken ghosts before.
-  void DoubtGhosts(const Connection& c) {
+  void DropStaleEventsBefore(Connection& c, Index<MapChange> change, Nanos now_ns = kNever);
+  void DropStaleEvents(Connection& c, Nanos now_ns) {
+    DropStaleEventsBefore(c, changes_.next(), now_ns);
+  }
+  void DropOldestStaleEvent(Connection& c);
+  // A dispatch has failed, and may have taken stale events before.
+  void DoubtStaleEvents(const Connection& c) {
     for (const Index<Event> i : c.queue_) {
-      if (events_[i].state == Event::State::kGhost) events_[i].optional = true;
+      if (events_[i].state == Event::State::kStale) events_[i].optional = true;
     }
   }
   // Takes the newest event that fits out of the queue. Nothing: no event fits.
   template <typename Fits>
-  std::optional<Event> TakeUntold(Connection& c, Fits fits) {
+  std::optional<Event> TakeUndelivered(Connection& c, Fits fits) {
     const auto at = std::find_if(c.queue_.rbegin(), c.queue_.rend(),
                                  [&](Index<Event> i) { return fits(i, events_[i]); });
     if (at == c.queue_.rend()) return std::nullopt;

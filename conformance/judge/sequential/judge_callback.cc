@@ -265,7 +265,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Unfounded wrong = WhatIsWrong(state, match);
   call.DepartsWith(wrong.clause, wrong.outcome, TextOfCallback(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {
-    state.delivery.DropGhostsBefore(c, match.change.Next());
+    state.delivery.DropStaleEventsBefore(c, match.change.Next());
   }
 }
 

@@ -98,7 +98,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
   c.by_map = by_map;
   c.modelled = map == 0;
   c.epoch = state.service.epoch();
-  c.shaken = call.hits().HasErrno();
+  c.had_failed_call = call.hits().HasErrno();
   state.statistic_watches.ConnectionCame(call.outputs->at_ns);
 }
 
@@ -159,7 +159,8 @@ void JudgePoll(RunState& state, const Call& call) {
   }
   const bool ready = IsReady(call.Output("ready"));
   // A signal has ended the poll. The descriptor of a failed connection promises nothing.
-  if (call.Output("ready") == "failed" || (c.shaken && (ready || c.epoch == kNone))) return;
+  if (call.Output("ready") == "failed" || (c.had_failed_call && (ready || c.epoch == kNone)))
+    return;
   if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
   if (call.surely_dead || call.died) {
     return call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
@@ -180,7 +181,7 @@ void JudgePoll(RunState& state, const Call& call) {
   if (!ready) return call.Conforms("cmap_fd_get.poll", "not ready");
   if (pending.waiting > 0 || !state.under_way.empty()) return;
   if (state.delivery.IsHeldUpAfter(call.begun_ns)) return;
-  if (pending.ghosts > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
+  if (pending.stale_events > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
   call.DepartsWith("cmap_fd_get.poll", "ready without a callback pending",
                    "no callback is pending, so cmap_dispatch would block");
 }
@@ -188,7 +189,7 @@ void JudgePoll(RunState& state, const Call& call) {
 void JudgeBlockedPoll(RunState& state, const Call& call) {
   if (call.connection == nullptr) return;
   const Connection& c = *call.connection;
-  if (!c.modelled || (c.shaken && c.epoch == kNone)) return;
+  if (!c.modelled || (c.had_failed_call && c.epoch == kNone)) return;
   if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", end_ns);

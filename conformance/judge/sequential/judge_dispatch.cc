@@ -9,8 +9,8 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-constexpr SituationId kOnlyGhosts = SituationId::kOnlyDeletedTrackers;
-constexpr SituationId kGhostsFirst = SituationId::kDeletedTrackerFirst;
+constexpr SituationId kOnlyStale = SituationId::kOnlyDeletedTrackers;
+constexpr SituationId kStaleFirst = SituationId::kDeletedTrackerFirst;
 
 std::string Detail(const Call& call, std::string_view expected) {
   return fmt::format("{}, and the call returned {}; expected {}", call.EventsInWords(), call.result,
@@ -28,22 +28,23 @@ void Conforms(const Call& call, std::string_view clause_id,
   call.Conforms(clause_id, DispatchOutcome(call.result, call.callbacks), situation);
 }
 
-// Returns the situation of a dispatch that kept its clause. Only ghosts that had surely arrived
+// Returns the situation of a dispatch that kept its clause. Only stale events that had surely arrived
 // count.
 SituationId MetSituation(const Call& call) {
-  return call.at_begin.sure_ghosts == 0 ? SituationId::kUsual : GhostSituation(call.at_begin);
+  return call.at_begin.sure_stale_events == 0 ? SituationId::kUsual
+                                              : StaleEventSituation(call.at_begin);
 }
 
-// Like MetSituation, for a dispatch that ran callbacks. So there were not only ghosts.
+// Like MetSituation, for a dispatch that ran callbacks. So there were not only stale events.
 SituationId MetBesideCallbacks(const Call& call) {
   const SituationId met = MetSituation(call);
-  return met == kOnlyGhosts ? SituationId::kUsual : met;
+  return met == kOnlyStale ? SituationId::kUsual : met;
 }
 
 // corosync 3.1.7 drops an event of a deleted tracker and returns, instead of taking the next event.
-bool ReturnedForGhost(const Call& call) {
+bool ReturnedForStaleEvent(const Call& call) {
   return call.result == "CS_ERR_BAD_HANDLE" && call.callbacks == 0 &&
-         call.at_begin.ghosts + call.at_begin.uncertain > 0;
+         call.at_begin.stale_events + call.at_begin.uncertain > 0;
 }
 
 void JudgeOne(const Call& call) {
@@ -56,8 +57,9 @@ void JudgeOne(const Call& call) {
     return;
   }
   Departs(call, "cmap_dispatch.one", "CS_OK after at least one callback",
-          ReturnedForGhost(call) && call.at_begin.due > 0 ? kGhostsFirst
-                                                          : GhostSituation(call.at_begin));
+          ReturnedForStaleEvent(call) && call.at_begin.due > 0
+              ? kStaleFirst
+              : StaleEventSituation(call.at_begin));
 }
 
 // Tells whether events that were due when the call began are still pending.
@@ -85,23 +87,23 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
 
 // Records trackers of NULL that were told nothing, although the call dispatched all that was
 // pending.
-void RecordUntold(Delivery& delivery, const Call& call) {
+void RecordUndelivered(Delivery& delivery, const Call& call) {
   if (call.hits().HidesEvents() || call.hits().HasErrno()) return;
-  while (const auto untold =
-             delivery.TakeUntold(*call.connection, [&](Index<Event> index, const Event& e) {
+  while (const auto undelivered =
+             delivery.TakeUndelivered(*call.connection, [&](Index<Event> index, const Event& e) {
                return e.state == Event::State::kWaiting && index < call.at_begin.next &&
                       delivery.TrackerOf(e).TracksAll() && delivery.ChangeOf(e).certain &&
                       e.HasArrived(call.begun_ns);
              })) {
     call.Records("undocumented.track_add.null_key", "not told",
-                 NullKeySituation(delivery.TrackerOf(*untold)));
+                 NullKeySituation(delivery.TrackerOf(*undelivered)));
   }
 }
 
 // Notes two clauses that a dispatch keeps if it runs no callback: deleted trackers are not told of
 // changes, and nobody is told without a tracker.
-void NoteUntold(const RunState& state, const Call& call) {
-  if (state.delivery.Look(*call.connection, kNever).ghosts > 0) {
+void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
+  if (state.delivery.Look(*call.connection, kNever).stale_events > 0) {
     call.Conforms("cmap_track_delete.removes", "no callback");
   }
   const bool tracks = std::any_of(
@@ -117,11 +119,11 @@ void JudgeAll(RunState& state, const Call& call) {
     state.lost.PassBy(call, "cmap_dispatch.all", "callbacks left waiting", call.begun_ns);
   } else {
     Conforms(call, "cmap_dispatch.all", MetSituation(call));
-    RecordUntold(state.delivery, call);
+    RecordUndelivered(state.delivery, call);
   }
-  NoteUntold(state, call);
-  if (call.hits().HasErrno()) return state.delivery.DoubtGhosts(*call.connection);
-  state.delivery.DropGhosts(*call.connection, call.outputs->at_ns);
+  NoteClausesWithoutCallback(state, call);
+  if (call.hits().HasErrno()) return state.delivery.DoubtStaleEvents(*call.connection);
+  state.delivery.DropStaleEvents(*call.connection, call.outputs->at_ns);
 }
 
 void JudgeOneNonblocking(RunState& state, const Call& call) {
@@ -137,12 +139,12 @@ void JudgeOneNonblocking(RunState& state, const Call& call) {
                                "CS_ERR_TRY_AGAIN with a callback pending", call.begun_ns);
     }
     Conforms(call, "cmap_dispatch.one_nonblocking.try_again", MetSituation(call));
-    return RecordUntold(state.delivery, call);
+    return RecordUndelivered(state.delivery, call);
   }
-  const SituationId situation = GhostSituation(call.at_begin);
+  const SituationId situation = StaleEventSituation(call.at_begin);
   if (call.at_begin.due > 0 && !try_again) {
     return Departs(call, "cmap_dispatch.one_nonblocking", "CS_OK after one callback",
-                   ReturnedForGhost(call) ? kGhostsFirst : situation);
+                   ReturnedForStaleEvent(call) ? kStaleFirst : situation);
   }
   Departs(call, "cmap_dispatch.one_nonblocking.try_again", "CS_ERR_TRY_AGAIN", situation);
 }
@@ -164,7 +166,7 @@ void JudgeInvalidMode(const Call& call) {
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
   // Not each departure has a situation that shows these events, but each counts in their row.
-  if (call.at_begin.sure_ghosts > 0) call.hits().Add(DispatchRow::kDeletedTrackers);
+  if (call.at_begin.sure_stale_events > 0) call.hits().Add(DispatchRow::kDeletedTrackers);
   // A library may sleep before it repeats a call that has failed.
   const Nanos excused_ns =
       call.hits().HostDelay() + (call.hits().Has(DispatchRow::kError) ? kSecond : 0);
@@ -234,14 +236,15 @@ void JudgeDispatch(RunState& state, const Call& call) {
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
   if (dead || (state.service.PerhapsDead(c.epoch) && call.result == "CS_ERR_LIBRARY")) {
     // A connection that has failed for good after an errno says nothing about a death.
-    if (!c.shaken || c.epoch != kNone) call.hits().Add(DispatchRow::kDeath);
+    if (!c.had_failed_call || c.epoch != kNone) call.hits().Add(DispatchRow::kDeath);
     JudgeWithoutService(state, call);
   } else {
     JudgeByMode(state, call);
   }
-  const bool wrong_for_ghost = ReturnedForGhost(call);
-  if (wrong_for_ghost || call.result == "CS_ERR_TRY_AGAIN") NoteUntold(state, call);
-  if (wrong_for_ghost) state.delivery.DropOldestGhost(c);
+  const bool wrong_for_stale_event = ReturnedForStaleEvent(call);
+  if (wrong_for_stale_event || call.result == "CS_ERR_TRY_AGAIN")
+    NoteClausesWithoutCallback(state, call);
+  if (wrong_for_stale_event) state.delivery.DropOldestStaleEvent(c);
 }
 
 void JudgeBlockedDispatch(RunState& state, const Call& call) {
@@ -258,7 +261,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
                             "the connection was finalized in a callback of this call");
   }
   if (state.service.SurelyDead(c.epoch)) {
-    if (!c.shaken) call.hits().Add(DispatchRow::kDeath);
+    if (!c.had_failed_call) call.hits().Add(DispatchRow::kDeath);
     return call.DepartsWith(FunctionClauses(Op::kDispatch).dead, "blocked",
                             "the service is gone and the call never returns");
   }
@@ -276,7 +279,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   }
   call.Conforms(id, "blocked",
                 mode == kDispatchBlocking ? MetSituation(call) : SituationId::kUsual);
-  NoteUntold(state, call);
+  NoteClausesWithoutCallback(state, call);
 }
 
 }  // namespace judge

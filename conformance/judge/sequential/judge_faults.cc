@@ -14,8 +14,8 @@ void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   if (!AsksService(call.step->op)) return;
   const bool recovered = call.result != kLibraryError && excuse == Excuse::kNone;
   // After a failed system call, the answer may be a stale reply.
-  const bool is_shaken = call.connection != nullptr && call.connection->shaken;
-  if (recovered && !closed && !is_shaken) state.service.Answered();
+  const bool had_failed_call = call.connection != nullptr && call.connection->had_failed_call;
+  if (recovered && !closed && !had_failed_call) state.service.Answered();
   call.surely_dead = !recovered || state.service.SurelyDead();
   call.died = call.died && !recovered;
   if (call.connection == nullptr) return;
@@ -41,8 +41,9 @@ void AssumeEffect(RunState& state, const Call& call) {
 
 // Tells whether the call is the first to show that its connection has failed for good.
 bool ShowsFailure(const Call& call) {
-  return call.result == kLibraryError && call.connection != nullptr && call.connection->shaken &&
-         NeedsService(call.step->op) && !call.surely_dead && !call.died;
+  return call.result == kLibraryError && call.connection != nullptr &&
+         call.connection->had_failed_call && NeedsService(call.step->op) && !call.surely_dead &&
+         !call.died;
 }
 
 }  // namespace
@@ -52,7 +53,7 @@ bool JudgedByFault(RunState& state, Call& call) {
   const Excuse excuse = ExcuseFor(call.hits(), call.result);
   FollowLoss(state, call, excuse);
   const bool fails = excuse == Excuse::kNone && ShowsFailure(call);
-  if (call.connection != nullptr && call.hits().HasErrno()) call.connection->shaken = true;
+  if (call.connection != nullptr && call.hits().HasErrno()) call.connection->had_failed_call = true;
   if (fails) {
     AssumeEffect(state, call);
     state.Break(*call.connection);
@@ -66,7 +67,7 @@ bool JudgedByFault(RunState& state, Call& call) {
   JudgeExcused(call, *call.operation, excuse);
   if (MakesConnection(op) || op == Op::kFinalize) ForgetSlot(state, call.step->connection);
   if (op == Op::kDispatch && call.connection != nullptr)
-    state.delivery.DoubtGhosts(*call.connection);
+    state.delivery.DoubtStaleEvents(*call.connection);
   if (excuse != Excuse::kNoEffect) AssumeEffect(state, call);
   return true;
 }

@@ -53,7 +53,7 @@ void LostEvents::PassBy(const Call& call, std::string_view clause, std::string_v
   // arrived while the call ran.
   const bool counts_tell = call.at_begin.due > call.callbacks;
   const Index<Passing> passing =
-      passings_.Add({call, call.connection, clause, outcome, GhostSituation(call.at_begin),
+      passings_.Add({call, call.connection, clause, outcome, StaleEventSituation(call.at_begin),
                      counts_tell ? call.EventsInWords() : "an event stayed pending"});
   for (const Index<Event> event : delivery_.QueueOf(*call.connection)) {
     if (delivery_.events()[event].IsDue(due_by_ns)) passed_by_[event].push_back(passing);
@@ -141,7 +141,8 @@ void LostEvents::Judge() {
     const Event& e = delivery_.events()[event];
     Passing& first = passings_[passings.front()];
     // After a failed system call, an expectation may accept late events but no lost ones.
-    if (e.optional || (!first.connection->shaken && ExplainedByConvicted(passings))) continue;
+    if (e.optional || (!first.connection->had_failed_call && ExplainedByConvicted(passings)))
+      continue;
     if (IsFaultOfCall(e, passings, survey)) {
       first.convicted = true;
       continue;

@@ -291,7 +291,7 @@ void Walk::HoldUpThreads(const Fault& fault, Nanos now_ns) {
   if (held_ns == 0) return;
   state_.delivery.HoldUp(now_ns, now_ns + held_ns);
   slow_until_ns_ = std::max(slow_until_ns_, now_ns + held_ns);
-  for (Connection& c : state_.connections) c.shaken = c.shaken || IsErrno(fault);
+  for (Connection& c : state_.connections) c.had_failed_call = c.had_failed_call || IsErrno(fault);
 }
 
 // A stopped service does not send the events that it or a fault has delayed.

@@ -157,16 +157,16 @@ constexpr int kMostAgain = 3;
 constexpr int kMostRepeated = 20;
 constexpr int kFixedTries = 3;
 
-bool IsSuspect(const FixedCase& one, const Weighing& weighing) {
+bool IsSuspect(const FixedCase& one, const ObservationJudge& observation_judge) {
   if (!one.seen || one.unlike_corosync) return false;
-  return weighing.MustRepeat(*one.seen, weighing.Of(*one.seen));
+  return observation_judge.MustRepeat(*one.seen, observation_judge.Of(*one.seen));
 }
 
 bool FailsAgain(const FixedCase& one, const std::vector<FixedCase>& again,
-                const Weighing& weighing) {
+                const ObservationJudge& observation_judge) {
   return std::any_of(again.begin(), again.end(), [&](const FixedCase& other) {
     return other.property == one.property && other.plan == one.plan && other.seen &&
-           weighing.Fails(weighing.Of(*other.seen));
+           observation_judge.Fails(observation_judge.Of(*other.seen));
   });
 }
 
@@ -188,19 +188,19 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
 
 ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases, Target& target,
                                                      const FixedCasesFn& run,
-                                                     const Weighing& weighing) {
+                                                     const ObservationJudge& observation_judge) {
   std::set<const FixedCase*> flaky;
   int repeated = 0;
   int failed_again = 0;
   for (FixedCase& one : cases) {
     if (failed_again == kMostAgain || repeated == kMostRepeated) break;
-    if (!IsSuspect(one, weighing)) continue;
+    if (!IsSuspect(one, observation_judge)) continue;
     ++repeated;
     bool again = false;
     for (int of = 0; !again && of < kFixedTries; ++of) {
       auto more = run(target, {.clause_glob = one.clause, .live = true});
       if (!more) return Error(more.error());
-      again = FailsAgain(one, more->cases, weighing);
+      again = FailsAgain(one, more->cases, observation_judge);
     }
     if (again) {
       ++failed_again;

@@ -44,10 +44,9 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 // Repeats the failing fixed cases that rest on time, up to three times.
 // Returns the flaky ones, which did not fail again, and notes that in
 // their details. An error means that they could not be run.
-[[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases,
-                                                                   Target& target,
-                                                                   const FixedCasesFn& run,
-                                                                   const Weighing& weighing);
+[[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(
+    std::vector<FixedCase>& cases, Target& target, const FixedCasesFn& run,
+    const ObservationJudge& observation_judge);
 
 }  // namespace search
 }  // namespace cmapsim

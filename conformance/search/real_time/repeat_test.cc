@@ -43,7 +43,7 @@ class Repeats : public testing::Test {
 
   Property property_;
   Expectations known_;
-  Weighing live_;
+  ObservationJudge live_;
   std::vector<SearchJob> jobs_;
   std::vector<int64_t> cases_;
   Observation seen_ = Seen(kClause, Conformity::kDeparts, "not called");

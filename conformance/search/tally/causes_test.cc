@@ -27,7 +27,7 @@ class Causes : public testing::Test {
     }
     std::vector<const Observation*> findings;
     for (const Observation& one : seen) {
-      if (job_.tally.Add(next_, one, weighing_)) findings.push_back(&one);
+      if (job_.tally.Add(next_, one, observation_judge_)) findings.push_back(&one);
     }
     job_.tally.NoteCause(findings);
     ++next_;
@@ -42,7 +42,7 @@ class Causes : public testing::Test {
   }
 
   const Expectations known_{};
-  const Weighing weighing_{known_, {}};
+  const ObservationJudge observation_judge_{known_, {}};
   SearchJob job_;
   int64_t next_ = 0;
   Situation situation_;  // the situation of the next cases

@@ -60,12 +60,12 @@ NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
 
 std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
                                               const FixedCases& fixed, std::string_view clause_glob,
-                                              const Weighing& weighing) {
+                                              const ObservationJudge& observation_judge) {
   if (!AsksForDispatchErrors(clause_glob)) return {};
   DispatchErrorTally of_generated;
   DispatchTable table;
   for (const FixedCase& one : fixed.cases) {
-    if (one.seen) table.Add(&one - fixed.cases.data(), *one.seen, weighing.Of(*one.seen));
+    if (one.seen) table.Add(&one - fixed.cases.data(), *one.seen, observation_judge.Of(*one.seen));
   }
   for (const SearchJob& job : jobs) {
     table.Merge(job.tally.dispatch_table());

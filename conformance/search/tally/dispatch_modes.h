@@ -1,6 +1,6 @@
 // Sums up which error codes cmap_dispatch returned in each mode, in generated and in fixed cases.
 //
-//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*", weighing);
+//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*", observation_judge);
 #pragma once
 
 #include <string>
@@ -15,10 +15,9 @@ namespace cmapsim {
 inline namespace search {
 
 // Empty: the glob selects neither an error code of cmap_dispatch nor the errno matrix.
-[[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
-                                                            const FixedCases& fixed,
-                                                            std::string_view clause_glob,
-                                                            const Weighing& weighing);
+[[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(
+    const std::vector<SearchJob>& jobs, const FixedCases& fixed, std::string_view clause_glob,
+    const ObservationJudge& observation_judge);
 
 // Returns the effect of each known departure of cmap_dispatch that these situations have shown,
 // sorted.

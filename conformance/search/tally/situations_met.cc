@@ -32,8 +32,8 @@ bool IsMended(const SituationTally& tally, const Expectation& known, const Teste
       tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
 }
 
-SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weighing& weighing,
-                   const TargetInfo& target) {
+SituationMet MetOf(const Clause& clause, const SituationTally& tally,
+                   const ObservationJudge& observation_judge, const TargetInfo& target) {
   SituationMet met = {
       clause.id,         tally.situation.Id(), tally.worst.documented, tally.worst.compatible,
       tally.cases.count, tally.failing.count};
@@ -41,12 +41,12 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
     met.outcomes.emplace_back(one.outcome, one.cases.count);
     if (IsFinding(one.finding)) met.findings[one.outcome] = one.finding;
   }
-  if (const Expectation* known = weighing.expectations().Find(
+  if (const Expectation* known = observation_judge.expectations().Find(
           clause.id, tally.situation, tally.outcomes.empty() ? "" : tally.outcomes[0].outcome)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // A departure is not reported as mended if its expectation already says so for this version.
-    met.mended = !known->is_inherited && !known->IsMendedIn(weighing.build()) &&
-                 IsMended(tally, *known, weighing.build()) &&
+    met.mended = !known->is_inherited && !known->IsMendedIn(observation_judge.build()) &&
+                 IsMended(tally, *known, observation_judge.build()) &&
                  clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
   }
   return met;
@@ -54,10 +54,10 @@ SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weig
 
 }  // namespace
 
-Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing) {
+Judgement JudgementOf(const FixedCase& fixed, const ObservationJudge& observation_judge) {
   if (!fixed.tolerated.empty()) return {Verdict::kPass, Verdict::kExpectedFail};
-  if (!fixed.unlike_corosync) return weighing.Of(*fixed.seen);
-  const bool known = weighing.ExpectationFor(*fixed.seen) != nullptr;
+  if (!fixed.unlike_corosync) return observation_judge.Of(*fixed.seen);
+  const bool known = observation_judge.ExpectationFor(*fixed.seen) != nullptr;
   const bool is_open = fixed.seen->conformity == Conformity::kUnknown;
   return {is_open ? Verdict::kInconclusive : Verdict::kPass,
           known ? Verdict::kExpectedFail : Verdict::kFail};
@@ -65,7 +65,8 @@ Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing) {
 
 std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
                                         const std::vector<FixedCase>& fixed,
-                                        const Weighing& weighing, const TargetInfo& target) {
+                                        const ObservationJudge& observation_judge,
+                                        const TargetInfo& target) {
   std::map<std::string_view, std::vector<SituationTally>> by_clause;
   for (const SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
@@ -77,15 +78,15 @@ std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
   int64_t number = 0;
   for (const FixedCase& one : fixed) {
     if (!one.seen) continue;
-    const Judgement judgement = JudgementOf(one, weighing);
+    const Judgement judgement = JudgementOf(one, observation_judge);
     TallyOf(one.seen->situation, by_clause[one.clause])
-        .Add(number++, *one.seen, judgement, weighing.Fails(judgement));
+        .Add(number++, *one.seen, judgement, observation_judge.Fails(judgement));
   }
   std::vector<SituationMet> all;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     const std::ptrdiff_t first = std::ssize(all);
     for (const SituationTally& tally : by_clause[clause.id]) {
-      all.push_back(MetOf(clause, tally, weighing, target));
+      all.push_back(MetOf(clause, tally, observation_judge, target));
     }
     std::sort(all.begin() + first, all.end(),
               [](const auto& a, const auto& b) { return a.situation < b.situation; });

@@ -1,6 +1,6 @@
 // Collects what all properties of a check saw of each situation of each clause.
 //
-//   for (const SituationMet& met : SituationsMet(jobs, fixed, weighing, info)) ...
+//   for (const SituationMet& met : SituationsMet(jobs, fixed, observation_judge, info)) ...
 #pragma once
 
 #include <vector>
@@ -14,13 +14,14 @@ namespace cmapsim {
 inline namespace search {
 
 // Returns the verdicts of a fixed case that has an observation.
-[[nodiscard]] Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing);
+[[nodiscard]] Judgement JudgementOf(const FixedCase& fixed,
+                                    const ObservationJudge& observation_judge);
 
 // Sorted by clause in the register's order, then by situation id. Fixed cases without an
 // observation are left out.
 [[nodiscard]] std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
                                                       const std::vector<FixedCase>& fixed,
-                                                      const Weighing& weighing,
+                                                      const ObservationJudge& observation_judge,
                                                       const TargetInfo& target);
 
 }  // namespace search

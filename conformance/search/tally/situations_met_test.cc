@@ -18,7 +18,7 @@ bool IsMendedAfterTenKept(std::vector<std::string> accepted) {
   FixedCase kept;
   kept.clause = kClause;
   kept.seen = Seen(kClause, Conformity::kConforms, "kept");
-  const auto met = SituationsMet({}, std::vector(10, kept), Weighing(expectations, {}), {});
+  const auto met = SituationsMet({}, std::vector(10, kept), ObservationJudge(expectations, {}), {});
   return met.size() == 1 && met[0].mended;
 }
 

@@ -68,22 +68,22 @@ std::string Describe(const Observation& seen) {
   return text + (seen.adds_to_outcome ? seen.outcome + ": " : "") + seen.detail;
 }
 
-bool Weighing::Fails(const Judgement& judgement) const {
+bool ObservationJudge::Fails(const Judgement& judgement) const {
   return IsFinding(judgement.documented) ||
          (expectations_.compatible && IsFinding(judgement.compatible));
 }
 
-bool Weighing::MustRepeat(const Observation& seen, const Judgement& judgement) const {
+bool ObservationJudge::MustRepeat(const Observation& seen, const Judgement& judgement) const {
   return real_time_ && Fails(judgement) && RestsOnTime(seen);
 }
 
-const Expectation* Weighing::ExpectationFor(const Observation& seen) const {
+const Expectation* ObservationJudge::ExpectationFor(const Observation& seen) const {
   const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
   const bool holds = known != nullptr && !known->IsMendedIn(build_);
   return holds && known->Accepts(seen.outcome) ? known : nullptr;
 }
 
-std::string Weighing::NoteOn(const Observation& seen) const {
+std::string ObservationJudge::NoteOn(const Observation& seen) const {
   const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
   if (known == nullptr) return {};
   if (known->Accepts(seen.outcome)) {
@@ -108,7 +108,8 @@ void SituationTally::Meet(int64_t case_index, const Observation& seen) {
   if (OutcomeTally* one = RoomFor(seen.outcome, outcomes, false)) one->cases.Add(case_index);
 }
 
-void SituationTally::Weigh(const std::string& outcome, const Judgement& judgement, bool fails) {
+void SituationTally::AddVerdicts(const std::string& outcome, const Judgement& judgement,
+                                 bool fails) {
   Worsen(worst, judgement);
   if (OutcomeTally* one = fails ? RoomFor(outcome, outcomes, true) : nullptr) {
     one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
@@ -117,7 +118,7 @@ void SituationTally::Weigh(const std::string& outcome, const Judgement& judgemen
 
 void SituationTally::Add(int64_t case_index, const Observation& seen, const Judgement& judgement,
                          bool fails) {
-  Weigh(seen.outcome, judgement, fails);
+  AddVerdicts(seen.outcome, judgement, fails);
   Meet(case_index, seen);
   if (fails) failing.Add(case_index);
 }
@@ -180,8 +181,8 @@ std::vector<DispatchCellMet> DispatchTable::CellsOf(int32_t mode) const {
   return met;
 }
 
-bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& weighing,
-                const Step* step) {
+bool Tally::Add(int64_t case_index, const Observation& seen,
+                const ObservationJudge& observation_judge, const Step* step) {
   ClauseTally& tally = clauses_[seen.clause];
   ++(seen.conformity == Conformity::kUnknown ? tally.result.unknown : tally.result.cases);
   if ((seen.struck & (Bit(DispatchRow::kSignal) | Bit(DispatchRow::kError))) != 0)
@@ -191,9 +192,9 @@ bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& wei
     const std::string_view code = DispatchErrorIn(seen.outcome);
     if (!code.empty()) dispatch_errors_[{step->mode, code}].Add(case_index);
   }
-  const Judgement judgement = weighing.Of(seen);
+  const Judgement judgement = observation_judge.Of(seen);
   SituationTally& situation = TallyOf(seen.situation, tally.situations);
-  if (weighing.MustRepeat(seen, judgement)) {
+  if (observation_judge.MustRepeat(seen, judgement)) {
     situation.Meet(case_index, seen);
     ToRepeat& findings = tally.to_repeat;
     Worsen(findings.worst, judgement);
@@ -202,7 +203,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& wei
     }
     return false;
   }
-  const bool fails = weighing.Fails(judgement);
+  const bool fails = observation_judge.Fails(judgement);
   situation.Add(case_index, seen, judgement, fails);
   dispatch_table_.Add(case_index, seen, judgement);
   const Verdict gravity = Worse(judgement.documented, judgement.compatible);
@@ -211,10 +212,10 @@ bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& wei
     tally.result.situation = kUsualSituation;
     tally.result.detail.clear();
   } else if (graver) {
-    TellOf(seen, fails ? weighing.NoteOn(seen) : "", tally.result);
+    TellOf(seen, fails ? observation_judge.NoteOn(seen) : "", tally.result);
   }
   const bool wanted = gravity == Verdict::kExpectedFail && (graver || tally.evidence.empty());
-  if (const Expectation* known = wanted ? weighing.ExpectationFor(seen) : nullptr) {
+  if (const Expectation* known = wanted ? observation_judge.ExpectationFor(seen) : nullptr) {
     if (tally.evidence.empty()) tally.evidence = known->evidence;
     if (graver) tally.result.reason = known->reason;
   }
@@ -274,7 +275,7 @@ void Tally::Confirm(std::string_view clause, const Failing& shown, const std::st
   const Judgement& found = tally.to_repeat.worst;
   Worsen(tally.result, found);
   dispatch_table_.Add(shown.case_index, shown.seen, found);
-  TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, found, true);
+  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen.outcome, found, true);
   NoteCause({&shown.seen});
   if (tally.first_failing) return;
   tally.first_failing = shown;
@@ -285,7 +286,7 @@ void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
-  TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, flaky, false);
+  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen.outcome, flaky, false);
   dispatch_table_.Add(shown.case_index, shown.seen, flaky);
   if (Worsen(tally.result, flaky)) TellOf(shown.seen, note, tally.result);
 }

@@ -25,14 +25,14 @@ namespace cmapsim {
 inline namespace search {
 
 // Judges observations for one target.
-class Weighing {
+class ObservationJudge {
  public:
   // `real_time`: the target runs on the machine's clock, where a finding may rest on time alone.
-  Weighing(const Expectations& expectations, TestedVersions build, bool real_time = false)
+  ObservationJudge(const Expectations& expectations, TestedVersions build, bool real_time = false)
       : expectations_(expectations), build_(std::move(build)), real_time_(real_time) {}
 
   [[nodiscard]] Judgement Of(const Observation& seen) const {
-    return Weigh(seen, expectations_, build_);
+    return JudgementOf(seen, expectations_, build_);
   }
   // Tells whether this is a finding. A target that does not claim compatibility is judged only by
   // the documented verdict.
@@ -102,7 +102,7 @@ struct SituationTally {
   // Counts the situation as met. That is all for a finding that must be seen again.
   void Meet(int64_t case_index, const Observation& seen);
   // Enters the verdicts of an outcome. `fails`: it is a finding.
-  void Weigh(const std::string& outcome, const Judgement& judgement, bool fails);
+  void AddVerdicts(const std::string& outcome, const Judgement& judgement, bool fails);
   // Does both.
   void Add(int64_t case_index, const Observation& seen, const Judgement& judgement, bool fails);
   // `later` has cases that come after these.
@@ -162,7 +162,7 @@ class Tally {
  public:
   // `step` is the judged step of the plan, or null. Returns true for a finding that counts at once,
   // and false for one that must be seen again.
-  bool Add(int64_t case_index, const Observation& seen, const Weighing& weighing,
+  bool Add(int64_t case_index, const Observation& seen, const ObservationJudge& observation_judge,
            const Step* step = nullptr);
   // `later` has cases that come after these. Returns the clauses that fail for the first time.
   std::vector<std::string_view> Merge(Tally later);

@@ -21,12 +21,12 @@ class Tallies : public testing::Test {
  protected:
   Tally Of(int64_t first_case, const std::vector<Observation>& observations) const {
     Tally tally;
-    for (const Observation& seen : observations) tally.Add(first_case++, seen, weighing_);
+    for (const Observation& seen : observations) tally.Add(first_case++, seen, observation_judge_);
     return tally;
   }
 
   const Expectations known_ = Known();
-  const Weighing weighing_{known_, {}};
+  const ObservationJudge observation_judge_{known_, {}};
   const Observation pass_ = Seen(kClause, Conformity::kConforms, "CS_OK");
   const Observation fail_ = Seen(kClause, Conformity::kDeparts, "CS_ERR_LIBRARY");
   const Observation other_fail_ = Seen(kClause, Conformity::kDeparts, "CS_ERR_ACCESS");
@@ -74,9 +74,9 @@ TEST_F(Tallies, MergedEqualOneTallyOfAllCases) {
 
 TEST_F(Tallies, CountTheCasesOfEachSituationAndNotItsObservations) {
   Tally tally;
-  for (const Observation& seen : {pass_, pass_, expected_}) tally.Add(1, seen, weighing_);
+  for (const Observation& seen : {pass_, pass_, expected_}) tally.Add(1, seen, observation_judge_);
   Tally later;
-  for (const Observation& seen : {fail_, fail_, pass_}) later.Add(2, seen, weighing_);
+  for (const Observation& seen : {fail_, fail_, pass_}) later.Add(2, seen, observation_judge_);
   tally.Merge(later);
   const std::vector<SituationTally>& met = tally.clauses().at(kClause).situations;
   ASSERT_EQ(met.size(), 2U);
@@ -92,23 +92,23 @@ TEST_F(Tallies, CountTheCasesOfEachSituationAndNotItsObservations) {
 TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
   Tally tally;
   for (int i = 0; i < 100; ++i)
-    tally.Add(i, Seen(kClause, Conformity::kConforms, std::to_string(i)), weighing_);
+    tally.Add(i, Seen(kClause, Conformity::kConforms, std::to_string(i)), observation_judge_);
   const SituationTally& met = tally.clauses().at(kClause).situations.at(0);
   EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
   EXPECT_EQ(met.outcomes.front().outcome, "0");
   EXPECT_EQ(met.cases.count, 100);
-  tally.Add(100, Seen(kClause, Conformity::kDeparts, "wrong"), weighing_);
+  tally.Add(100, Seen(kClause, Conformity::kDeparts, "wrong"), observation_judge_);
   EXPECT_EQ(met.outcomes.back().outcome, "wrong") << "but each finding";
   EXPECT_EQ(met.outcomes.back().cases.count, 1);
 }
 
 TEST_F(Tallies, ATargetWithoutAClaimOfCompatibilityMayDiffer) {
   const Judgement only_incompatible = {Verdict::kPass, Verdict::kFail};
-  EXPECT_TRUE(weighing_.Fails(only_incompatible));
+  EXPECT_TRUE(observation_judge_.Fails(only_incompatible));
   Expectations modest = known_;
   modest.compatible = false;
-  EXPECT_FALSE(Weighing(modest, {}).Fails(only_incompatible));
-  EXPECT_TRUE(Weighing(modest, {}).Fails({Verdict::kUnexpectedPass, Verdict::kPass}));
+  EXPECT_FALSE(ObservationJudge(modest, {}).Fails(only_incompatible));
+  EXPECT_TRUE(ObservationJudge(modest, {}).Fails({Verdict::kUnexpectedPass, Verdict::kPass}));
 }
 
 }  // namespace

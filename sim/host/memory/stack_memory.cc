@@ -125,7 +125,7 @@ __attribute__((noinline)) void StackMemory::ForgetBelow() {
       (reinterpret_cast<uintptr_t>(__builtin_frame_address(0)) - kShallow) / kPageSize * kPageSize;
   if (watches_) {
     Clear(PageOf(end));
-    Weigh(PageOf(end));
+    ReleasePagesIfWorthIt(PageOf(end));
     ForgetUpToHere(end);
   } else {
     // The mapping may end earlier. The part beyond was never used.
@@ -143,7 +143,7 @@ void StackMemory::Clear(size_t end) {
 // Decides whether to give pages back. That costs two system calls and the faults of the next cases.
 // Keeping the pages of one odd case costs their clearing in every other case. If most cases are
 // deep, giving back does not help, so it happens half as often each time.
-void StackMemory::Weigh(size_t end) {
+void StackMemory::ReleasePagesIfWorthIt(size_t end) {
   faults_ = 0;
   ++cases_;
   const size_t cleared = noted_count_ - (kPages - end);

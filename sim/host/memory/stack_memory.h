@@ -72,7 +72,7 @@ class StackMemory {
   static constexpr int64_t kPatience = 8192;  // cleared pages that cost as much as giving back
 
   void Clear(size_t end);
-  void Weigh(size_t end);
+  void ReleasePagesIfWorthIt(size_t end);
   void GiveBack(size_t end);
   [[nodiscard]] bool Unprotect(size_t first, size_t last);
   [[nodiscard]] size_t PageOf(uintptr_t address) const { return (address - begin_) / kPage; }

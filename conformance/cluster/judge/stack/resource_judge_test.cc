@@ -186,7 +186,7 @@ TEST(FailureTable, TellsOneFencingOnce) {
   EXPECT_EQ(RowOf(three).course, "a fences c");
 }
 
-TEST(FailureTable, TellsWhatFollowsAWishToFence) {
+TEST(FailureTable, TellsWhatFollowsAWantedFencing) {
   MadeUpCluster wants = ClusterWithVip(2).Event(5, "a", ev::FenceWanted{1});
   EXPECT_EQ(RowOf(MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so");

@@ -12,8 +12,8 @@ QuorumModel::QuorumModel(Voting voting, Nanos grace)
     : voting_(std::move(voting)),
       grace_(grace),
       voters_(voting_.features.ids.size()),
-      floor_(voting_.expected()),
-      ceiling_(floor_) {}
+      least_expected_(voting_.expected()),
+      most_expected_(least_expected_) {}
 
 std::vector<int> QuorumModel::Each(NodeSet nodes) const {
   std::vector<int> each;
@@ -25,11 +25,11 @@ std::vector<int> QuorumModel::Each(NodeSet nodes) const {
 
 void QuorumModel::Pass(Nanos now) {
   if (std::exchange(now_, now) == now) return;
-  LowerFloor();
+  LowerLeastExpected();
   // Each daemon applies two_node by itself, but must tell the others of new votes.
   const bool is_local = next_ && next_->two_node != voting_.two_node &&
-                        next_->votes == voting_.votes && next_->expected() == ceiling_ &&
-                        floor_ == ceiling_ && next_->unlisted == voting_.unlisted;
+                        next_->votes == voting_.votes && next_->expected() == most_expected_ &&
+                        least_expected_ == most_expected_ && next_->unlisted == voting_.unlisted;
   AdoptReload(is_local ? 5 * kLogDelay : grace_);
   SettleTouched();
 }
@@ -56,7 +56,7 @@ void QuorumModel::Start(int node) {
   running_ |= Only(node);
   fresh_ |= Only(node);
   counted_ |= Only(node);
-  ceiling_ = std::max(ceiling_, voting_.VotesOf(counted_));
+  most_expected_ = std::max(most_expected_, voting_.VotesOf(counted_));
   Spread();
 }
 
@@ -84,10 +84,10 @@ void QuorumModel::Enter(int node, Phase phase) {
   Touch(node);
   voter.is_ready = phase == Phase::kReady;
   if (voter.settled && !voter.settled->until) voter.settled->until = now_;
-  if (phase == Phase::kReady) voter.untold_since.reset();
+  if (phase == Phase::kReady) voter.unreported_since.reset();
   if (phase != Phase::kMembership) return;
   ++voter.rings;
-  voter.untold_since = voter.untold_since.value_or(now_);
+  voter.unreported_since = voter.unreported_since.value_or(now_);
   window_begin_ = window_begin_.value_or(now_);
 }
 
@@ -139,22 +139,23 @@ void QuorumModel::Spread() {
   for (NodeSet before = 0; std::exchange(before, fresh_) != fresh_;) {
     for (const int node : Each(fresh_)) {
       const NodeSet met = (At(node).reach & running_) | Only(node);
-      const bool has_all = voting_.VotesOf(met) + voting_.features.device_votes >= floor_;
+      const bool has_all = voting_.VotesOf(met) + voting_.features.device_votes >= least_expected_;
       if (has_all || (met & ~fresh_) != 0) fresh_ &= ~Only(node);
     }
   }
 }
 
-void QuorumModel::LowerFloor() {
+void QuorumModel::LowerLeastExpected() {
   const Nanos window = voting_.features.window - kLogDelay;
   if (!voting_.features.last_man_standing || !window_begin_ || now_ < *window_begin_ + window) {
     return;
   }
   for (const int node : Each(running_)) {
     const Voter& voter = At(node);
-    if (voter.quorate) floor_ = std::min<int64_t>(floor_, std::popcount(voter.members));
+    if (voter.quorate)
+      least_expected_ = std::min<int64_t>(least_expected_, std::popcount(voter.members));
     // A whole window may have passed in a membership of which no client has heard.
-    if (voter.untold_since && now_ >= *voter.untold_since + window) floor_ = 1;
+    if (voter.unreported_since && now_ >= *voter.unreported_since + window) least_expected_ = 1;
   }
 }
 
@@ -173,23 +174,24 @@ void QuorumModel::AdoptReload(Nanos grace) {
     has_new_votes = has_new_votes || before != after;
   }
   if (has_new_votes || voting_.features.tracking) {
-    ceiling_ = std::max({ceiling_, seen, next_->expected()});
+    most_expected_ = std::max({most_expected_, seen, next_->expected()});
   } else {
     counted_ = running_;
-    ceiling_ = std::max(next_->expected(), next_->VotesOf(running_));
+    most_expected_ = std::max(next_->expected(), next_->VotesOf(running_));
   }
-  floor_ = voting_.features.tracking ? std::min(floor_, next_->expected()) : next_->expected();
+  least_expected_ =
+      voting_.features.tracking ? std::min(least_expected_, next_->expected()) : next_->expected();
   voting_ = *std::exchange(next_, std::nullopt);
   fresh_ = 0;
   for (const int node : Each(running_)) At(node).settled.reset();
   touched_ = running_;
-  LowerFloor();
+  LowerLeastExpected();
 }
 
 Standing QuorumModel::LooseStanding(NodeSet members) const {
   return {.members = members,
-          .least = std::max(floor_, voting_.VotesOf(members)),
-          .most = ceiling_ + voting_.features.device_votes,
+          .least = std::max(least_expected_, voting_.VotesOf(members)),
+          .most = most_expected_ + voting_.features.device_votes,
           .is_fresh = (members & ~fresh_) == 0};
 }
 
@@ -205,7 +207,7 @@ void QuorumModel::Settle(NodeSet members) {
     if (voter.settled != settled || voter.rings != 0) settled.reset();
   }
   if (members == running_ && leaving_ == 0 && voting_.VotesOf(members) >= voting_.expected()) {
-    floor_ = std::max(floor_, voting_.expected());
+    least_expected_ = std::max(least_expected_, voting_.expected());
     downscales_ = false;
     // A tie does not begin a new window, so an earlier one may still end in it.
     if (!voting_.features.tie_breaker) window_begin_.reset();

@@ -71,7 +71,7 @@ class QuorumModel {
     NodeSet members = 0;
     bool quorate = false;
     Nanos changed_at = 0;
-    std::optional<Nanos> untold_since = {};  // start of its first unreported membership
+    std::optional<Nanos> unreported_since = {};  // start of its first unreported membership
     std::shared_ptr<Settled> settled = {};
     int rings = 0;  // memberships entered since `settled`
   };
@@ -83,7 +83,7 @@ class QuorumModel {
   void Touch(int node);
   void Unsettle();
   void Spread();
-  void LowerFloor();
+  void LowerLeastExpected();
   void AdoptReload(Nanos grace);
   void SettleTouched();
   void Settle(NodeSet members);
@@ -101,8 +101,8 @@ class QuorumModel {
   NodeSet touched_ = 0;  // nodes that have changed since they were last judged as settled
   NodeSet counted_ = 0;  // nodes whose votes somebody may expect
   // The lower and upper bound of the expected votes of all nodes.
-  int64_t floor_;
-  int64_t ceiling_;
+  int64_t least_expected_;
+  int64_t most_expected_;
   // When a window of last_man_standing may have begun.
   std::optional<Nanos> window_begin_;
   bool downscales_ = false;
