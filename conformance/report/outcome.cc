@@ -87,10 +87,10 @@ std::string Skipped(Reports reports) {
 }
 
 // Returns the options that make the check smaller than usual: "--clause=cmap_set.* --cases=5".
-std::string HowLittle(const Asking& asking) {
+std::string HowLittle(const CheckScope& scope) {
   std::string text;
-  if (asking.clause_glob != "*") text = "--clause=" + asking.clause_glob;
-  if (asking.few_cases > 0) AddListed(text, "--cases=" + std::to_string(asking.few_cases), " ");
+  if (scope.clause_glob != "*") text = "--clause=" + scope.clause_glob;
+  if (scope.few_cases > 0) AddListed(text, "--cases=" + std::to_string(scope.few_cases), " ");
   return text;
 }
 
@@ -111,12 +111,12 @@ std::vector<std::string> LackedByAny(Reports reports) {
 }
 
 // Returns the first line of why the check is not complete. Empty: it is.
-std::string Undone(Reports reports, const Asking& asking) {
+std::string Undone(Reports reports, const CheckScope& scope) {
   std::string why;
   for (const TargetReport& report : reports) {
     if (why.empty()) why = report.problem;
   }
-  if (why.empty()) why = asking.undone;
+  if (why.empty()) why = scope.undone;
   for (const TargetReport& report : reports) {
     if (why.empty() && !report.unprepared.empty()) why = "not prepared: " + report.unprepared;
   }
@@ -124,17 +124,17 @@ std::string Undone(Reports reports, const Asking& asking) {
 }
 
 // The result of a check with fewer cases than evidence needs, because the user asked for few.
-Outcome NoDifference(Reports reports, const Asking& asking, size_t lacking) {
+Outcome NoDifference(Reports reports, const CheckScope& scope, size_t lacking) {
   const std::string_view each = reports.size() > 1 ? " of each target" : "";
   return {0, fmt::format("no difference in {}{}; {} {} more for evidence{}",
-                         Count(asking.few_cases, "case"), each, Count(lacking, "clause"),
+                         Count(scope.few_cases, "case"), each, Count(lacking, "clause"),
                          lacking == 1 ? "needs" : "need",
-                         asking.clause_glob == "*" ? "" : " (" + HowLittle(asking) + ")")};
+                         scope.clause_glob == "*" ? "" : " (" + HowLittle(scope) + ")")};
 }
 
-Outcome ResultOf(Reports reports, const Asking& asking) {
+Outcome ResultOf(Reports reports, const CheckScope& scope) {
   const std::vector<std::string> failing = FailingClauses(reports);
-  const std::string undone = Undone(reports, asking);
+  const std::string undone = Undone(reports, scope);
   if (!failing.empty()) {
     return {1, fmt::format("does not conform: {}: {}{}", Count(failing.size(), "clause"),
                            Few(failing, kClausesNamed),
@@ -149,8 +149,8 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
     return {2, "not complete: nearly each case needs cmap_initialize"};
   }
   const size_t judged = ClausesWith(reports, IsJudged).size();
-  const std::string few = HowLittle(asking);
-  if (judged == 0 && asking.shard.index == 0 && !few.empty()) {
+  const std::string few = HowLittle(scope);
+  if (judged == 0 && scope.shard.index == 0 && !few.empty()) {
     // For example, a clause needs a real daemon, or promises nothing.
     return {2, "nothing was judged (" + few + ")" + LeftOut(": ", reports, {})};
   }
@@ -158,15 +158,15 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/false); lacking > 0) {
-    return NoDifference(reports, asking, lacking);
+    return NoDifference(reports, scope, lacking);
   }
-  if (asking.shard.index > 0) {
+  if (scope.shard.index > 0) {
     return {0, fmt::format("conforms in this share of the cases (shard {} of {}); the first shard "
                            "checks the evidence",
-                           asking.shard.index + 1, asking.shard.total)};
+                           scope.shard.index + 1, scope.shard.total)};
   }
   if (!few.empty()) {
-    const size_t asked = ClauseRegister::Get().Match(asking.clause_glob).size();
+    const size_t asked = ClauseRegister::Get().Match(scope.clause_glob).size();
     return {0, fmt::format("conforms in what was asked: {} of {} judged, {} left out ({}){}",
                            judged, Count(asked, "clause"),
                            ClauseRegister::Get().clauses().size() - judged, few, Skipped(reports))};
@@ -176,8 +176,8 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
 
 }  // namespace
 
-Outcome OutcomeOf(Reports reports, const Asking& asking) {
-  Outcome outcome = ResultOf(reports, asking);
+Outcome OutcomeOf(Reports reports, const CheckScope& scope) {
+  Outcome outcome = ResultOf(reports, scope);
   outcome.line += CasesLeftOut(reports);
   if (const auto functions = LackedByAny(reports); !functions.empty()) {
     outcome.line += "; not offered: " + Few(functions, kClausesNamed);

@@ -29,7 +29,7 @@ namespace cmapsim {
 inline namespace report {
 
 // The user's options that limit what the check can prove.
-struct Asking {
+struct CheckScope {
   std::string clause_glob = "*";
   // The number of --cases, if some target would run more without this option. Otherwise 0.
   int64_t few_cases = 0;
@@ -45,7 +45,7 @@ struct CheckResults {
   std::vector<TargetReport> reports = {};
   // What was not done, each with the reason: "live: skipped: no corosync found; ..."
   std::vector<std::string> skipped = {};
-  Asking asking = {};
+  CheckScope scope = {};
   Identity identity = {};
 };
 
@@ -64,7 +64,7 @@ struct Outcome {
   return has_finding ? 1 : is_complete ? 0 : 2;
 }
 
-[[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const Asking& asking);
+[[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const CheckScope& scope);
 
 // One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen too
 // rarely: 3 characters". Names at most `parts` of its parts, and then the number of the others; 0:

@@ -16,8 +16,8 @@ TargetReport Judged(Verdict verdict, int64_t cases, std::vector<search::Lacking>
   return report;
 }
 
-Outcome Sum(const std::vector<TargetReport>& reports, const Asking& asking = {}) {
-  return OutcomeOf(reports, asking);
+Outcome Sum(const std::vector<TargetReport>& reports, const CheckScope& scope = {}) {
+  return OutcomeOf(reports, scope);
 }
 
 const search::Lacking kFew = {"cmap_get.value", 1, {}};

@@ -65,7 +65,7 @@ class Summary {
       }
     }
     if (fails_ && !check_.identity.command.empty()) WriteNext();
-    if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.asking).line + "\n";
+    if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.scope).line + "\n";
     return WrapLines(out_, options_.width);
   }
 
@@ -105,7 +105,7 @@ class Summary {
   }
 
   void WriteModes() {
-    const bool is_asked = check_.asking.clause_glob != "*";
+    const bool is_asked = check_.scope.clause_glob != "*";
     const std::string table =
         is_asked ? FormatDispatchCounts(reports_, options_) + "\n" + FormatDispatchCauses(reports_)
                  : FormatDispatchVerdicts(reports_, fails_, options_);
@@ -162,7 +162,7 @@ class Summary {
   }
 
   void WriteUnmet() {
-    if (check_.asking.clause_glob != "*" || reports_.empty()) return;
+    if (check_.scope.clause_glob != "*" || reports_.empty()) return;
     const SituationCoverage coverage = CoverageOf(reports_);
     out_ +=
         fmt::format("situations: {} of {} met", coverage.all - coverage.unmet.size(), coverage.all);
@@ -175,7 +175,7 @@ class Summary {
 
   // Tells whether the check had as many cases as usual, and finished.
   [[nodiscard]] bool IsWhole() const {
-    return check_.asking.few_cases == 0 &&
+    return check_.scope.few_cases == 0 &&
            std::ranges::all_of(reports_,
                                [](const TargetReport& report) { return report.problem.empty(); });
   }

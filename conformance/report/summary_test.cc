@@ -164,7 +164,7 @@ TEST(Summary, NamesNoUnmetSituationsIfTheCheckWasCutShort) {
   TargetReport report = Named("t, simulated, shm");
   report.problem = "interrupted";
   EXPECT_FALSE(Has(SummaryOf({report}), "no case reached: "));
-  const CheckResults few = {.reports = {Named("t, simulated, shm")}, .asking = {.few_cases = 20}};
+  const CheckResults few = {.reports = {Named("t, simulated, shm")}, .scope = {.few_cases = 20}};
   EXPECT_FALSE(Has(FormatSummary(few), "no case reached: "));
 }
 

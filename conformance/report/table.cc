@@ -43,8 +43,8 @@ bool IsToldInFull(const Result& result) {
 
 class Table {
  public:
-  Table(const TargetReport& report, const Asking& asking, const TextOptions& options)
-      : report_(report), asking_(asking), options_(options) {
+  Table(const TargetReport& report, const CheckScope& scope, const TextOptions& options)
+      : report_(report), scope_(scope), options_(options) {
     for (const Result& result : report.results) Enter(result);
     for (const Result& result : report.results) {
       if (result.property.empty() && !IsNotOffered(result)) EnterDerived(result);
@@ -288,13 +288,13 @@ class Table {
     }
     // The text above and the last line name the clauses that fail.
     const std::string line =
-        IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, asking_).line;
+        IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, scope_).line;
     out_ += fmt::format("  {}: {}\n", report_.target.name, line);
     if (!report_.problem.empty()) out_ += "  not complete: " + report_.problem + "\n";
   }
 
   const TargetReport& report_;
-  const Asking& asking_;
+  const CheckScope& scope_;
   const TextOptions& options_;
   std::vector<Row> rows_;
   std::vector<std::string> offered_;
@@ -309,17 +309,17 @@ class Table {
 }  // namespace
 
 std::string FormatTable(const CheckResults& check, const TextOptions& options) {
-  const auto& [reports, skipped, asking, identity] = check;
+  const auto& [reports, skipped, scope, identity] = check;
   std::string text = identity.files.empty() ? "" : FormatIdentity(identity);
   for (const TargetReport& report : reports) {
-    AddListed(text, Table(report, asking, options).Text(), "\n");
+    AddListed(text, Table(report, scope, options).Text(), "\n");
   }
   const std::string unmet = fmt::format("{}", fmt::join(CoverageOf(reports).unmet, ", "));
-  if (asking.clause_glob == "*" && !unmet.empty() && !reports.empty()) {
+  if (scope.clause_glob == "*" && !unmet.empty() && !reports.empty()) {
     text += "\nsituations that no case reached: " + InRed(unmet, options) + "\n";
   }
   for (const std::string& line : skipped) AddListed(text, line + "\n", "\n");
-  if (!reports.empty()) text += "\n" + OutcomeOf(reports, asking).line + "\n";
+  if (!reports.empty()) text += "\n" + OutcomeOf(reports, scope).line + "\n";
   return WrapLines(text, options.width);
 }
 

@@ -2,7 +2,7 @@
 // case, the check leaves the other cases out.
 //
 //   Cost cost;                      // of one run of cases
-//   cost.Add(trace, target.AwaitUpkeep(), options);
+//   cost.Add(trace, target.AwaitCleanUp(), options);
 //   if (cost.EndsRun()) ...         // skip the rest of this run
 //   budget.Spend(job, cost);        // the budget of the whole search, in the order of the cases
 //   if (budget.IsSpent(job)) ...    // skip all later cases of the job
@@ -48,14 +48,14 @@ struct Cost {
 
   // Adds one case. `recorded`: an expectation says that the library ends like this. Such deaths do
   // not count, because each of these cases is evidence.
-  void Add(std::string_view trace, const Upkeep& upkeep, const GenerateOptions& where,
+  void Add(std::string_view trace, const LostDaemons& lost_daemons, const GenerateOptions& where,
            bool recorded = false) {
-    if (const int64_t lost = upkeep.daemons_ended + upkeep.daemons_stuck; lost > 0) {
-      ms += kDaemon + upkeep.daemons_stuck * kStall;
+    if (const int64_t lost = lost_daemons.daemons_ended + lost_daemons.daemons_stuck; lost > 0) {
+      ms += kDaemon + lost_daemons.daemons_stuck * kStall;
       lost_daemons += lost;
       ++costly;
     }
-    ms += upkeep.daemons_spoilt * kDaemon;
+    ms += lost_daemons.daemons_refusing * kDaemon;
     const auto ending = EndingOf(trace);
     if (!ending) return;
     const auto is = [&ending](EndingKind kind) { return ending->kind == kind; };

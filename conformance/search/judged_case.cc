@@ -12,9 +12,9 @@ namespace {
 
 // Returns how the service broke down where no trace shows it. Empty: it did not. In real time a
 // daemon that does not answer may only be slow.
-std::string_view LostBy(const Upkeep& upkeep, bool in_world) {
-  if (upkeep.ended_by[0] != '\0') return upkeep.ended_by.data();
-  return in_world && upkeep.daemons_stuck > 0 ? EndingName(EndingKind::kHang) : "";
+std::string_view LostBy(const LostDaemons& lost_daemons, bool in_world) {
+  if (lost_daemons.ended_by[0] != '\0') return lost_daemons.ended_by.data();
+  return in_world && lost_daemons.daemons_stuck > 0 ? EndingName(EndingKind::kHang) : "";
 }
 
 }  // namespace
@@ -60,9 +60,9 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   } else {
     judged.unprepared = target.unprepared();
   }
-  judged.upkeep = target.AwaitUpkeep();
+  judged.lost_daemons = target.AwaitCleanUp();
   if (options.interrupted()) return Error(std::string(kInterrupted));
-  const std::string_view how = LostBy(judged.upkeep, where.in_world);
+  const std::string_view how = LostBy(judged.lost_daemons, where.in_world);
   // A lost service is reported only if the trace shows no failure, which would be nearer the cause.
   const auto fails = [&](const Observation& seen) {
     return observation_judge.Fails(observation_judge.Of(seen));

@@ -16,7 +16,7 @@ inline namespace search {
 struct JudgedCase {
   std::string_view trace;  // valid until the target's next run; empty: the case did not run
   std::vector<Observation> observations;
-  Upkeep upkeep;
+  LostDaemons lost_daemons;
   std::string unprepared;  // why the case did not run; empty: it did
 };
 

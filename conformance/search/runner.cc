@@ -320,7 +320,7 @@ class CheckRun {
         rerun.failing.push_back(std::move(seen));
     }
     Cost cost;
-    cost.Add(ran->trace, ran->upkeep, options_.generate);
+    cost.Add(ran->trace, ran->lost_daemons, options_.generate);
     rerun.costly = cost.ms > 0 || cost.EndsRun();
     return rerun;
   }

@@ -54,7 +54,7 @@ class FakeTarget : public Target {
     std::string_view ending = "finished";
     std::atomic<int> runs_until_breakdown{1'000'000};
     std::atomic<int> runs{0};
-    Upkeep upkeep = {};
+    LostDaemons lost_daemons = {};
     bool keep_plans = false;
     std::mutex mutex;
     std::multiset<std::string> plans;
@@ -82,7 +82,7 @@ class FakeTarget : public Target {
     trace_ = EndingLine(sum, behaviour_->ending);
     return trace_;
   }
-  [[nodiscard]] Upkeep AwaitUpkeep() override { return behaviour_->upkeep; }
+  [[nodiscard]] LostDaemons AwaitCleanUp() override { return behaviour_->lost_daemons; }
 
  private:
   std::shared_ptr<Behaviour> behaviour_;
@@ -465,7 +465,7 @@ TEST_F(Runs, StopTryingADaemonThatIsLostBetweenCases) {
   options_.cases = 2 * 640;
   options_.steered_cases = 100;
   options_.generate.live = true;
-  behaviour_->upkeep = {.daemons_stuck = 1};
+  behaviour_->lost_daemons = {.daemons_stuck = 1};
   const TargetReport report = Check();
   EXPECT_EQ(report.cases, 6) << "three of each property";
   EXPECT_EQ(report.cases_left_out, 2 * 640 - 6);
@@ -477,13 +477,13 @@ TEST_F(Runs, FailADaemonThatBreaksDownBetweenCases) {
   options_.clause_glob = "*";
   options_.shrink_limit = milliseconds{0};
   options_.generate.live = true;
-  behaviour_->upkeep = {.daemons_stuck = 1};
+  behaviour_->lost_daemons = {.daemons_stuck = 1};
   EXPECT_FALSE(IsBad(Check())) << "in real time it may only be slow";
   options_.generate.in_world = true;
   EXPECT_TRUE(IsBad(Check()));
-  behaviour_->upkeep = {.daemons_ended = 1};
+  behaviour_->lost_daemons = {.daemons_ended = 1};
   EXPECT_FALSE(IsBad(Check())) << "somebody killed it";
-  behaviour_->upkeep.ended_by = {"signal SIGABRT"};
+  behaviour_->lost_daemons.ended_by = {"signal SIGABRT"};
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, "cmap_initialize.returns", "sleeps/a").verdict, Verdict::kFail);
 }
@@ -509,7 +509,7 @@ TEST_F(Runs, SkipCasesOfASlowDaemonOnlyAfterAFailure) {
   EXPECT_EQ(cases("stall", Conformity::kConforms), 10 * 30) << "plans stop the service on purpose";
   EXPECT_EQ(cases("stall", Conformity::kDeparts), 20);
   EXPECT_EQ(cases("finished", Conformity::kDeparts), 10 * 30);
-  behaviour_->upkeep = {.daemons_ended = 1};
+  behaviour_->lost_daemons = {.daemons_ended = 1};
   EXPECT_EQ(cases("finished", Conformity::kConforms), 12) << "that is a failure by itself";
 }
 

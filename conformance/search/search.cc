@@ -99,7 +99,7 @@ class Searcher {
         done.unprepared = about_case(ran->unprepared);
       }
       const bool recorded = EndedAsRecorded(ran->observations, ran->trace);
-      done.cost.Add(ran->trace, ran->upkeep, options_.generate, recorded);
+      done.cost.Add(ran->trace, ran->lost_daemons, options_.generate, recorded);
       if (done.cost.EndsRun()) break;
     }
     return done;

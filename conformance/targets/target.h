@@ -57,10 +57,10 @@ struct TargetInfo {
 
 // Counts daemons that a live target lost outside of the client's run, while it set or restored
 // keys. No trace shows them.
-struct Upkeep {
-  int64_t daemons_ended = 0;   // by themselves
-  int64_t daemons_stuck = 0;   // replaced, because they no longer answered
-  int64_t daemons_spoilt = 0;  // replaced, because they refused to restore the keys
+struct LostDaemons {
+  int64_t daemons_ended = 0;     // by themselves
+  int64_t daemons_stuck = 0;     // replaced, because they no longer answered
+  int64_t daemons_refusing = 0;  // replaced, because they refused to restore the keys
   // How the last daemon ended by itself: "signal SIGABRT". Empty: none did, or it got SIGKILL.
   std::array<char, 32> ended_by = {};
 };
@@ -79,7 +79,7 @@ class Target {
   [[nodiscard]] virtual std::string unprepared() const { return {}; }
   // Waits until the target is ready for another run, and returns what the last one cost. Calling
   // this is optional, because the next Run waits too.
-  [[nodiscard]] virtual Upkeep AwaitUpkeep() { return {}; }
+  [[nodiscard]] virtual LostDaemons AwaitCleanUp() { return {}; }
 };
 
 }  // namespace targets

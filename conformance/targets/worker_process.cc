@@ -62,7 +62,7 @@ ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions optio
   return worker;
 }
 
-WorkerProcess::~WorkerProcess() { Bury(); }
+WorkerProcess::~WorkerProcess() { KillAndReap(); }
 
 ErrorOr<void> WorkerProcess::Launch() {
   if (mapping_ == nullptr) {
@@ -73,7 +73,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   (void)!ftruncate(log_.fd(), 0);
   signal_ = 0;
   ended_ = false;
-  in_upkeep_ = false;
+  is_cleaning_up_ = false;
   Shared(mapping_).trace_size = 0;
   int sockets[2];
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0) {
@@ -93,7 +93,7 @@ ErrorOr<void> WorkerProcess::Launch() {
                  ")" + (log.empty() ? "" : "\n" + log));
   }
   if (!message->starts_with('R')) {
-    Bury();
+    KillAndReap();
     return Refusal(*message);
   }
   information_ = message->substr(1);
@@ -126,29 +126,29 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   // After a broken reply a library may return addresses from its stack. Without randomization they
   // are the same in each process. If the kernel does not allow that, they can make traces differ.
   const int before = personality(kAskPersonality);
-  if (options_.watch_calls && before != -1) {
+  if (options_.is_simulated && before != -1) {
     personality(static_cast<unsigned long>(before) | ADDR_NO_RANDOMIZE);
   }
   auto pid = Spawn({.words = std::move(words),
                     .variables = std::move(variables),
                     .descriptors = std::move(descriptors),
-                    .own_group = options_.watch_calls});
-  if (options_.watch_calls && before != -1) personality(static_cast<unsigned long>(before));
+                    .own_group = options_.is_simulated});
+  if (options_.is_simulated && before != -1) personality(static_cast<unsigned long>(before));
   return pid;
 }
 
 // A simulated worker dies with the thread that started it. So another thread cannot rely on it,
 // unless the main thread started it.
 bool WorkerProcess::IsOfAnotherThread() const {
-  return options_.watch_calls && launcher_ != getpid() && launcher_ != gettid();
+  return options_.is_simulated && launcher_ != getpid() && launcher_ != gettid();
 }
 
-void WorkerProcess::Bury() {
+void WorkerProcess::KillAndReap() {
   if (control_fd_ >= 0) close(control_fd_);
   control_fd_ = -1;
   if (pid_ > 0) {
     // A live worker cleans up when the socket closes. A simulated one has nothing to clean up.
-    if (options_.watch_calls || !EndsByItself()) kill(pid_, SIGKILL);
+    if (options_.is_simulated || !EndsByItself()) kill(pid_, SIGKILL);
     Collect();
   }
 }
@@ -167,7 +167,7 @@ bool WorkerProcess::EndsByItself() const {
         info.si_pid != 0) {
       return true;
     }
-    const bool hangs = options_.watch_calls
+    const bool hangs = options_.is_simulated
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : looks >= kLiveLooks;
     if (hangs || (WasInterrupted() && looks >= kInterruptedLooks)) return false;
@@ -179,7 +179,7 @@ bool WorkerProcess::EndsByItself() const {
 int WorkerProcess::Collect() {
   siginfo_t info = {};
   waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOWAIT);
-  if (options_.watch_calls) kill(-pid_, SIGKILL);
+  if (options_.is_simulated) kill(-pid_, SIGKILL);
   return AwaitEnd(std::exchange(pid_, -1));
 }
 
@@ -220,7 +220,7 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     if (debugged == kAttached) continue;
     Shared(mapping_).trap_size = 0;
     silent_ms += kWatchSliceMs;
-    const bool hangs = options_.watch_calls
+    const bool hangs = options_.is_simulated
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : silent_ms >= options_.silence_ms;
     if (!hangs && debugged != kEndsRun && !WasInterrupted()) continue;
@@ -287,8 +287,8 @@ ErrorOr<void> WorkerProcess::SendRequest() {
 
 ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level, uint32_t repeat) {
   unprepared_.clear();
-  if (pid_ > 0 && IsOfAnotherThread()) Bury();
-  static_cast<void>(AwaitUpkeep());
+  if (pid_ > 0 && IsOfAnotherThread()) KillAndReap();
+  static_cast<void>(AwaitCleanUp());
   if (WasInterrupted()) return Error(std::string(kInterrupted));
   if (pid_ < 0) {
     if (auto launched = Launch(); !launched) return Error(launched.error());
@@ -317,14 +317,14 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
     AppendEnding(no_memory ? "limit memory" : message.error());
     return TraceText();
   }
-  in_upkeep_ = !options_.watch_calls;
+  is_cleaning_up_ = !options_.is_simulated;
   if (message->starts_with('D')) return TraceText();
   if (message->starts_with('P')) unprepared_ = message->substr(1);
   return Refusal(*message);
 }
 
-std::optional<std::string> WorkerProcess::AwaitUpkeep() {
-  if (!std::exchange(in_upkeep_, false) || pid_ < 0) return std::nullopt;
+std::optional<std::string> WorkerProcess::AwaitCleanUp() {
+  if (!std::exchange(is_cleaning_up_, false) || pid_ < 0) return std::nullopt;
   const auto message = Receive();
   if (!message || !message->starts_with('U')) return std::nullopt;
   return message->substr(1);

@@ -42,7 +42,7 @@ struct WorkerOptions {
   std::string library_directory;            // put first on the worker's library path; empty: none
   int64_t hang_cpu_ms = 1000;
   int64_t hang_sleep_ms = 10'000;
-  bool watch_calls = true;  // false: the worker watches its cases itself (live)
+  bool is_simulated = true;  // false: the worker watches its cases itself (live)
   int64_t silence_ms =
       180'000;  // without watching: longer than any case takes, with all its daemons
 };
@@ -74,7 +74,7 @@ class WorkerProcess {
   // For a worker that watches its cases itself (live). Waits until it has restored its service
   // after the last Run, and returns its report. Nothing: it ended first, or the report was taken
   // before.
-  [[nodiscard]] std::optional<std::string> AwaitUpkeep();
+  [[nodiscard]] std::optional<std::string> AwaitCleanUp();
   // The worker's process, for measuring it; -1: none. Valid until the next Run.
   [[nodiscard]] pid_t pid() const { return pid_; }
   // Whether the worker ended, or was killed, during the last Run.
@@ -88,7 +88,7 @@ class WorkerProcess {
   // For the following runs. Null: none.
   void UseDebugger(WorkerDebugger* debugger) { debugger_ = debugger; }
   // The next Run starts a new worker.
-  void End() { Bury(); }
+  void End() { KillAndReap(); }
   // What the worker said when it was ready.
   [[nodiscard]] const std::string& information() const { return information_; }
   // The last lines that the target printed.
@@ -99,7 +99,7 @@ class WorkerProcess {
   [[nodiscard]] ErrorOr<void> Launch();
   // Starts the process; `control` is its end of the socket.
   [[nodiscard]] ErrorOr<pid_t> SpawnWorker(int control) const;
-  void Bury();
+  void KillAndReap();
   [[nodiscard]] bool IsOfAnotherThread() const;
   bool EndsByItself() const;
   int Collect();
@@ -118,7 +118,7 @@ class WorkerProcess {
   WorkerDebugger* debugger_ = nullptr;
   pid_t pid_ = -1;
   pid_t launcher_ = -1;  // the thread that started it
-  bool in_upkeep_ = false;
+  bool is_cleaning_up_ = false;
   int signal_ = 0;      // the one that killed the last worker
   bool ended_ = false;  // this object killed the worker
   int control_fd_ = -1;

@@ -26,16 +26,16 @@ ErrorOr<std::string_view> WorkerTarget::RunRepeated(const Plan& plan, TraceLevel
 }
 
 // If a live worker has ended meanwhile, its daemon has ended too.
-Upkeep WorkerTarget::AwaitUpkeep() {
+LostDaemons WorkerTarget::AwaitCleanUp() {
   if (!info_.live() || worker_->died()) return {};
-  const std::optional<std::string> said = worker_->AwaitUpkeep();
-  Upkeep upkeep;
-  if (said && said->size() == sizeof upkeep) {
-    memcpy(&upkeep, said->data(), sizeof upkeep);
+  const std::optional<std::string> said = worker_->AwaitCleanUp();
+  LostDaemons lost_daemons;
+  if (said && said->size() == sizeof lost_daemons) {
+    memcpy(&lost_daemons, said->data(), sizeof lost_daemons);
   } else if (worker_->died()) {
-    upkeep.daemons_ended = 1;
+    lost_daemons.daemons_ended = 1;
   }
-  return upkeep;
+  return lost_daemons;
 }
 
 WorkerOptions WorkerTarget::OptionsFor(const std::string& executable, const std::string& library) {

@@ -44,7 +44,7 @@ class WorkerTarget : public Target {
   [[nodiscard]] ErrorOr<std::string_view> RunRepeated(const Plan& plan, TraceLevel level,
                                                       uint32_t repeat);
   [[nodiscard]] std::string unprepared() const override { return worker_->unprepared(); }
-  [[nodiscard]] Upkeep AwaitUpkeep() override;
+  [[nodiscard]] LostDaemons AwaitCleanUp() override;
   // The worker's process, for measuring it.
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }
   // The next run is in a new worker, which the debugger gets.

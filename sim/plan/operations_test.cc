@@ -12,12 +12,12 @@ namespace {
 // If you add an operation, decide here whether it asks the service.
 // asks_service_test.cc compares the answer with what the library does.
 TEST(AsksService, IsTrueForAllOperationsButThese) {
-  const std::set<std::string_view> asking_nobody = {
+  const std::set<std::string_view> local_operations = {
       "finalize", "fd_get",  "dispatch", "context_set", "context_get", "poll",
       "sleep",    "service", "start",    "join",        "sigaction",   "signal",
       "input",    "reload",  "member",   "sync",        "fork",        "open_files"};
   for (const std::string_view name : OpNames()) {
-    EXPECT_EQ(AsksService(*ParseOp(name)), !asking_nobody.contains(name)) << name;
+    EXPECT_EQ(AsksService(*ParseOp(name)), !local_operations.contains(name)) << name;
   }
 }
 

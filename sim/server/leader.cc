@@ -65,7 +65,7 @@ std::string PlanCommand(const Plan& plan, int64_t step = 0) {
 
 }  // namespace
 
-Leader::Leader(LeaderOptions options)
+PlannedService::PlannedService(PlannedServiceOptions options)
     : options_(std::move(options)),
       keys_(cmap::FirstKeysOf(options_.plan)),
       service_({.name = options_.name,
@@ -83,9 +83,9 @@ Leader::Leader(LeaderOptions options)
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
 
-void Leader::Prepare() { static_cast<void>(cmap::Service(cmap::FreshCorosyncKeys())); }
+void PlannedService::Prepare() { static_cast<void>(cmap::Service(cmap::FreshCorosyncKeys())); }
 
-Leader::~Leader() {
+PlannedService::~PlannedService() {
   for (const auto& [fd, user] : users_) close(fd);
   for (const int fd : {signals_, listener_}) {
     if (fd >= 0) close(fd);
@@ -93,17 +93,17 @@ Leader::~Leader() {
   if (!options_.control.empty() && listener_ >= 0) unlink(options_.control.c_str());
 }
 
-void Leader::Say(const std::string& line) const {
+void PlannedService::Say(const std::string& line) const {
   if (options_.say) options_.say(line);
 }
 
-void Leader::TellRefused(const std::string& service) const {
+void PlannedService::TellRefused(const std::string& service) const {
   if (options_.surroundings != nullptr) return options_.surroundings->OnRefused(service);
   Say("a client was refused corosync's " + service +
       ": of corosync's services only cmap is served");
 }
 
-tl::expected<void, std::string> Leader::Begin() {
+tl::expected<void, std::string> PlannedService::Begin() {
   sigset_t set;
   sigemptyset(&set);
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&set, signal);
@@ -114,7 +114,7 @@ tl::expected<void, std::string> Leader::Begin() {
   return service_.Start();
 }
 
-tl::expected<void, std::string> Leader::Listen() {
+tl::expected<void, std::string> PlannedService::Listen() {
   if (options_.control.empty()) return {};
   const auto failed = [this](const std::string& why) {
     return tl::unexpected("cannot make the control socket " + options_.control + ": " + why);
@@ -137,7 +137,7 @@ tl::expected<void, std::string> Leader::Listen() {
   return {};
 }
 
-bool Leader::Run(std::optional<Nanos> begin) {
+bool PlannedService::Run(std::optional<Nanos> begin) {
   const Nanos begin_ns = begin.value_or(RealNow());
   const std::vector<Step>& steps = options_.plan.steps;
   for (size_t i = 0; i < steps.size(); ++i) {
@@ -183,7 +183,7 @@ bool Leader::Run(std::optional<Nanos> begin) {
   return false;
 }
 
-void Leader::ReadAnswers() {
+void PlannedService::ReadAnswers() {
   while (const auto answer = service_.alive() ? service_.Answer() : std::nullopt) {
     if (asked_.empty()) break;
     const Question question = asked_.front();
@@ -193,7 +193,7 @@ void Leader::ReadAnswers() {
 }
 
 // Steps keep their order. But a service that is stopped does not answer.
-void Leader::AwaitAnswers() {
+void PlannedService::AwaitAnswers() {
   pollfd polled = {service_.fd(), POLLIN, 0};
   while (!asked_.empty() && !service_.stopped() && poll(&polled, 1, 1) > 0 &&
          (polled.revents & POLLHUP) == 0) {
@@ -201,7 +201,7 @@ void Leader::AwaitAnswers() {
   }
 }
 
-void Leader::LookAtService() {
+void PlannedService::LookAtService() {
   LastingState& state = service_.state();
   const ServiceProcess::Change change = service_.Look();
   if (change == ServiceProcess::Change::kNone) return;
@@ -218,11 +218,11 @@ void Leader::LookAtService() {
   failed_ = true;
 }
 
-void Leader::AnswerForTheDead() {
+void PlannedService::AnswerForTheDead() {
   for (const Question& question : std::exchange(asked_, {})) Tell(question, {});
 }
 
-void Leader::Act(ServiceAction action) {
+void PlannedService::Act(ServiceAction action) {
   const bool ends = action == ServiceAction::kKill || action == ServiceAction::kStop;
   if (ends && options_.tells_last_keys && service_.alive() && !service_.stopped()) {
     Ask("L", {});
@@ -241,7 +241,7 @@ void Leader::Act(ServiceAction action) {
   }
 }
 
-void Leader::CarryOut(const Step& step, int user) {
+void PlannedService::CarryOut(const Step& step, int user) {
   Surroundings* const around = options_.surroundings;
   if (user < 0 || step.op == Op::kService) Trace(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
@@ -263,7 +263,7 @@ void Leader::CarryOut(const Step& step, int user) {
   Ask(PlanCommand(plan, step.id), {.user = user, .step = user < 0 ? &step : nullptr});
 }
 
-void Leader::Order(const Step& step, int user) {
+void PlannedService::Order(const Step& step, int user) {
   if (step.after_ns) {
     scheduler_.At(RealNow() + *step.after_ns, kOrdered, std::ssize(ordered_) - 1);
     return TellUser(user, "CS_OK");
@@ -274,7 +274,7 @@ void Leader::Order(const Step& step, int user) {
   TellUser(user, !asks ? "CS_OK" : service_.alive() ? "stopped" : "dead");
 }
 
-void Leader::Ask(const std::string& command, const Question& question) {
+void PlannedService::Ask(const std::string& command, const Question& question) {
   if (!service_.alive()) return Tell(question, {});
   if (question.user >= 0) users_[question.user].waits = true;
   asked_.push_back(question);
@@ -282,7 +282,7 @@ void Leader::Ask(const std::string& command, const Question& question) {
 }
 
 // An empty answer means that the service has ended.
-void Leader::Tell(const Question& question, std::string_view answer) {
+void PlannedService::Tell(const Question& question, std::string_view answer) {
   auto result = static_cast<int32_t>(cmap::CsError::kLibrary);
   Plan told;
   if (answer.size() >= sizeof result) {
@@ -307,7 +307,7 @@ void Leader::Tell(const Question& question, std::string_view answer) {
   TellUser(question.user, name + value);
 }
 
-void Leader::TellUser(int user, const std::string& text) {
+void PlannedService::TellUser(int user, const std::string& text) {
   const auto found = users_.find(user);
   if (found == users_.end()) return;
   const std::string line = text + "\n";
@@ -327,7 +327,7 @@ void Leader::TellUser(int user, const std::string& text) {
   found->second.waits = false;
 }
 
-void Leader::ReadUser(int fd) {
+void PlannedService::ReadUser(int fd) {
   std::array<char, 65536> bytes;
   const ssize_t size = recv(fd, bytes.data(), bytes.size(), MSG_DONTWAIT);
   if (size < 0 && (errno == EAGAIN || errno == EINTR)) return;
@@ -342,13 +342,13 @@ void Leader::ReadUser(int fd) {
   close(fd);
 }
 
-void Leader::ReadLines() {
+void PlannedService::ReadLines() {
   std::vector<int> all;
   for (const auto& [fd, user] : users_) all.push_back(fd);
   for (const int fd : all) ReadLinesOf(fd);
 }
 
-void Leader::ReadLinesOf(int fd) {
+void PlannedService::ReadLinesOf(int fd) {
   while (true) {
     const auto user = users_.find(fd);
     if (user == users_.end() || user->second.waits) return;
@@ -368,7 +368,7 @@ void Leader::ReadLinesOf(int fd) {
   }
 }
 
-void Leader::Obey(int user, const std::string& line) {
+void PlannedService::Obey(int user, const std::string& line) {
   if (line == "dump") return Ask("D", {.user = user, .dump = true});
   const auto plan = ParseLine(line);
   if (!plan) return TellUser(user, "error: " + plan.error());
@@ -381,7 +381,7 @@ void Leader::Obey(int user, const std::string& line) {
   is_later ? Order(step, user) : CarryOut(step, user);
 }
 
-void Leader::ObeyOrder(int user, std::string_view order) {
+void PlannedService::ObeyOrder(int user, std::string_view order) {
   int64_t number = 0;
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
   if (!plan) return TellUser(user, "error: the order cannot be decoded");
@@ -397,7 +397,7 @@ void Leader::ObeyOrder(int user, std::string_view order) {
   Order(step, user);
 }
 
-void Leader::Arm(int user, const Plan& plan, bool at_once) {
+void PlannedService::Arm(int user, const Plan& plan, bool at_once) {
   if (service_.faults().size() + plan.faults.size() > kMostFaults) {
     return TellUser(user,
                     "error: too many faults; expected at most " + std::to_string(kMostFaults));
@@ -409,7 +409,7 @@ void Leader::Arm(int user, const Plan& plan, bool at_once) {
   if (!service_.alive() || !waits) TellUser(user, "CS_OK");
 }
 
-void Leader::TellLastKeys() {
+void PlannedService::TellLastKeys() {
   static_cast<void>(service_.Look());
   if (!service_.alive()) return;
   if (service_.stopped()) service_.Continue();
@@ -425,14 +425,14 @@ void Leader::TellLastKeys() {
   }
 }
 
-void Leader::Trace(const Step& step, std::string_view result) {
+void PlannedService::Trace(const Step& step, std::string_view result) {
   if (!options_.conclude) return;
   traced_steps_.append("0 @ " + std::to_string(step.id) + " ").append(OpName(step.op));
   traced_steps_.append(" ").append(result).append("\n");
 }
 
 // Only the service knows when a fault was injected, so the faults come first.
-void Leader::Conclude() {
+void PlannedService::Conclude() {
   if (!options_.conclude) return;
   AwaitAnswers();
   Plan plan = options_.plan;

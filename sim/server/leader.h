@@ -1,10 +1,10 @@
-// Leads a service on a real machine through a plan, in real time: first keys, faults, and the steps
+// Runs a service on a real machine by a plan, in real time: the initial keys, faults, and the steps
 // of others, whose `after` counts from the start. Meanwhile people and scripts can send more steps
 // and faults over a socket.
 //
-//   Leader leader({.plan = plan, .name = "cmap", .control = "/tmp/control"});
-//   if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
-//   leader.Run();     // clients can connect, until SIGTERM, SIGINT or SIGHUP
+//   PlannedService service({.plan = plan, .name = "cmap", .control = "/tmp/control"});
+//   if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
+//   service.Run();     // clients can connect, until SIGTERM, SIGINT or SIGHUP
 //
 // The socket takes lines and answers each one with one or more lines. The last of these begins with
 // a cs_error_t, or with "error: " if the line is invalid. A line is a step or a fault as in a plan,
@@ -46,7 +46,7 @@
 
 namespace cmapsim::server {
 
-struct LeaderOptions {
+struct PlannedServiceOptions {
   Plan plan;
   std::string name = "cmap";
   std::string control = {};  // path of the socket; empty: there is none
@@ -68,12 +68,12 @@ struct LeaderOptions {
   std::string spare_directory = {};  // for SpareRings
 };
 
-class Leader {
+class PlannedService {
  public:
-  explicit Leader(LeaderOptions options);
-  ~Leader();
-  Leader(const Leader&) = delete;
-  Leader& operator=(const Leader&) = delete;
+  explicit PlannedService(PlannedServiceOptions options);
+  ~PlannedService();
+  PlannedService(const PlannedService&) = delete;
+  PlannedService& operator=(const PlannedService&) = delete;
 
   // Builds the tables that are the same for all plans. A world calls it before its snapshot.
   static void Prepare();
@@ -120,7 +120,7 @@ class Leader {
   void Trace(const Step& step, std::string_view result);
   void Conclude();
 
-  LeaderOptions options_;
+  PlannedServiceOptions options_;
   cmap::KeyTable keys_;
   ServiceProcess service_;
   OtherServices others_;

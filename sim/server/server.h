@@ -59,7 +59,7 @@ struct ServerOptions {
   std::vector<Step> reloads = {};  // that edited corosync.conf before this process began
   int control = -1;                // a stream to the leader; -1: there is none
   bool serves_all = false;         // any user may connect, as under `run`
-  bool has_guest = false;          // as in LeaderOptions
+  bool has_guest = false;          // as in PlannedServiceOptions
   bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
   Surroundings* surroundings = nullptr;

@@ -21,7 +21,7 @@ namespace {
 
 // The result of the whole check in one line.
 std::string ResultLine(const CheckOutcome& outcome) {
-  return OutcomeOf(outcome.reports, outcome.asking).line;
+  return OutcomeOf(outcome.reports, outcome.scope).line;
 }
 
 // Prints what changed since the old results, and returns the exit status.
@@ -40,7 +40,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
   }
   if (comparison.status() != kConforms) return comparison.status();
   // Failures that the old results have too do not count. A problem still counts.
-  if (!outcome.asking.undone.empty()) return kProblem;
+  if (!outcome.scope.undone.empty()) return kProblem;
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
 

@@ -1,6 +1,6 @@
 // The CMAP service of a plan as a companion of programs in a sandbox.
 //
-//   const auto isolation = Isolation::Enter({.companion = LedService({.plan = plan})});
+//   const auto isolation = Isolation::Enter({.companion = ServiceCompanion({.plan = plan})});
 #pragma once
 
 #include <functional>
@@ -12,12 +12,12 @@ namespace cmapsim {
 inline namespace tools {
 
 // Runs in a process of its own (isolation.h), until that gets SIGTERM.
-[[nodiscard]] inline auto LedService(const server::LeaderOptions& options) {
+[[nodiscard]] inline auto ServiceCompanion(const server::PlannedServiceOptions& options) {
   return [options](const std::function<void(const std::string& problem)>& ready) {
-    server::Leader leader(options);
-    const auto begun = leader.Begin();
+    server::PlannedService service(options);
+    const auto begun = service.Begin();
     ready(begun ? "" : begun.error());
-    if (begun) static_cast<void>(leader.Run());
+    if (begun) static_cast<void>(service.Run());
   };
 }
 

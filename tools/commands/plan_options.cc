@@ -64,26 +64,26 @@ ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
   return plan;
 }
 
-ErrorOr<TestSetup> PrepareBench(const PlanOptions& options) {
+ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {
   TargetOptions target = options.target;
   if (target.corosync == kMachinesCorosync) target.corosync.clear();
   target.served = options.service == "served";
-  return PrepareBench(target);
+  return PrepareTestSetup(target);
 }
 
-OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, const Plan& plan) {
-  if (!bench.service_command.empty()) {
+OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, const Plan& plan) {
+  if (!setup.service_command.empty()) {
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
-    if (!bench.Speaks(plan.transport)) {
+    if (!setup.Speaks(plan.transport)) {
       Inform(fmt::format(
           "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
           options.plan, TransportName(plan.transport),
-          TransportName(bench.service.transports.front())));
+          TransportName(setup.service.transports.front())));
     }
-    return bench.OpenLive(plan.transport);
+    return setup.OpenLive(plan.transport);
   }
   if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
-    return bench.OpenSimulated(plan.transport);
+    return setup.OpenSimulated(plan.transport);
   }
   const std::string option =
       options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
@@ -95,8 +95,8 @@ OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, co
                  std::string(RowOf(plan.corosync).version) + ", and this service is always " +
                  std::string(RowOf(kUsualRelease).version) + "; expected --service=sim");
   }
-  if (!bench.no_live.empty()) return Error(option + bench.no_live);
-  return bench.OpenLive(plan.transport);
+  if (!setup.no_live.empty()) return Error(option + setup.no_live);
+  return setup.OpenLive(plan.transport);
 }
 
 void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
@@ -105,10 +105,10 @@ void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view tr
   for (const std::string& note : PlanNotes(plan, trace, use)) Inform(begin + note);
 }
 
-PlanUse UseByLibrary(const TestSetup& bench, const Target& target, TraceLevel level) {
+PlanUse UseByLibrary(const TestSetup& setup, const Target& target, TraceLevel level) {
   if (target.info().live()) {
     return {.service = PlanUse::kRealOfLibrary,
-            .build = {.daemon = bench.corosync, .libraries = bench.corosync_library_dir}};
+            .build = {.daemon = setup.corosync, .libraries = setup.corosync_library_dir}};
   }
   const auto* const simulated = dynamic_cast<const SimulatedTarget*>(&target);
   return {.shows_switches =

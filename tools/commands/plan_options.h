@@ -5,8 +5,8 @@
 //   AddPlanOptions(*subcommand, options);
 //   ...
 //   const auto plan = ReadPlan(options.plan);
-//   const auto bench = PrepareBench(options);
-//   const auto target = OpenTargetOf(*bench, options, *plan);
+//   const auto setup = PrepareTestSetup(options);
+//   const auto target = OpenTargetOf(*setup, options, *plan);
 #pragma once
 
 #include <string>
@@ -35,16 +35,16 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 [[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path);
 
 // Prepares the service that --service names.
-[[nodiscard]] ErrorOr<TestSetup> PrepareBench(const PlanOptions& options);
+[[nodiscard]] ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options);
 
 // Opens a simulated or live target, as --service says.
-[[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options,
+[[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options,
                                         const Plan& plan);
 
 // Says which parts of the plan in `file` had no effect in the run with this trace.
 void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
                   const PlanUse& use);
-[[nodiscard]] PlanUse UseByLibrary(const TestSetup& bench, const Target& target, TraceLevel level);
+[[nodiscard]] PlanUse UseByLibrary(const TestSetup& setup, const Target& target, TraceLevel level);
 
 }  // namespace tools
 }  // namespace cmapsim

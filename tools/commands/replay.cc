@@ -125,15 +125,15 @@ ErrorOr<std::string> Replay(const ReplayOptions& options) {
   if (!options.program.empty()) return ReplayProgram(options);
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
-  const auto bench = PrepareBench(options.run);
-  if (!bench) return Error(bench.error());
-  const auto target = OpenTargetOf(*bench, options.run, *plan);
+  const auto setup = PrepareTestSetup(options.run);
+  if (!setup) return Error(setup.error());
+  const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
-  SayPlanNotes(options.run.plan, *plan, *trace, UseByLibrary(*bench, **target, level));
+  SayPlanNotes(options.run.plan, *plan, *trace, UseByLibrary(*setup, **target, level));
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }

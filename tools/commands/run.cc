@@ -161,7 +161,7 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   if (auto used = *corosync ? UseCorosync(**corosync, tests) : ErrorOr<void>(); !used)
     return FailWith(used.error());
   if (const auto become = BecomeForDebugger(tests); !become) return FailWith(become.error());
-  const auto isolation = Isolation::Enter({.companion = LedService({})});
+  const auto isolation = Isolation::Enter({.companion = ServiceCompanion({})});
   if (!isolation) return FailWith(isolation.error());
   return StatusOrFail(RunTests(tests, **isolation));
 }

@@ -72,33 +72,33 @@ ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
   return {};
 }
 
-ErrorOr<server::LeaderOptions> LeaderOf(const ServeOptions& options) {
-  server::LeaderOptions leader;
+ErrorOr<server::PlannedServiceOptions> LeaderOf(const ServeOptions& options) {
+  server::PlannedServiceOptions service;
   if (!options.plan.empty()) {
     auto plan = ReadPlan(options.plan);
     if (!plan) return Error(std::move(plan.error()));
     if (auto fits = CheckServedPlan(*plan, options.plan); !fits) return Error(fits.error());
-    leader.plan = std::move(*plan);
+    service.plan = std::move(*plan);
   }
   if (!options.transport.empty()) {
-    leader.plan.transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
+    service.plan.transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
   }
-  leader.name = options.name;
-  leader.control = options.control;
-  leader.say = &InformOfService;
-  leader.conclude = [](const Plan& plan, std::string_view trace) {
+  service.name = options.name;
+  service.control = options.control;
+  service.say = &InformOfService;
+  service.conclude = [](const Plan& plan, std::string_view trace) {
     SayPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
   };
-  return leader;
+  return service;
 }
 
-int ServeHere(const server::LeaderOptions& options) {
-  server::Leader leader(options);
-  if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
+int ServeHere(const server::PlannedServiceOptions& options) {
+  server::PlannedService service(options);
+  if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
   InformOfService("serving " + options.name + " over " +
                   std::string(TransportName(options.plan.transport)) +
                   " until this process is ended");
-  return leader.Run() ? kConforms : kProblem;
+  return service.Run() ? kConforms : kProblem;
 }
 
 int StatusOf(const std::string& program, const IsolatedEnd& end) {
@@ -116,13 +116,13 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
   return kOfSignals + signal;
 }
 
-int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& command) {
+int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::string>& command) {
   const auto program = FindProgram(command.front());
   if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;
   options.alone = true;
   const auto isolation =
-      Isolation::Enter({.companion = LedService(options), .companion_first = true});
+      Isolation::Enter({.companion = ServiceCompanion(options), .companion_first = true});
   if (!isolation) {
     return FailWith("no namespaces of its own for " + command.front() + ": " + isolation.error() +
                     "; in a container allow them, as with docker run --security-opt "
@@ -201,10 +201,10 @@ int Tell(const ServeOptions& options) {
 
 int Run(const ServeOptions& options) {
   if (!options.tell.empty()) return Tell(options);
-  auto leader = LeaderOf(options);
-  if (!leader) return FailWith(leader.error());
-  return options.command.empty() ? ServeHere(*leader)
-                                 : ServeCommand(std::move(*leader), options.command);
+  auto service = LeaderOf(options);
+  if (!service) return FailWith(service.error());
+  return options.command.empty() ? ServeHere(*service)
+                                 : ServeCommand(std::move(*service), options.command);
 }
 
 }  // namespace

@@ -78,12 +78,12 @@ class ShrinkRun {
       : options_(options), target_(target), judge_(target, expectations) {}
 
   // Returns the exit status.
-  ErrorOr<int> Run(const TestSetup& bench, Plan plan, Clock::time_point begin) {
+  ErrorOr<int> Run(const TestSetup& setup, Plan plan, Clock::time_point begin) {
     plan.transport = target_.info().transport;
     const auto findings = judge_.Judge(plan);
     if (!findings) return Error(findings.error());
     SayPlanNotes(options_.run.plan, plan, judge_.trace(),
-                 UseByLibrary(bench, target_, TraceLevel::kHost));
+                 UseByLibrary(setup, target_, TraceLevel::kHost));
     // The last try may begin just before the deadline, and the report runs the plan once more.
     const Clock::time_point deadline =
         begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
@@ -188,12 +188,12 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   }
   const auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
-  auto bench = PrepareBench(options.run);
-  if (!bench) return Error(bench.error());
-  TakeVersions(*expectations, bench->library);
-  const auto target = OpenTargetOf(*bench, options.run, *plan);
+  auto setup = PrepareTestSetup(options.run);
+  if (!setup) return Error(setup.error());
+  TakeVersions(*expectations, setup->library);
+  const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
-  return ShrinkRun(options, **target, *expectations).Run(*bench, *plan, begin);
+  return ShrinkRun(options, **target, *expectations).Run(*setup, *plan, begin);
 }
 
 }  // namespace

@@ -79,15 +79,15 @@ ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& option
 }
 
 // Runs each plan once more without a fault, as `replay` does.
-ErrorOr<void> SayNotesOnPlans(const std::vector<Scenario>& plans, const TestSetup& bench,
+ErrorOr<void> SayNotesOnPlans(const std::vector<Scenario>& plans, const TestSetup& setup,
                               Transport transport) {
-  const auto target = bench.OpenSimulated(transport);
+  const auto target = setup.OpenSimulated(transport);
   if (!target) return Error(target.error());
   for (auto [file, plan] : plans) {
     plan.transport = transport;
     const auto trace = (*target)->Run(plan, TraceLevel::kHost);
     if (!trace) return Error(trace.error());
-    SayPlanNotes(file, plan, *trace, UseByLibrary(bench, **target, TraceLevel::kHost));
+    SayPlanNotes(file, plan, *trace, UseByLibrary(setup, **target, TraceLevel::kHost));
   }
   return {};
 }
@@ -150,8 +150,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (!scenarios) return Error(scenarios.error());
   const auto known = ReadKnown(options.of_program.program.expectations.file);
   if (!known) return Error(known.error());
-  const auto bench = PrepareBench(options.target);
-  if (!bench) return Error(bench.error());
+  const auto setup = PrepareTestSetup(options.target);
+  if (!setup) return Error(setup.error());
   SweepOptions sweep;
   sweep.pairs = options.of_program.pairs;
   const std::string& file = options.of_program.program.expectations.file;
@@ -166,18 +166,18 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   SweepWatch watch(scenarios->size() * transports.size(), search.limits);
   sweep.go_on = [&watch](int64_t more_runs) { return watch.GoOn(more_runs); };
   auto report = SweepAll(
-      *scenarios, transports, [&](Transport transport) { return bench->OpenSimulated(transport); },
+      *scenarios, transports, [&](Transport transport) { return setup->OpenSimulated(transport); },
       sweep, search.limits.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
   watch.End();
   if (!report) return Error(report.error());
   if (!options.plans.empty() && report->problem.empty() && !Interrupted()) {
-    const auto said = SayNotesOnPlans(*scenarios, *bench, transports.front());
+    const auto said = SayNotesOnPlans(*scenarios, *setup, transports.front());
     if (!said) report->problem = said.error();
   }
   MarkKnown(*report, *known);
   TargetInfo info;
-  info.library = bench->library.path;
-  info.library_sha256 = bench->library.sha256;
+  info.library = setup->library.path;
+  info.library_sha256 = setup->library.sha256;
   info.service = "sim";
   std::string given;
   for (const auto& scenario : *scenarios) given += FormatPlan(scenario.plan);
@@ -195,7 +195,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            .search_ms = (RealNow() - search.limits.begin) / kMillisecond,
                            .is_of_library = true};
   if (search.wants_records()) {
-    record.identity = IdentityOf(*bench, /*live=*/false);
+    record.identity = IdentityOf(*setup, /*live=*/false);
     NameSearch(search, record.identity);
   }
   RecordSweep(*report, info, record);

@@ -93,11 +93,11 @@ Written NotePlan(const Plan& plan, Target& target, const std::string& begin,
 }
 
 Written NotePlans(const Options& options) {
-  const auto bench = PrepareBench(options.target);
-  if (!bench) return Error(bench.error());
+  const auto setup = PrepareTestSetup(options.target);
+  if (!setup) return Error(setup.error());
   std::vector<std::string> lines;
   for (const Transport transport : kTransports) {
-    const auto target = bench->OpenSimulated(transport);
+    const auto target = setup->OpenSimulated(transport);
     if (!target) return Error(target.error());
     for (const std::string& path : options.plans) {
       const auto plan = ReadPlan(path);
@@ -205,17 +205,17 @@ class Results {
 };
 
 Written NoteChecks(const Options& options) {
-  auto bench = PrepareBench(options.target);
-  if (!bench) return Error(bench.error());
+  auto setup = PrepareTestSetup(options.target);
+  if (!setup) return Error(setup.error());
   auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
-  TakeVersions(*expectations, bench->library);
+  TakeVersions(*expectations, setup->library);
   const ScratchDirectory scratch;
   Results results;
   std::vector<std::string> lines;
   for (int64_t seed = 1; seed <= options.seeds; ++seed) {
     for (const Transport transport : kTransports) {
-      Seen seen(*expectations, {bench->library.version, bench->library.libqb});
+      Seen seen(*expectations, {setup->library.version, setup->library.libqb});
       RunnerOptions runner;
       runner.seed = static_cast<uint64_t>(seed);
       runner.cases = options.cases;
@@ -229,7 +229,7 @@ Written NoteChecks(const Options& options) {
       if (seed == 1 && !options.generated_alone) runner.fixed_cases = &RunFixedCases;
       runner.generate = {.transport = transport};
       runner.expectations = &*expectations;
-      runner.open = [&] { return bench->OpenSimulated(transport); };
+      runner.open = [&] { return setup->OpenSimulated(transport); };
       const auto report = CheckTarget(AllProperties(), runner);
       if (!report) return Error(report.error());
       if (!report->problem.empty()) return Error(report->problem);

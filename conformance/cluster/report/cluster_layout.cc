@@ -42,7 +42,7 @@ void FillClusterLayout(RecordedTarget& record) {
     record.target.library_sha256 = daemon.sha256;
     record.target.version = daemon.version;
   }
-  for (const ClusterClause& clause : ClausesMatching(record.asking.clause_glob))
+  for (const ClusterClause& clause : ClausesMatching(record.scope.clause_glob))
     ListClause(clause.id, record);
   for (const ClusterFinding& one : record.clusters.findings) {
     record.causes.push_back(

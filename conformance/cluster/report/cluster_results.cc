@@ -72,13 +72,13 @@ RecordedTarget NewClusterRecord(uint64_t seed, const std::string& glob) {
   RecordedTarget results;
   results.target.name = results.target.service = "cluster";
   results.seed = seed;
-  results.asking.clause_glob = glob;
+  results.scope.clause_glob = glob;
   return results;
 }
 
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results) {
   ClusterTally& tally = results.clusters;
-  const std::vector<ClauseResult> clauses = ResultsOfClauses(trace, results.asking.clause_glob);
+  const std::vector<ClauseResult> clauses = ResultsOfClauses(trace, results.scope.clause_glob);
   const bool is_skipped = VerdictOfRun(clauses) == Verdict::kSkipped;
   ++results.cases;
   tally.is_real = trace.is_real();
@@ -96,7 +96,7 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results) {
 void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                              RecordedTarget& results) {
   if (!trace.findings().empty()) return;
-  for (const ClauseResult& one : ResultsOfClauses(trace, results.asking.clause_glob)) {
+  for (const ClauseResult& one : ResultsOfClauses(trace, results.scope.clause_glob)) {
     results.clusters.lacks_memory |=
         one.clause == "daemon.growth" && one.verdict == Verdict::kInconclusive;
     if (one.verdict == Verdict::kSkipped)
@@ -158,7 +158,7 @@ RecordedTarget Concluded(RecordedTarget record) {
 std::string SuiteOfClusters(const RecordedTarget& results) {
   JunitSuite suite("cluster", "cluster");
   suite.AddIdentity(results.identity);
-  for (const ClusterClause& clause : ClausesMatching(results.asking.clause_glob)) {
+  for (const ClusterClause& clause : ClausesMatching(results.scope.clause_glob)) {
     const ClauseRuns runs = RunsOfClause(results, clause.id);
     std::string elements =
         runs.judged > 0 ? "" : JunitElement("skipped", {{"message", "not judged: " + runs.why}});
@@ -177,7 +177,7 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
       }
     }
     if (!output.empty()) elements += JunitElement("system-out", {}, output);
-    suite.AddCase(SelectedId(clause.id, results.asking.clause_glob), elements);
+    suite.AddCase(SelectedId(clause.id, results.scope.clause_glob), elements);
   }
   for (const FailureRow& row : results.clusters.table.rows) {
     if (!results.clusters.table.is_strict || !row.fails_if_strict()) continue;
@@ -191,10 +191,10 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
 
 std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
   std::vector<std::string> lines;
-  if (results.asking.clause_glob == "*") return lines;
+  if (results.scope.clause_glob == "*") return lines;
   for (const auto& [clause, runs] : results.clusters.clauses) {
     lines.push_back(fmt::format("{}: broken in {} of {}",
-                                SelectedId(clause, results.asking.clause_glob), runs.failing,
+                                SelectedId(clause, results.scope.clause_glob), runs.failing,
                                 Count(runs.judged, "run")));
     if (runs.judged < results.cases)
       lines.back() +=

@@ -48,7 +48,7 @@ void AddTally(const ClusterTally& more, ClusterTally& sum) {
 
 RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards) {
   const RecordedTarget& first = shards.front();
-  const std::string& glob = first.asking.clause_glob;
+  const std::string& glob = first.scope.clause_glob;
   RecordedTarget sum = NewClusterRecord(first.seed, CheckClauseGlob(glob) ? glob : "*");
   sum.identity = first.identity;
   ClusterTally& tally = sum.clusters;

@@ -244,13 +244,14 @@ bool IsOpen(const History& history, const Operation& operation) {
 }
 
 const Operation& Suspect(const History& history, Index<Operation> last) {
-  const Operation* asking = nullptr;
+  const Operation* requesting = nullptr;
   for (const Operation& other : history.operations) {
     if (last < other.index) break;
     if (other.ByOther() || !AsksService(other.step->op) || !IsOpen(history, other)) continue;
-    if (other.MayBeConfused() || asking == nullptr || !asking->MayBeConfused()) asking = &other;
+    if (other.MayBeConfused() || requesting == nullptr || !requesting->MayBeConfused())
+      requesting = &other;
   }
-  return asking != nullptr ? *asking : history.operations[last];
+  return requesting != nullptr ? *requesting : history.operations[last];
 }
 
 bool EndedBySignal(const History& history) {

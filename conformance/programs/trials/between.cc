@@ -370,11 +370,12 @@ ErrorOr<std::vector<Between>> FindBetween(const ProgramOutcome& run, const Other
 ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
                                        ProgramRunner& runner) {
   // These ask a program to end, or are its own timers.
-  constexpr std::array kAsking = {SIGTERM, SIGINT, SIGQUIT, SIGALRM, SIGVTALRM, SIGPROF};
+  constexpr std::array kRequestSignals = {SIGTERM, SIGINT, SIGQUIT, SIGALRM, SIGVTALRM, SIGPROF};
   std::vector<int> survived;
   auto signal = BeforeWaiting(run.trace);
   for (const int number : signal ? run.handled : std::vector<int>()) {
-    if (std::find(kAsking.begin(), kAsking.end(), number) != kAsking.end()) continue;
+    if (std::find(kRequestSignals.begin(), kRequestSignals.end(), number) != kRequestSignals.end())
+      continue;
     Plan told = plan;
     signal->number = number;
     told.faults.push_back(*signal);

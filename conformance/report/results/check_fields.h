@@ -211,8 +211,8 @@ void FieldsOfCheck(auto& field, RecordedCheck& report, const auto& more_fields) 
   field(
       "asked",
       [&report](auto& inner) {
-        inner("clause", report.asking.clause_glob);
-        inner("few_cases", report.asking.few_cases);
+        inner("clause", report.scope.clause_glob);
+        inner("few_cases", report.scope.few_cases);
         inner("evidence", report.evidence_owed);
       },
       Key::kLater);

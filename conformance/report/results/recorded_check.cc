@@ -16,7 +16,7 @@ const std::vector<std::string>* RecordedCheck::TraceOf(const ExamplePlan& plan) 
 
 RecordedCheck Concluded(RecordedCheck record) {
   record.identity.shard.unfinished = record.unfinished();
-  record.outcome = OutcomeOf({static_cast<const TargetReport*>(&record), 1}, record.asking);
+  record.outcome = OutcomeOf({static_cast<const TargetReport*>(&record), 1}, record.scope);
   return record;
 }
 
@@ -25,7 +25,7 @@ std::vector<RecordedCheck> RecordChecks(const CheckResults& check, const ReadTex
   for (const TargetReport& report : check.reports) {
     RecordedCheck target = {report};
     target.identity = check.identity;
-    target.asking = check.asking;
+    target.scope = check.scope;
     target.plans = ExamplePlans(report, read);
     targets.push_back(Concluded(std::move(target)));
   }

@@ -29,13 +29,13 @@ struct RecordedCheck : TargetReport {
   Identity identity = {};
   Outcome outcome = {};
   std::vector<ExamplePlan> plans = {};
-  Asking asking = {};
+  CheckScope scope = {};
 
   // Null: the file has no trace of the plan.
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ExamplePlan& plan) const;
   // Why the shard has not done all its work. Empty: it has.
   [[nodiscard]] const std::string& unfinished() const {
-    return problem.empty() ? asking.undone : problem;
+    return problem.empty() ? scope.undone : problem;
   }
 };
 

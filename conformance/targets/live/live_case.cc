@@ -146,17 +146,17 @@ ErrorOr<void> LiveCase::ReplaceDaemon() {
   if (daemon_.ended_by() != kKilled) {
     CountEndedDaemon();
   } else {
-    ++(stuck ? upkeep_.daemons_stuck : upkeep_.daemons_spoilt);
+    ++(stuck ? lost_daemons_.daemons_stuck : lost_daemons_.daemons_refusing);
   }
   if (auto started = StartDaemon(); !started) return started;
   return peer_.Start();
 }
 
 void LiveCase::CountEndedDaemon() {
-  ++upkeep_.daemons_ended;
+  ++lost_daemons_.daemons_ended;
   if (daemon_.ended_by() == kKilled) return;
-  upkeep_.ended_by = {};
-  daemon_.ended_by().copy(upkeep_.ended_by.data(), upkeep_.ended_by.size() - 1);
+  lost_daemons_.ended_by = {};
+  daemon_.ended_by().copy(lost_daemons_.ended_by.data(), lost_daemons_.ended_by.size() - 1);
 }
 
 ErrorOr<void> LiveCase::GiveOrders(const Plan& plan) {

@@ -3,7 +3,7 @@
 //   LiveCase runner(options, api, running, clock, peer);
 //   auto done = runner.Run(plan);       // the trace, its ending included, is in shared memory
 //   auto clean = runner.CleanUp();      // restores the daemon and the keys
-//   Upkeep upkeep = runner.TakeUpkeep();    // which daemons that cost
+//   LostDaemons lost_daemons = runner.TakeLostDaemons();    // which daemons that cost
 //
 // Each case has a fresh process, forked from this one. The library is loaded there and was never
 // called. So a case does not see what earlier cases left behind, and its crash does not end later
@@ -46,10 +46,10 @@ class LiveCase {
   // Tells whether the last Run failed at the plan's first keys.
   [[nodiscard]] bool is_unprepared() const { return is_unprepared_; }
   [[nodiscard]] ErrorOr<void> CleanUp();
-  // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as upkeep.
+  // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as a lost daemon.
   [[nodiscard]] bool HasLostDaemon();
   // Returns the daemons that were lost since the last call, outside of the clients' runs.
-  [[nodiscard]] Upkeep TakeUpkeep() { return std::exchange(upkeep_, {}); }
+  [[nodiscard]] LostDaemons TakeLostDaemons() { return std::exchange(lost_daemons_, {}); }
 
  private:
   using Other = RunningCase::Other;
@@ -93,7 +93,7 @@ class LiveCase {
   LiveState& state_;
   CaseClock& clock_;
   LivePeer& peer_;
-  Upkeep upkeep_;
+  LostDaemons lost_daemons_;
   bool daemon_ready_ = false;  // for the next case, when it was last seen
 
   // Of the case that runs.

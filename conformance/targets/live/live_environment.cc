@@ -125,7 +125,7 @@ void LiveEnvironment::LeaveClient() {
 
 void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
-  const Doing doing(state_, LiveActivity::kAsking);
+  const Doing doing(state_, LiveActivity::kAwaitingWorker);
   const Aside aside;
   const Alone alone;
   std::string message(1, step.after_ns ? 'L' : 'N');

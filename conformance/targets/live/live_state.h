@@ -14,13 +14,13 @@ namespace cmapsim {
 inline namespace targets {
 
 enum class LiveActivity : int32_t {
-  kBetweenCalls,  // in the harness's code
-  kInCall,        // in the library
-  kPolling,       // in poll(2) without a timeout
-  kWaiting,       // in poll(2) or a sleep that ends by itself
-  kAsking,        // waits until the worker has carried out a step
-  kLivelock,      // stopped after more calls than any work needs
-  kDone,          // the client has finished its steps
+  kBetweenCalls,    // in the harness's code
+  kInCall,          // in the library
+  kPolling,         // in poll(2) without a timeout
+  kWaiting,         // in poll(2) or a sleep that ends by itself
+  kAwaitingWorker,  // waits until the worker has carried out a step
+  kLivelock,        // stopped after more calls than any work needs
+  kDone,            // the client has finished its steps
 };
 
 // A step of the peer or of the service that has been carried out.

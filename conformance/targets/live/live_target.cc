@@ -41,7 +41,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bo
   // Worlds that are opened one after the other get different processors.
   static std::atomic<int> jobs = getpid();
   worker_options.arguments.push_back("--job=" + std::to_string(jobs++));
-  worker_options.watch_calls = false;
+  worker_options.is_simulated = false;
   auto worker = WorkerProcess::Start(std::move(worker_options));
   if (!worker) return Error(worker.error());
   const std::string& said = (*worker)->information();

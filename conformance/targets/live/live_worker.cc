@@ -235,10 +235,10 @@ class Worker {
     if (!control.Send(done ? "D" : failure + done.error())) return Next::kEnd;
     const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn() || plan->clock_jumps);
     if (!leaves) static_cast<void>(case_.CleanUp());
-    const Upkeep upkeep = case_.TakeUpkeep();
-    return after(
-        control.Send('U' + std::string(reinterpret_cast<const char*>(&upkeep), sizeof upkeep)),
-        leaves ? Next::kNewWorld : Next::kRequest);
+    const LostDaemons lost_daemons = case_.TakeLostDaemons();
+    return after(control.Send('U' + std::string(reinterpret_cast<const char*>(&lost_daemons),
+                                                sizeof lost_daemons)),
+                 leaves ? Next::kNewWorld : Next::kRequest);
   }
 
  private:

@@ -61,7 +61,7 @@ ErrorOr<std::unique_ptr<WorkerProcess>> StartWorker(const WorkerUse& use) {
                        "--transport=" + use.transport};
   options.arguments.insert(options.arguments.end(), use.arguments.begin(), use.arguments.end());
   options.library_directory = std::filesystem::absolute(library).parent_path();
-  options.watch_calls = false;
+  options.is_simulated = false;
   return WorkerProcess::Start(options);
 }
 

@@ -60,10 +60,10 @@ TEST_P(LostDaemon, IsToldByTheTargetAndNotByTheTrace) {
     const auto ending = EndingOf(*trace);
     ASSERT_TRUE(ending) << *trace;
     EXPECT_EQ(ending->kind, EndingKind::kFinished) << *trace;
-    const Upkeep upkeep = (*target)->AwaitUpkeep();
-    EXPECT_EQ(upkeep.daemons_ended, ends ? 1 : 0);
-    EXPECT_STREQ(upkeep.ended_by.data(), ends ? "exit status 1" : "");
-    EXPECT_EQ(upkeep.daemons_stuck, ends ? 0 : 1);
+    const LostDaemons lost_daemons = (*target)->AwaitCleanUp();
+    EXPECT_EQ(lost_daemons.daemons_ended, ends ? 1 : 0);
+    EXPECT_STREQ(lost_daemons.ended_by.data(), ends ? "exit status 1" : "");
+    EXPECT_EQ(lost_daemons.daemons_stuck, ends ? 0 : 1);
   }
 }
 

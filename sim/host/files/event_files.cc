@@ -76,7 +76,7 @@ ssize_t TimerFile::Read(char* out, size_t size, bool /*peek*/) {
 // Signals ----------------------------------------------------------------------------------------
 
 short SignalFile::Readiness() {
-  const uint64_t pending = signals_.PendingFor(tasks_.asking()) & mask_;
+  const uint64_t pending = signals_.PendingFor(tasks_.polled_task()) & mask_;
   if ((pending & ~std::exchange(seen_, pending)) != 0) Wake(POLLIN);
   return pending != 0 ? POLLIN : short{0};
 }

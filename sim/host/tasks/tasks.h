@@ -122,8 +122,10 @@ class Tasks {
 
   [[nodiscard]] ClientThread& current() { return *current_; }
   // The task whose wait is being checked, or else the current one.
-  [[nodiscard]] const ClientThread& asking() { return asking_ != nullptr ? *asking_ : *current_; }
-  void SetAsking(const ClientThread* task) { asking_ = task; }
+  [[nodiscard]] const ClientThread& polled_task() {
+    return polled_task_ != nullptr ? *polled_task_ : *current_;
+  }
+  void SetPolledTask(const ClientThread* task) { polled_task_ = task; }
   [[nodiscard]] ClientThread& first() { return *tasks_.front(); }
   // Whether there is an unfinished task besides the current one.
   [[nodiscard]] bool several() const { return alive_ > 1; }
@@ -155,7 +157,7 @@ class Tasks {
   std::vector<std::unique_ptr<ClientThread>> tasks_;
   std::map<int, std::unique_ptr<TaskThread>> kept_;  // by the task's number
   ClientThread* current_ = nullptr;
-  const ClientThread* asking_ = nullptr;
+  const ClientThread* polled_task_ = nullptr;
   int alive_ = 1;
   std::vector<Key> keys_;
   std::map<pthread_key_t, void (*)(void*)> lasting_keys_;

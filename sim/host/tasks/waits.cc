@@ -41,9 +41,9 @@ bool Waits::CanRun(const ClientThread& task) const {
   if (task.finished) return false;
   const Waiting* const waiting = task.waiting;
   if (waiting == nullptr) return true;
-  tasks_.SetAsking(&task);
+  tasks_.SetPolledTask(&task);
   const bool holds = waiting->holds(waiting->condition);
-  tasks_.SetAsking(nullptr);
+  tasks_.SetPolledTask(nullptr);
   return holds || waiting->deadline_ns <= time_.Now() || signals_.IsDue(task);
 }
 

@@ -32,21 +32,22 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
   RunningThread().of_init = false;  // from here on this process is the service
-  server::Leader::Prepare();
+  server::PlannedService::Prepare();
   const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
   const bool adopts = TheAdopted().expected;
   RunningThread().unconnected = !adopts;  // only an adopted process sends requests
-  server::Leader leader({.plan = plan,
-                         .control = std::string(kRequestSocket, adopts ? sizeof kRequestSocket : 0),
-                         .alone = true,
-                         .say = &Say,
-                         .serves_all = true,
-                         .has_guest = adopts,
-                         .has_plan_client = TheAdopted().is_plan_client,
-                         .tells_last_keys = adopts || TheConfig().wants_keys,
-                         .surroundings = &trace,
-                         .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
+  server::PlannedService leader(
+      {.plan = plan,
+       .control = std::string(kRequestSocket, adopts ? sizeof kRequestSocket : 0),
+       .alone = true,
+       .say = &Say,
+       .serves_all = true,
+       .has_guest = adopts,
+       .has_plan_client = TheAdopted().is_plan_client,
+       .tells_last_keys = adopts || TheConfig().wants_keys,
+       .surroundings = &trace,
+       .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);

@@ -122,7 +122,7 @@ RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& pl
   AddClusterRun(run.trace, results);
   if (run.problem) results.problem = run.problem->line;
   results.clusters.findings =
-      FindingsOfRun(run.trace, results.asking.clause_glob, FormatClusterPlan(plan),
+      FindingsOfRun(run.trace, results.scope.clause_glob, FormatClusterPlan(plan),
                     OwnCommand() + " cluster" + replay.words + " " + ShellWord(replay.plan));
   const std::string story = ClusterStory(/*verbose=*/false, &Fitted).Finish(run.trace);
   for (ClusterFinding& finding : results.clusters.findings) {

@@ -59,26 +59,26 @@ class Check {
     expectations_ = std::move(*expectations);
     TargetOptions target = options_.target;
     target.served = options_.service == "served";
-    auto bench = PrepareBench(target);
-    if (!bench) return Error(bench.error());
-    bench_ = std::move(*bench);
+    auto setup = PrepareTestSetup(target);
+    if (!setup) return Error(setup.error());
+    setup_ = std::move(*setup);
     if (auto fits = CheckService(); !fits) return Error(fits.error());
     // Another service may differ from corosync where the manual pages say nothing.
     if (IsOther() && options_.expectations.empty()) expectations_.compatible = false;
-    TakeVersions(expectations_, bench_.library);
-    if (IsLiveAlone() && !bench_.no_live.empty()) {
-      return Error("--service=" + options_.service + ": " + bench_.no_live);
+    TakeVersions(expectations_, setup_.library);
+    if (IsLiveAlone() && !setup_.no_live.empty()) {
+      return Error("--service=" + options_.service + ": " + setup_.no_live);
     }
     const std::vector<Planned> planned = PlanTargets();
     const bool live =
         std::ranges::any_of(planned, [](const Planned& one) { return one.runner.generate.live; });
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
-        std::async(std::launch::async, [&] { return IdentityOf(bench_, live); });
+        std::async(std::launch::async, [&] { return IdentityOf(setup_, live); });
     NameWhatWasFound();
     // A check removes its earlier findings, so one that --for cuts short is another search.
     const PlanDirectory directory(
-        FindingDirectoryOf(search_.findings, bench_.library.sha256, *search_.seed) +
+        FindingDirectoryOf(search_.findings, setup_.library.sha256, *search_.seed) +
             search_.ShardSuffix(),
         OwnerOfSearch(search_, FormatDuration(search_.limits.duration)));
     findings_ = directory.path();
@@ -92,10 +92,10 @@ class Check {
     progress_.End();
     if (outcome.reports.empty() && !outcome.problem.empty()) return Error(outcome.problem);
     std::move(skipped_.begin(), skipped_.end(), std::back_inserter(outcome.skipped));
-    outcome.asking = {.clause_glob = search_.clause,
-                      .few_cases = few_cases_,
-                      .shard = search_.limits.shard,
-                      .undone = outcome.problem.empty() ? unchecked_ : outcome.problem};
+    outcome.scope = {.clause_glob = search_.clause,
+                     .few_cases = few_cases_,
+                     .shard = search_.limits.shard,
+                     .undone = outcome.problem.empty() ? unchecked_ : outcome.problem};
     return outcome;
   }
 
@@ -113,13 +113,13 @@ class Check {
   }
 
   // Whether the user gave another service than corosync.
-  [[nodiscard]] bool IsOther() const { return !bench_.service_command.empty(); }
+  [[nodiscard]] bool IsOther() const { return !setup_.service_command.empty(); }
 
   // Checks that the other service supports the options.
   [[nodiscard]] ErrorOr<void> CheckService() const {
     if (!IsOther()) return {};
-    const std::string option = "--service-command=" + bench_.service_command + ": ";
-    const auto speaks = [this](Transport one) { return bench_.Speaks(one); };
+    const std::string option = "--service-command=" + setup_.service_command + ": ";
+    const auto speaks = [this](Transport one) { return setup_.Speaks(one); };
     if (std::ranges::any_of(TransportsOf(options_.transport), speaks)) return {};
     return Error(option + "speaks no " + options_.transport +
                  "; expected no --transport beside it");
@@ -127,10 +127,10 @@ class Check {
 
   // The command that repeats this check names what was found, and not where it was looked for.
   void NameWhatWasFound() {
-    if (bench_.driver.empty()) options_.target.library = bench_.library.path;
-    if (IsOther() || options_.service == "sim" || bench_.served) return;
-    options_.target.corosync = bench_.corosync;
-    options_.target.corosync_library_dir = bench_.corosync_library_dir;
+    if (setup_.driver.empty()) options_.target.library = setup_.library.path;
+    if (IsOther() || options_.service == "sim" || setup_.served) return;
+    options_.target.corosync = setup_.corosync;
+    options_.target.corosync_library_dir = setup_.corosync_library_dir;
   }
 
   // Empty if the user has asked for no particular daemon.
@@ -150,13 +150,13 @@ class Check {
           skipped_.push_back("live: skipped: " + daemon + " was not run: --service=sim");
         continue;
       }
-      if (live && !bench_.no_live.empty()) {
-        skipped_.push_back("live: skipped: " + bench_.no_live);
-        if (!daemon.empty()) unchecked_ = daemon + " did not run: " + bench_.no_live;
+      if (live && !setup_.no_live.empty()) {
+        skipped_.push_back("live: skipped: " + setup_.no_live);
+        if (!daemon.empty()) unchecked_ = daemon + " did not run: " + setup_.no_live;
         continue;
       }
       for (const Transport transport : TransportsOf(options_.transport)) {
-        if (!bench_.Speaks(transport)) {
+        if (!setup_.Speaks(transport)) {
           skipped_.push_back("service, " + std::string(TransportName(transport)) +
                              ": skipped: the service does not speak it");
           continue;
@@ -168,9 +168,9 @@ class Check {
   }
 
   [[nodiscard]] std::string NameOf(Transport transport, bool live) const {
-    return std::string(bench_.driver.empty() ? "libcmap, " : "driver, ") +
+    return std::string(setup_.driver.empty() ? "libcmap, " : "driver, ") +
            (IsOther()       ? "service, "
-            : bench_.served ? "served, "
+            : setup_.served ? "served, "
             : live          ? "live, "
                             : "simulated, ") +
            std::string(TransportName(transport));
@@ -187,19 +187,19 @@ class Check {
     } else {
       few_cases_ = runner.cases;
     }
-    runner.generate = {.transport = transport, .live = live, .in_world = live && !bench_.real_time};
+    runner.generate = {.transport = transport, .live = live, .in_world = live && !setup_.real_time};
     runner.expectations = &expectations_;
     runner.open = [this, transport, live] {
-      return live ? bench_.OpenLive(transport) : bench_.OpenSimulated(transport);
+      return live ? setup_.OpenLive(transport) : setup_.OpenSimulated(transport);
     };
-    if (!live || !bench_.real_time) {
-      runner.open_simulated = [this, transport] { return bench_.OpenSimulated(transport); };
+    if (!live || !setup_.real_time) {
+      runner.open_simulated = [this, transport] { return setup_.OpenSimulated(transport); };
     }
     runner.threads = search_.limits.jobs;
-    if (live && bench_.real_time) {
+    if (live && setup_.real_time) {
       runner.threads *= kLiveThreadsOfJob;
       runner.open_patient = [this, transport] {
-        return bench_.OpenLive(transport, /*patient=*/true);
+        return setup_.OpenLive(transport, /*patient=*/true);
       };
     }
     return runner;
@@ -223,7 +223,7 @@ class Check {
       runner.clause_glob = search_.clause;
       // Ignores cases that need a feature that the service does not offer.
       runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
-        const bool beyond = !WhyBeyond(plan, bench_.service.not_offered).empty();
+        const bool beyond = !WhyBeyond(plan, setup_.service.not_offered).empty();
         return beyond ? std::vector<Observation>() : Judge(plan, trace, options);
       };
       runner.shrink_limit =
@@ -273,7 +273,7 @@ class Check {
   Progress& progress_;
   std::string findings_;  // the directory of this check
   Expectations expectations_;
-  TestSetup bench_;
+  TestSetup setup_;
   std::vector<std::string> skipped_;
   std::string unchecked_;  // why a daemon that the user named is skipped
   int64_t few_cases_ = 0;
@@ -303,7 +303,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
 
 int CheckOutcome::status() const {
   if (problem == kInterrupted) return kInterruptedStatus;
-  return OutcomeOf(reports, asking).status;
+  return OutcomeOf(reports, scope).status;
 }
 
 ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress) {
@@ -315,11 +315,11 @@ std::vector<RecordedCheck> RecordsWithPlans(const CheckOutcome& outcome) {
 }
 
 SearchReport ReportOfCheck(const CheckOutcome& outcome, TextOptions text) {
-  const bool is_summary = HasSummary(outcome.asking.clause_glob) && !text.verbose;
-  text.error_details = !is_summary && AsksForErrorCodes(outcome.asking.clause_glob);
+  const bool is_summary = HasSummary(outcome.scope.clause_glob) && !text.verbose;
+  text.error_details = !is_summary && AsksForErrorCodes(outcome.scope.clause_glob);
   SearchReport report = {
       is_summary ? FormatSummary(outcome, text) : FormatTable(outcome, text),
-      outcome.reports.empty() ? "" : OutcomeOf(outcome.reports, outcome.asking).line};
+      outcome.reports.empty() ? "" : OutcomeOf(outcome.reports, outcome.scope).line};
   report.json = [&outcome] { return JsonOfChecks(RecordsWithPlans(outcome)); };
   report.junit = [&outcome] { return JunitOfChecks(RecordsWithPlans(outcome), outcome.skipped); };
   return report;

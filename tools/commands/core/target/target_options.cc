@@ -144,10 +144,10 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
 }
 
 // Finds the client that makes the calls: a driver or a library.
-ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& bench) {
+ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
   if (!options.driver.empty()) {
-    bench.driver = options.driver;
-    bench.library = {.path = options.driver, .sha256 = Sha256Hex(options.driver), .version = {}};
+    setup.driver = options.driver;
+    setup.library = {.path = options.driver, .sha256 = Sha256Hex(options.driver), .version = {}};
     return {};
   }
   std::string path = options.library;
@@ -158,7 +158,7 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& bench) {
   }
   auto library = InspectLibrary(path, options.versioned);
   if (!library) return Error(std::move(library.error()));
-  bench.library = std::move(*library);
+  setup.library = std::move(*library);
   return {};
 }
 
@@ -173,10 +173,10 @@ ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
 }
 
 // A script that starts the daemon does not show its libraries, and so gets no note.
-void NoteUnusedLibraries(const TestSetup& bench) {
+void NoteUnusedLibraries(const TestSetup& setup) {
   constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
-  const std::string& directories = bench.corosync_library_dir;
-  const std::vector<LinkedLibrary> loaded = LinkedLibraries(bench.corosync, directories, kOwn);
+  const std::string& directories = setup.corosync_library_dir;
+  const std::vector<LinkedLibrary> loaded = LinkedLibraries(setup.corosync, directories, kOwn);
   for (const LinkedLibrary& library : loaded) {
     for (const std::string_view directory : SplitAt(directories, ':')) {
       std::error_code error;
@@ -185,28 +185,28 @@ void NoteUnusedLibraries(const TestSetup& bench) {
     }
   }
   if (loaded.empty()) return;
-  Inform("cmapsim: note: --corosync-library-dir=" + directories + ": " + bench.corosync +
+  Inform("cmapsim: note: --corosync-library-dir=" + directories + ": " + setup.corosync +
          " loads none of " + JoinWords(kOwn) + " from there");
 }
 
-TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transport) {
+TargetSpec SpecOf(const TestSetup& setup, std::string worker, Transport transport) {
   return {.worker = std::move(worker),
-          .library = bench.library.path,
-          .driver = bench.driver,
-          .library_sha256 = bench.library.sha256,
-          .version = bench.library.version,
-          .libqb = bench.library.libqb,
-          .corosync = bench.corosync,
-          .corosync_library_dir = bench.corosync_library_dir,
+          .library = setup.library.path,
+          .driver = setup.driver,
+          .library_sha256 = setup.library.sha256,
+          .version = setup.library.version,
+          .libqb = setup.library.libqb,
+          .corosync = setup.corosync,
+          .corosync_library_dir = setup.corosync_library_dir,
           .transport = transport,
-          .service = bench.served ? "served" : "corosync",
-          .not_offered = bench.service.not_offered,
-          .real_time = bench.real_time};
+          .service = setup.served ? "served" : "corosync",
+          .not_offered = setup.service.not_offered,
+          .real_time = setup.real_time};
 }
 
 }  // namespace
 
-ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
+ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (auto checked = CheckWritable(); !checked) return Error(checked.error());
   if (auto enough = CheckLimits(); !enough) return Error(enough.error());
   TargetOptions options = given;
@@ -218,40 +218,40 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
   if (auto resolved = ResolveTrees(options); !resolved) {
     return Error(std::move(resolved.error()));
   }
-  TestSetup bench;
-  bench.served = options.served;
-  bench.real_time = options.real_time || !options.driver.empty();
-  if (auto client = FindClient(options, bench); !client) return Error(client.error());
-  bench.corosync_library_dir = options.corosync_library_dir;
+  TestSetup setup;
+  setup.served = options.served;
+  setup.real_time = options.real_time || !options.driver.empty();
+  if (auto client = FindClient(options, setup); !client) return Error(client.error());
+  setup.corosync_library_dir = options.corosync_library_dir;
   if (!options.service_command.empty()) {
     auto probed = ProbeCommand(options);
     if (!probed) return Error(std::move(probed.error()));
-    bench.service_command = options.service_command;
-    bench.service = std::move(*probed);
-    return bench;
+    setup.service_command = options.service_command;
+    setup.service = std::move(*probed);
+    return setup;
   }
   if (!options.corosync.empty()) {
     if (auto is_program = CheckProgram(options.corosync); !is_program) {
       return Error("--corosync=" + is_program.error());
     }
-    bench.corosync = options.corosync;
-    if (!options.served) OptionsOfDaemon() = PathOptionWord("--corosync", bench.corosync);
+    setup.corosync = options.corosync;
+    if (!options.served) OptionsOfDaemon() = PathOptionWord("--corosync", setup.corosync);
     // A library without a package is assumed to be from the daemon's build.
-    if (options.versioned && bench.library.version.empty()) {
-      bench.library.version =
-          CorosyncVersion(bench.corosync, bench.corosync_library_dir).value_or("");
+    if (options.versioned && setup.library.version.empty()) {
+      setup.library.version =
+          CorosyncVersion(setup.corosync, setup.corosync_library_dir).value_or("");
     }
   } else {
-    bench.corosync = FindCorosync().value_or("");
+    setup.corosync = FindCorosync().value_or("");
   }
-  OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", bench.corosync_library_dir);
-  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(bench);
-  if (bench.corosync.empty()) {
-    bench.no_live = kInstallCorosync;
+  OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", setup.corosync_library_dir);
+  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(setup);
+  if (setup.corosync.empty()) {
+    setup.no_live = kInstallCorosync;
   } else if (const auto unavailable = SandboxUnavailable()) {
-    bench.no_live = *unavailable;
+    setup.no_live = *unavailable;
   }
-  return bench;
+  return setup;
 }
 
 std::vector<Transport> TransportsOf(const std::string& name) {

@@ -3,8 +3,8 @@
 //   TargetOptions options;
 //   AddTargetOptions(*subcommand, options);
 //   ...
-//   auto bench = PrepareBench(options);        // finds and checks library and daemon
-//   auto target = bench->OpenSimulated(Transport::kShm);
+//   auto setup = PrepareTestSetup(options);        // finds and checks library and daemon
+//   auto target = setup->OpenSimulated(Transport::kShm);
 #pragma once
 
 #include <memory>
@@ -62,7 +62,7 @@ struct TestSetup {
 
 // The error says what is missing. Fails if a given corosync does not exist, or if the service of
 // --service-command accepts no clients.
-[[nodiscard]] ErrorOr<TestSetup> PrepareBench(const TargetOptions& options);
+[[nodiscard]] ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& options);
 
 }  // namespace tools
 }  // namespace cmapsim
