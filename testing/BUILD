@@ -1,6 +1,6 @@
 load("@rules_cc//cc:defs.bzl", "cc_binary", "cc_library")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:room.bzl", "cc_test")
+load("//tools/bazel:component.bzl", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 

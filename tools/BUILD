@@ -1,5 +1,5 @@
 load("//conformance:defs.bzl", "cmap_client_test", "cmap_conformance_test")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_test")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -6,7 +6,7 @@
 # in docs/corosync/findings.md.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 exports_files(["defs.bzl"])
 
@@ -28,7 +28,7 @@ embed_texts(
     symbol = "kKnownDefectTexts",
 )
 
-cc_room(
+cc_component(
     name = "cluster",
     srcs = [
         ":checked_texts",
@@ -45,7 +45,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = [
         "//conformance/spec:sentences.py",
         "@system//:votequorum_man_page",

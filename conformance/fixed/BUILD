@@ -2,11 +2,11 @@
 # it, or a reason in error_codes.yaml.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
 exports_files(["error_codes.yaml"])
 
-# Files that the room has in itself, by their names in its code.
+# Files that the component has in itself, by their names in its code.
 TEXTS = {
     "kDispatchRecordTexts": "//fixtures/expectations:dispatch_matrix_corosync_3_1_7.csv",
     "kErrorCodeTexts": "error_codes.yaml",
@@ -22,7 +22,7 @@ TEXTS = {
     symbol = symbol,
 ) for symbol, files in TEXTS.items()]
 
-cc_room(
+cc_component(
     name = "fixed",
     srcs = [":" + symbol for symbol in TEXTS],
     as_one = True,
@@ -33,7 +33,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED,
     others = {"simulated_tests": {
         "srcs": [

@@ -2,9 +2,9 @@
 # and added_faults.cc choose where a generated fault goes, and faults/enumeration.cc lists the
 # faults of the enumerated cases.
 
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "generate",
     as_one = True,
     deps = [
@@ -13,7 +13,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     others = {"simulated_tests": {
         "size": "large",
         "srcs": [

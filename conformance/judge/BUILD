@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "judge",
     as_one = True,
     deps = [
@@ -9,7 +9,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     # A test looks up each clause id of the sources in the register.
     data = glob(
         ["**/*.cc"],

@@ -2,9 +2,9 @@
 # The English words that it knows are in runs/vocabulary.cc and docs/reference/words.md.
 # runner/world_program.cc chooses the snapshots.
 
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "programs",
     as_one = True,
     deps = [
@@ -13,7 +13,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = ["//docs:reference/words.md"] + glob(["judges/cases/*.yaml"]),
     deps = [":programs"],
 )

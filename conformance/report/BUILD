@@ -1,9 +1,9 @@
 # The reports of a check: its screen, its status, JUnit XML and `explain`. results/ has its record
 # and JSON, shards/ the merge, and page/ the HTML page.
 
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "report",
     as_one = True,
     deps = [
@@ -12,4 +12,4 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":report"])
+cc_component_tests(deps = [":report"])

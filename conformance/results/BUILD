@@ -1,9 +1,9 @@
 # After a change to schemas.cc or to the keys of a record, run `bazel run //docs:write_schemas`.
 
-load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_library", "cc_component", "cc_component_tests")
 
 # Reads, compares and shows the result files of checks, clusters and programs together.
-cc_room(
+cc_component(
     name = "results",
     as_one = True,
     without = ["schemas.cc"],
@@ -22,4 +22,4 @@ cc_library(
     deps = [":results"],
 )
 
-cc_room_tests(deps = [":results"])
+cc_component_tests(deps = [":results"])

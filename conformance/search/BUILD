@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "search",
     as_one = True,
     deps = [
@@ -9,7 +9,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     others = {
         # It compiles what it made, and runs it beside a real daemon.
         "c_program_test": {

@@ -3,7 +3,7 @@
 
 # What the pages promise, and what is known of corosync.
 
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 load(":embed.bzl", "embed_texts")
 
 package(default_visibility = ["//visibility:public"])
@@ -13,7 +13,7 @@ exports_files([
     "votequorum.yaml",
 ])
 
-cc_room(
+cc_component(
     name = "spec",
     srcs = [
         ":clause_texts",
@@ -54,7 +54,7 @@ embed_texts(
     symbol = "kRecordedPlanTexts",
 )
 
-cc_room_tests(
+cc_component_tests(
     data = [
         "sentences.py",
         "//fixtures/stored:expectations-with-calls.yaml",

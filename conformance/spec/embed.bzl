@@ -6,7 +6,7 @@ def embed_texts(name, srcs, symbol):
     Args:
       name: of the rule, and of the file without its .cc.
       srcs: the texts; none may contain )cmapsim".
-      symbol: the variable, in the namespace of the package's floor.
+      symbol: the variable, in the namespace of the package's component.
     """
     native.genrule(
         name = name,

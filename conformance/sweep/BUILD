@@ -3,7 +3,7 @@
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:parts.bzl", "test_in_parts")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
 embed_texts(
     name = "known_texts",
@@ -14,14 +14,14 @@ embed_texts(
     symbol = "kKnownFindingTexts",
 )
 
-cc_room(
+cc_component(
     name = "sweep",
     srcs = [":known_texts"],
     as_one = True,
     deps = ["//conformance/search"],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED + ["//fixtures/wrong:one_ok_without_callback.so"],
     others = {"sweep_test_program": {
         "srcs": ["sweep_test.cc"],

@@ -3,7 +3,7 @@
 # parallel jobs, and live/live_worlds.cc the use of snapshots.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
-load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary", "cc_component", "cc_component_tests")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -33,7 +33,7 @@ TEST_LIBRARIES = {
     ],
 }
 
-cc_room(
+cc_component(
     name = "targets",
     # Only the live worker links the rest of live/, and the pipes to a driver.
     apart = [
@@ -92,7 +92,7 @@ BESIDE_DAEMON = {
     "shard_count": 2,
 }
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED + ["//sim/host:imports_test_library.so"],
     others = {
         "faults_match_live_test": dict(

@@ -1,9 +1,9 @@
 # Counts calls of the C library, and injects faults into them. Aliases such as open64 are rows of
 # composed/composed.inc, and the calls of libcmap in a program's trace are rows of cmap_calls.inc.
 
-load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_library", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "calls",
     apart = ["forked_children.cc"],
     without = ["composed/*.cc"],
@@ -28,4 +28,4 @@ cc_library(
     alwayslink = 1,
 )
 
-cc_room_tests(deps = [":calls"])
+cc_component_tests(deps = [":calls"])

@@ -1,9 +1,9 @@
 # The test client. It writes the API level of a trace. outputs.h has what it does to its buffers,
 # and client_process.cc its forks and descriptors.
 
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "client",
     deps = [
         "//sim/plan",
@@ -11,7 +11,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = ["@system//:libcmap"],
     deps = [
         ":client",

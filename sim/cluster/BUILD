@@ -5,10 +5,10 @@
 # init/services/units.h. An event is a row of trace/events.inc, and the phrases of logs are in
 # trace/corosync_log.cc and trace/pacemaker_log.cc.
 
-load("//tools/bazel:room.bzl", "cc_binary", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component", "cc_component_tests")
 
 # The plans and the events of clusters, which both their first process and their judges know.
-cc_room(
+cc_component(
     name = "cluster",
     as_one = True,
     without = ["init/**"],
@@ -28,4 +28,4 @@ cc_binary(
     ],
 )
 
-cc_room_tests(deps = [":cluster"])
+cc_component_tests(deps = [":cluster"])

@@ -1,13 +1,13 @@
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "cmap",
     # tools/dev/mutation links a mutant in place of the object of one source.
     apart = glob(["**/*.cc"]),
     deps = ["//sim/plan"],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = glob(["cluster/*.txt"]),
     others = {
         # It replaces operator new.

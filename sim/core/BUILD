@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 # For compile_commands_test.
 exports_files([
@@ -6,7 +6,7 @@ exports_files([
     "text.h",
 ])
 
-cc_room(
+cc_component(
     name = "core",
     # What is loaded into programs must not need these two libraries.
     apart = [
@@ -22,7 +22,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     # It replaces operator new.
     others = {"scheduler_test": {}},
     deps = [

@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component")
 
 PRELOADED = [
     "driver_case.cc",
@@ -6,7 +6,7 @@ PRELOADED = [
 ]
 
 # Makes the calls of libcmap through a driver: a line to it, and a line back.
-cc_room(
+cc_component(
     name = "driver",
     without = PRELOADED,
     deps = [

@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "fairness",
     deps = [
         "//sim/plan",
@@ -8,4 +8,4 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":fairness"])
+cc_component_tests(deps = [":fairness"])

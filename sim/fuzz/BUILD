@@ -2,7 +2,7 @@
 # because users store corpora.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
-load("//tools/bazel:room.bzl", "cc_binary", "cc_library", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_library", "cc_component_tests")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -54,7 +54,7 @@ cc_binary(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = ["//fixtures/stored"],
     deps = [":inputs"],
 )

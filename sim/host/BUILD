@@ -2,7 +2,7 @@
 # service/, and its memory in memory/. calls/ writes the host level of a trace.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_component_tests")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -79,7 +79,7 @@ plain_cc_binary(
     linkshared = 1,
 )
 
-cc_room_tests(
+cc_component_tests(
     data = [
         ":imports_test_library.so",
         "@system//:libcmap",

@@ -1,10 +1,10 @@
 # The first process of a world. node.cc controls a node's power, and program/ takes the steps of
 # others beside a program.
 
-load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component")
 
 # Starts the service or the nodes of a world, and takes the steps of a program's plan.
-cc_room(
+cc_component(
     name = "init",
     as_one = True,
     # Each world loads its first process and forks it, which is quicker without shared libraries.

@@ -5,7 +5,7 @@
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:consumer.bzl", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
-load("//tools/bazel:room.bzl", "cc_library", "cc_test")
+load("//tools/bazel:component.bzl", "cc_library", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -2,9 +2,9 @@
 # ending/run_ending.h, the initial keys in fresh_corosync_3_1_7.inc, and the versions of corosync in
 # corosync/releases.cc.
 
-load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_library", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "plan",
     # The kernel of a world links these two, and has no C library.
     apart = [
@@ -26,7 +26,7 @@ cc_library(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = [
         "//docs:reference/faults.md",
         "//docs:reference/plans.md",

@@ -1,5 +1,5 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_room")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_component")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -13,7 +13,7 @@ PRELOADED = [
 ]
 
 # Counts the calls of a process in a world. Nobody refers to the C library's names that it defines.
-cc_room(
+cc_component(
     name = "process",
     without = PRELOADED + [
         "guest/*.cc",

@@ -1,8 +1,8 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "sandbox",
     deps = ["//sim/core"],
 )
 
-cc_room_tests(deps = [":sandbox"])
+cc_component_tests(deps = [":sandbox"])

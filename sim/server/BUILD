@@ -1,18 +1,18 @@
-load("//tools/bazel:room.bzl", "cc_binary", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "server",
     # The virtual host, the shim of a real daemon and the stand-in each link a part only.
     apart = [
         "endpoint.cc",
-        "leader.cc",
+        "planned_service.cc",
         "server_faults.cc",
     ],
     without = ["stand_in_main.cc"],
     deps = ["//sim/wire"],
 )
 
-cc_room_tests(deps = [":server"])
+cc_component_tests(deps = [":server"])
 
 # Takes the place of the program corosync, for scripts that start a daemon.
 cc_binary(

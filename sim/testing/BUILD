@@ -2,7 +2,7 @@
 # of the faults in a property are in generated_faults.cc. Users link testing/client.c.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
-load("//tools/bazel:room.bzl", "cc_binary")
+load("//tools/bazel:component.bzl", "cc_binary")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -1,11 +1,11 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "trace",
     deps = ["//sim/core"],
 )
 
-cc_room_tests(deps = [
+cc_component_tests(deps = [
     "//sim/plan:generators",
     "@system//:corosync_headers",
 ])

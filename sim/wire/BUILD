@@ -1,9 +1,9 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "wire",
     apart = ["answer.cc"],
     deps = ["//sim/cmap"],
 )
 
-cc_room_tests(deps = [":wire"])
+cc_component_tests(deps = [":wire"])

@@ -2,9 +2,9 @@
 # stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside of those in
 # sim/kernel.
 
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "world",
     deps = [
         "//sim/corosync",
@@ -13,4 +13,4 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":world"])
+cc_component_tests(deps = [":world"])

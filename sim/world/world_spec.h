@@ -25,7 +25,7 @@ struct ExecEntry {
 
 // It starts the service, and then a process that runs already becomes the program: World::Join.
 struct AdoptEntry {
-  bool is_plan_client = false;  // as in sim/server/leader.h
+  bool is_plan_client = false;  // as in sim/server/planned_service.h
   Nanos call_ns = 0;            // what a call costs
 };
 

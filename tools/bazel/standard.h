@@ -1,5 +1,5 @@
 // Headers of the standard library, and of libraries as common as it, that g++ reads once for all
-// sources of what room.bzl builds. Not for #include: each source includes
+// sources of what component.bzl builds. Not for #include: each source includes
 // what it uses, and the build with clang, which reads no such file, sees that it does.
 #ifndef CMAPSIM_TOOLS_BAZEL_STANDARD_H  // g++ warns of #pragma once in what it precompiles
 #define CMAPSIM_TOOLS_BAZEL_STANDARD_H

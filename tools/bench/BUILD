@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "LIVE", "cc_binary")
+load("//tools/bazel:component.bzl", "LIVE", "cc_binary")
 
 cc_binary(
     name = "bench",

@@ -1,9 +1,9 @@
 # The commands, each in the file of its name. A new one also needs a row in commands.cc. debug/ has
 # --gdb.
 
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "commands",
     as_one = True,
     deps = [
@@ -14,7 +14,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED,
     tags = NO_SANITIZER,
     deps = [":commands"],

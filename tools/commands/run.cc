@@ -27,7 +27,6 @@
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/debug/debugger.h"
-#include "tools/commands/led_service.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/find_program.h"
@@ -35,6 +34,7 @@
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/program/test_program.h"
 #include "tools/commands/program/world_log.h"
+#include "tools/commands/service_companion.h"
 
 namespace cmapsim {
 inline namespace tools {

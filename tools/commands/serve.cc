@@ -20,14 +20,14 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/sandbox/isolation/isolation.h"
-#include "sim/server/leader.h"
+#include "sim/server/planned_service.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/options/option_rules.h"
-#include "tools/commands/led_service.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/find_program.h"
+#include "tools/commands/service_companion.h"
 
 namespace cmapsim {
 inline namespace tools {

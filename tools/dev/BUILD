@@ -1,7 +1,7 @@
 # The scripts of maintainers.
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_binary")
+load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "cc_binary")
 
 CORE_PROGRAMS = [
     "//tools:conformance_test",
@@ -20,14 +20,14 @@ exports_files([
     srcs = [script + "_test.sh"],
     data = [
         script,
-        "floors.txt",
+        "dependencies.txt",
         "//sim/core:text.cc",
         "//sim/core:text.h",
         "//tools/tests:run_testing.sh",
     ],
 ) for script in [
     "compile_commands",
-    "floors",
+    "dependencies",
     "prose",
     "tidy",
 ]]

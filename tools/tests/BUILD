@@ -3,7 +3,7 @@
 load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:parts.bzl", "test_in_parts")
-load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_test")
+load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "cc_test")
 
 exports_files(["run_testing.sh"])
 

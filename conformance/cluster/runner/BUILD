@@ -2,9 +2,9 @@
 # fixtures/clusters/promises, with its row in docs/reference/settings.md. common_start.cc chooses
 # the checkpoints, and real_time/refusals.cc says what cannot run in real time.
 
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "runner",
     as_one = True,
     deps = [
@@ -22,7 +22,7 @@ WORLD = [
     "@system//:corosync_daemon",
 ]
 
-cc_room_tests(
+cc_component_tests(
     data = ["holds_state.py"] + WORLD,
     others = {"remedy_commands_test": dict(
         size = "large",

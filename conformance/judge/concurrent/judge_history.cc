@@ -9,7 +9,7 @@
 #include "conformance/judge/concurrent/linearizer.h"
 #include "conformance/judge/concurrent/relations.h"
 #include "conformance/judge/function_clauses.h"
-#include "conformance/judge/model/event_room.h"
+#include "conformance/judge/model/event_capacity.h"
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/occurrences.h"
 #include "sim/plan/operations.h"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "conformance/judge/function_clauses.h"
-#include "conformance/judge/model/event_room.h"
+#include "conformance/judge/model/event_capacity.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "runner",
     as_one = True,
     deps = [
@@ -10,7 +10,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED + [
         "//conformance/targets:service_shim.so",
         "//fixtures/programs:changes_process",

@@ -1,6 +1,6 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:room.bzl", "cc_library")
+load("//tools/bazel:component.bzl", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "cc_library", "cc_room")
+load("//tools/bazel:component.bzl", "cc_library", "cc_component")
 
 DEFINITIONS = [
     "descriptors.cc",
@@ -8,7 +8,7 @@ DEFINITIONS = [
     "waits.cc",
 ]
 
-cc_room(
+cc_component(
     name = "counted",
     without = DEFINITIONS,
     deps = [

@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "cc_binary")
+load("//tools/bazel:component.bzl", "cc_binary")
 
 cc_binary(
     name = "libcmapsim_coverage.so",

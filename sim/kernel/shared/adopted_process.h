@@ -13,7 +13,8 @@ inline namespace kernel {
 struct AdoptedProcess {
   // Set by the outside.
   bool expected;
-  bool is_plan_client;  // it makes a plan's calls (`has_plan_client` in sim/server/leader.h)
+  bool
+      is_plan_client;  // it makes a plan's calls (`has_plan_client` in sim/server/planned_service.h)
 
   std::atomic<uint32_t> thread;  // the index of the Thread reserved for it, plus 1; a futex
   std::atomic<int> pid;          // Linux's pid; 0: the process has not entered yet
@@ -27,7 +28,7 @@ struct AdoptedProcess {
   std::array<char, 192> left;   // the fields of the trace's line `left`
 };
 
-// The abstract name of the socket on which the service takes its requests (sim/server/leader.h).
+// The abstract name of the socket on which the service takes its requests (sim/server/planned_service.h).
 inline constexpr char kRequestSocket[] = "\0cmapsim-orders";
 
 // An adopted process calls the kernel's entry point as a VisitFunction, which returns 0 or -errno.

@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-cc_room(
+cc_component(
     name = "isolation",
     deps = [
         "//sim/sandbox",
@@ -8,4 +8,4 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":isolation"])
+cc_component_tests(deps = [":isolation"])

@@ -1,6 +1,6 @@
-load("//tools/bazel:room.bzl", "cc_room")
+load("//tools/bazel:component.bzl", "cc_component")
 
-cc_room(
+cc_component(
     name = "sandboxed",
     deps = [
         "//sim/sandbox/isolation",

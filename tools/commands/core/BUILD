@@ -1,7 +1,7 @@
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
 # The command line, the options that commands share, and `check` of a library.
-cc_room(
+cc_component(
     name = "core",
     # The only source that compiles CLI11: that takes less time where nothing is optimised.
     apart = ["command_line.cc"],
@@ -12,7 +12,7 @@ cc_room(
     ],
 )
 
-cc_room_tests(
+cc_component_tests(
     data = SIMULATED,
     tags = NO_SANITIZER,
     deps = [":core"],

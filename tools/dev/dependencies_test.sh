@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Tests that tools/dev/floors finds a dependency that points the wrong way, and accepts right ones.
+# Tests that tools/dev/dependencies finds a dependency that points the wrong way, and accepts right ones.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
-floors=$PWD/tools/dev/floors
+dependencies=$PWD/tools/dev/dependencies
 
 # check STATUS TEXT EDGE...: each edge is "FROM TO".
 check() {
   printf '%s\n' "${@:3}" | grep . >"$work/edges"
-  expect "$1" "$2" "$floors" "$work/edges"
+  expect "$1" "$2" "$dependencies" "$work/edges"
 }
 
 check 0 '' 'sim/host/tasks/tasks.cc sim/cmap/service.h' 'conformance/judge/judge.h sim/plan/plan.h'
@@ -21,7 +21,7 @@ check 0 '' 'sim/world/world.cc sim/kernel/shared/memory.h'
 check 1 'tools may not use sim/kernel/shared' 'tools/commands/run.cc sim/kernel/shared/memory.h'
 check 1 'conformance/report may not use conformance/cluster' 'conformance/report/junit.cc conformance/cluster/clauses.h'
 check 1 'tools/commands/core may not use tools' 'tools/commands/core/check_run.cc tools/commands/cluster/searches.h'
-check 1 'is on no floor' 'conformance/new/thing.cc sim/core/time.h'
+check 1 'is in no component' 'conformance/new/thing.cc sim/core/time.h'
 check 1 'no edges'
 
 finish

@@ -1,9 +1,9 @@
-"""The rules of rules_cc, made quicker by precompiled.bzl and joined.bzl, and the two rules of a room.
+"""The rules of rules_cc, made quicker by precompiled.bzl and joined.bzl, and the two rules of a component.
 
-    cc_room(name = "judge", deps = ["//conformance/spec"])
-    cc_room_tests(deps = [":judge"])
+    cc_component(name = "judge", deps = ["//conformance/spec"])
+    cc_component_tests(deps = [":judge"])
 
-A new source or test needs no line in a BUILD file. All rooms are public: tools/dev/floors says who may
+A new source or test needs no line in a BUILD file. All components are public: tools/dev/dependencies says who may
 include whom.
 """
 
@@ -58,7 +58,7 @@ def cc_binary(name, linkopts = [], **kwargs):
 def cc_test(name, **kwargs):
     _quick(_cc_test, name, "standard_test", **kwargs)
 
-def cc_room(name, without = [], srcs = [], **kwargs):
+def cc_component(name, without = [], srcs = [], **kwargs):
     """One cc_library of all sources in this directory and its subdirectories, except the tests.
 
     Args:
@@ -76,7 +76,7 @@ def cc_room(name, without = [], srcs = [], **kwargs):
         **kwargs
     )
 
-def cc_room_tests(deps, others = {}, **kwargs):
+def cc_component_tests(deps, others = {}, **kwargs):
     """The cc_test `:tests` of all *_test.cc in this directory and its subdirectories.
 
     Args:

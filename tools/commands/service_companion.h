@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "sim/server/leader.h"
+#include "sim/server/planned_service.h"
 
 namespace cmapsim {
 inline namespace tools {

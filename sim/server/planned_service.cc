@@ -1,4 +1,4 @@
-#include "sim/server/leader.h"
+#include "sim/server/planned_service.h"
 
 #include <poll.h>
 #include <signal.h>
