@@ -70,13 +70,14 @@ void Append(std::string& text, const std::string& sentence) {
 // Returns the keys whose values are the program's responsibility. A long-running program can set
 // its keys again after the map was lost, but it cannot know the changes of others that were lost.
 std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& trial,
-                                       const ProgramOutcome& run, const TwinRunner& twins) {
+                                       const ProgramOutcome& run,
+                                       const ControlRunner& control_runs) {
   const bool loses = MeaningOf(trial).loses_state;
   if (run.keys.empty() || (baseline.change_ns < 0 && loses)) return {};
   const auto is_lost = [&](const ExpectedKey& key) {
     const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
-    const ProgramOutcome* const twin = twins(WithoutChangesUntil(baseline.plan, over_ns));
-    return twin != nullptr && !WrongKey(key, *twin).empty();
+    const ProgramOutcome* const control = control_runs(WithoutChangesUntil(baseline.plan, over_ns));
+    return control != nullptr && !WrongKey(key, *control).empty();
   };
   std::vector<ExpectedKey> keys = baseline.expected.keys;
   std::erase_if(keys, [&](const ExpectedKey& key) {
@@ -117,14 +118,14 @@ int64_t RequestsBefore(std::string_view trace, Nanos at_ns) {
 // A program that still waits when its run is cut off may lack any result. So the check counts only
 // if it passes when the program is cut off at the disturbance.
 std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
-                              const ProgramOutcome& run, const TwinRunner& twins) {
+                              const ProgramOutcome& run, const ControlRunner& control_runs) {
   const Nanos begin_ns = DisturbanceBegin(trial, run);
   if (run.checked.empty() || begin_ns == INT64_MAX) return {};
   Plan plan = CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1));
   // A horizon ends only a wait, so the next request must not get its answer.
   plan.faults.push_back(
       {.kind = FaultKind::kServiceProcessStop, .nth = RequestsBefore(run.trace, begin_ns) + 1});
-  const ProgramOutcome* const cut = twins(std::move(plan));
+  const ProgramOutcome* const cut = control_runs(std::move(plan));
   return cut != nullptr && !EndsItself(*cut) && cut->checked.empty() ? run.checked : "";
 }
 
@@ -149,16 +150,16 @@ std::string ExitsText(const std::vector<int>& exits) {
 }
 
 MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                           const TwinRunner& twins) {
+                           const ControlRunner& control_runs) {
   if (EndsBySignal(baseline, trial, run)) return {};
   const bool same = run.ending == baseline.run.ending;
   if (!same && (!EndsItself(run) || run.ending.limit == RunLimit::kTrace)) {
-    std::string text = CheckOfUnfinished(baseline, trial, run, twins);
+    std::string text = CheckOfUnfinished(baseline, trial, run, control_runs);
     if (text.empty()) return {};
     return ProgramFinding{FindingKind::kUnexpected, std::move(text)};
   }
   ProgramExpectations expected = baseline.expected;
-  expected.keys = KeysOfProgram(baseline, trial, run, twins);
+  expected.keys = KeysOfProgram(baseline, trial, run, control_runs);
   std::string text = NotAsExpected(expected, run);
   if (!same && !expected.exits.empty() && !IsListed(run.ending.status, expected.exits)) {
     text = "it ends as " + run.ending.text + ", expected " + ExitsText(expected.exits) +

@@ -256,7 +256,7 @@ MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const Pr
 }
 
 MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                            const TwinRunner& twins) {
+                            const ControlRunner& control_runs) {
   const Between* const moment = MomentOf(baseline, trial);
   if (moment == nullptr || run.ending != baseline.run.ending || baseline.SaysMore(run)) return {};
   if (moment->calls != BetweenCalls::kRaces && moment->calls != BetweenCalls::kTracked) return {};
@@ -268,9 +268,10 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
   if (std::ranges::any_of(baseline.plan.steps, interferes)) return {};
 
   const auto done_with = [&](Nanos at_ns) {
-    const ProgramOutcome* const twin =
-        twins(PlanOf(baseline.plan, {{}, {ChangeAt(*change.key, change.value, at_ns)}}));
-    return twin == nullptr || twin->ending != run.ending ? LineCounts() : baseline.Done(*twin);
+    const ProgramOutcome* const control =
+        control_runs(PlanOf(baseline.plan, {{}, {ChangeAt(*change.key, change.value, at_ns)}}));
+    return control == nullptr || control->ending != run.ending ? LineCounts()
+                                                               : baseline.Done(*control);
   };
   const LineCounts done = baseline.Done(run);
   const auto lacking = LinesNotIn(Common(done_with(0), done_with(later_ns)), done);

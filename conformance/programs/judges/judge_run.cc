@@ -224,12 +224,12 @@ bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
   return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
 }
 
-// Tells whether the run did what the twin did. What comes again and again may come less often.
-bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
+// Tells whether the run did what the control run did. What comes again and again may come less often.
+bool DidAs(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
-  LineCounts owed = twin.Done(twin.run);
+  LineCounts owed = control.Done(control.run);
   for (auto& [line, count] : owed) count = std::min(count, kOften);
-  return run.ending == twin.run.ending && Lacking(owed, twin.Done(run)).empty();
+  return run.ending == control.run.ending && Lacking(owed, control.Done(run)).empty();
 }
 
 }  // namespace
@@ -252,10 +252,10 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
 
 MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
                                ProgramRunner& runner) {
-  const TwinRunner twins = [&](Plan plan) {
+  const ControlRunner control_runs = [&](Plan plan) {
     NumberSteps(plan);
-    const auto twin = TwinOf(plan, runner);  // `twins_` keeps the run alive
-    return twin ? &twin->run : nullptr;
+    const auto control = ControlRunOf(plan, runner);  // `control_runs_` keeps the run alive
+    return control ? &control->run : nullptr;
   };
   // A defect of the libraries does not count, so it must not hide a broken expectation, unless it
   // has kept the program from its end.
@@ -264,7 +264,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
         run.ending.kind == EndingKind::kExit && !IsReportOfSignal(SanitizerReport(run.errors));
     const bool ends = exits || run.ending == baseline_.run.ending;
     if (found && (found->library.empty() || !ends)) return found;
-    auto broken = JudgeExpected(baseline_, trial, run, twins);
+    auto broken = JudgeExpected(baseline_, trial, run, control_runs);
     return broken ? broken : found;
   };
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
@@ -277,9 +277,11 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   if (IsSilence(baseline_, trial)) return or_expected(JudgeSilence(baseline_, trial, run));
   if (IsStream(baseline_, trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    return or_expected(BreaksDown(finding) ? finding : JudgeStream(baseline_, trial, run, twins));
+    return or_expected(BreaksDown(finding) ? finding
+                                           : JudgeStream(baseline_, trial, run, control_runs));
   }
-  if (IsFurther(baseline_, trial)) return or_expected(JudgeFurther(baseline_, trial, run, twins));
+  if (IsFurther(baseline_, trial))
+    return or_expected(JudgeFurther(baseline_, trial, run, control_runs));
   auto finding = or_expected(FindUsual(trial, run, runner));
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
@@ -288,9 +290,9 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
 
   for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,
                            JudgeLostValue, JudgeServiceGone}) {
-    if (auto found = judge(baseline_, trial, run, twins)) return found;
+    if (auto found = judge(baseline_, trial, run, control_runs)) return found;
   }
-  return JudgeBurst(baseline_, trial, twins);
+  return JudgeBurst(baseline_, trial, control_runs);
 }
 
 MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
@@ -308,38 +310,39 @@ MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
        ends ? OrdersOfEnding(baseline_, trial, run) : OrdersOfLasting(baseline_, trial, run)) {
     if (order.steps == steps) continue;
     NumberSteps(order);
-    const auto twin = TwinOf(order, runner);
-    if (!twin) continue;
-    if (waits && twin->run.ending == run.ending) return {};
-    if (waits || twin->run.ending != baseline_.run.ending) continue;
-    if (!ends && DidAs(*twin, run)) return {};
+    const auto control = ControlRunOf(order, runner);
+    if (!control) continue;
+    if (waits && control->run.ending == run.ending) return {};
+    if (waits || control->run.ending != baseline_.run.ending) continue;
+    if (!ends && DidAs(*control, run)) return {};
     if (!ends) continue;
-    auto other = JudgeProgram(*twin, trial, run);
+    auto other = JudgeProgram(*control, trial, run);
     if (!other || !Compares(*other)) return other;
   }
   return finding;
 }
 
-std::shared_ptr<const Baseline> RunJudge::TwinOf(const Plan& order, ProgramRunner& runner) {
+std::shared_ptr<const Baseline> RunJudge::ControlRunOf(const Plan& order, ProgramRunner& runner) {
   std::string bytes;
   EncodePlan(order, bytes);
   {
     const std::lock_guard<std::mutex> lock(mutex_);
-    if (const auto known = twins_.find(bytes); known != twins_.end()) return known->second;
+    if (const auto known = control_runs_.find(bytes); known != control_runs_.end())
+      return known->second;
   }
-  std::shared_ptr<Baseline> twin;
+  std::shared_ptr<Baseline> control;
   if (auto run = runner.Run(order)) {
-    twin = std::make_shared<Baseline>(baseline_);
-    twin->plan = order;
-    twin->run = std::move(*run);
-    twin->lines = twin->OutputLines(twin->run);
-    twin->errors = CountLines(twin->run.errors, twin->ignored);
-    twin->steady_keys = LikeThese(twin->run.keys, baseline_.steady_keys);
-    twin->responses.clear();
-    twin->change_ns = -1;
+    control = std::make_shared<Baseline>(baseline_);
+    control->plan = order;
+    control->run = std::move(*run);
+    control->lines = control->OutputLines(control->run);
+    control->errors = CountLines(control->run.errors, control->ignored);
+    control->steady_keys = LikeThese(control->run.keys, baseline_.steady_keys);
+    control->responses.clear();
+    control->change_ns = -1;
   }
   const std::lock_guard<std::mutex> lock(mutex_);
-  return twins_.emplace(std::move(bytes), std::move(twin)).first->second;
+  return control_runs_.emplace(std::move(bytes), std::move(control)).first->second;
 }
 
 }  // namespace programs

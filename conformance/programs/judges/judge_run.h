@@ -5,8 +5,8 @@
 //
 // A disturbance can change the order of events without any mistake of the program: a delay moves it
 // past a change of a key, and a restarted service has lost earlier changes. Before it blames the
-// program, the judge therefore runs it in the same order without a disturbance: a *twin run*. In a
-// twin run each change comes while the program waits, so that a program that loses a change between
+// program, the judge therefore runs it in the same order without a disturbance: a *control run*. In a
+// control run each change comes while the program waits, so that a program that loses a change between
 // two calls still differs from it.
 #pragma once
 
@@ -28,7 +28,7 @@ class RunJudge {
  public:
   explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}
 
-  // `runner`: runs the twins.
+  // `runner`: runs the control runs.
   [[nodiscard]] MaybeFinding Find(const Trial& trial, const ProgramOutcome& run,
                                   ProgramRunner& runner);
 
@@ -37,12 +37,13 @@ class RunJudge {
                                      ProgramRunner& runner);
   [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
                                        ProgramRunner& runner);
-  // Returns the baseline of a twin run. Null: the program could not be run.
-  [[nodiscard]] std::shared_ptr<const Baseline> TwinOf(const Plan& order, ProgramRunner& runner);
+  // Returns the baseline of a control run. Null: the program could not be run.
+  [[nodiscard]] std::shared_ptr<const Baseline> ControlRunOf(const Plan& order,
+                                                             ProgramRunner& runner);
 
   const Baseline& baseline_;
   std::mutex mutex_;
-  std::map<std::string, std::shared_ptr<const Baseline>> twins_;  // by plan
+  std::map<std::string, std::shared_ptr<const Baseline>> control_runs_;  // by plan
 };
 
 // A new thread may spin until its creator goes on. Linux would preempt it, and a world does not, so

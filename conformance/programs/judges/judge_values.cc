@@ -103,7 +103,7 @@ Greatest GreatestIn(const LineCounts& lines) {
 }  // namespace
 
 MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
-                             const ProgramOutcome& run, const TwinRunner& twins) {
+                             const ProgramOutcome& run, const ControlRunner& control_runs) {
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (baseline.change_ns < 0 || run.ending != baseline.run.ending || meaning.surprises ||
       meaning.signals || meaning.takes_time || (meaning.loses_state && !meaning.service_gone)) {
@@ -133,8 +133,8 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
         .shown = line};
   };
   const Plan still = WithoutChangesFrom(baseline.plan, 0);
-  const ProgramOutcome* const without = twins(OtherMaps(still, baseline.run).back());
-  const ProgramOutcome* const unchanged = twins(still);
+  const ProgramOutcome* const without = control_runs(OtherMaps(still, baseline.run).back());
+  const ProgramOutcome* const unchanged = control_runs(still);
   if (without == nullptr || unchanged == nullptr) return {};
   for (const std::string& line : added) {
     if (usual.contains(line) || baseline.OutputLines(*unchanged).contains(line)) continue;
@@ -155,11 +155,11 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
 }
 
 MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
-                               const ProgramOutcome& run, const TwinRunner& twins) {
+                               const ProgramOutcome& run, const ControlRunner& control_runs) {
   if (run.ending != baseline.run.ending || MeaningOf(trial).surprises) return {};
   const int64_t duplicates = Duplicates(run.history()) - Duplicates(baseline.run.history());
   const ProgramOutcome* const quiet =
-      duplicates > 0 ? twins(WithoutChangesFrom(baseline.plan, 1)) : nullptr;
+      duplicates > 0 ? control_runs(WithoutChangesFrom(baseline.plan, 1)) : nullptr;
   if (quiet == nullptr) return {};
 
   const auto numbers = [&baseline](const ProgramOutcome& one) {

@@ -43,7 +43,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // Finds a program that follows a key, and never shows the value that the key gets between two
 // calls. It shows it if the change comes before its start, and if it comes a little later.
 [[nodiscard]] MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial,
-                                          const ProgramOutcome& run, const TwinRunner& twins);
+                                          const ProgramOutcome& run,
+                                          const ControlRunner& control_runs);
 
 // Finds a program that takes an interrupted call for the end of its work. It has a handler for the
 // signal, and goes on if the signal comes while it does not wait.
@@ -110,11 +111,13 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // Finds a program that silently shows a wrong value when it could not read a key that changes:
 // the one that it shows without the key, one that the key never had, or the last one that it read.
 [[nodiscard]] MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run, const TwinRunner& twins);
+                                           const ProgramOutcome& run,
+                                           const ControlRunner& control_runs);
 
 // Finds a program that has added its trackers again, and counts each change once for each.
 [[nodiscard]] MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
-                                             const ProgramOutcome& run, const TwinRunner& twins);
+                                             const ProgramOutcome& run,
+                                             const ControlRunner& control_runs);
 
 // --- judge_reports.cc: what a program or its runtime prints about errors
 
@@ -137,7 +140,8 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // early, or for what it has not done yet while it waits. Nor does it check keys that another client
 // changed or that were lost with the service.
 [[nodiscard]] MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
-                                         const ProgramOutcome& run, const TwinRunner& twins);
+                                         const ProgramOutcome& run,
+                                         const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

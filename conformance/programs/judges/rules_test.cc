@@ -13,10 +13,10 @@
 //   90s             the time
 //   usual, both     the baseline run; that run and the judged one
 //   other, early    the run with other values in the map; with the trial's change from the start
-//   twin(set@1s)    the run that a judge gets if it asks for a plan with these steps
+//   control(set@1s)    the run that a judge gets if it asks for a plan with these steps
 //
-// If that plan has initial keys or is cut off, the name is like twin(uint32:7,set@1s,cut@1m).
-// A case that fails lists the twins that it lacks.
+// If that plan has initial keys or is cut off, the name is like control(uint32:7,set@1s,cut@1m).
+// A case that fails lists the control runs that it lacks.
 //
 // "20x1s" before a statement repeats it 20 times, once a second, with a count in place of "{}".
 #include <fmt/format.h>
@@ -125,13 +125,14 @@ class Story : public ProgramRunner {
     }
     if (plan.horizon_ns < baseline_.plan.horizon_ns)
       AddListed(name, fmt::format("cut@{}", FormatDuration(plan.horizon_ns)), ",");
-    name = fmt::format("twin({})", name);
+    name = fmt::format("control({})", name);
     if (runs_.contains(name)) return runs_[name].ToOutcome();
     AddListed(unwritten, name);
     return Error(name);
   }
 
-  std::string unwritten;  // twins that a judge has asked for, and that the case does not have
+  std::string
+      unwritten;  // control runs that a judge has asked for, and that the case does not have
 
  private:
   void Read(std::string_view text, const std::string& outer_run, Nanos outer_ns) {
@@ -145,7 +146,7 @@ class Story : public ProgramRunner {
           if (const auto time = ParseDuration(word)) {
             at_ns = outer_ns + *time;
           } else if (word == "usual" || word == "both" || word == "other" || word == "early" ||
-                     word.starts_with("twin(")) {
+                     word.starts_with("control(")) {
             run = word;
           } else if (const auto times = ParseNumber<int>(TakeTo(period, "x"))) {
             for (int i = 0; i < *times; ++i) {

@@ -154,7 +154,7 @@ class ProgramRunner {
 
 // Returns the run of a plan without the disturbance of a trial, or with a part of it. Null: the
 // program could not be run.
-using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
+using ControlRunner = std::function<const ProgramOutcome*(Plan plan)>;
 
 }  // namespace programs
 }  // namespace cmapsim

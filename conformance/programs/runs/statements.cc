@@ -141,14 +141,14 @@ void Statements::Compare(const LineCounts& other) {
   std::vector<std::string> texts;
   for (const std::string& line : gone) {
     const std::string shape = ShapeOf(line).text;
-    const auto twin = std::ranges::find_if(
+    const auto similar = std::ranges::find_if(
         come, [&shape](const std::string& one) { return ShapeOf(one).text == shape; });
-    if (twin == come.end()) {
+    if (similar == come.end()) {
       texts.push_back(line);
       continue;
     }
-    numbers_[shape].merge(Differing(line, *twin));
-    come.erase(twin);
+    numbers_[shape].merge(Differing(line, *similar));
+    come.erase(similar);
   }
   for (size_t i = 0; i < std::min(texts.size(), come.size()); ++i) {
     auto frame = FrameOf(texts[i], come[i]);

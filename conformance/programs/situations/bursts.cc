@@ -20,7 +20,7 @@ constexpr std::array<Nanos, 4> kGaps = {2 * kMillisecond, 50 * kMillisecond, 700
 constexpr size_t kBurstKeys = 2;
 
 struct BurstTimes {
-  Nanos apart_ns;   // when the first change comes in the twin run
+  Nanos apart_ns;   // when the first change comes in the control run
   Nanos second_ns;  // when the second change comes
   Nanos cut_ns;
 };
@@ -74,7 +74,8 @@ void AddBursts(const Baseline& baseline, std::vector<Trial>& trials) {
   }
 }
 
-MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const TwinRunner& twins) {
+MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
+                        const ControlRunner& control_runs) {
   const auto times = TimesOfBursts(baseline);
   if (!times || trial.size() != 2 || trial.steps.size() != 2) return {};
   const Step& first = trial.steps.front();
@@ -90,7 +91,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const Twin
     Plan plan = baseline.plan;
     std::erase_if(plan.steps, [&](const Step& step) { return TimeOf(step) == baseline.signal_ns; });
     plan.steps.insert(plan.steps.end(), steps.begin(), steps.end());
-    const ProgramOutcome* const run = twins(CutAt(plan, cut_ns));
+    const ProgramOutcome* const run = control_runs(CutAt(plan, cut_ns));
     all_go_on = all_go_on && run != nullptr && !EndsItself(*run);
     return run == nullptr ? LineCounts() : baseline.Done(*run);
   };

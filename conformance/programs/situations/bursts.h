@@ -15,7 +15,7 @@ void AddBursts(const Baseline& baseline, std::vector<Trial>& trials);
 // The program may skip the first of the two changes, but not the second. The runs that show it are
 // cut off before the program is told to end, because that wakes it, too.
 [[nodiscard]] MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
-                                      const TwinRunner& twins);
+                                      const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

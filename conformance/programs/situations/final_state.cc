@@ -164,7 +164,7 @@ void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
 }
 
 MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
-                             const ProgramOutcome& run, const TwinRunner& twins) {
+                             const ProgramOutcome& run, const ControlRunner& control_runs) {
   const auto last_plan = FromStart(baseline.plan, trial);
   const auto usual_plan = FromStart(baseline.plan, {});
   if (trial.steps.empty() || !last_plan || !usual_plan || baseline.signal_ns < 0) return {};
@@ -172,9 +172,9 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   const auto none_plan = deleted ? FromStart(baseline.plan, *deleted) : std::nullopt;
   // What the program shows if it starts on the final keys: of the baseline, of the trial, and of
   // the trial without the key that it changes.
-  const ProgramOutcome* const fresh_usual = twins(*usual_plan);
-  const ProgramOutcome* const fresh_last = twins(*last_plan);
-  const ProgramOutcome* const fresh_none = none_plan ? twins(*none_plan) : nullptr;
+  const ProgramOutcome* const fresh_usual = control_runs(*usual_plan);
+  const ProgramOutcome* const fresh_last = control_runs(*last_plan);
+  const ProgramOutcome* const fresh_none = none_plan ? control_runs(*none_plan) : nullptr;
   for (const ProgramOutcome* const one : {&run, fresh_usual, fresh_last}) {
     if (one == nullptr || one->ending != baseline.run.ending) return {};
   }

@@ -18,7 +18,8 @@ void AddChanges(const Baseline& baseline, std::vector<Trial>& trials);
 
 // Compares what the program shows after changes by others with runs that start after them.
 [[nodiscard]] MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run, const TwinRunner& twins);
+                                           const ProgramOutcome& run,
+                                           const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -145,17 +145,17 @@ bool IsFurther(const Baseline& baseline, const Trial& trial) {
 }
 
 MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                          const TwinRunner& twins) {
+                          const ControlRunner& control_runs) {
   Trial change = {{}, trial.steps};
   std::erase_if(change.steps,
                 [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
   const auto without_change = [&](const Plan& plan) {
-    return twins(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
+    return control_runs(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
   };
   // The usual runs have no disturbance.
   const Plan usual_plan = PlanOf(baseline.plan, change);
   const ProgramOutcome* const unchanged = without_change(PlanOf(baseline.plan, trial));
-  const ProgramOutcome* const usual = twins(usual_plan);
+  const ProgramOutcome* const usual = control_runs(usual_plan);
   const ProgramOutcome* const usual_unchanged = without_change(usual_plan);
   for (const ProgramOutcome* const one : {&run, unchanged, usual, usual_unchanged}) {
     if (one == nullptr || one->ending != baseline.run.ending) return {};

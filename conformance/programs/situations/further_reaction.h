@@ -56,7 +56,8 @@ class FurtherTrials {
 [[nodiscard]] bool IsFurther(const Baseline& baseline, const Trial& trial);
 
 [[nodiscard]] MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run, const TwinRunner& twins);
+                                        const ProgramOutcome& run,
+                                        const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

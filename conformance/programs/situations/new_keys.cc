@@ -33,7 +33,8 @@ std::string SiblingBelow(const Baseline& baseline, const std::string& prefix) {
 
 // Tells whether the program shows the same for a change of the key as if it starts after it. A log
 // of changes owes nothing for the kinds that it does not ask for.
-bool ShowsState(const Baseline& baseline, const std::string& key, const TwinRunner& twins) {
+bool ShowsState(const Baseline& baseline, const std::string& key,
+                const ControlRunner& control_runs) {
   Plan plan = baseline.plan;
   LineCounts lines;
   for (const Response& response : baseline.responses) {
@@ -45,7 +46,7 @@ bool ShowsState(const Baseline& baseline, const std::string& key, const TwinRunn
     plan = PlanOf(
         baseline,
         {{}, {ChangeAt(key, SecondValue(plan, key, *value), baseline.change_ns + kAfterPlan)}});
-    const ProgramOutcome* const changed = twins(plan);
+    const ProgramOutcome* const changed = control_runs(plan);
     if (changed == nullptr) return false;
     for (const std::string& line : LinesNotIn(baseline.Done(*changed), baseline.Done(baseline.run)))
       ++lines[line];
@@ -53,7 +54,7 @@ bool ShowsState(const Baseline& baseline, const std::string& key, const TwinRunn
   for (Step& step : plan.steps) {
     if (IsChange(step) && step.key == key) step.after_ns = 0;
   }
-  const ProgramOutcome* const fresh = lines.empty() ? nullptr : twins(plan);
+  const ProgramOutcome* const fresh = lines.empty() ? nullptr : control_runs(plan);
   return fresh != nullptr && LinesNotIn(lines, baseline.Done(*fresh)).empty();
 }
 
@@ -122,7 +123,7 @@ void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials) {
 }
 
 MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                          const TwinRunner& twins) {
+                          const ControlRunner& control_runs) {
   if (trial.steps.empty() || trial.size() != trial.steps.size()) return {};
   const Step& first = trial.steps.front();
   if (first.op != Op::kSet || !ValueIn(baseline.run.keys, NameInTrace(*first.key)).empty())
@@ -131,16 +132,16 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   const auto own = std::ranges::find_if(all, [&trial](const auto& one) {
     return std::ranges::equal(one.first.steps, trial.steps, {}, &Step::key, &Step::key);
   });
-  if (own == all.end() || !ShowsState(baseline, own->second, twins)) return {};
-  // Both twins are made from the trial's plan, so that they run as long as the trial does.
+  if (own == all.end() || !ShowsState(baseline, own->second, control_runs)) return {};
+  // Both control runs are made from the trial's plan, so that they run as long as the trial does.
   Plan without = PlanOf(baseline, trial);
   Plan from_start = without;
   const auto usual_steps = static_cast<ptrdiff_t>(baseline.plan.steps.size());
   without.steps.erase(without.steps.begin() + usual_steps, without.steps.end());
   std::for_each(from_start.steps.begin() + usual_steps, from_start.steps.end(),
                 [](Step& step) { step.after_ns = 0; });
-  const ProgramOutcome* const usual = twins(without);
-  const ProgramOutcome* const fresh = twins(from_start);
+  const ProgramOutcome* const usual = control_runs(without);
+  const ProgramOutcome* const fresh = control_runs(from_start);
   for (const ProgramOutcome* const one : {&run, usual, fresh}) {
     if (one == nullptr || one->ending != baseline.run.ending || baseline.SaysMore(*one)) return {};
   }

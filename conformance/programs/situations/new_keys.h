@@ -16,7 +16,8 @@ void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials);
 
 // The program must do something for these keys, if it shows them when it starts after them.
 [[nodiscard]] MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run, const TwinRunner& twins);
+                                        const ProgramOutcome& run,
+                                        const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -77,12 +77,12 @@ int64_t CountOfShape(const LineCounts& all, const std::string& line) {
 class GoneJudge {
  public:
   GoneJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-            const ProgramOutcome& quiet, const TwinRunner& twins)
+            const ProgramOutcome& quiet, const ControlRunner& control_runs)
       : baseline_(baseline),
         trial_(trial),
         run_(run),
         quiet_(quiet),
-        twins_(twins),
+        control_runs_(control_runs),
         gone_ns_(TimeOf(trial.steps.front())),
         noticed_ns_(gone_ns_ + std::min(kSettle, (run.end_ns - gone_ns_) / 4)),
         plan_(WithoutChangesFrom(baseline.plan, gone_ns_)),
@@ -123,7 +123,7 @@ class GoneJudge {
   }
 
   [[nodiscard]] LineCounts DoneWith(const Plan& plan) const {
-    const ProgramOutcome* const run = twins_(plan);
+    const ProgramOutcome* const run = control_runs_(plan);
     return run == nullptr ? LineCounts() : baseline_.Done(*run);
   }
 
@@ -158,7 +158,7 @@ class GoneJudge {
     const bool misleads =
         NewLines(served(run_), served(quiet_)).empty() && std::ranges::any_of(usual, claims);
     if (!IsSilent() && !misleads) return {};
-    const ProgramOutcome* const changed = twins_(WithOtherValuesFrom(noticed_ns_));
+    const ProgramOutcome* const changed = control_runs_(WithOtherValuesFrom(noticed_ns_));
     if (changed == nullptr || changed->ending != quiet_.ending) return {};
     const auto found = [](const std::string& what, const std::string& line) {
       return WrongAnswer("corosync stays down, but it goes on to " + what + QuotedLine(line) +
@@ -197,7 +197,7 @@ class GoneJudge {
     if (EndsAlone(baseline_)) return false;
     Plan longer = PlanOf(plan_, trial_);
     AllowLate(longer, kSettle);
-    const ProgramOutcome* const run = twins_(longer);
+    const ProgramOutcome* const run = control_runs_(longer);
     if (run == nullptr) return false;
     const std::string now = run_.files + run_.removed;
     const std::string later = run->files + run->removed;
@@ -263,7 +263,7 @@ class GoneJudge {
       return CountOfShape(counts, line) == 1 && !baseline_.words.Says(Topic::kError, line);
     };
     if (std::ranges::any_of(shown, may_resign)) return false;
-    const ProgramOutcome* const replaced = twins_(RivalFrom(gone_ns_, key).plan);
+    const ProgramOutcome* const replaced = control_runs_(RivalFrom(gone_ns_, key).plan);
     if (replaced == nullptr) return false;
     const auto announced = NewLines(AllTextOf(*replaced), AllTextOf(quiet_));
     const std::string usual = ShapeOf(AllTextOf(quiet_)).text;
@@ -282,7 +282,7 @@ class GoneJudge {
   // Returns the lines that the program has only if no rival has the key.
   [[nodiscard]] std::vector<std::string> LinesOfLeader(const std::string& key) const {
     const Rival rival = RivalFrom(0, key);
-    const ProgramOutcome* const follower = twins_(rival.plan);
+    const ProgramOutcome* const follower = control_runs_(rival.plan);
     const auto sets = [&key](const Call& call) { return call.Changes() && call.key == key; };
     if (follower == nullptr || std::ranges::any_of(follower->history().calls, sets)) return {};
 
@@ -318,7 +318,8 @@ class GoneJudge {
                          "leader", line);
     };
     const LineCounts before = DoneWith(CutAt(plan_, noticed_ns_));
-    const ProgramOutcome* const last = twins_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
+    const ProgramOutcome* const last =
+        control_runs_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
     const LineCounts kept = CountLines(last == nullptr ? "" : last->files, ignored);
     bool has_file = false;
@@ -347,7 +348,7 @@ class GoneJudge {
   const Trial& trial_;
   const ProgramOutcome& run_;
   const ProgramOutcome& quiet_;  // the run of `plan_`
-  const TwinRunner& twins_;
+  const ControlRunner& control_runs_;
   const Nanos gone_ns_;
   const Nanos noticed_ns_;  // a program may go on until then
   const Plan plan_;         // without the changes that never come
@@ -362,7 +363,7 @@ void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials) {
 }
 
 MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
-                              const ProgramOutcome& run, const TwinRunner& twins) {
+                              const ProgramOutcome& run, const ControlRunner& control_runs) {
   if (trial.size() != 1 || trial.steps.empty() || !EndsItself(run)) return {};
   if (run.ending != baseline.run.ending && EndsAlone(baseline)) return {};
   const Step& step = trial.steps.front();
@@ -370,9 +371,9 @@ MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
       2 * TimeOf(step) > baseline.run.end_ns || run.end_ns + kSecond < baseline.run.end_ns) {
     return {};
   }
-  const ProgramOutcome* const quiet = twins(WithoutChangesFrom(baseline.plan, TimeOf(step)));
+  const ProgramOutcome* const quiet = control_runs(WithoutChangesFrom(baseline.plan, TimeOf(step)));
   if (quiet == nullptr || quiet->ending != baseline.run.ending) return {};
-  return GoneJudge(baseline, trial, run, *quiet, twins).Find();
+  return GoneJudge(baseline, trial, run, *quiet, control_runs).Find();
 }
 
 }  // namespace programs

@@ -17,7 +17,8 @@ void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials);
 // After that a program must not show values again and again without a word about the loss. And a
 // leader must stop doing what only a leader does, whatever it says.
 [[nodiscard]] MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
-                                            const ProgramOutcome& run, const TwinRunner& twins);
+                                            const ProgramOutcome& run,
+                                            const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

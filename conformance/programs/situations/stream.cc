@@ -57,14 +57,14 @@ bool IsStream(const Baseline& baseline, const Trial& trial) {
 }
 
 MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                         const TwinRunner& twins) {
+                         const ControlRunner& control_runs) {
   const Nanos lasts_ns = LastStep(trial.steps) - baseline.signal_ns;
   if (run.end_ns - baseline.signal_ns < lasts_ns) return {};
   const std::string& key = *trial.steps.front().key;
   if (EndsItself(run) && run.history().Heard(key, baseline.signal_ns, INT64_MAX) < kLeastOfStream)
     return {};
   const ProgramOutcome* const calm =
-      twins(WithoutChangesFrom(PlanOf(baseline, trial), baseline.signal_ns));
+      control_runs(WithoutChangesFrom(PlanOf(baseline, trial), baseline.signal_ns));
   if (calm == nullptr || !EndsItself(*calm) || calm->end_ns - baseline.signal_ns > lasts_ns / 2)
     return {};
   const bool starves = std::ranges::any_of(run.history().calls, [&](const Call& call) {

@@ -18,7 +18,8 @@ void AddStream(const Baseline& baseline, std::vector<Trial>& trials);
 
 // The program must end before the stream does, if it ends soon without the stream.
 [[nodiscard]] MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial,
-                                       const ProgramOutcome& run, const TwinRunner& twins);
+                                       const ProgramOutcome& run,
+                                       const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

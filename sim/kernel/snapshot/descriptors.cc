@@ -165,14 +165,14 @@ void SavedDescriptors::CloseNew() const {
   Syscall(SYS_close_range, next, kLast, 0);
 }
 
-bool SavedDescriptors::PutBack(int twin) {
+bool SavedDescriptors::PutBack(int saved_copy) {
   CloseNew();
   // Always for a program: CanUndo has not seen a vfork that never returned.
   const bool sets_flags = std::exchange(may_have_other_flags_, false) || Me().of_program;
   for (Descriptor& one : All()) {
     if (IsOwnDescriptor(one.number)) continue;
     const bool was_closed = std::exchange(one.closed, false);
-    if (was_closed && !OpenAs(LinkOf(twin, one.number).c_str(),
+    if (was_closed && !OpenAs(LinkOf(saved_copy, one.number).c_str(),
                               (one.flags & ~O_NOFOLLOW) | O_NONBLOCK, one.number)) {
       return false;
     }

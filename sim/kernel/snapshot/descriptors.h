@@ -2,7 +2,7 @@
 //
 // Sockets, pipes and epoll instances stay Linux's same objects: they are empty at the
 // snapshot, and are emptied after each run. A file or pipe that a run closes is opened again by the
-// name that the twin has for it. The twin holds no end of a pipe or socket, so the other side sees
+// name that the forked copy has for it. The forked copy holds no end of a pipe or socket, so the other side sees
 // a close as it would without a snapshot.
 #pragma once
 
@@ -22,12 +22,12 @@ inline namespace kernel {
 class SavedDescriptors {
  public:
   [[nodiscard]] Obstacle Save();
-  // For the twin: keeps its files, turns pipes into O_PATH descriptors, and closes the rest.
+  // For the forked copy: keeps its files, turns pipes into O_PATH descriptors, and closes the rest.
   void HoldOnlyNames() const;
   // Records what a call has done to descriptors. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments);
   void CloseNew() const;
-  [[nodiscard]] bool PutBack(int twin);
+  [[nodiscard]] bool PutBack(int saved_copy);
 
  private:
   enum class Kind : uint8_t { kFile, kPipe, kListener, kEpoll, kOther };

@@ -69,8 +69,8 @@ const SavedPages::Page* SavedPages::PageOf(uint64_t address, bool shared) {
   if (slot == nullptr) return nullptr;
   if (is_new && !shared) {
     Page* const page = NewPage(*slot);
-    if (twins_memory_ < 0) twins_memory_ = OpenToRead(FileOfProcess(twin_, "mem").c_str());
-    if (page == nullptr || Syscall(SYS_pread64, twins_memory_, page, kPage, address) != kPage)
+    if (copy_memory_ < 0) copy_memory_ = OpenToRead(FileOfProcess(saved_copy_, "mem").c_str());
+    if (page == nullptr || Syscall(SYS_pread64, copy_memory_, page, kPage, address) != kPage)
       return nullptr;
     if (!Differ(page->data(), pages_[0].data(), page->size())) {
       slot->page = 0;
@@ -80,7 +80,7 @@ const SavedPages::Page* SavedPages::PageOf(uint64_t address, bool shared) {
   return &pages_[slot->page];
 }
 
-// Visits the resident pages of a shared region. These need a copy: the twin sees later writes.
+// Visits the resident pages of a shared region. These need a copy: the forked copy sees later writes.
 template <typename Visit>
 bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
   auto* const there = reinterpret_cast<unsigned char*>(entries_.data());
@@ -162,10 +162,10 @@ Obstacle SavedPages::Save() {
   return writable > kMostWritable ? Obstacle::kMemory : Obstacle::kNone;
 }
 
-bool SavedPages::CanRead(int twin) {
+bool SavedPages::CanRead(int saved_copy) {
   bool can = true;
   for (const std::string_view name : {"mem", "pagemap"}) {
-    const long fd = OpenToRead(FileOfProcess(twin, name).c_str());
+    const long fd = OpenToRead(FileOfProcess(saved_copy, name).c_str());
     can = can && fd >= 0;
     Syscall(SYS_close, fd);
   }
@@ -299,9 +299,9 @@ bool SavedPages::Undo(const Change& change) {
   return true;
 }
 
-bool SavedPages::PutBack(int twin) {
-  twin_ = twin;
-  twins_memory_ = page_map_ = -1;
+bool SavedPages::PutBack(int saved_copy) {
+  saved_copy_ = saved_copy;
+  copy_memory_ = page_map_ = -1;
   if (NextAddress() > first_new_) Syscall(SYS_munmap, first_new_, NextAddress() - first_new_);
   heap_now_ = heap_end_;
   bool whole = true;
@@ -322,7 +322,7 @@ bool SavedPages::PutBack(int twin) {
             ForEachPageWithBytes(region, [this](uint64_t at) { return PutPageBack(at, true); });
   }
   if (page_map_ >= 0) Syscall(SYS_close, page_map_);
-  if (twins_memory_ >= 0) Syscall(SYS_close, twins_memory_);
+  if (copy_memory_ >= 0) Syscall(SYS_close, copy_memory_);
   return whole;
 }
 

@@ -1,7 +1,7 @@
 // The memory of a saved process (snapshot.h).
 //
-// The process shares its pages with its twin until it writes to them. Linux's page map says
-// which pages are no longer shared: only those are compared, and get the twin's bytes. They stay
+// The process shares its pages with its forked copy until it writes to them. Linux's page map says
+// which pages are no longer shared: only those are compared, and get the forked copy's bytes. They stay
 // the process's own, so later runs pay no page fault for them. So a process that has had no fault
 // need not read the map again.
 #pragma once
@@ -27,10 +27,10 @@ inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
 class SavedPages {
  public:
   [[nodiscard]] Obstacle Save();
-  [[nodiscard]] static bool CanRead(int twin);
+  [[nodiscard]] static bool CanRead(int saved_copy);
   // Records what a call has done to mappings. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments, long result);
-  [[nodiscard]] bool PutBack(int twin);
+  [[nodiscard]] bool PutBack(int saved_copy);
 
  private:
   static constexpr size_t kPage = 4096;
@@ -75,8 +75,8 @@ class SavedPages {
   uint64_t first_new_;  // mappings from this address on are newer than the snapshot
   uint64_t heap_end_;   // at the snapshot
   uint64_t heap_now_;   // in this run
-  int twin_;
-  long twins_memory_;  // descriptors while pages go back
+  int saved_copy_;
+  long copy_memory_;  // descriptors while pages go back
   long page_map_;
   size_t region_count_;
   size_t change_count_;

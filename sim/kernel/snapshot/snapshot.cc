@@ -24,7 +24,7 @@ namespace {
 
 // The state of a process at the snapshot. It lives at kSavedAddress, which is not restored.
 struct Saved {
-  int twin;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
+  int saved_copy;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
   long umask;
   bool has_moved;  // the run has changed the working directory
   bool has_limits;
@@ -72,15 +72,15 @@ Obstacle SaveProcess() {
   Obstacle obstacle = saved.descriptors.Save();
   if (obstacle == Obstacle::kNone) obstacle = saved.pages.Save();
   if (obstacle != Obstacle::kNone) return obstacle;
-  // The twin has no exit signal, which hides it from the program's wait(2).
-  const long twin = Syscall(SYS_clone, 0, 0, 0, 0, 0);
-  if (twin == 0) {
+  // The forked copy has no exit signal, which hides it from the program's wait(2).
+  const long saved_copy = Syscall(SYS_clone, 0, 0, 0, 0, 0);
+  if (saved_copy == 0) {
     saved.descriptors.HoldOnlyNames();
-    std::atomic_ref(saved.twin) = static_cast<int>(Syscall(SYS_getpid));
+    std::atomic_ref(saved.saved_copy) = static_cast<int>(Syscall(SYS_getpid));
     for (;;) Syscall(SYS_pause);
   }
-  while (twin > 0 && std::atomic_ref(saved.twin) == 0) Syscall(SYS_sched_yield);
-  return twin > 0 && SavedPages::CanRead(saved.twin) ? obstacle : Obstacle::kRefused;
+  while (saved_copy > 0 && std::atomic_ref(saved.saved_copy) == 0) Syscall(SYS_sched_yield);
+  return saved_copy > 0 && SavedPages::CanRead(saved.saved_copy) ? obstacle : Obstacle::kRefused;
 }
 
 bool PutProcessBack() {
@@ -95,14 +95,14 @@ bool PutProcessBack() {
   }
   Syscall(SYS_umask, saved.umask);
   if (std::exchange(saved.has_moved, false) &&
-      Syscall(SYS_chdir, FileOfProcess(saved.twin, "cwd").c_str()) != 0) {
+      Syscall(SYS_chdir, FileOfProcess(saved.saved_copy, "cwd").c_str()) != 0) {
     return false;
   }
   for (size_t i = 0; i < saved.limits.size() && saved.has_limits; ++i) {
     if (Syscall(SYS_setrlimit, i, &saved.limits[i]) != 0) return false;
   }
   saved.has_limits = false;
-  return saved.descriptors.PutBack(saved.twin) && saved.pages.PutBack(saved.twin);
+  return saved.descriptors.PutBack(saved.saved_copy) && saved.pages.PutBack(saved.saved_copy);
 }
 
 // Returns when the thread has handled the request, or has been killed from outside.

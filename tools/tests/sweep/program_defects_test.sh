@@ -9,8 +9,8 @@ clients=fixtures/programs/wrong
 
 sweep() { search "$1" '' sweep "${@:2}"; }
 
-# twins OPTION...: in each row, the wrong client has one finding, and the right one has none.
-twins() {
+# wrong_and_right OPTION...: in each row, the wrong client has one finding, and the right one has none.
+wrong_and_right() {
   local client faults finding words
   while IFS='|' read -r client faults finding words; do
     sweep 1 --faults="$faults" "$@" -- "$clients/${client}_wrong"
@@ -21,7 +21,7 @@ twins() {
   done
 }
 
-twins <<'END'
+wrong_and_right <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
@@ -30,7 +30,7 @@ starts_thread_early|schedule|silently stopped
 misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
 reads_beside_callback|peer set* between two calls|silently stopped|threads use one handle at once
 END
-twins --corosync <<'END'
+wrong_and_right --corosync <<'END'
 multicast_unchecked|service.multicast.*|waits for ever: cpg_mcast_joined
 END
 for seconds in 0 1000; do
@@ -103,7 +103,7 @@ cmapsim: 1
 added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: uint8:1}]
 steps: [{op: set, by: peer, after: 5s, key: disk.released, value: uint8:1}]
 END
-twins --plan="$work/situations.yaml" <<'END'
+wrong_and_right --plan="$work/situations.yaml" <<'END'
 cuts_text|peer set string|wrong answer|it shows "text -" after changes of app.text
 keeps_count|peer delete*|wrong answer|it shows "2 limits" after changes of
 misses_signal|host.signal*waits|no end after signal|if SIGTERM comes before it waits
@@ -142,7 +142,7 @@ steps:
   - {op: set, by: peer, after: 150s, key: app.limit, value: uint32:5}
   - {op: signal, signal: SIGTERM, after: 200s}
 END
-twins --plan="$work/soon.yaml" <<'END'
+wrong_and_right --plan="$work/soon.yaml" <<'END'
 drops_events|host.malloc*|wrong answer|it has no memory for an event
 keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it does not print

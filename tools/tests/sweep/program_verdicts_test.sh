@@ -20,7 +20,7 @@ steps:
 END
 limit=--plan=$work/limit.yaml
 
-# --- each wrong client has one finding, and its right twin has none
+# --- each wrong client has one finding, and its right version has none
 while IFS='|' read -r client argument faults words; do
   sweep 1 "$words" "$limit" --faults="$faults" -- "$clients/${client}_wrong" ${argument:+"$argument"}
   prints '1 finding'

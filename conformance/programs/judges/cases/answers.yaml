@@ -14,7 +14,7 @@
   breaks: prints ring_seen 0; prints limit 3
   keeps: prints ring_seen 0  # the flag explains why the other line is missing
 - finds: wrong answer [] does not print "limit 3"
-  given: READER; READ_FAILS; 10s READS_7; ends exit 0; usual 5s BECOMES_7; twin(set@0) prints limit 7
+  given: READER; READ_FAILS; 10s READS_7; ends exit 0; usual 5s BECOMES_7; control(set@0) prints limit 7
   breaks: prints limit 0
   keeps: prints limit 7  # its retry comes after the change
 - finds: wrong answer [] prints "limit 3" 2 times, not 1
@@ -62,7 +62,7 @@
   unless:
     it reports the error: COMPLAINS
     corosync has lost the key: RESTART
-    it also prints that without a change: twin() prints limit 0
+    it also prints that without a change: control() prints limit 0
 - finds: wrong answer [value without a read] "limit 99", a value that no key has
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 99
@@ -169,13 +169,13 @@
   keeps: 2h ends exit 0
 - finds: not as expected [] it has printed OVERFLOW
   given: READER; 1s KILL; 1h ends until; check it has printed OVERFLOW
-  breaks: twin(cut@1s) 1s ends until
+  breaks: control(cut@1s) 1s ends until
   keeps: 1h ends crash SIGKILL; fault host.signal signal=SIGKILL call=poll
   unless:
-    it still waits, and the check asks for its result: twin(cut@1s) check there is no result
+    it still waits, and the check asks for its result: control(cut@1s) check there is no result
 - finds: not as expected [] key app.copy is uint32:3 at its end, expected 7
   given: |
     LASTING; both STARTS; usual 1h BECOMES_7; expect_key app.copy 7
     61m 64x20s RESTART; map app.copy uint32:3
-  breaks: twin(signal@2h) map app.copy uint32:7
-  keeps: twin(signal@2h) map app.copy uint32:3  # corosync has lost the change
+  breaks: control(signal@2h) map app.copy uint32:7
+  keeps: control(signal@2h) map app.copy uint32:3  # corosync has lost the change

@@ -12,8 +12,8 @@
     it has no time left: 119m REFUSED
     it responds as after a late start: 1h responds_late starts with 7; prints starts with 7
     its late request replaces the value: 1h LATE; set key=app.limit value=uint32:3 -> CS_OK
-    it only sees the last change: 1h LATE; usual 3601s DELETED; twin(signal@2h,delete@3601s) STARTS
-    it does the same if it starts later: 1h LATE; READS_7; twin(signal@2h,set@0) STARTS
+    it only sees the last change: 1h LATE; usual 3601s DELETED; control(signal@2h,delete@3601s) STARTS
+    it does the same if it starts later: 1h LATE; READS_7; control(signal@2h,set@0) STARTS
 - finds: silently stopped [] it ends with status 0 and reports no error
   given: WATCHER; STARTS; 1m RESTART
   breaks: 1m ends exit 0
@@ -49,11 +49,11 @@
 - finds: wrong answer [repeated] it shows "2 changes", not "1 changes"
   given: |
     WATCHER; STARTS; REFUSED; 1h FOLLOWS; HEARS_7_AGAIN
-    both prints 1 changes; twin(signal@2h) prints 0 changes
+    both prints 1 changes; control(signal@2h) prints 0 changes
   breaks: prints 2 changes
   keeps: prints 1 changes
   unless:
-    the number is no count of changes: twin(signal@2h) prints 1 changes
+    the number is no count of changes: control(signal@2h) prints 1 changes
     there is a further change: 90m DELETED
 - finds: wrong answer [dropped] it has no memory for an event
   given: WATCHER; STARTS; 1h HEARS_7; NO_MEMORY

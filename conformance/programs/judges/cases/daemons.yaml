@@ -66,9 +66,9 @@
   unless:
     it polls instead: 9m ASKS
 - finds: cannot recover [app cpg] 5m after corosync is back  # only a longer run can tell
-  given: DAEMON; STAYS; 8m RESTART; twin(signal@791s,kill@8m,start@490s) RESTART; 191s STAYS
-  breaks: twin(signal@791s,kill@8m,start@490s) 12m ACCEPTED
-  keeps: twin(signal@791s,kill@8m,start@490s) 12m JOINS
+  given: DAEMON; STAYS; 8m RESTART; control(signal@791s,kill@8m,start@490s) RESTART; 191s STAYS
+  breaks: control(signal@791s,kill@8m,start@490s) 12m ACCEPTED
+  keeps: control(signal@791s,kill@8m,start@490s) 12m JOINS
 - finds: cannot recover [app set app.nodeN] app does not set app.nodeN again
   given: |
     DAEMON; STAYS; both OPENS_MAP; | service connection=2 request=set key=app.node1
@@ -91,12 +91,12 @@
   given: |
     DAEMON; STAYS; 1m ALIVE; step service action=stop; | corosync stops
     2m step service action=continue; | corosync continues
-    twin(signal@10m,kill@1m,start@2m) STAYS; 1m ALIVE
+    control(signal@10m,kill@1m,start@2m) STAYS; 1m ALIVE
   breaks: 2m | processes first=1 signs=60
   keeps: 2m | processes first=1 signs=5
   unless:
     it reports the standstill: COMPLAINS
-    the signals say nothing of corosync: twin(signal@10m,kill@1m,start@2m) 2m | processes signs=60
+    the signals say nothing of corosync: control(signal@10m,kill@1m,start@2m) 2m | processes signs=60
 - finds: left open [connections] has 13 connections in the end, not 1
   given: DAEMON; STAYS; 1m RESTART; 2m JOINS
   breaks: 2m 12x1s | corosync accepts connection=10{}

@@ -74,8 +74,8 @@
     the value that it waits for may be replaced: LATE; BECOMES_7
 - finds: waits for ever [] it never ends
   given: RESTART; 1h ends until; usual 5s BECOMES_7; ends exit 0
-  breaks: twin() 1m ends exit 1
-  keeps: twin() 1h ends until  # it waits for a change that corosync has lost
+  breaks: control() 1m ends exit 1
+  keeps: control() 1h ends until  # it waits for a change that corosync has lost
 - finds: no end after signal [] it survives SIGTERM
   given: LASTING; KILL
   breaks: 3h ends until

@@ -38,11 +38,11 @@ WATCHER: |
   other prints limit 2; prints limit 6
 RACE: |
   LASTING; LATE; 5s BECOMES_7; between races
-  twin(signal@2h,set@0) prints limit 7; twin(signal@2h,set@6s) prints limit 7
+  control(signal@2h,set@0) prints limit 7; control(signal@2h,set@6s) prints limit 7
 POLLER: |
   both CONNECTS; READS_3; prints limit 3; 20s READS_7; prints limit 7; ends exit 0
   usual 5s BECOMES_7; responds limit 7; 10s READS_7; prints limit 7; both map app.limit uint32:7
-  other prints limit 2; 2x0 prints limit 6; twin() 3x0 prints limit 3; twin(delete@0) prints limit 0
+  other prints limit 2; 2x0 prints limit 6; control() 3x0 prints limit 3; control(delete@0) prints limit 0
 
 # Daemons.
 ACCEPTED: 0 | corosync accepts connection=1 of=cpg from=app first=1
@@ -64,23 +64,23 @@ NEW_NODE: |
   both prints node 3; 1h prints node 7; map node.0.id uint32:7
   usual 1h step set by=peer key=node.0.id value=uint32:7
   61m step set by=peer key=node.1.id value=uint32:7
-  twin(signal@2h,set@1h) prints node 3; prints node 7; twin(signal@2h,set@1h,set@0) prints 2 nodes
-  twin(signal@2h,set@1h,set@61m) prints node 8
+  control(signal@2h,set@1h) prints node 3; prints node 7; control(signal@2h,set@1h,set@0) prints 2 nodes
+  control(signal@2h,set@1h,set@61m) prints node 8
 FURTHER: |
   WATCHED; 90m REFUSED; 125m BECOMES_7; 130m BECOMES_8; 135m BECOMES_7
-  twin(signal@140m,set@1h,set@125m) STARTS; FOLLOWS
-  twin(signal@140m,set@1h,set@125m,set@130m,set@135m) STARTS; FOLLOWS; prints limit 8
+  control(signal@140m,set@1h,set@125m) STARTS; FOLLOWS
+  control(signal@140m,set@1h,set@125m,set@130m,set@135m) STARTS; FOLLOWS; prints limit 8
 PAUSES: LASTING; usual CONNECTS; 2h | pause result=-1
 SLEEPS: usual CONNECTS; 1m | sleep 60000000000 result=0
 SLEEP_CUT: fault host.signal signal=SIGHUP call=sleep nth=1
 STREAM: LASTING; both STARTS; 2h 301x1s BECOMES_7
 GONE: |
   LASTING; both CONNECTS; READS_3
-  twin(signal@2h) READS_3; map app.limit uint32:3; 2h ends exit 0
+  control(signal@2h) READS_3; map app.limit uint32:3; 2h ends exit 0
 MEETS_LOSS: 30m KILL; get key=app.limit -> CS_ERR_LIBRARY
 CLAIMS: get key=app.owner -> CS_ERR_NOT_EXIST; RENEWS
 RENEWS: set key=app.owner value=string:"one" -> CS_OK
-LEADER: GONE; MEETS_LOSS; both CLAIMS; twin(signal@2h) CLAIMS; twin(set@0,cut@35m) prints standby
-ELECTED: both prints elected; twin(signal@2h) prints elected; twin(cut@35m) prints elected
+LEADER: GONE; MEETS_LOSS; both CLAIMS; control(signal@2h) CLAIMS; control(set@0,cut@35m) prints standby
+ELECTED: both prints elected; control(signal@2h) prints elected; control(cut@35m) prints elected
 # The value is that of LongText in final_state.cc.
 LONG_TEXT: step set by=peer key=app.mode value=string:"part\x200\x2c\x20part\x201\x2c\x20part\x202\x2c\x20part\x203\x2c\x20part\x204\x2c\x20part\x205\x2c\x20part\x206\x2c\x20part\x207\x2c\x20part\x208\x2c\x20part\x209\x2c\x20part\x2010\x2c\x20part\x2011\x2c\x20part\x2012\x2c\x20part\x2013\x2c\x20part\x2014\x2c\x20part\x2015\x2c\x20part\x2016\x2c\x20part\x2017\x2c\x20part\x2018\x2c\x20part\x2019\x2c\x20part\x2020\x2c\x20part\x2021\x2c\x20part\x2022\x2c\x20part\x2023\x2c\x20part\x2024\x2c\x20part\x2025\x2c\x20part\x2026\x2c\x20part\x2027\x2c\x20part\x2028\x2c\x20part\x2029\x2c\x20part\x2030\x2c\x20part\x2031\x2c\x20part\x2032\x2c\x20part\x2033\x2c\x20part\x2034\x2c\x20"

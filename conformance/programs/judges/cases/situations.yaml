@@ -1,47 +1,47 @@
-# The judges in ../../situations. Most of them compare the run with twins.
+# The judges in ../../situations. Most of them compare the run with control runs.
 
 # bursts.cc
 - finds: silently stopped [lost wake-up] "limit 9" within 5m if app.limit changes twice within 6s
   given: |
     WATCHED; 3714s BECOMES_8; 62m step set by=peer key=app.limit value=uint32:9
-    twin(set@1h,cut@67m) CUT_OFF; twin(set@1h,set@3714s,set@62m,cut@67m) CUT_OFF
-    twin(set@1h,set@61m,cut@67m) prints limit 8; CUT_OFF
-    twin(set@1h,set@62m,cut@3820s) prints limit 9; CUT_OFF
-    twin(set@1h,set@61m,set@62m,cut@67m) prints limit 8; CUT_OFF
-  breaks: twin(set@1h,set@61m,set@62m,cut@67m) prints limit 9
-  keeps: twin(set@1h,set@61m,set@62m,cut@67m) prints too soon  # it limits its rate on purpose
+    control(set@1h,cut@67m) CUT_OFF; control(set@1h,set@3714s,set@62m,cut@67m) CUT_OFF
+    control(set@1h,set@61m,cut@67m) prints limit 8; CUT_OFF
+    control(set@1h,set@62m,cut@3820s) prints limit 9; CUT_OFF
+    control(set@1h,set@61m,set@62m,cut@67m) prints limit 8; CUT_OFF
+  breaks: control(set@1h,set@61m,set@62m,cut@67m) prints limit 9
+  keeps: control(set@1h,set@61m,set@62m,cut@67m) prints too soon  # it limits its rate on purpose
   unless:
-    it follows the second change: twin(set@1h,set@3714s,set@62m,cut@67m) prints limit 9
-    it ends: twin(set@1h,set@3714s,set@62m,cut@67m) ends exit 1
-    it prints the line without a change: twin(set@1h,cut@67m) prints limit 9
+    it follows the second change: control(set@1h,set@3714s,set@62m,cut@67m) prints limit 9
+    it ends: control(set@1h,set@3714s,set@62m,cut@67m) ends exit 1
+    it prints the line without a change: control(set@1h,cut@67m) prints limit 9
 
 # final_state.cc
 - finds: wrong answer [state] it shows "limit 7" after changes of app.limit, but "limit 8"
   given: |
     WATCHED; 61m BECOMES_8
-    twin(uint32:7,signal@2h) prints limit 7; twin(uint32:8,signal@2h) prints limit 8
+    control(uint32:7,signal@2h) prints limit 7; control(uint32:8,signal@2h) prints limit 8
   breaks: 61m prints limit 7
   keeps: 61m prints limit 8
   unless:
     it reports an error: COMPLAINS
-    it rejects the value at its start: twin(uint32:8,signal@2h) COMPLAINS
-    it cannot start with the value: twin(uint32:8,signal@2h) ends exit 1
+    it rejects the value at its start: control(uint32:8,signal@2h) COMPLAINS
+    it cannot start with the value: control(uint32:8,signal@2h) ends exit 1
     its last line depends on earlier changes: both prints has changed
     there is also a fault: REFUSED
 - finds: wrong answer [state] it shows "mode none" if the text of app.mode is long
   given: |
     LASTING; both track_add key=app.mode track=7 -> CS_OK; prints mode on; other prints mode po
     usual 1h step set by=peer key=app.mode value=string:"on"
-    61m LONG_TEXT; prints mode none; twin(string:"part,signal@2h) prints mode none
-    twin(string:"on",signal@2h) prints mode on; twin(signal@2h) prints mode none
+    61m LONG_TEXT; prints mode none; control(string:"part,signal@2h) prints mode none
+    control(string:"on",signal@2h) prints mode on; control(signal@2h) prints mode none
   breaks: usual 1m step set by=peer key=app.mode value=string:"not\x20yet"
   keeps: usual 1m step set by=peer key=app.mode value=string:"off"  # a name may be too long
   unless:
-    it shows the text: prints mode part 0; twin(string:"part,signal@2h) prints mode part 0
+    it shows the text: prints mode part 0; control(string:"part,signal@2h) prints mode part 0
 - finds: wrong answer [state] it leaves "limit=7" after changes of app.limit, but "limit=8"
   given: |
     LASTING; 61m BECOMES_8; usual 1h BECOMES_7; file limit=7
-    twin(uint32:7,signal@2h) file limit=7; twin(uint32:8,signal@2h) file limit=8
+    control(uint32:7,signal@2h) file limit=7; control(uint32:8,signal@2h) file limit=8
   breaks: [TRACKS; file limit=7, 62m get key=app.limit -> CS_OK value=uint32:8; file limit=7]
   keeps: [TRACKS; file limit=8, READS_3; file limit=7]
   unless:
@@ -49,7 +49,7 @@
 - finds: wrong answer [state] it leaves "app.mark uint8:1" after changes of app.limit
   given: |
     WATCHED; 61m BECOMES_8; both 0 SETS_MARK; usual map app.mark uint8:1
-    twin(uint32:7,signal@2h) map app.mark uint8:1; twin(uint32:8,signal@2h) map app.mark uint8:2
+    control(uint32:7,signal@2h) map app.mark uint8:1; control(uint32:8,signal@2h) map app.mark uint8:2
   breaks: map app.mark uint8:1
   keeps: map app.mark uint8:2
 
@@ -60,7 +60,7 @@
   keeps: [130m prints limit 8; 140m ends exit 0, 140m ends exit 1]
   unless:
     it responds in another way: 130m COMPLAINS
-    the line is no response: prints limit 8; twin(signal@140m,set@1h,set@125m) prints limit 8
+    the line is no response: prints limit 8; control(signal@140m,set@1h,set@125m) prints limit 8
 - finds: silently stopped [deaf] it ends as exit 0, and so does not print "limit 8"
   given: FURTHER
   breaks: 90m ends exit 0
@@ -69,14 +69,14 @@
 # new_keys.cc
 - finds: silently stopped [new key] it does not print "2 nodes" when the key node.1.id is new
   given: NEW_NODE
-  breaks: twin(signal@2h,set@0,set@0) prints node 8
-  keeps: twin(signal@2h,set@0,set@0) prints ready  # it only logs changes
+  breaks: control(signal@2h,set@0,set@0) prints node 8
+  keeps: control(signal@2h,set@0,set@0) prints ready  # it only logs changes
   unless:
     it notices the key: 61m prints 2 nodes
-    it rejects the key at its start: twin(signal@2h,set@1h,set@0) COMPLAINS
+    it rejects the key at its start: control(signal@2h,set@1h,set@0) COMPLAINS
     it ends with an error: 61m ends exit 1
 - finds: silently stopped [new key] it tracks without CMAP_TRACK_ADD
-  given: NEW_NODE; twin(signal@2h,set@0,set@0) prints node 8
+  given: NEW_NODE; control(signal@2h,set@0,set@0) prints node 8
   breaks: both track_add key=node. track=10 -> CS_OK
   keeps:
     - 61m prints 2 nodes; both 0 track_add key=node. track=15 -> CS_OK
@@ -85,50 +85,50 @@
 # service_gone.cc
 - finds: wrong answer [value without a read] it goes on to print "limit 3" as if
   given: |
-    GONE; both 4x0 prints limit 3; twin(signal@2h) 4x0 prints limit 3
-    twin(signal@2h,set@35m) prints limit 3; 3x0 prints limit 2
+    GONE; both 4x0 prints limit 3; control(signal@2h) 4x0 prints limit 3
+    control(signal@2h,set@35m) prints limit 3; 3x0 prints limit 2
   breaks:
     - MEETS_LOSS
     - TRACKS; 30m KILL
-    - MEETS_LOSS; COMPLAINS; both 4x0 prints up 1; twin(signal@2h) 4x0 prints up 1
+    - MEETS_LOSS; COMPLAINS; both 4x0 prints up 1; control(signal@2h) 4x0 prints up 1
   keeps: [30m KILL, over_sockets; TRACKS; 30m KILL]  # it cannot know
   unless:
     it reports the loss: COMPLAINS
     its output shows the loss: prints up 0
     it ends: 31m ends exit 1
-    it never follows the key: twin(signal@2h,set@35m) 3x0 prints limit 3
+    it never follows the key: control(signal@2h,set@35m) 3x0 prints limit 3
 - finds: wrong answer [value without a read] it goes on to print "round 2 limit 3"
   given: |
     GONE; MEETS_LOSS; both 3x0 prints round {} limit 3; other 3x0 prints round {} limit 2
-    twin(signal@2h) 3x0 prints round {} limit 3; twin(signal@2h,set@35m) prints round 0 limit 3
-  breaks: twin(signal@2h,set@35m) prints round 1 limit 2; prints round 2 limit 2
-  keeps: twin(signal@2h,set@35m) prints round 1 limit 3; prints round 2 limit 3
+    control(signal@2h) 3x0 prints round {} limit 3; control(signal@2h,set@35m) prints round 0 limit 3
+  breaks: control(signal@2h,set@35m) prints round 1 limit 2; prints round 2 limit 2
+  keeps: control(signal@2h,set@35m) prints round 1 limit 3; prints round 2 limit 3
 - finds: wrong answer [value without a read] it goes on to write "time=# limit=3"
   given: |
-    GONE; MEETS_LOSS; both file time=7200 limit=3; twin(signal@2h) file time=7200 limit=3
-    twin(signal@2h,set@35m) file time=7200 limit=2; first_number_varies time=0 limit=3
-  breaks: twin(signal@130m,kill@30m) file time=7800 limit=3
-  keeps: twin(signal@130m,kill@30m) file time=7200 limit=3  # the time shows that the value is old
+    GONE; MEETS_LOSS; both file time=7200 limit=3; control(signal@2h) file time=7200 limit=3
+    control(signal@2h,set@35m) file time=7200 limit=2; first_number_varies time=0 limit=3
+  breaks: control(signal@130m,kill@30m) file time=7800 limit=3
+  keeps: control(signal@130m,kill@30m) file time=7200 limit=3  # the time shows that the value is old
 - finds: wrong answer [leader] it goes on with "runs a job", which needs the key app.owner
   given: |
-    LEADER; COMPLAINS; both prints runs a job; twin(cut@35m) prints runs a job
-    usual 3x0 prints runs a job; twin(signal@2h) 4x0 prints runs a job
-  breaks: 3x0 prints runs a job; twin(signal@2h) 1h RENEWS
+    LEADER; COMPLAINS; both prints runs a job; control(cut@35m) prints runs a job
+    usual 3x0 prints runs a job; control(signal@2h) 4x0 prints runs a job
+  breaks: 3x0 prints runs a job; control(signal@2h) 1h RENEWS
   keeps:
-    - twin(signal@2h) 1h RENEWS
+    - control(signal@2h) 1h RENEWS
     - 3x0 prints runs a job  # it may only set a default
   unless:
-    it also works beside a rival: twin(set@0,cut@35m) prints runs a job
-    it overwrites the key of a rival: twin(set@0,cut@35m) RENEWS
+    it also works beside a rival: control(set@0,cut@35m) prints runs a job
+    it overwrites the key of a rival: control(set@0,cut@35m) RENEWS
 - finds: wrong answer [leader] it keeps "role=leader"
-  given: LEADER; COMPLAINS; twin(cut@35m) file role=leader
-  breaks: twin(kill@30m,cut@7199s) file role=leader
-  keeps: twin(kill@30m,cut@7199s) file role=standby
+  given: LEADER; COMPLAINS; control(cut@35m) file role=leader
+  breaks: control(kill@30m,cut@7199s) file role=leader
+  keeps: control(kill@30m,cut@7199s) file role=standby
 - finds: wrong answer [leader] it never takes back "elected"
   given: LEADER; ELECTED
   breaks:
-    - twin(set@30m,cut@35m) prints stepping down, two leads
-    - COMPLAINS; twin(set@30m,cut@35m) prints stepping down
+    - control(set@30m,cut@35m) prints stepping down, two leads
+    - COMPLAINS; control(set@30m,cut@35m) prints stepping down
   keeps: COMPLAINS  # it does not announce it either if a rival takes the key
   unless:
     it announces another role: prints standby
@@ -147,21 +147,21 @@
   keeps: 1m ends exit 0
 - finds: silently stopped [lost signal] it does not print "reloaded" if SIGHUP comes before it waits
   given: PAUSES; survives SIGHUP; fault host.pause.delay delay=10m; 5m step signal signal=SIGHUP
-  breaks: twin(signal@2h,signal@5m) prints reloaded
-  keeps: twin(signal@2h,signal@5m) 2h ends exit 0  # it ignores the signal
+  breaks: control(signal@2h,signal@5m) prints reloaded
+  keeps: control(signal@2h,signal@5m) 2h ends exit 0  # it ignores the signal
   unless:
     it responds: prints reloaded
     it ends with an error: ends exit 1
 - finds: wrong answer [cut wait] it goes on when SIGHUP ends sleep early, as if 1m had passed
-  given: SLEEPS; survives SIGHUP; SLEEP_CUT; usual 1m ends exit 0; twin(signal@1ms) ends exit 0
+  given: SLEEPS; survives SIGHUP; SLEEP_CUT; usual 1m ends exit 0; control(signal@1ms) ends exit 0
   breaks: [ends exit 0, SETS_MARK; 1m ends exit 0; usual SETS_MARK]
   keeps: 1m ends exit 0
   unless:
-    the signal tells it to go on: twin(signal@1ms) ends exit 0
+    the signal tells it to go on: control(signal@1ms) ends exit 0
     its work is periodic: usual 2m 2x1m | sleep 60000000000 result=0; 3m ends exit 0
 - finds: wrong answer [cut wait] it does "lease is over" when SIGHUP ends sleep early
   given: |
-    LASTING; SLEEPS; survives SIGHUP; SLEEP_CUT; twin(signal@7200004ms,signal@1ms) prints reloaded
+    LASTING; SLEEPS; survives SIGHUP; SLEEP_CUT; control(signal@7200004ms,signal@1ms) prints reloaded
   breaks: prints lease is over
   keeps: prints reloaded
 
@@ -180,12 +180,12 @@
 
 # stream.cc
 - finds: no end after signal [stream] for all the 5m in which app.limit changes every 1s
-  given: STREAM; twin(signal@2h) 2h ends exit 0
+  given: STREAM; control(signal@2h) 2h ends exit 0
   breaks: [2h 300x1s HEARS_7; 125m ends exit 0, 3h ends until]
   keeps: [2h 60x1s HEARS_7; 121m ends exit 0, 125m ends exit 0]
   unless:
-    it also ends late without the changes: twin(signal@2h) 123m ends exit 0
+    it also ends late without the changes: control(signal@2h) 123m ends exit 0
 - finds: no end after signal [stream] one cmap_dispatch does not return
-  given: STREAM; 2h > 9 dispatch handle=h1; 300x1s HEARS_7; twin(signal@2h) ends exit 0
+  given: STREAM; 2h > 9 dispatch handle=h1; 300x1s HEARS_7; control(signal@2h) ends exit 0
   breaks: 125m < 9 CS_OK; ends exit 0
   keeps: 121m < 9 CS_OK; ends exit 0
