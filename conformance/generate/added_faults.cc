@@ -176,9 +176,9 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
                            ? RehearseSteps(plan, aim.step + 1, script.options())
                            : std::nullopt;
     if (!after) break;
-    const Struck struck = ChooseFault(script, plan, aim, {*before, *after});
-    plan.faults.insert(plan.faults.end(), struck.faults.begin(), struck.faults.end());
-    if (struck.signal_after_ns) Insert(plan, aim.step, {EmptySignal(struck.signal_after_ns)}, aims);
+    const ChosenFaults chosen = ChooseFault(script, plan, aim, {*before, *after});
+    plan.faults.insert(plan.faults.end(), chosen.faults.begin(), chosen.faults.end());
+    if (chosen.signal_after_ns) Insert(plan, aim.step, {EmptySignal(chosen.signal_after_ns)}, aims);
     if (script.aims().empty() && after->Calls() > kCallsOfLongRun) break;
   }
   if (!IsConcurrent(plan) && !Stops(plan)) GoOn(script, plan, aims.back().step, first_fault);

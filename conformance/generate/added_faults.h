@@ -3,7 +3,7 @@
 //   Plan plan = script.End();
 //   AddFaults(script, plan, /*anywhere=*/true);
 //
-// The faults are those that the property has aimed at its steps (Script::Strike). If it has aimed
+// The faults are those that the property has aimed at its steps (Script::Inject). If it has aimed
 // none, they go anywhere: up to five, of any kind, often several at one step. Such a step is
 // followed by a look at its key, and is then repeated. After the last fault the case tracks another
 // key, dispatches what is left, and may connect again.

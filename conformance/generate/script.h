@@ -38,14 +38,14 @@ inline constexpr size_t kLongestValue = 16 * 1024;  // the map takes no more
 // More milliseconds than 32 bits can count.
 inline constexpr Nanos kLongestDelay = 50 * kDay;
 
-// A fault that is to strike in one of the first task's steps, or in the callbacks of that step.
+// A fault that is to be injected into one of the first task's steps, or in the callbacks of that step.
 struct Aim {
   DispatchRow kind = DispatchRow::kSignal;  // kDelay, kSignal, kError or kDeath
   // The fault, without its occurrence. Without a call, an errno goes to one that waits or receives;
   // errno 0 stands for any errno of any call, and malloc for any allocation. Nothing: any fault of
   // the kind.
   std::optional<Fault> fault = {};
-  bool at_first = false;  // it strikes at the step's first opportunity
+  bool at_first = false;  // it is injected at the step's first opportunity
   size_t step = 0;        // its place in the plan
 };
 
@@ -113,7 +113,7 @@ class Script : public Choices {
   void AddTimes(size_t times, const Step& step);
   void AddFault(FaultKind kind, int64_t nth, Nanos delay_ns = 0);
   // Aims a fault at the step that was added last (added_faults.h).
-  void Strike(Aim aim);
+  void Inject(Aim aim);
   [[nodiscard]] const std::vector<Aim>& aims() const { return aims_; }
   // Opens a connection that End dispatches and finalizes. End leaves Add(Initialize()) alone.
   void Connect(int32_t connection = 0);

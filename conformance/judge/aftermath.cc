@@ -252,8 +252,8 @@ bool IsAboutStaleEvents(const Situation& situation) {
          situation.id() == SituationId::kDeletedTracker;
 }
 
-// Returns the kinds of faults that had struck when the call returned.
-DispatchRows StruckBefore(const History& history, const Operation& call) {
+// Returns the kinds of faults that had been injected when the call returned.
+DispatchRows InjectedBefore(const History& history, const Operation& call) {
   DispatchRows kinds = 0;
   for (const Operation& other : history.operations) {
     if (other.called > call.returned) break;
@@ -292,7 +292,7 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
   // A call without a fault of its own shows what earlier faults have broken, but is no evidence for
   // them.
-  const DispatchRows before = departs ? StruckBefore(history, dispatch) : 0;
+  const DispatchRows before = departs ? InjectedBefore(history, dispatch) : 0;
   return (before != 0 ? before : Bit(DispatchRow::kUsual)) | codes;
 }
 
@@ -387,7 +387,7 @@ void MarkDispatchRows(const History& history, std::vector<Observation>& observat
   for (Observation& seen : observations) {
     const Operation* const call = CallOf(history, seen);
     if (call == nullptr) continue;
-    seen.struck = call->hits.kinds;
+    seen.injected = call->hits.kinds;
     if (call->step->op != Op::kDispatch || !IsDispatchType(call->step->mode)) continue;
     seen.mode = call->step->mode;
     seen.rows = RowsOf(history, *call, seen);

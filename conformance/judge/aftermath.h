@@ -43,7 +43,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
 void LeaveHandlersOpen(const History& history, const Expectations& known,
                        std::vector<Observation>& observations);
 
-// Sets `struck`, `mode`, `rows` and `is_forged`.
+// Sets `injected`, `mode`, `rows` and `is_forged`.
 void MarkDispatchRows(const History& history, std::vector<Observation>& observations);
 
 }  // namespace judge

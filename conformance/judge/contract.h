@@ -25,7 +25,7 @@ struct Hit {
   int32_t line = 0;  // of the API level
 };
 
-// What struck a call while the library ran, and not while its callbacks did.
+// What was injected into a call while the library ran, and not while its callbacks did.
 struct Hits {
   std::vector<Hit> faults;
   // The upper rows of the table of cmap_dispatch. A signal counts if its handler ran.

@@ -54,12 +54,12 @@ struct Observation {
   // (parts.h).
   std::string part = {};
   Aspect aspect = Aspect::kResult;
-  int32_t operation = -1;   // the judged call, in the history (history.h); -1: the whole run
-  int32_t tracker = -1;     // of an event that never came: the step that added its tracker
-  DispatchRows struck = 0;  // the kinds of faults that struck that call
-  int32_t mode = 0;         // if it is a dispatch
-  DispatchRows rows = 0;    // where it counts in the table of cmap_dispatch
-  bool is_forged = false;   // the call returned the code of an errno that no kernel gives there
+  int32_t operation = -1;     // the judged call, in the history (history.h); -1: the whole run
+  int32_t tracker = -1;       // of an event that never came: the step that added its tracker
+  DispatchRows injected = 0;  // the kinds of faults that were injected into that call
+  int32_t mode = 0;           // if it is a dispatch
+  DispatchRows rows = 0;      // where it counts in the table of cmap_dispatch
+  bool is_forged = false;     // the call returned the code of an errno that no kernel gives there
 };
 
 struct JudgeOptions {

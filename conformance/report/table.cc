@@ -142,9 +142,9 @@ class Table {
       out_ += fmt::format("  {} more cases, for clauses that had too little evidence\n",
                           report_.cases_steered);
     }
-    if (report_.cases_struck > 0) {
-      out_ +=
-          fmt::format("  a signal or an error struck in {}\n", Count(report_.cases_struck, "case"));
+    if (report_.cases_injected > 0) {
+      out_ += fmt::format("  a signal or an error was injected in {}\n",
+                          Count(report_.cases_injected, "case"));
     }
     if (const std::string waits = ShorterWaits(report_); !waits.empty()) out_ += "  " + waits;
     if (report_.cases_left_out > 0) {

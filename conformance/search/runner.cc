@@ -90,7 +90,7 @@ class CheckRun {
     report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
     for (const SearchJob& job : jobs_) {
       (job.enumeration ? report.cases_enumerated : report.cases) += job.cases_run;
-      report.cases_struck += job.tally.struck();
+      report.cases_injected += job.tally.injected();
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }

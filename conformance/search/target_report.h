@@ -139,7 +139,7 @@ struct TargetReport {
   int64_t cases_enumerated = 0;  // further plans, which are the same at every seed
   int64_t cases_steered = 0;     // further plans, run because evidence was lacking
   int64_t cases_left_out = 0;    // after others that crashed, hung, or cost a new daemon
-  int64_t cases_struck = 0;      // in which a signal or an error struck a call
+  int64_t cases_injected = 0;    // in which a signal or an error was injected into a call
   // The longest waits for an event and for a reply, if the library wakes so often that it got
   // shorter ones than usual. Otherwise 0.
   int64_t longest_wait_ms = 0;

@@ -54,8 +54,8 @@ struct ChannelOptions {
   std::string directory;  // exists, below /dev/shm
   std::string service;    // "cmap"
   uint32_t max_message = 0;
-  Owner owner;                         // the client
-  std::function<bool()> spoils_chunk;  // asked for each chunk in a ring (endpoint.h)
+  Owner owner;                           // the client
+  std::function<bool()> corrupts_chunk;  // asked for each chunk in a ring (endpoint.h)
 };
 
 // The names of the channel's files or sockets, for the response to the client. OpenRingChannel and

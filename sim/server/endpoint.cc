@@ -233,7 +233,7 @@ void Endpoint::ForgetAll() {
   queued_bytes_ = 0;
 }
 
-bool Endpoint::SpoilsChunk() {
+bool Endpoint::CorruptsChunk() {
   ++counts_.chunks;
   return below_.SeedOfFaults() &&
          inject_(FaultKind::kServiceRingGarbage, counts_.chunks, {}) != nullptr;

@@ -97,7 +97,7 @@ class Endpoint {
   void Reply(ClientId client, std::string& bytes);
   void Event(ClientId client, Parts parts);
   // For each chunk that was written to a ring: whether it gets a wrong mark.
-  [[nodiscard]] bool SpoilsChunk();
+  [[nodiscard]] bool CorruptsChunk();
 
   // Sends what is due. Returns whether anything was sent.
   bool Wake(ClientId client);

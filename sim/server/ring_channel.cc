@@ -36,10 +36,10 @@ class SharedRing {
   // A chunk has 12 bytes of its own.
   [[nodiscard]] size_t largest_message() const { return size_ - 12; }
 
-  [[nodiscard]] bool Send(Parts parts, const std::function<bool()>& spoils) {
+  [[nodiscard]] bool Send(Parts parts, const std::function<bool()>& corrupts) {
     const size_t before = ring_.Written();
     if (!ring_.Write(parts)) return false;
-    if (spoils()) ring_.SpoilMark(before);
+    if (corrupts()) ring_.CorruptMark(before);
     sem_post(semaphore());
     return true;
   }
@@ -54,11 +54,11 @@ class SharedRing {
 class RingChannel final : public Channel {
  public:
   RingChannel(SharedRing requests, SharedRing responses, SharedRing events,
-              std::function<bool()> spoils)
+              std::function<bool()> corrupts)
       : requests_(std::move(requests)),
         responses_(std::move(responses)),
         events_(std::move(events)),
-        spoils_(std::move(spoils)) {}
+        corrupts_(std::move(corrupts)) {}
 
   ~RingChannel() override {
     for (SharedRing* const ring : {&requests_, &responses_, &events_}) ring->ring().DropReference();
@@ -76,10 +76,10 @@ class RingChannel final : public Channel {
   }
 
   void Reply(std::string_view bytes) override {
-    static_cast<void>(responses_.Send({bytes}, spoils_));
+    static_cast<void>(responses_.Send({bytes}, corrupts_));
   }
 
-  bool SendEvent(Parts parts) override { return events_.Send(parts, spoils_); }
+  bool SendEvent(Parts parts) override { return events_.Send(parts, corrupts_); }
 
   [[nodiscard]] bool wakes_by_stream() const override { return true; }
   [[nodiscard]] bool broken() const override {
@@ -92,7 +92,7 @@ class RingChannel final : public Channel {
   SharedRing requests_;
   SharedRing responses_;
   SharedRing events_;
-  std::function<bool()> spoils_;
+  std::function<bool()> corrupts_;
   bool nonsense_ = false;
 };
 
@@ -127,7 +127,7 @@ std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options, const Ri
     return SharedRing(all[i], files[2 * i], files[2 * i + 1],
                       wire::RingDataSize(options.max_message));
   };
-  return std::make_unique<RingChannel>(ring(0), ring(1), ring(2), options.spoils_chunk);
+  return std::make_unique<RingChannel>(ring(0), ring(1), ring(2), options.corrupts_chunk);
 }
 
 }  // namespace cmapsim::server

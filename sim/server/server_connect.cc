@@ -182,7 +182,7 @@ int Server::Connect(Client& client, std::string& response) {
   client.directory = directory.data();
   client.max_message = wire::ReadSetupRequest(client.received.data()).max_message;
   const ChannelOptions options = {client.directory, options_.name, client.max_message, client.owner,
-                                  [this] { return endpoint_.SpoilsChunk(); }};
+                                  [this] { return endpoint_.CorruptsChunk(); }};
   const bool shm = options_.transport == Transport::kShm;
   ChannelNames names;
   auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);

@@ -93,7 +93,7 @@ class Ring {
 
   // Clears the mark of the chunk that begins at this byte: the value of Written() before the chunk
   // was written.
-  void SpoilMark(size_t begin) { data_[(begin / 4 + 1) % words_] = 0; }
+  void CorruptMark(size_t begin) { data_[(begin / 4 + 1) % words_] = 0; }
 
   // The oldest chunk, or nothing if the ring has no complete and valid one.
   [[nodiscard]] std::optional<std::string_view> Peek() const {

@@ -230,7 +230,7 @@ class Generator {
     return Pick(
         {&Generator::Partition,         &Generator::Partition,     &Generator::Partition,
          &Generator::MovePartition,     &Generator::CutOddly,      &Generator::CutOddly,
-         &Generator::SpoilLinks,        &Generator::SpoilLinks,    &Generator::LoseAndEnd,
+         &Generator::DegradeLinks,      &Generator::DegradeLinks,  &Generator::LoseAndEnd,
          &Generator::LoseAndEnd,        &Generator::StandStill,    &Generator::StandStill,
          &Generator::StandStill,        &Generator::Restart,       &Generator::Restart,
          &Generator::Restart,           &Generator::StartOutdated, &Generator::StartOutdated,
@@ -364,7 +364,7 @@ class Generator {
     Heal(one);
   }
 
-  void SpoilLinks() {
+  void DegradeLinks() {
     const NodeSet nodes = Chance(60) ? One() : 0;
     ClusterStep step = {.verb = Pick({Verb::kLoss, Verb::kLoss, Verb::kLatency, Verb::kJitter,
                                       Verb::kMtu, Verb::kRate, Verb::kRate}),

@@ -19,7 +19,7 @@ class Chooser {
   Chooser(Script& script, const Plan& plan, const Aim& aim, const StepPoints& points)
       : s_(script), plan_(plan), aim_(aim), step_(plan.steps[aim.step]), points_(points) {}
 
-  Struck Choose() {
+  ChosenFaults Choose() {
     if (aim_.fault) {
       Place(*aim_.fault);
     } else if (aim_.kind == DispatchRow::kSignal) {
@@ -29,7 +29,7 @@ class Chooser {
     } else if (aim_.kind == DispatchRow::kError || !Loss()) {
       Error();
     }
-    return std::move(struck_);
+    return std::move(chosen_);
   }
 
  private:
@@ -60,7 +60,7 @@ class Chooser {
       return other.kind == fault.kind && other.call == fault.call && other.nth == fault.nth;
     };
     while (std::ranges::any_of(plan_.faults, is_there)) ++fault.nth;
-    struck_.faults.push_back(fault);
+    chosen_.faults.push_back(fault);
   }
 
   void Place(Fault fault) {
@@ -87,13 +87,13 @@ class Chooser {
     const bool is_endless = !points_.after.finished;
     if ((waited_ns > 1 || is_endless) && !s_.OneIn(4)) {
       const Nanos part_ns = waited_ns > 1 ? waited_ns : s_.AnyDelay(kHour);
-      struck_.signal_after_ns = std::max<Nanos>(part_ns / 16 * s_.Between(1, 15), 1);
+      chosen_.signal_after_ns = std::max<Nanos>(part_ns / 16 * s_.Between(1, 15), 1);
       return;
     }
     // A request waits only for a slow service.
     if (SendsRequest(step_.op) && MayAdd(FaultKind::kServiceReplyDelay) && s_.OneIn(2)) {
       Add({.kind = FaultKind::kServiceReplyDelay, .delay_ns = 10 * kMillisecond});
-      struck_.signal_after_ns = 5 * kMillisecond;
+      chosen_.signal_after_ns = 5 * kMillisecond;
       return;
     }
     std::vector<C> calls =
@@ -195,7 +195,7 @@ class Chooser {
   const Aim& aim_;
   const Step& step_;
   const StepPoints& points_;
-  Struck struck_;
+  ChosenFaults chosen_;
 };
 
 }  // namespace
@@ -218,7 +218,8 @@ std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
   return options.rehearse(part);
 }
 
-Struck ChooseFault(Script& script, const Plan& plan, const Aim& aim, const StepPoints& points) {
+ChosenFaults ChooseFault(Script& script, const Plan& plan, const Aim& aim,
+                         const StepPoints& points) {
   return Chooser(script, plan, aim, points).Choose();
 }
 

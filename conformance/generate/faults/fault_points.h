@@ -1,8 +1,8 @@
-// Finds what the library does in one step of a plan, and chooses a fault that strikes there.
+// Finds what the library does in one step of a plan, and chooses a fault to inject there.
 //
 //   const auto before = RehearseSteps(plan, aim.step, options);       // 1 poll
 //   const auto after = RehearseSteps(plan, aim.step + 1, options);    // 3 polls
-//   const Struck struck = ChooseFault(script, plan, aim, {*before, *after});
+//   const ChosenFaults chosen = ChooseFault(script, plan, aim, {*before, *after});
 //   // host.poll.errno ENOMEM nth=3
 #pragma once
 
@@ -30,13 +30,13 @@ struct StepPoints {
                                                      const GenerateOptions& options);
 
 // Both are empty if the step has no point for such a fault.
-struct Struck {
+struct ChosenFaults {
   std::vector<Fault> faults;
   std::optional<Nanos> signal_after_ns;  // from the step's beginning, so that it comes in a wait
 };
 
-[[nodiscard]] Struck ChooseFault(Script& script, const Plan& plan, const Aim& aim,
-                                 const StepPoints& points);
+[[nodiscard]] ChosenFaults ChooseFault(Script& script, const Plan& plan, const Aim& aim,
+                                       const StepPoints& points);
 
 // Returns each error that the service can answer. Those of the pages' common list come first.
 [[nodiscard]] const std::vector<int32_t>& AllAnswers();

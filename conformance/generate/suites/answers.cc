@@ -39,9 +39,9 @@ Aim OtherFault(Script& s) {
 }
 
 // The same fault several times, which a library that tries again meets at each try.
-void StrikeRepeatedly(Script& s, Aim aim) {
+void InjectRepeatedly(Script& s, Aim aim) {
   aim.at_first = true;
-  for (int times = s.Pick({2, 3, 5, 5}); times > 0; --times) s.Strike(aim);
+  for (int times = s.Pick({2, 3, 5, 5}); times > 0; --times) s.Inject(aim);
 }
 
 Aim Answer(int32_t code) {
@@ -57,20 +57,20 @@ Aim WorthARetry(Script& s) {
                                   : "CS_ERR_TRY_AGAIN"));
 }
 
-// Calls `request` up to five times, and gives it a function that strikes the step it has added
+// Calls `request` up to five times, and gives it a function that injects a fault into the step it has added
 // last. The plan's seed is the number of the case, and selects the faults.
 void MeetAnswers(Script& s,
-                 const std::function<void(const std::function<void()>& strike)>& request) {
+                 const std::function<void(const std::function<void()>& inject)>& request) {
   s.Connect();
   s.Add(ContextSet(7));
   const size_t first = s.plan().seed * kAnswersPerCase;
   if (first >= AllAnswers().size() && s.plan().seed % 3 == 0) {
-    request([&] { StrikeRepeatedly(s, WorthARetry(s)); });
+    request([&] { InjectRepeatedly(s, WorthARetry(s)); });
   } else {
     for (size_t i = first; i < first + kAnswersPerCase; ++i) {
-      request([&] { s.Strike(Answer(AllAnswers()[i % AllAnswers().size()])); });
+      request([&] { s.Inject(Answer(AllAnswers()[i % AllAnswers().size()])); });
     }
-    request([&] { s.Strike(OtherFault(s)); });
+    request([&] { s.Inject(OtherFault(s)); });
   }
   s.Add(ContextGet());
 }
@@ -80,12 +80,12 @@ Value NewNumber(Script& s) { return Value::Integer(ValueType::kUInt32, 7 * s.Nex
 // The request is made twice, and the key is read after each time.
 template <Step (*kRequest)(Script&)>
 void OnTrackedKey(Script& s) {
-  MeetAnswers(s, [&](const auto& strike) {
+  MeetAnswers(s, [&](const auto& inject) {
     if (s.trackers() == 0) s.TrackAll();
     s.Add(ByPeer(Set(kKey, NewNumber(s))));
     const Step step = kRequest(s);
     s.Add(step);
-    strike();
+    inject();
     if (!ChangesKey(step.op)) {
       // A stale reply shows only if the value has changed.
       s.Add(ByPeer(Set(kKey, NewNumber(s))));
@@ -120,18 +120,18 @@ Step OnTheKey(Script& /*s*/) {
 template <Op kOp>
 void InIteration(Script& s) {
   for (const char* key : {"test.a", "test.b", "test.c"}) s.Add(ByPeer(Set(key, NewNumber(s))));
-  MeetAnswers(s, [&](const auto& strike) {
-    const auto add = [&](const Step& step, bool is_struck) {
+  MeetAnswers(s, [&](const auto& inject) {
+    const auto add = [&](const Step& step, bool gets_fault) {
       s.Add(step);
-      if (!is_struck || step.op != kOp) return;
-      strike();
+      if (!gets_fault || step.op != kOp) return;
+      inject();
       // A first call that has succeeded must be undone.
       if (kOp == Op::kIterInit) s.Add(IterFinalize(0));
       s.Add(step);
     };
     add(IterInit(0, "test."), true);
-    const uint32_t struck = s.Below(4);
-    for (uint32_t i = 0; i < 4; ++i) add(IterNext(0), i == struck);
+    const uint32_t chosen = s.Below(4);
+    for (uint32_t i = 0; i < 4; ++i) add(IterNext(0), i == chosen);
     add(IterFinalize(0), true);
   });
 }
@@ -140,12 +140,12 @@ void InIteration(Script& s) {
 template <Op kOp>
 void InTracking(Script& s) {
   int32_t slot = 0;
-  MeetAnswers(s, [&](const auto& strike) {
+  MeetAnswers(s, [&](const auto& inject) {
     for (const Step& step :
          {TrackAdd(slot, kKey, kTrackAll), TrackDelete(slot), TrackDelete(slot)}) {
       const bool is_first = s.plan().steps.size() < 3 || s.plan().steps.rbegin()[2].op != step.op;
       s.Add(step);
-      if (step.op == kOp && is_first) strike();
+      if (step.op == kOp && is_first) inject();
       s.Add(ByPeer(Set(kKey, NewNumber(s))));
       s.Add(Dispatch(kDispatchAll));
     }
@@ -156,9 +156,9 @@ void InTracking(Script& s) {
 // The read shows which map the connection has.
 void ChoosingMap(Script& s) {
   int32_t slot = 0;
-  MeetAnswers(s, [&](const auto& strike) {
+  MeetAnswers(s, [&](const auto& inject) {
     s.Add(InitializeMap(kStatsMap, ++slot));
-    strike();
+    inject();
     s.Add(Get("stats.ipcs.global.active", 8, slot));
     s.Add(Finalize(slot));
   });
@@ -171,10 +171,10 @@ void Connecting(Script& s) {
   for (int32_t slot = 1; slot <= (is_busy ? 5 : s.Between(1, 3)); ++slot) {
     s.Add(by_map ? InitializeMap(kIcmap, slot) : Initialize(slot));
     if (!is_busy) {
-      s.Strike({.kind = s.Pick({DispatchRow::kError, DispatchRow::kError, DispatchRow::kError,
+      s.Inject({.kind = s.Pick({DispatchRow::kError, DispatchRow::kError, DispatchRow::kError,
                                 DispatchRow::kSignal, DispatchRow::kDelay})});
     } else if (slot == 1) {
-      StrikeRepeatedly(s,
+      InjectRepeatedly(s,
                        {.kind = DispatchRow::kError,
                         .fault = Fault{.kind = FaultKind::kServiceAcceptRefuse, .number = EAGAIN}});
     }
@@ -196,7 +196,7 @@ void Allocating(Script& s) {
                 Set(kKey, Value::String("other")), IterInit(0, "test."), Dispatch(kDispatchAll),
                 ContextSet(7 + s.NextNumber()), ContextGet(), FdGet()});
     s.Add(step);
-    s.Strike(HostFails(LibcCall::malloc, ENOMEM));
+    s.Inject(HostFails(LibcCall::malloc, ENOMEM));
     s.Add(ContextGet());
     s.Add(step);
     s.Add(ByPeer(Set(kKey, Value::String(std::to_string(s.NextNumber())))));

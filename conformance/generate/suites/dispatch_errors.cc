@@ -14,9 +14,9 @@ Aim Failing(int32_t number) {
           .fault = Fault{.kind = FaultKind::kHostErrno, .number = number}};
 }
 
-// Adds some events, now and later, and dispatches that are struck. If the mode waits, there is a
+// Adds some events, now and later, and dispatches that get a fault. If the mode waits, there is a
 // dispatch for each event and for each fault that may end one.
-void StrikeDispatches(Script& s, const std::function<Aim()>& aim) {
+void InjectIntoDispatches(Script& s, const std::function<Aim()>& aim) {
   const size_t now = s.Changes(s.waits() ? 0 : 1, 4, {.by = Actor::kPeer});
   const size_t events = now + (s.waits() ? s.LaterChanges(1, 3) : 0);
   if (s.waits() && s.OneIn(s.live() ? 8 : 3)) s.ServiceLater(ServiceAction::kKill, s.AnyDelay());
@@ -26,7 +26,7 @@ void StrikeDispatches(Script& s, const std::function<Aim()>& aim) {
   for (size_t i = 0; i < (is_one_call ? 2 : events + s.Below(2)); ++i) {
     s.Dispatch(1);
     for (; i >= first && left > 0; --left) {
-      s.Strike(aim());
+      s.Inject(aim());
       if (!s.OneIn(2)) continue;
       --left;
       break;
@@ -41,13 +41,13 @@ void ReceiveFails(Script& s) {
   s.Connect();
   s.TrackAll();
   if (s.plan().seed >= 2)
-    return StrikeDispatches(s, [&] { return Failing(s.Pick(kCausesOfDispatchErrors)); });
+    return InjectIntoDispatches(s, [&] { return Failing(s.Pick(kCausesOfDispatchErrors)); });
   for (size_t i = 0; i < kPerCase; ++i) {
     s.Changes(1, 2, {.by = Actor::kPeer});
     s.Dispatch(1);
     Aim aim = Failing(kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
     aim.at_first = true;
-    s.Strike(aim);
+    s.Inject(aim);
   }
 }
 
@@ -58,11 +58,11 @@ void Signalled(Script& s) {
   // The signal comes while the callback sleeps, or when the library goes on.
   if (s.OneIn(3))
     s.React(s.AnyCallback(2), {EmptySignal(), s.OneIn(2) ? Sleep(kMillisecond) : FdGet()});
-  StrikeDispatches(s, [] { return Aim{.kind = DispatchRow::kSignal}; });
+  InjectIntoDispatches(s, [] { return Aim{.kind = DispatchRow::kSignal}; });
 }
 
-// The callback makes a request, so that faults of the service can strike within the dispatch.
-void StruckAnyhow(Script& s) {
+// The callback makes a request, so that faults of the service can be injected within the dispatch.
+void InjectAnyFault(Script& s) {
   using enum DispatchRow;
   s.Begin();
   s.TrackAll();
@@ -70,7 +70,8 @@ void StruckAnyhow(Script& s) {
   // The first cases have one kind each.
   constexpr DispatchRow kKinds[] = {kDelay, kError, kDeath, kSignal};
   const uint64_t number = s.plan().seed;
-  StrikeDispatches(s, [&] { return Aim{.kind = number < 3 ? kKinds[number] : s.Pick(kKinds)}; });
+  InjectIntoDispatches(s,
+                       [&] { return Aim{.kind = number < 3 ? kKinds[number] : s.Pick(kKinds)}; });
 }
 
 }  // namespace
@@ -82,8 +83,9 @@ void AddErrorSituations(std::vector<Property>& out) {
                  &ReceiveFails);
   AddForEachMode(out, "signals", "signals come, with or without SA_RESTART", CallbackClauses(),
                  &Signalled);
-  AddForEachMode(out, "faults", "faults of each kind strike in the dispatch and its callbacks",
-                 CallbackClauses(), &StruckAnyhow);
+  AddForEachMode(out, "faults",
+                 "faults of each kind are injected into the dispatch and its callbacks",
+                 CallbackClauses(), &InjectAnyFault);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].live = false;
     out[i].in_world = true;

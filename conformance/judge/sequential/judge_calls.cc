@@ -49,7 +49,7 @@ void JudgeInvalidHandle(RunState& state, const Call& call) {
   if (!call.Ok()) {
     call.Conforms(id, "an error", told);
     // Corosync takes this handle for that of a connection, which a fault may have broken.
-    if (situation == SituationId::kUncheckedHandle && state.struck) return;
+    if (situation == SituationId::kUncheckedHandle && state.injected) return;
     return call.Records("undocumented.invalid_handle", call.result, {situation, row.function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(situation).Sentence(), told);

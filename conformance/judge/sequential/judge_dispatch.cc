@@ -222,7 +222,7 @@ void JudgeDispatch(RunState& state, const Call& call) {
     return JudgeInvalidHandle(state, call);
   }
   Connection& c = *call.connection;
-  if (!c.modelled && state.struck) return;
+  if (!c.modelled && state.injected) return;
   if (!c.modelled) return JudgeStatisticsDispatch(state.statistic_watches, call);
   if (!IsDispatchType(call.step->mode)) {
     if (!call.perhaps_dead) JudgeInvalidMode(call);

@@ -105,7 +105,7 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
   const StepObserver last(state.observations, static_cast<int32_t>(state.steps.size()) - 1);
   const std::string left = Left(state, line);
   if (MapWasRefused(state)) {
-    if (state.struck) return;
+    if (state.injected) return;
     return last.Records("undocumented.unknown_map", left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
@@ -123,7 +123,7 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);
-  if (state.long_name_given || (state.map_failed && state.struck)) return;
+  if (state.long_name_given || (state.map_failed && state.injected)) return;
   const bool few = blocks <= kBlocksKept;
   last.Records("undocumented.memory_left", few ? "a few blocks" : "many blocks");
 }

@@ -292,7 +292,7 @@ void JudgeGet(RunState& state, const Call& call) {
   JudgeWritten(call);
   const bool lacks_output = step.null_output || (step.buffer_size && step.null_value_len);
   // After a fault the key may be missing, and then nothing is written.
-  if (lacks_output && (call.surely_dead || state.struck)) return;
+  if (lacks_output && (call.surely_dead || state.injected)) return;
   if (step.null_output) {
     return call.Records("undocumented.null_output", call.result, SituationId::kTypedGetters);
   }

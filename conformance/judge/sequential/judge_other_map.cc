@@ -55,7 +55,7 @@ void RecordType(const Call& call, const Statistic& statistic) {
 Iterator* SteadyIterator(RunState& state, const Call& call) {
   Iterator* i = state.iterators.Named(*call.step, call.connection);
   const bool steady = i != nullptr && !i->finalized && !i->uncertain && !i->tree_changed &&
-                      !state.struck && !i->asked_between &&
+                      !state.injected && !i->asked_between &&
                       i->connections == state.ConnectionsSoFar();
   return steady ? i : nullptr;
 }
@@ -135,7 +135,7 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   if (!number) return;
   JudgeConnectionCount(state, call, *number);
   const auto cleared = state.cleared_statistics.Read(key, *number);
-  if (!cleared || state.struck) return;
+  if (!cleared || state.injected) return;
   const About about(call, cleared->what);
   if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
   call.DepartsWith("cmap_keys.stats.clear", "not cleared",

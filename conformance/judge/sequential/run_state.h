@@ -87,7 +87,7 @@ struct RunState {
   std::set<int32_t> unknown_handles;  // slots of connections whose last initialize failed
   bool long_name_given = false;       // a call got a too long name, and may leak its connection
   bool map_failed = false;            // a cmap_initialize_map returned an error, or is not offered
-  bool struck = false;  // a fault other than a signal was injected, which moves the statistics
+  bool injected = false;  // a fault other than a signal was injected, which moves the statistics
   // After such a departure nothing more can be judged.
   bool derailed = false;
 };

@@ -272,7 +272,7 @@ void Walk::OnFault(const Moment& moment) {
     slow_until_ns_ = std::max(slow_until_ns_, now_ns + fault.delay_ns);
   }
   has_delayed_events_ = has_delayed_events_ || meaning == FaultMeaning::kDelaysEvents;
-  state_.struck = state_.struck || fault.kind != FaultKind::kHostSignal;
+  state_.injected = state_.injected || fault.kind != FaultKind::kHostSignal;
   Call* const call = state_.Running();
   // The service has closed the connection of a request that has timed out. No line says which.
   if (meaning == FaultMeaning::kCuts && (call == nullptr || !AsksService(call->step->op))) {
@@ -313,7 +313,7 @@ void Walk::OnReturn() {
   NoteDelays(call, call.outputs->at_ns);
   // After a fault, the request that counts may have reached the service at any time in the call.
   std::span<const Operation* const> later = call.others;
-  if (!later.empty() && (call.hits().kinds != 0 || (call.perhaps_stopped && state_.struck))) {
+  if (!later.empty() && (call.hits().kinds != 0 || (call.perhaps_stopped && state_.injected))) {
     for (size_t n = state_.assumed.Choose(later.size() + 1); n > 0; --n) {
       Carry(*later.front());
       later = later.subspan(1);

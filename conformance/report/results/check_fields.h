@@ -196,7 +196,7 @@ void FieldsOfCheck(auto& field, RecordedCheck& report, const auto& more_fields) 
   field("cases_enumerated", report.cases_enumerated, Key::kIfSet);
   field("cases_steered", report.cases_steered, Key::kLater);
   field("cases_left_out", report.cases_left_out, Key::kLater);
-  field("cases_struck", report.cases_struck, Key::kLater);
+  field("cases_struck", report.cases_injected, Key::kLater);
   field("longest_wait_ms", report.longest_wait_ms, Key::kIfSet);
   field("longest_reply_ms", report.longest_reply_ms, Key::kIfSet);
   field("trouble", OrNull{report.problem}, Key::kSpare);

@@ -42,7 +42,7 @@ void AddMode(const DispatchModeMet& met, DispatchModeMet& sum) {
 void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
   sum.cases += shard.cases;
   sum.cases_enumerated += shard.cases_enumerated;
-  sum.cases_struck += shard.cases_struck;
+  sum.cases_injected += shard.cases_injected;
   sum.cases_left_out += shard.cases_left_out;
   if (sum.unprepared.empty()) sum.unprepared = shard.unprepared;
   for (const Result& result : shard.results) {

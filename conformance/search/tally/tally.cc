@@ -185,8 +185,8 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
                 const ObservationJudge& observation_judge, const Step* step) {
   ClauseTally& tally = clauses_[seen.clause];
   ++(seen.conformity == Conformity::kUnknown ? tally.result.unknown : tally.result.cases);
-  if ((seen.struck & (Bit(DispatchRow::kSignal) | Bit(DispatchRow::kError))) != 0)
-    struck_.Add(case_index);
+  if ((seen.injected & (Bit(DispatchRow::kSignal) | Bit(DispatchRow::kError))) != 0)
+    injected_.Add(case_index);
   AddEvidence(case_index, seen, step, tally);
   if (step != nullptr && step->op == Op::kDispatch) {
     const std::string_view code = DispatchErrorIn(seen.outcome);
@@ -246,7 +246,7 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
     }
   }
   dispatch_table_.Merge(later.dispatch_table_);
-  struck_.count += later.struck_.count;
+  injected_.count += later.injected_.count;
   for (const CauseTally& cause : later.causes_) AddCause(cause, causes_);
   for (const auto& [key, cases] : later.dispatch_errors_)
     dispatch_errors_[key].count += cases.count;

@@ -179,8 +179,8 @@ class Tally {
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }
   [[nodiscard]] const DispatchTable& dispatch_table() const { return dispatch_table_; }
-  // The cases in which a signal or an error struck a call.
-  [[nodiscard]] int64_t struck() const { return struck_.count; }
+  // The cases in which a signal or an error was injected into a call.
+  [[nodiscard]] int64_t injected() const { return injected_.count; }
   [[nodiscard]] const DispatchErrorTally& dispatch_errors() const { return dispatch_errors_; }
 
  private:
@@ -188,7 +188,7 @@ class Tally {
   std::vector<CauseTally> causes_;
   DispatchErrorTally dispatch_errors_;
   DispatchTable dispatch_table_;
-  CaseCount struck_;
+  CaseCount injected_;
 };
 
 // What was seen, in words.

@@ -237,28 +237,28 @@ void ServiceShim::NoteNextDue() {
 // (docs/corosync/wire.md).
 int32_t ServiceShim::Commit(qb_ringbuffer_t* ring, size_t size) {
   constexpr size_t kPathOffset = 12;
-  if (writing_ && endpoint_.SpoilsChunk()) {
-    spoilt_header_ = Qb().ring_name.call(ring) - kPathOffset;
-    spoilt_begin_ = wire::Ring(spoilt_header_, nullptr, 0).Written();
+  if (writing_ && endpoint_.CorruptsChunk()) {
+    corrupt_header_ = Qb().ring_name.call(ring) - kPathOffset;
+    corrupt_begin_ = wire::Ring(corrupt_header_, nullptr, 0).Written();
   }
   const int32_t result = Qb().chunk_commit.call(ring, size);
-  spoilt_header_ = nullptr;
+  corrupt_header_ = nullptr;
   return result;
 }
 
 void ServiceShim::BeforePost(const sem_t* semaphore) {
   constexpr size_t kWordsOffset = 8;
   constexpr size_t kDataPathOffset = 12 + wire::kPathSize;
-  if (spoilt_header_ == nullptr ||
-      reinterpret_cast<const char*>(semaphore) != spoilt_header_ + wire::kRingSemaphoreOffset) {
+  if (corrupt_header_ == nullptr ||
+      reinterpret_cast<const char*>(semaphore) != corrupt_header_ + wire::kRingSemaphoreOffset) {
     return;
   }
-  const size_t size = size_t{4} * wire::Load<uint32_t>(spoilt_header_, kWordsOffset);
-  const int fd = open(spoilt_header_ + kDataPathOffset, O_RDWR | O_CLOEXEC);
+  const size_t size = size_t{4} * wire::Load<uint32_t>(corrupt_header_, kWordsOffset);
+  const int fd = open(corrupt_header_ + kDataPathOffset, O_RDWR | O_CLOEXEC);
   void* data = mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
   close(fd);
   if (data == MAP_FAILED) return;
-  wire::Ring(spoilt_header_, data, size).SpoilMark(spoilt_begin_);
+  wire::Ring(corrupt_header_, data, size).CorruptMark(corrupt_begin_);
   munmap(data, size);
 }
 

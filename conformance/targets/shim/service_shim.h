@@ -106,9 +106,9 @@ class ServiceShim : protected server::Endpoint::Below {
   std::multimap<Nanos, server::Endpoint::ClientId> wakes_;  // by the time they are due
   uintptr_t timers_ = 0;                                    // that were set so far
 
-  bool writing_ = false;           // to the client under test
-  char* spoilt_header_ = nullptr;  // of the ring whose next chunk gets a wrong mark
-  size_t spoilt_begin_ = 0;        // of that chunk
+  bool writing_ = false;            // to the client under test
+  char* corrupt_header_ = nullptr;  // of the ring whose next chunk gets a wrong mark
+  size_t corrupt_begin_ = 0;        // of that chunk
 };
 
 // For the daemon that serves the program of a world (world_shim.cc). Null in any other.

@@ -46,7 +46,7 @@ struct ClusterState {
   std::array<PowerRequest, 256> requests;
   std::array<NodeStatus, kMostNodes> nodes;
   std::array<Replication, 32> replications;
-  std::array<bool, 4096> has_struck;  // by step: an operation of an agent has met its fault
+  std::array<bool, 4096> was_injected;  // by step: an operation of an agent has met its fault
 };
 static_assert(sizeof(CorosyncState) + sizeof(ClusterState) <= sizeof(WorldMemory::service));
 

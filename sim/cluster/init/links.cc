@@ -42,7 +42,7 @@ bool IsOpen(int from, int to, int ring) {
   return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
 }
 
-bool IsSpoiled(const Link& link) {
+bool IsDegraded(const Link& link) {
   return link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
          link.latency + link.jitter > kLongestDelay;
 }
@@ -125,7 +125,7 @@ RingStates RingsBetween(int one, int other) {
     const Link& out = LinkAt(one, other, ring);
     const Link& in = LinkAt(other, one, ring);
     if (out.cut && in.cut) states.cut |= 1U << ring;
-    if (IsOpen(one, other, ring) && IsOpen(other, one, ring) && !IsSpoiled(out) && !IsSpoiled(in))
+    if (IsOpen(one, other, ring) && IsOpen(other, one, ring) && !IsDegraded(out) && !IsDegraded(in))
       states.whole |= 1U << ring;
   }
   return states;
@@ -141,7 +141,7 @@ const char* ProblemOfLinks(NodeSet nodes) {
       for (int ring = 0; ring < RingsOf(from, to); ++ring) {
         if (!IsOpen(from, to, ring)) continue;
         if (!IsOpen(to, from, ring)) return "a link works in one direction only";
-        if (IsSpoiled(LinkAt(from, to, ring)))
+        if (IsDegraded(LinkAt(from, to, ring)))
           return "a link is still slow, lossy or of a smaller MTU";
       }
     }

@@ -146,7 +146,7 @@ void StepEffects::Finish() {
       // The kernel injects the faults of disks, and does not count them.
       if (plan_.sbd.empty() && !plan_.has_commands())
         Tell(number, "neither sbd nor a command uses " + step.part);
-    } else if (index < TheCluster().has_struck.size() && !TheCluster().has_struck[index]) {
+    } else if (index < TheCluster().was_injected.size() && !TheCluster().was_injected[index]) {
       Tell(number, "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "`") +
                        " of " + step.part + " has run" +
                        (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +

@@ -2,7 +2,7 @@
 //
 //   effects.Examine(step, number);         // just before the step is taken
 //   effects.GoOn();                        // at each tick
-//   effects.Finish();                      // for the faults that have never struck
+//   effects.Finish();                      // for the faults that were never injected
 #pragma once
 
 #include <deque>

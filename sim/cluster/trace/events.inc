@@ -18,7 +18,7 @@ EVENT(Unformed, "unformed", )  // the nodes have formed no cluster, so time 0 ne
 EVENT(Step, "step", NUMBER(size_t, index) EXTRA(NodeSet, nodes) NAME(verb, ": ") NAME(details, ""))
 EVENT(Missed, "missed", NUMBER(int, step))     // the phase that the step waited for did not come
 // The step, or a part of it, has changed nothing. -1: it is about a field of the plan. A fault that
-// has never struck has this event at the end.
+// was never injected has this event at the end.
 EVENT(NoEffect, "no-effect", NUMBER(int, step) NUMBER(bool, is_partial) TEXT(why, ""))
 // The node reaches these in both directions, and itself.
 EVENT(Reach, "reach", NUMBER(NodeSet, nodes))

@@ -40,7 +40,7 @@ bool VirtualService::WriteChunk(VirtualConnection& c, RingIndex index, server::P
   if (!ring.Write(parts)) return false;
   // If the index went back, it has wrapped, and everything may have been written.
   c.block->NoteWritten(index, ring.Written() < before ? c.block->data_size() : ring.Written());
-  if (endpoint_.SpoilsChunk()) ring.SpoilMark(before);
+  if (endpoint_.CorruptsChunk()) ring.CorruptMark(before);
   return true;
 }
 

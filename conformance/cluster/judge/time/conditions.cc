@@ -96,7 +96,7 @@ bool Conditions::IsLittle(int64_t loss) const {
 }
 
 // Whether the step leaves its links worse than the plan has made them, in its own respect.
-bool Conditions::Spoils(const ClusterStep& step) const {
+bool Conditions::DegradesLink(const ClusterStep& step) const {
   if (step.verb == Verb::kLoss) return !IsLittle(step.share_ppm);
   if (step.verb == Verb::kLatency) return step.duration != plan_.latency;
   if (step.verb == Verb::kJitter) return step.duration != plan_.jitter;
@@ -109,13 +109,13 @@ void Conditions::ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaul
   if (!is_concerned) return;
   if (step.has(StepRow::kRestoresLinks)) {
     link = {.loses = plan_.loss != 0};
-    if (!IsLittle(plan_.loss)) link.spoiled_by = {Verb::kLoss};
+    if (!IsLittle(plan_.loss)) link.degraded_by = {Verb::kLoss};
   } else if (step.has(StepRow::kCutsLinks)) {
     link.is_cut = true;
-  } else if (Spoils(step)) {
-    link.spoiled_by.insert(step.verb);
+  } else if (DegradesLink(step)) {
+    link.degraded_by.insert(step.verb);
   } else {
-    link.spoiled_by.erase(step.verb);
+    link.degraded_by.erase(step.verb);
   }
   if (step.has(StepRow::kLosesShare)) link.loses = step.share_ppm != 0;
 }
@@ -126,7 +126,7 @@ void Conditions::ChangeNetwork(const ClusterStep& step) {
   if (!step.changes_links()) down_ |= named;
   std::vector<NodeSet> reach(plan_.nodes.size());   // over all rings
   std::vector<NodeSet> partly(plan_.nodes.size());  // over at least one ring
-  spoiled_ = down_ != 0;
+  degraded_ = down_ != 0;
   loses_ = false;
   for (int from = 0; from < plan_.size(); ++from) {
     NodeSet& on_all = reach[static_cast<size_t>(from)] = plan_.all();
@@ -136,7 +136,7 @@ void Conditions::ChangeNetwork(const ClusterStep& step) {
         LinkFaults& link = links_[{from, to, ring}];
         if (step.changes_links() && (step.ring < 0 || step.ring == ring))
           ChangeLink(step, step.Concerns(from, to), link);
-        spoiled_ = spoiled_ || !link.spoiled_by.empty();
+        degraded_ = degraded_ || !link.degraded_by.empty();
         loses_ = loses_ || link.loses;
         link.is_cut ? on_all &= ~Only(to) : on_some |= Only(to);
       }

@@ -32,7 +32,7 @@ class Conditions {
   // Whether the settings, the nodes and the jitter are such that the times are known.
   [[nodiscard]] bool are_known() const { return is_known_; }
   // Whether the times are known, and all links are good or cleanly cut. A small loss is good too.
-  [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
+  [[nodiscard]] bool are_good() const { return is_known_ && !degraded_ && !uneven_; }
   [[nodiscard]] bool loses() const { return loses_; }
   [[nodiscard]] bool is_udpu() const { return udpu_; }
   // How long the token takes for one turn through all nodes.
@@ -65,7 +65,7 @@ class Conditions {
   struct LinkFaults {
     bool is_cut = false;
     bool loses = false;
-    std::set<Verb> spoiled_by = {};
+    std::set<Verb> degraded_by = {};
   };
 
   void Read(std::string_view text);
@@ -73,7 +73,7 @@ class Conditions {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
   }
   [[nodiscard]] bool IsLittle(int64_t loss) const;
-  [[nodiscard]] bool Spoils(const ClusterStep& step) const;
+  [[nodiscard]] bool DegradesLink(const ClusterStep& step) const;
   void ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaults& link) const;
   void ChangeNetwork(const ClusterStep& step);
 
@@ -89,8 +89,8 @@ class Conditions {
   bool is_known_ = true;
   std::map<std::tuple<int, int, int>, LinkFaults> links_;  // by sender, receiver and ring
   NodeSet down_ = 0;
-  bool spoiled_ = false;  // links are slow, lossy or down
-  bool uneven_ = false;   // the cuts are no clean partition
+  bool degraded_ = false;  // links are slow, lossy or down
+  bool uneven_ = false;    // the cuts are no clean partition
   bool loses_ = false;
 };
 

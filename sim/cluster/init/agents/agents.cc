@@ -124,7 +124,7 @@ PartFault AwaitFault(const ClusterPlan& plan, std::string_view id, std::string_v
   for (;; Sleep(kSecond)) {
     const size_t steps = TheCluster().steps_taken;
     const std::optional<size_t> step = StepOfFault(plan, steps, id, operation, Backend().OwnNode());
-    if (step && *step < TheCluster().has_struck.size()) TheCluster().has_struck[*step] = true;
+    if (step && *step < TheCluster().was_injected.size()) TheCluster().was_injected[*step] = true;
     const PartFault fault = FaultAfter(plan, steps, id, operation, Backend().OwnNode());
     if (!fault.hangs) return fault;
   }
