@@ -162,7 +162,7 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
 
 ClusterGlob ReadClusterGlob(const std::string& text) {
   // No id has a space.
-  return {.text = text, .is_of_rows = text == "none" || text.find(' ') != text.npos};
+  return {.text = text, .selects_rows = text == "none" || text.find(' ') != text.npos};
 }
 
 }  // namespace cluster

@@ -38,7 +38,7 @@ void RemoveLastNode(ClusterPlan& plan) {
   fewer.first &= fewer.all();
   if ((fewer.members() & ~fewer.unlisted()) == 0) return;
   for (const ClusterGlob& glob : fewer.allow) {
-    if (!glob.is_of_rows && !CheckIdGlob(glob.text, &fewer)) return;
+    if (!glob.selects_rows && !CheckIdGlob(glob.text, &fewer)) return;
   }
   for (ClusterStep& step : fewer.steps) {
     for (NodeSet* const set : {&step.nodes, &step.others, &step.at}) {

@@ -59,8 +59,8 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kFinding:
       return "! " + event.As<ev::Finding>().id + ": " + event.As<ev::Finding>().text;
     case EventKind::kReport:
-      return verbose && !event.As<ev::Report>().is_of_stack ? ""
-                                                            : "> " + event.As<ev::Report>().line;
+      return verbose && !event.As<ev::Report>().is_stack_frame ? ""
+                                                               : "> " + event.As<ev::Report>().line;
     case EventKind::kLog:
       return verbose ? "> " + event.As<ev::Log>().line : "";
     case EventKind::kSystemLog:

@@ -195,8 +195,8 @@ class CoreWriter {
 
   void Add(const Mapping& mapping) {
     constexpr uint64_t kLongestGap = 16 * kPageSize;
-    const bool is_of_file = !mapping.path.empty() && !mapping.is_shared;
-    if (is_of_file) {
+    const bool maps_file = !mapping.path.empty() && !mapping.is_shared;
+    if (maps_file) {
       // gdb reads unchanged pages from the mapped file. It needs the first page to identify it.
       if (!mapping.is_changed && mapping.offset != 0) return;
       const uint64_t size = mapping.is_changed ? mapping.end - mapping.begin : kPageSize;

@@ -28,7 +28,7 @@ constexpr char kOnlyWhereAsked[] =
     "is judged live where it is asked for: --clause=undocumented.dispatch_errno";
 constexpr std::string_view kDispatchErrors = "cmap_dispatch.errors.CS_ERR_INTERRUPT";
 
-bool IsOfErrorCode(const ProjectPlan& plan) {
+bool WitnessesErrorCode(const ProjectPlan& plan) {
   return plan.path.starts_with("fixtures/plans/errors/");
 }
 
@@ -37,7 +37,7 @@ bool IsOfErrorCode(const ProjectPlan& plan) {
 std::vector<ProjectPlan> TracedPlans() {
   std::vector<ProjectPlan> plans = ProjectPlans();
   std::erase_if(plans, [](const ProjectPlan& plan) {
-    return IsOfErrorCode(plan) &&
+    return WitnessesErrorCode(plan) &&
            std::ranges::none_of(CorosyncExpectations().list(),
                                 [&](const Expectation& one) { return one.evidence == plan.path; });
   });
@@ -58,7 +58,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
     // The plans of error codes are judged where they run as such. A driver runs no tasks.
-    if (!IsOfErrorCode(file) && (plan.tasks.empty() || !target.info().is_driver)) {
+    if (!WitnessesErrorCode(file) && (plan.tasks.empty() || !target.info().is_driver)) {
       options.AddFindings(file.path, std::move(plan), target.info().transport, *trace, cases);
     }
     const auto ending = EndingOf(*trace);

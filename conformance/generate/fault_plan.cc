@@ -93,7 +93,7 @@ class Generator : private Choices {
     step.signal = Pick(kSignals);
     step.restart = OneIn(2);
     const Step& other = Pick(plan.steps);
-    if (IsOfLibrary(other.op)) {
+    if (IsLibraryCall(other.op)) {
       step.on_callback.push_back({.nth = Below(3), .steps = {other}});
     }
     return step;

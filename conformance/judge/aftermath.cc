@@ -184,7 +184,7 @@ class Aftermath {
   // A typed function also counts as that of its page. A poll uses the descriptor of cmap_fd_get.
   static bool NamesFunction(const std::vector<std::string>& list, const Operation& call) {
     const Op op = call.step->op == Op::kPoll ? Op::kFdGet : call.step->op;
-    return IsOfLibrary(op) &&
+    return IsLibraryCall(op) &&
            (Names(list, FunctionClauses(op).function) || Names(list, FunctionOf(op)));
   }
 
@@ -367,7 +367,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
 void LeaveHandlersOpen(const History& history, const Expectations& known,
                        std::vector<Observation>& observations) {
   const auto first = std::ranges::find_if(history.operations, [](const Operation& call) {
-    return call.interrupts && IsOfLibrary(call.step->op);
+    return call.interrupts && IsLibraryCall(call.step->op);
   });
   if (first == history.operations.end()) return;
   for (Observation& seen : observations) {

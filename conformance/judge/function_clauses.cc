@@ -20,7 +20,7 @@ struct OperationClauses {
 
 OperationClauses FindClauses(Op op) {
   OperationClauses found;
-  if (!IsOfLibrary(op)) return found;
+  if (!IsLibraryCall(op)) return found;
   // The first operation with this page gives the function's name; its typed shortcuts come later.
   size_t first = 0;
   while (kOperations[first].page != PageOf(op)) ++first;

@@ -97,7 +97,7 @@ class HistoryReader {
       const auto of_task = [&](const Frame& later) { return later.task == frame->task; };
       if (frame->kind != Kind::kCall || std::any_of(frame + 1, open_.end(), of_task)) continue;
       Operation& operation = history_.operations[frame->operation];
-      if (!IsOfLibrary(operation.step->op)) continue;
+      if (!IsLibraryCall(operation.step->op)) continue;
       hit(operation);
       any = true;
     }

@@ -53,7 +53,7 @@ void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
     if (event.mark == '>') last = moment.step;
     if (injected == nullptr) injected = last;
     const bool over = event.mark == '=' || (event.mark == '<' && moment.step == injected);
-    if (injected == nullptr || !over || std::exchange(told, true) || !IsOfLibrary(injected->op))
+    if (injected == nullptr || !over || std::exchange(told, true) || !IsLibraryCall(injected->op))
       continue;
     state.observations.Add(
         {ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
@@ -62,7 +62,7 @@ void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
   }
   const EndingKind kind = history.ending.value_or(EndingKind::kFinished);
   if (kind != EndingKind::kCrash && kind != EndingKind::kExit && kind != EndingKind::kHang) return;
-  if (last == nullptr || !IsOfLibrary(last->op)) return;
+  if (last == nullptr || !IsLibraryCall(last->op)) return;
   StepObserver(state.observations, last->id)
       .Departs(ClauseOf(*last), BreakdownOutcome(kind, history.ending_detail),
                fmt::format("the run ended in {}: {} {}", OpName(last->op), EndingName(kind),

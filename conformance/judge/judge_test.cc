@@ -127,7 +127,7 @@ TEST(JudgeTest, EveryFunctionAndTypeHasItsClauses) {
     SCOPED_TRACE(OpName(op));
     const FunctionRow& row = FunctionClauses(op);
     const bool reads = EffectOf(op) == OpEffect::kReads;
-    EXPECT_EQ(!row.returns.empty(), IsOfLibrary(op));
+    EXPECT_EQ(!row.returns.empty(), IsLibraryCall(op));
     EXPECT_EQ(!row.handle.empty(), SendsRequest(op) && UsesConnection(op));
     EXPECT_EQ(!row.dead.empty(), NeedsService(op));
     EXPECT_EQ(!row.unspecified.empty(), ChangesKey(op) || reads);

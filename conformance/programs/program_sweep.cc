@@ -136,7 +136,7 @@ class ProgramSubject : public SweepSubject {
     const std::lock_guard lock(mutex_);
     needs_preemption_ = needs_preemption_ || MayNeedPreemption(trial, *run);
     if (!finding) return tried;
-    if (turn.is_pair && IsOfOne(*finding, *run, trial)) {
+    if (turn.is_pair && IsFoundByOnePartAlone(*finding, *run, trial)) {
       tried.of_one = 1;
       return tried;
     }
@@ -235,8 +235,8 @@ class ProgramSubject : public SweepSubject {
     };
   }
 
-  [[nodiscard]] bool IsOfOne(const ProgramFinding& finding, const ProgramOutcome& run,
-                             const Trial& trial) const {
+  [[nodiscard]] bool IsFoundByOnePartAlone(const ProgramFinding& finding, const ProgramOutcome& run,
+                                           const Trial& trial) const {
     const auto is_alone = [&](const Trial& one, size_t nth) {
       return alone_.contains(CauseKey(finding, InjectedAt(run, nth), one));
     };

@@ -115,7 +115,7 @@ class Process {
 };
 
 // Tells whether the plan shows a clause that is no pass.
-bool IsOfInterest(const std::vector<ClauseResults>& clauses, const ExamplePlan& plan) {
+bool ShowsUnpassedClause(const std::vector<ClauseResults>& clauses, const ExamplePlan& plan) {
   return std::ranges::any_of(clauses, [&plan](const ClauseResults& clause) {
     return !Passes(clause.sum) && IsListed(clause.sum.clause, plan.clauses);
   });
@@ -131,7 +131,7 @@ std::string FormatChromeTrace(const std::vector<ResultFile>& files) {
       const std::vector<ClauseResults> clauses = ClausesOf(target);
       for (const ExamplePlan& plan : target.plans) {
         const std::vector<std::string>* const trace = target.TraceOf(plan);
-        if (trace == nullptr || !IsOfInterest(clauses, plan)) continue;
+        if (trace == nullptr || !ShowsUnpassedClause(clauses, plan)) continue;
         const std::string name =
             plan.clauses.front() + ", " + target.target.name + ", " + file.path + ": " + plan.plan;
         Process(++pid, name, events).Add(*trace);

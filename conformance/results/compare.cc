@@ -332,7 +332,8 @@ bool HaveOneCause(const ProgramCause& one, const ProgramCause& other) {
 void CompareFindings(const std::string& name, const RecordedSearch& before,
                      const RecordedSearch& after, std::vector<Change>& out) {
   // An id names the first of a finding's faults, which an incomplete search may lack.
-  const bool by_cause = !after.is_of_library && !(before.problem.empty() && after.problem.empty());
+  const bool by_cause =
+      !after.concerns_library && !(before.problem.empty() && after.problem.empty());
   const auto is_only_in = [&](const ProgramCause& one, const RecordedSearch& other) {
     return one.known.empty() && std::ranges::none_of(other.findings, [&](const auto& its) {
              return its.id == one.id || (by_cause && HaveOneCause(one, its));
@@ -373,7 +374,7 @@ void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Compariso
   NoteDifferences(old, now, out);
   if (!old.clusters.table.rows.empty() && !now.clusters.table.rows.empty()) {
     CompareRows(old, now, out);
-  } else if (IsOfClusters(now)) {
+  } else if (IsClusterRecord(now)) {
     std::ranges::move(CompareIds(old, now), std::back_inserter(out.changes));
   } else {
     Pair(old, now, out).Run();

@@ -88,7 +88,7 @@ RecordedSearch AnySweep(Random& random, int64_t shard) {
 
 RecordedSearch AnyLibrarySweep(Random& random, int64_t shard) {
   RecordedSearch record = AnySweep(random, shard);
-  record.is_of_library = true;
+  record.concerns_library = true;
   record.share.further.clear();
   record.findings = record.share.causes;
   for (ProgramCause& cause : record.findings) cause.id = cause.key;

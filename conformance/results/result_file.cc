@@ -95,7 +95,7 @@ std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextF
 std::string FormatJunit(const ResultFile& records) {
   std::string suites;
   for (const RecordedTarget& one : records.targets)
-    suites += IsOfClusters(one) ? SuiteOfClusters(one) : SuitesOfCheck(one);
+    suites += IsClusterRecord(one) ? SuiteOfClusters(one) : SuitesOfCheck(one);
   for (const RecordedSearch& one : records.searches) suites += SuiteOfSearch(one);
   return JunitDocument(suites);
 }

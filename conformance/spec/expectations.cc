@@ -131,7 +131,7 @@ int64_t ReadRevision(FieldReader& fields, std::string_view name) {
 std::vector<std::string> AllFunctions() {
   std::vector<std::string> all;
   for (size_t i = 0; i < kOperations.size(); ++i) {
-    if (IsOfLibrary(static_cast<Op>(i))) all.push_back(FunctionOf(static_cast<Op>(i)));
+    if (IsLibraryCall(static_cast<Op>(i))) all.push_back(FunctionOf(static_cast<Op>(i)));
   }
   return all;
 }
@@ -183,8 +183,8 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.libqb = ReadVersions(fields, "libqb");
   ReadMended(fields, e);
   const std::string of = fields.TextOr("of", "library");
-  e.is_of_service = of == "service";
-  if (!e.is_of_service && of != "library") fields.Refuse("of", "expected library or service");
+  e.concerns_service = of == "service";
+  if (!e.concerns_service && of != "library") fields.Refuse("of", "expected library or service");
   e.reason = fields.Text("reason");
   e.effect = fields.TextOr("effect", "");
   e.added = ReadRevision(fields, "added");
@@ -263,7 +263,7 @@ Expectations Expectations::Shipped() const {
 void Expectations::InheritFromService() {
   if (target == CorosyncExpectations().target) return;
   for (Expectation known : CorosyncExpectations().list()) {
-    if (!known.is_of_service) continue;
+    if (!known.concerns_service) continue;
     if (const Expectation* const own = Find(known.clause, known.situation)) {
       std::vector<std::string>& accept = list_[static_cast<size_t>(own - list_.data())].accept;
       accept.insert(accept.end(), known.accept.begin(), known.accept.end());
@@ -280,10 +280,10 @@ void Expectations::InheritFromService() {
 void Expectations::InheritLaterEntries() {
   const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
   const bool knows_failed_calls = std::ranges::any_of(list_, has_calls);
-  bool is_of_failed_calls = false;
+  bool concerns_failed_calls = false;
   for (const Expectation& later : CorosyncExpectations().list()) {
-    is_of_failed_calls = is_of_failed_calls || has_calls(later);
-    if (later.added <= revision && (knows_failed_calls || !is_of_failed_calls)) continue;
+    concerns_failed_calls = concerns_failed_calls || has_calls(later);
+    if (later.added <= revision && (knows_failed_calls || !concerns_failed_calls)) continue;
     if (!has_calls(later) && Find(later.clause, later.situation) != nullptr) continue;
     Add(later);
     list_.back().is_inherited = true;

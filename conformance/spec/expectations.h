@@ -88,7 +88,7 @@ struct Expectation {
   std::string evidence;
   // "shm", "socket": simulated, over that transport. "live shm", "live socket": with a real daemon.
   std::vector<std::string> shows;
-  bool is_of_service = false;
+  bool concerns_service = false;
   bool is_shipped = false;    // it is from CorosyncExpectations(), and not from a user's file
   bool is_inherited = false;  // the target's own file does not have it
   int line = 0;               // the line of the file where it begins

@@ -139,7 +139,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
 
 // A simulated worker dies with the thread that started it. So another thread cannot rely on it,
 // unless the main thread started it.
-bool WorkerProcess::IsOfAnotherThread() const {
+bool WorkerProcess::WasStartedByAnotherThread() const {
   return options_.is_simulated && launcher_ != getpid() && launcher_ != gettid();
 }
 
@@ -287,7 +287,7 @@ ErrorOr<void> WorkerProcess::SendRequest() {
 
 ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level, uint32_t repeat) {
   unprepared_.clear();
-  if (pid_ > 0 && IsOfAnotherThread()) KillAndReap();
+  if (pid_ > 0 && WasStartedByAnotherThread()) KillAndReap();
   static_cast<void>(AwaitCleanUp());
   if (WasInterrupted()) return Error(std::string(kInterrupted));
   if (pid_ < 0) {

@@ -100,7 +100,7 @@ class WorkerProcess {
   // Starts the process; `control` is its end of the socket.
   [[nodiscard]] ErrorOr<pid_t> SpawnWorker(int control) const;
   void KillAndReap();
-  [[nodiscard]] bool IsOfAnotherThread() const;
+  [[nodiscard]] bool WasStartedByAnotherThread() const;
   bool EndsByItself() const;
   int Collect();
   // Returns the worker's next message. If it ended or was killed first, the error is its ending.

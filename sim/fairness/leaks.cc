@@ -30,7 +30,7 @@ class DescriptorReader {
     const int64_t fd = NumberIn(line.rest, "result").value_or(-1);
     if (fd < 0) return;
     // Libqb needs the descriptor of a file only until it has mapped it.
-    open_[fd] = {.call = call, .is_of_library = IsFileOfLibqb(line.Word(1))};
+    open_[fd] = {.call = call, .concerns_library = IsFileOfLibqb(line.Word(1))};
     if (call != "socket") return;
     // A line does not name its thread, so it may be of any connection that is being made.
     for (const auto& [number, begun] : calls_) {
@@ -68,7 +68,7 @@ class DescriptorReader {
         OpenDescriptor& open = open_[fd];
         if (one.is_held) open.handle = one.handle;
         open.has_rings = open.has_rings || one.is_held || one.may_leak;
-        open.is_of_library = open.has_rings && open.handle.empty();
+        open.concerns_library = open.has_rings && open.handle.empty();
       }
     }
     return std::move(open_);

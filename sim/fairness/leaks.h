@@ -1,7 +1,7 @@
 // Tells whose leak a descriptor is, for sweeps of programs and for users' unit tests.
 //
 //   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) ...
-//   open.is_of_library      // libqb has not closed it, although cmap_initialize has failed
+//   open.concerns_library      // libqb has not closed it, although cmap_initialize has failed
 //
 // All that a client can do about a connection is to finalize its handle. If that is done, or the
 // client never got a handle, what stays open after an error of the library is the library's leak.
@@ -19,7 +19,7 @@ struct OpenDescriptor {
   std::string_view call;         // that opened it
   std::string_view handle = {};  // of its connection, if the client has not finalized that
   bool has_rings = false;        // its connection is open, with its mappings
-  bool is_of_library = false;
+  bool concerns_library = false;
 };
 
 // Returns the descriptors that the first process has opened and not closed, by their numbers. A

@@ -14,7 +14,7 @@ std::string OwnersAfter(const std::string& lines) {
   std::string owners;
   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) {
     owners += std::to_string(fd) + ":";
-    owners += open.is_of_library ? "library" : open.handle.empty() ? open.call : open.handle;
+    owners += open.concerns_library ? "library" : open.handle.empty() ? open.call : open.handle;
     owners += " ";
   }
   return owners;

@@ -50,7 +50,7 @@ std::string LeftOpen(const Descriptors& descriptors, std::string_view trace) {
     for (int i = 0; i < std::ssize(descriptors.all()); ++i) {
       const int fd = Descriptors::kFirst + i;
       const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe"};
-      if (descriptors.all()[static_cast<size_t>(i)] == nullptr || open.is_of_library) continue;
+      if (descriptors.all()[static_cast<size_t>(i)] == nullptr || open.concerns_library) continue;
       const std::string name =
           open.handle.empty() ? "descriptor " + std::to_string(fd) + " of " + std::string(open.call)
                               : "the connection " + std::string(open.handle);

@@ -163,10 +163,10 @@ class Decoding {
     const std::string like =
         target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
     const unsigned how = Byte();
-    const auto is_of_name = [](uint8_t byte) {
+    const auto has_that_name = [](uint8_t byte) {
       return cmap::IsKeyName(std::string(cmap::kMinKeyName, static_cast<char>(byte)));
     };
-    std::string part = TextWhile(is_of_name, cmap::kMaxKeyName);
+    std::string part = TextWhile(has_that_name, cmap::kMaxKeyName);
     if (part.empty()) part = std::to_string(new_keys_.size());
     size_t dot = like.rfind('.');
     for (unsigned further = how % 4; further > 1 && dot != like.find('.'); --further)

@@ -39,13 +39,13 @@ Nanos NanosOf(const timespec& time) {
 }
 
 // Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
-bool IsOfProcessor(int clock) {
+bool IsCpuTimeClock(int clock) {
   return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
 }
 
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
-  if (IsOfProcessor(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
+  if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
   if (Me().process == TheClock().suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
     return -TheClock().suspended_for;
   }

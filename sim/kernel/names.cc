@@ -63,7 +63,7 @@ long NameOfSocketFile(const char* name) {
   if (error == 0 && binds && entry.is_layered()) error = BeginCreation(entry);
   if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
   const bool is_too_long = std::string_view(entry.name).size() >= sizeof(sockaddr_un::sun_path);
-  if (!is_too_long || !IsOfWorld(entry.name)) {
+  if (!is_too_long || !IsPrivateToWorld(entry.name)) {
     if (entry.name == name) entry.name = (entry.room = Path(name)).c_str();
     return 0;
   }

@@ -518,10 +518,10 @@ void Leave(bool process, int status) {
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);
   ReturnMemory(me);
-  const auto is_of_mine = [&](const Thread& thread) {
+  const auto is_own_one = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == me.pid;
   };
-  process = process || std::ranges::none_of(UsedThreads(), is_of_mine);
+  process = process || std::ranges::none_of(UsedThreads(), is_own_one);
   if (process && me.process == kFirstNumber) return;  // the world ends with it
   if (!parked) TheScheduler().leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
   TheScheduler().leaving_pid = me.pid;
@@ -532,7 +532,7 @@ void Leave(bool process, int status) {
     Wake(kAnything);
   } else {
     for (Thread& thread : UsedThreads()) {
-      if (!is_of_mine(thread) || thread.state != State::kWaits) continue;
+      if (!is_own_one(thread) || thread.state != State::kWaits) continue;
       if ((thread.awaits & kFutex) == 0 || thread.futex != me.clear_tid) continue;
       MarkForPoll(thread);
       thread.woken = true;

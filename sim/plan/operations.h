@@ -121,7 +121,7 @@ inline constexpr auto kOperations = [] {
 // The inverse: set_uint8 for Page::kSet and uint8. Requires a type that has such a function.
 [[nodiscard]] Op TypedOp(Page page, ValueType type);
 
-[[nodiscard]] constexpr bool IsOfLibrary(Op op) {
+[[nodiscard]] constexpr bool IsLibraryCall(Op op) {
   return (RowOf(op).traits & op_trait::kOfLibrary) != 0;
 }
 // Whether the operation needs a connection. Operations that make one do not.
@@ -154,7 +154,7 @@ inline constexpr auto kOperations = [] {
 // Whether the service may take this step (by: service). For the service, no key is read-only.
 [[nodiscard]] constexpr bool ServiceMay(Op op) { return PeerMay(op) && ChangesKey(op); }
 // Whether the step happens outside the client, whatever `by` says.
-[[nodiscard]] constexpr bool IsOfOthers(Op op) {
+[[nodiscard]] constexpr bool HappensOutsideClient(Op op) {
   return EffectOf(op) == OpEffect::kOfService || EffectOf(op) == OpEffect::kOfOthers ||
          EffectOf(op) == OpEffect::kOfCluster;
 }

@@ -55,7 +55,9 @@ bool Task::operator==(const Task&) const = default;
 
 bool Plan::operator==(const Plan&) const = default;
 
-bool IsOtherStep(const Step& step) { return step.by != Actor::kClient || IsOfOthers(step.op); }
+bool IsOtherStep(const Step& step) {
+  return step.by != Actor::kClient || HappensOutsideClient(step.op);
+}
 
 bool IsOnlySimulated(const Step& step) {
   const bool by_peer = step.by == Actor::kPeer;

@@ -36,7 +36,8 @@ TEST(PlanFields, EveryFieldBelongsToAnOperation) {
 TEST(PlanFields, OnlyStepsOfOthersTakeAfter) {
   for (size_t i = 0; i < OpNames().size(); ++i) {
     const auto op = static_cast<Op>(i);
-    EXPECT_EQ((FieldsOf(op, Actor::kClient).takes & Bit(StepField::kAfter)) != 0, IsOfOthers(op));
+    EXPECT_EQ((FieldsOf(op, Actor::kClient).takes & Bit(StepField::kAfter)) != 0,
+              HappensOutsideClient(op));
     if (!PeerMay(op)) continue;
     EXPECT_TRUE(FieldsOf(op, Actor::kPeer).takes & Bit(StepField::kAfter));
   }

@@ -67,7 +67,7 @@ std::string LeftOpen() {
     const OpenDescriptor open =
         traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe or another call"};
     has_rings = has_rings || open.has_rings;
-    if (open.is_of_library) continue;
+    if (open.concerns_library) continue;
     if (open.handle.empty()) {
       descriptors.push_back(std::to_string(fd) + " of " + std::string(open.call));
     } else {

@@ -29,10 +29,10 @@ const Identity* OnlyShardIn(const ResultFile& file) {
   const std::vector<const Identity*> all = IdentitiesIn(file);
   if (all.empty()) return nullptr;
   const ShardIdentity& shard = all.front()->shard;
-  return shard.count > 1 && IsOfShard(file, shard.index, shard.count) ? all.front() : nullptr;
+  return shard.count > 1 && HasOnlyShard(file, shard.index, shard.count) ? all.front() : nullptr;
 }
 
-bool IsOfOneSearch(const ResultFile& file, const ResultFile& other) {
+bool AreShardsOfOneSearch(const ResultFile& file, const ResultFile& other) {
   const Identity* const shard = OnlyShardIn(file);
   const Identity* const its = OnlyShardIn(other);
   return shard != nullptr && its != nullptr && DifferenceOf(*shard, *its).empty();
@@ -41,7 +41,9 @@ bool IsOfOneSearch(const ResultFile& file, const ResultFile& other) {
 // Of the files that have one target or program, returns those of the new search. The first file is
 // of the old one. If all are of that search, repeated shards are the new one.
 ErrorOr<Files> NewAmong(const Files& files) {
-  const auto is_like_first = [&](const auto* file) { return IsOfOneSearch(*file, *files[0]); };
+  const auto is_like_first = [&](const auto* file) {
+    return AreShardsOfOneSearch(*file, *files[0]);
+  };
   const bool has_other = !std::ranges::all_of(files, is_like_first);
   Files later;
   std::set<int64_t> taken;
@@ -77,12 +79,12 @@ ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
   std::array<Side, 2> sides;
   for (const bool is_new : {false, true}) {
     for (const ResultFile& file : files) {
-      const auto is_of_other_side = [&](const auto& one) {
+      const auto belongs_to_other_side = [&](const auto& one) {
         return (std::ranges::count(new_by_name[ComparedName(one)], &file) != 0) != is_new;
       };
       ResultFile part = file;
-      std::erase_if(part.targets, is_of_other_side);
-      std::erase_if(part.searches, is_of_other_side);
+      std::erase_if(part.targets, belongs_to_other_side);
+      std::erase_if(part.searches, belongs_to_other_side);
       if (!IdentitiesIn(part).empty()) sides.at(is_new ? 1 : 0).push_back(std::move(part));
     }
   }
@@ -97,7 +99,7 @@ const ShardIdentity* CommonShardOf(const Side& files) {
   const Identity* const now = OnlyShardIn(files.back());
   const bool is_same = files.size() == 2 && old != nullptr && now != nullptr &&
                        old->shard.search == now->shard.search &&
-                       IsOfShard(files.front(), now->shard.index, now->shard.count);
+                       HasOnlyShard(files.front(), now->shard.index, now->shard.count);
   return is_same ? &now->shard : nullptr;
 }
 

@@ -84,13 +84,13 @@ class RuleWalk {
       if (rule_.needs) Expect({option}, /*breaks=*/true);
       for (const std::string_view other : rule_.others)
         pairs += Expect({option, other}, !rule_.needs) ? 1 : 0;
-      if (!rule_.needs && !IsOfForm(rule_.others.front())) Expect({option}, /*breaks=*/false);
+      if (!rule_.needs && !BelongsToForm(rule_.others.front())) Expect({option}, /*breaks=*/false);
     }
     return pairs;
   }
 
  private:
-  [[nodiscard]] bool IsOfForm(std::string_view term) const {
+  [[nodiscard]] bool BelongsToForm(std::string_view term) const {
     return term == kWithProgram && form_ == line_.forms().with_program;
   }
 
@@ -127,7 +127,7 @@ class RuleWalk {
       }
     }
     extend({{}, {"3"}});  // an argument that the command may require
-    if (IsOfForm(kWithProgram) || std::ranges::count(terms, kWithProgram) > 0) {
+    if (BelongsToForm(kWithProgram) || std::ranges::count(terms, kWithProgram) > 0) {
       for (Words& use : uses) use.insert(use.end(), {"--", "true"});
     }
     return uses;

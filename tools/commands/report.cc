@@ -34,18 +34,19 @@ struct ReportOptions {
 
 ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFile& all,
                             const std::vector<RunOnPage>& traces, const std::string& format) {
-  const bool is_of_clusters =
-      all.searches.empty() && std::ranges::all_of(all.targets, IsOfClusters);
-  if (!traces.empty() && (!is_of_clusters || format != "html")) {
+  const bool has_cluster_results =
+      all.searches.empty() && std::ranges::all_of(all.targets, IsClusterRecord);
+  if (!traces.empty() && (!has_cluster_results || format != "html")) {
     return Error(traces.front().title +
                  ": the trace of a cluster has only a page of its own; expected --format=html, and "
                  "only results of clusters beside it");
   }
-  if (format == "html" && is_of_clusters && !(all.targets.empty() && traces.empty()))
+  if (format == "html" && has_cluster_results && !(all.targets.empty() && traces.empty()))
     return PageOfClusters(files, traces);
   if (auto fits = CheckReportable(files); !fits) return Error(fits.error());
   if (format == "json") return FormatJson(all.targets, all.searches);
-  if (is_of_clusters) return Error("clusters have only a page and JSON; expected --format=html");
+  if (has_cluster_results)
+    return Error("clusters have only a page and JSON; expected --format=html");
   if (format == "markdown") return FormatChecklist(files);
   if (format == "html") return PageOfFiles(files);
   if (std::string text = FormatChromeTrace(files); !text.empty()) return text;

@@ -193,7 +193,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            .notes = {},
                            .problem = kept ? WhyNotComplete(*report) : kept.error(),
                            .search_ms = (RealNow() - search.limits.begin) / kMillisecond,
-                           .is_of_library = true};
+                           .concerns_library = true};
   if (search.wants_records()) {
     record.identity = IdentityOf(*setup, /*live=*/false);
     NameSearch(search, record.identity);

@@ -20,9 +20,9 @@ int ConflictsWithUdpu(const ConfigurationRow& row) {
   for (size_t i = 0; i < row.choices.size(); ++i) {
     const std::string_view key = VariedSettings()[i].key;
     const std::string_view value = VariedSettings()[i].values[row.choices[i]];
-    const bool is_of_knet = key.find("knet_") != key.npos || key.starts_with("totem.crypto_");
+    const bool needs_knet = key.find("knet_") != key.npos || key.starts_with("totem.crypto_");
     if ((key == "links" && value != "0") || (key == "totem.secauth" && value == "on") ||
-        (is_of_knet && !value.empty() && value != "none"))
+        (needs_knet && !value.empty() && value != "none"))
       ++conflicts;
   }
   return conflicts;

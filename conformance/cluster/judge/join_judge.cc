@@ -105,7 +105,7 @@ class JoinJudge : public EventJudge {
     std::map<Process, Nanos> told = joiner.view;
     for (const Process gone : all.first(sees.left)) {
       told.erase(gone);
-      if (!sees.is_of_nodes && group.contains(gone) && !group[gone].left_at)
+      if (!sees.lists_nodes && group.contains(gone) && !group[gone].left_at)
         find("group.leave/unasked", "hears that {} leaves, which has not asked to", gone);
     }
     for (const Process come : all.subspan(sees.left, sees.joined)) told[come] = event.at;

@@ -33,8 +33,8 @@ class JoinJudgeTest : public ::testing::Test {
   void Call(double at, int64_t process, bool joins, int result = CS_OK) {
     for (const int told : {0, result}) Of(at, process, ev::Asks{process, "app", joins, told});
   }
-  void SeeLeaveOfB(bool is_of_nodes = false) {
-    Of(5, kOnA, ev::Sees{kOnA, "app", is_of_nodes, 1, 0, {kOnB, kOnA}});
+  void SeeLeaveOfB(bool lists_nodes = false) {
+    Of(5, kOnA, ev::Sees{kOnA, "app", lists_nodes, 1, 0, {kOnB, kOnA}});
   }
   std::string Ids() const {
     return MadeUpCluster(cluster_).OfAll(9, ev::Look()).OfAll(10, ev::Calm()).Ids("group.");
@@ -59,7 +59,7 @@ TEST_F(JoinJudgeTest, WantsNoLeaveThatNobodyAskedFor) {
 TEST_F(JoinJudgeTest, LetsAProcessGoWithItsNode) {
   cluster_.Ring(4, "a", false).Ring(4, "b", false);
   EXPECT_EQ(Ids(), "group.ghost/node-left");
-  SeeLeaveOfB(/*is_of_nodes=*/true);
+  SeeLeaveOfB(/*lists_nodes=*/true);
   Of(5, kOnB, ev::Sees{kOnB, "app", true, 1, 0, {kOnA, kOnB}});
   EXPECT_EQ(Ids(), "");
 }

@@ -78,7 +78,7 @@ class ReloadJudge : public EventJudge {
           done->effect == CommandEffect::kSetsKey || done->effect == CommandEffect::kUsesSockets;
     const auto* const read = event.If<ev::Keys>();
     if (read == nullptr) return;
-    if (!read->is_of_new_daemon) {
+    if (!read->is_from_new_daemon) {
       if (!node.has_objected && !sets_keys_) node.reloaded.insert_or_assign(read->reload, event);
     } else if (node.reloaded.contains(read->reload)) {
       const KeyValues restarted = KeysIn(read->keys);

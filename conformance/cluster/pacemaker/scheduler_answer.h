@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Whether an ev::Output or ev::Status comes from the query of the scheduler. `event` may be null.
-[[nodiscard]] bool IsOfScheduler(const auto* event) {
+[[nodiscard]] bool IsSchedulerQuery(const auto* event) {
   return event != nullptr && event->source == Source::kService &&
          static_cast<Service>(event->index) == Service::kSimulation;
 }

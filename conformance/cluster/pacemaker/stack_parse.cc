@@ -81,9 +81,9 @@ std::string WithoutOptionsOfNode(std::string_view options) {
     if (word.empty() || std::exchange(is_argument, false)) continue;
     // Flags without an argument may come before -n or -w, as in `-Wn alpha`.
     const size_t at = word.starts_with('-') ? word.find_first_not_of("-DPRTWZcv") : word.npos;
-    const bool is_of_node = at != word.npos && (word[at] == 'n' || word[at] == 'w');
-    is_argument = is_of_node && at + 1 == word.size();
-    if (!is_of_node || at > 1) AddListed(kept, is_of_node ? word.substr(0, at) : word, " ");
+    const bool names_node = at != word.npos && (word[at] == 'n' || word[at] == 'w');
+    is_argument = names_node && at + 1 == word.size();
+    if (!names_node || at > 1) AddListed(kept, names_node ? word.substr(0, at) : word, " ");
   }
   return kept;
 }
@@ -112,8 +112,8 @@ class StackReader {
     if (const std::string note = NoteOnCorosync2(given); !note.empty())
       source_.notes.push_back(plan_.configuration + ": " + note);
     settings_ = ConfigurationFile(own + "\n" + plan_.corosync).settings();
-    const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
-    if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
+    const auto names_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
+    if (!own.empty() && std::ranges::none_of(settings_, names_node)) RefuseWithoutNodelist();
     ReadLinks();
     if (const YamlNode* node = map_["boot"])
       plan_.boot = node->text == "never" ? kNeverBoots : ReadTime(*node);

@@ -96,12 +96,12 @@ void Fields(auto& field, Margin& margin) {
 }
 
 void FieldsOfClusters(auto& field, RecordedTarget& report) {
-  const Key of_clusters = IsOfClusters(report) ? Key::kLater : Key::kIfSet;
+  const Key of_clusters = IsClusterRecord(report) ? Key::kLater : Key::kIfSet;
   ClusterTally& clusters = report.clusters;
   std::vector<ClusterFinding> ids;
   if (report.has_ids) ids = ListOfIds(clusters);
   field("ids", ids, of_clusters);
-  if (kReads<decltype(field)> && IsOfClusters(report)) ReadClusterLayout(ids, report);
+  if (kReads<decltype(field)> && IsClusterRecord(report)) ReadClusterLayout(ids, report);
   field("fixed_plans", clusters.fixed_plans, of_clusters);
   field("reference", clusters.reference, Key::kIfSet);
   field("lacks_reference", clusters.lacks_reference, Key::kIfSet);

@@ -147,7 +147,7 @@ Outcome OutcomeOfClusters(const RecordedTarget& results) {
 }
 
 RecordedTarget Concluded(RecordedTarget record) {
-  if (!IsOfClusters(record)) return {Concluded(RecordedCheck(std::move(record)))};
+  if (!IsClusterRecord(record)) return {Concluded(RecordedCheck(std::move(record)))};
   record.identity.shard.unfinished = record.unfinished();
   FillClusterLayout(record);
   record.outcome = OutcomeOfClusters(record);

@@ -72,7 +72,7 @@ RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards) {
 }  // namespace
 
 RecordedTarget SumOfShards(std::vector<RecordedTarget> shards) {
-  if (IsOfClusters(shards.front())) return SumOfClusters(shards);
+  if (IsClusterRecord(shards.front())) return SumOfClusters(shards);
   return {SumOfShards(std::vector<RecordedCheck>(std::make_move_iterator(shards.begin()),
                                                  std::make_move_iterator(shards.end())))};
 }

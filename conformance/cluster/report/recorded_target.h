@@ -16,7 +16,7 @@ struct RecordedTarget : RecordedCheck {
   ClusterTally clusters = {};
 };
 
-[[nodiscard]] inline bool IsOfClusters(const RecordedCheck& record) {
+[[nodiscard]] inline bool IsClusterRecord(const RecordedCheck& record) {
   return record.target.service == "cluster";
 }
 

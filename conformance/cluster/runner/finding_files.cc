@@ -47,7 +47,7 @@ std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& find
 }
 
 // No debugger helps with what pacemaker and watchdogs do because of their configuration.
-bool IsOfConfiguration(const ClusterTrace& trace, const ClusterEvent& finding) {
+bool IsCausedByConfiguration(const ClusterTrace& trace, const ClusterEvent& finding) {
   const std::string& id = finding.As<ev::Finding>().id;
   if (NamesClause("fencing.*", ClauseOfId(id))) return true;
   if (trace.First(EventKind::kCoordinator) == nullptr) return false;
@@ -110,7 +110,7 @@ std::string RealTimeCommandOf(const ClusterPlan& plan, const Builds& builds,
 
 std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
                            const std::string& options, const std::string& plan) {
-  if (IsOfConfiguration(trace, finding) || trace.is_real()) return {};
+  if (IsCausedByConfiguration(trace, finding) || trace.is_real()) return {};
   return OwnCommand() + " cluster --gdb=" + ShellWord(DebugPlaceOf(trace, finding)) + options +
          " " + AbsoluteWord(plan);
 }

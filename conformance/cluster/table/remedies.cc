@@ -510,10 +510,10 @@ std::string ShortWatchdogTimeout(const RunEvidence& run, Changes& changes) {
 // `sbd message` returns only after msgwait, so a shorter timeout ends each fencing as a failure.
 std::string FenceTimeout(const RunEvidence& run, Changes& changes) {
   const int64_t msgwait = NumberOfSbd(run.plan, kSbdMsgwait);
-  const auto is_of_disk = [&](const ClusterStep& step) {
+  const auto names_disk = [&](const ClusterStep& step) {
     return IsListed(step.part, run.plan.disks);
   };
-  if (std::ranges::any_of(run.plan.steps, is_of_disk)) return {};
+  if (std::ranges::any_of(run.plan.steps, names_disk)) return {};
   const std::string enough = fmt::format("{}s", msgwait * 6 / 5 + 5);
   for (const FenceDevice& device : run.files.devices) {
     if (MethodOfFenceAgent(run.plan.FindResource(device.id())->agent) != "sbd" ||

@@ -321,7 +321,7 @@ ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
     // Without a CIB, time 0 does not wait for the start of sbd.
     plan.steps[0].settled = plan.cib.empty() && !plan.sbd.empty();
   }
-  std::erase_if(plan.allow, [](const ClusterGlob& glob) { return glob.is_of_rows; });
+  std::erase_if(plan.allow, [](const ClusterGlob& glob) { return glob.selects_rows; });
   for (const std::string& id : allow) AddIfNew(ClusterGlob{id}, plan.allow);
   for (PlannedResource& resource : plan.resources) {
     if (resource.host < 0 && IsListed(resource.id, boards)) resource.host = node;

@@ -98,7 +98,7 @@ void AddSingleNodes(const UserFiles& files, const ClusterTrace& at_rest, std::st
   const ClusterPlan& plan = files.plan;
   std::string output;
   for (const ClusterEvent& event : at_rest.events) {
-    if (IsOfScheduler(event.If<ev::Output>())) output += event.As<ev::Output>().line;
+    if (IsSchedulerQuery(event.If<ev::Output>())) output += event.As<ev::Output>().line;
   }
   const SchedulerAnswer answer(output);
   InOrder<std::string, std::vector<std::string>> by_place;

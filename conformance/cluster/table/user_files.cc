@@ -33,7 +33,7 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
 }
 
 // Proxmox VE sorts the sections by name, and always writes these settings, unlike pcs and crm.
-bool IsOfProxmox(const ConfigurationFile& file) {
+bool LooksLikeProxmox(const ConfigurationFile& file) {
   auto keys = file.Keys();
   const auto& sections = file.top().sections;
   const auto place = [&](const char* name) {
@@ -70,7 +70,7 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   const ConfigurationFile file(configuration);
   UserFiles files = {plan, RulesOf(plan, configuration).timing, file.Keys()};
   files.voting = VotingIn(configuration, std::popcount(plan.members()));
-  files.is_proxmox = plan.cib.empty() && plan.sbd.empty() && IsOfProxmox(file);
+  files.is_proxmox = plan.cib.empty() && plan.sbd.empty() && LooksLikeProxmox(file);
   if (plan.cib.empty()) return files;
   const auto text = ReadClusterFile(plan.cib, ClusterFileKind::kCib);
   auto cib = text.and_then([&](const std::string& all) { return ParseCib(all, plan.cib); });

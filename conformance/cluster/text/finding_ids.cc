@@ -158,18 +158,19 @@ ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
   // In their clause, only the ids of oracles have three parts.
   const bool has_name =
       ClauseOfId(glob) == ClauseOfId(kOracleId) && std::ranges::count(glob, '/') > 1;
-  const bool is_of_oracles = has_name || glob.find("/oracle") != glob.npos;
-  const bool is_of_resources = SelectsOneOf(glob, kOfResources);
-  if (plan == nullptr && (is_of_oracles || is_of_resources || SelectsOneOf(glob, "program.exit")))
+  const bool selects_oracles = has_name || glob.find("/oracle") != glob.npos;
+  const bool selects_resources = SelectsOneOf(glob, kOfResources);
+  if (plan == nullptr &&
+      (selects_oracles || selects_resources || SelectsOneOf(glob, "program.exit")))
     return {};
-  if (!is_of_oracles && IsOpen(glob, known)) return {};
-  const char* const why = is_of_oracles     ? ": the plan has no such oracle"
-                          : is_of_resources ? ": the CIB has no such primitive"
-                                            : "";
+  if (!selects_oracles && IsOpen(glob, known)) return {};
+  const char* const why = selects_oracles     ? ": the plan has no such oracle"
+                          : selects_resources ? ": the CIB has no such primitive"
+                                              : "";
   std::vector<std::string_view> ids(known.begin(), known.end());
   // If the plan names nothing of that kind, no other id is what the user means.
   std::erase_if(ids, [&](std::string_view id) {
-    return is_of_oracles ? !id.starts_with(kOracleId) : is_of_resources && id == ClauseOfId(id);
+    return selects_oracles ? !id.starts_with(kOracleId) : selects_resources && id == ClauseOfId(id);
   });
   return Error("unknown id " + Quoted(glob) + why +
                (ids.empty() ? "" : "; " + Suggestion(glob, ids)));
@@ -195,7 +196,7 @@ std::vector<std::string> NotesOnUnmatched(const std::string& clause, const Clust
   };
   check("--clause=", clause);
   for (const ClusterGlob& glob : plan.allow) {
-    if (!glob.is_of_rows) check("allow: ", glob.text);
+    if (!glob.selects_rows) check("allow: ", glob.text);
   }
   return notes;
 }

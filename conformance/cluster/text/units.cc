@@ -268,7 +268,7 @@ Unit<std::vector<ClusterGlob>> Globs() {
     std::vector<ClusterGlob> globs;
     for (const std::string& text : ReadTexts(&node, "a clause")) {
       const YamlNode& place = node.children.empty() ? node : node.children[globs.size()];
-      if (globs.emplace_back(ReadClusterGlob(text)).is_of_rows) {
+      if (globs.emplace_back(ReadClusterGlob(text)).selects_rows) {
         if (const auto parsed = Glob::Parse(text); !parsed) Fail(place, parsed.error());
       } else if (const auto known = CheckIdGlob(text, &reading.plan); !known) {
         Fail(place, known.error());

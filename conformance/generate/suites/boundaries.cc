@@ -181,7 +181,7 @@ class Calls {
     const size_t first = script_.Below(count);
     for (size_t i = 0; i < count; ++i) {
       const auto op = static_cast<Op>((i + first) % count);
-      if (IsOfLibrary(op)) WriteFunction(op);
+      if (IsLibraryCall(op)) WriteFunction(op);
     }
   }
 

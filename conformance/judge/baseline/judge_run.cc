@@ -85,7 +85,7 @@ class RunJudging {
 
   static std::string FunctionOf(const Step* step) {
     if (step == nullptr) return "between calls";
-    std::string name = (IsOfLibrary(step->op) ? "cmap_" : "") + std::string(OpName(step->op));
+    std::string name = (IsLibraryCall(step->op) ? "cmap_" : "") + std::string(OpName(step->op));
     if (step->op == Op::kDispatch) name += " " + DispatchModeName(step->mode);
     return name;
   }

@@ -24,7 +24,7 @@ constexpr std::string_view kNoOrder = "no order explains it";
 // Tells whether the call depends on a world or changes it. The history alone judges the other
 // calls.
 bool TakesPart(const Operation& operation) {
-  return IsOfLibrary(operation.step->op) && operation.step->op != Op::kDispatch;
+  return IsLibraryCall(operation.step->op) && operation.step->op != Op::kDispatch;
 }
 
 // Tells whether so much is pending that a real daemon may hold events back.
@@ -255,7 +255,7 @@ class HistoryJudge {
     if (OtherDispatches(history_, dispatch, dispatch.called, line_) == 0) return false;
     return worlds_.Any([&](const Linearization& world) {
       return std::ranges::any_of(world.pending(), [&](const Linearization::Notification& n) {
-        return n.tracker == moment.tracker && n.IsOfTheChange(*moment.event);
+        return n.tracker == moment.tracker && n.MatchesCallback(*moment.event);
       });
     });
   }

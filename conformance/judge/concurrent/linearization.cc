@@ -18,7 +18,7 @@ bool Fits(std::string_view expected, std::string_view shown) {
 }
 
 bool Shows(const Linearization::Notification& n, const TraceEvent& shown) {
-  return n.IsOfTheChange(shown) && Fits(n.change.new_text, shown.Field("new")) &&
+  return n.MatchesCallback(shown) && Fits(n.change.new_text, shown.Field("new")) &&
          Fits(n.change.old_text, shown.Field("old"));
 }
 
@@ -214,7 +214,7 @@ bool Linearization::CarryOut(const Operation& operation) {
 
 // --- notifications
 
-bool Linearization::Notification::IsOfTheChange(const TraceEvent& shown) const {
+bool Linearization::Notification::MatchesCallback(const TraceEvent& shown) const {
   return change.key == shown.Field("key") &&
          (change.event == 0 || EventWord(change.event) == shown.Field("event"));
 }

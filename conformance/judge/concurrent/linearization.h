@@ -42,7 +42,7 @@ class Linearization {
     bool perhaps = false;
     auto operator<=>(const Notification&) const = default;
     // Tells whether a callback's line reports this change of the key. The values may differ.
-    [[nodiscard]] bool IsOfTheChange(const TraceEvent& shown) const;
+    [[nodiscard]] bool MatchesCallback(const TraceEvent& shown) const;
   };
   // Removes the pending notification that a callback reports. Returns false if there is none. Also
   // returns false if the tracker was deleted, or its connection finalized, before the event was

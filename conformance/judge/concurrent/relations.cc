@@ -145,7 +145,7 @@ class RelationFinder {
       NoteWait(*operation.step, has_delays_, operation.Took(), operation.hits);
       operation.excuse = ExcuseFor(operation.hits, operation.result);
       const bool is_open = operation.interrupts && !operation.Ok() && !IsAnswer(operation.result);
-      if (is_open && IsOfLibrary(operation.step->op)) operation.excuse = Excuse::kOpenCode;
+      if (is_open && IsLibraryCall(operation.step->op)) operation.excuse = Excuse::kOpenCode;
     }
     operation.unknown = IsUnknown(operation);
     if (before_return(shared_)) operation.confused = SituationId::kSharedHandle;

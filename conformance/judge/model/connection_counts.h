@@ -32,9 +32,9 @@ class ConnectionCounts {
   // For each statistic that is read. The daemon may answer a request before it notices that another
   // connection has closed, so only a reading that follows another one counts.
   [[nodiscard]] std::optional<Change> Read(const std::string& key, uint64_t number, Own own) {
-    const bool is_of_open = key == kActiveConnections;
-    if (std::exchange(own_, own) != own || (!is_of_open && key != kClosedConnections)) return {};
-    const Reading now = {number, is_of_open ? own.open : own.closed};
+    const bool counts_open = key == kActiveConnections;
+    if (std::exchange(own_, own) != own || (!counts_open && key != kClosedConnections)) return {};
+    const Reading now = {number, counts_open ? own.open : own.closed};
     const auto [last, is_first] = last_.try_emplace(key, now);
     const Reading before = std::exchange(last->second, now);
     if (is_first) return {};

@@ -70,10 +70,10 @@ bool JudgeBlocked(RunState& state) {
   }
   if (op == Op::kDispatch) {
     JudgeBlockedDispatch(state, *call);
-  } else if (IsOfLibrary(op)) {
+  } else if (IsLibraryCall(op)) {
     JudgeBlockedRequest(state.service, *call);
   }
-  return IsOfLibrary(op);
+  return IsLibraryCall(op);
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ void JudgeLackingArgument(RunState& state, const Call& call) {
 }
 
 // Tells whether the error is about the connection, and not about the key or its value.
-bool IsOfConnection(std::string_view result) {
+bool IsConnectionError(std::string_view result) {
   constexpr std::string_view kErrors[] = {"CS_ERR_LIBRARY",   "CS_ERR_BAD_HANDLE",
                                           "CS_ERR_TRY_AGAIN", "CS_ERR_INTERRUPT",
                                           "CS_ERR_NO_MEMORY", "CS_ERR_MESSAGE_ERROR"};
@@ -60,7 +60,7 @@ bool IsOfConnection(std::string_view result) {
 // too.
 void JudgeDueChange(const Call& call, const MapModel::Entry& entry) {
   const Step& step = *call.step;
-  const bool failed = !call.Ok() && !IsOfConnection(call.result);
+  const bool failed = !call.Ok() && !IsConnectionError(call.result);
   const OpEffect effect = EffectOf(step.op);
   if (effect == OpEffect::kSets && IsAtLimitOfLength(*step.key)) {
     if (call.Ok()) call.Conforms("cmap_set.key_limits", call.result);
@@ -317,7 +317,7 @@ void JudgeGet(RunState& state, const Call& call) {
   if (step.buffer_size && *step.buffer_size < length) return JudgeShortBuffer(call, length);
   JudgeOk(call);
   if (call.Ok()) return JudgeGetOutputs(call, entry);
-  if (IsOfConnection(call.result)) return;
+  if (IsConnectionError(call.result)) return;
   BlameValue(call, entry, call.result, "expected CS_OK, because the key exists");
 }
 

@@ -148,7 +148,7 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
       // The program must have printed this line before, when the old value was new.
       if (CountOf(baseline.lines, old->first) < 2) continue;
       // The old value can be a word that the line has anyway.
-      if (!baseline.statements.IsOfMap(old->first)) continue;
+      if (!baseline.statements.DependsOnMap(old->first)) continue;
       return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
                              " changes from " + TextOfValue(*before) + " to " +
                              TextOfValue(*step.value) + ": that is the old value",

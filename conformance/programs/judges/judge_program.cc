@@ -264,7 +264,7 @@ class OutcomeJudge {
     const auto added = Lacking(output_, baseline_.OutputLines(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
-             (!baseline_.statements.IsOfMap(line) ||
+             (!baseline_.statements.DependsOnMap(line) ||
               baseline_.words.Says(Topic::kBadHealth, line) || TurnsOff(line));
     });
   }
@@ -280,12 +280,12 @@ class OutcomeJudge {
     if (std::ranges::none_of(shape.numbers, was_on)) return false;
     std::map<std::string, int64_t> vanished;  // by shape
     for (const auto& [other, count] : usual) {
-      if (baseline_.statements.IsOfMap(other)) vanished[ShapeOf(other).text] += count;
+      if (baseline_.statements.DependsOnMap(other)) vanished[ShapeOf(other).text] += count;
     }
     vanished.erase(shape.text);
     for (const auto& [other, count] : output_) {
       if (const auto at = vanished.find(ShapeOf(other).text); at != vanished.end())
-        at->second -= baseline_.statements.IsOfMap(other) ? count : 0;
+        at->second -= baseline_.statements.DependsOnMap(other) ? count : 0;
     }
     return std::ranges::any_of(vanished, [](const auto& one) { return one.second > 0; });
   }
@@ -311,7 +311,7 @@ class OutcomeJudge {
     if (lives) return {};  // after a new connection it may print everything again
     for (const auto& [line, count] : baseline_.lines) {
       const int64_t times = output_[line];
-      if (times <= count || !baseline_.statements.IsOfMap(line)) continue;
+      if (times <= count || !baseline_.statements.DependsOnMap(line)) continue;
       return WrongAnswer("it reports no error, but prints " + QuotedLine(line) + " " +
                              std::to_string(times) + " times, not " + std::to_string(count),
                          {}, line);

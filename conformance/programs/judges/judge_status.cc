@@ -47,7 +47,7 @@ std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, b
     const std::string masked = baseline.ignored_in_responses.counters.Masked(line);
     const auto is_for = [&masked](const Response& one) { return one.lines.contains(masked); };
     if (!hears && std::ranges::any_of(baseline.responses, is_for)) continue;
-    if (!shown.contains(line) && (shown.empty() || baseline.statements.IsOfMap(line))) {
+    if (!shown.contains(line) && (shown.empty() || baseline.statements.DependsOnMap(line))) {
       lacking.push_back(line);
     }
   }
@@ -57,7 +57,7 @@ std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, b
 // Tells whether the program's work is to change the map, and it has not.
 bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
   const bool only_sets = std::ranges::none_of(
-      baseline.lines, [&](const auto& one) { return baseline.statements.IsOfMap(one.first); });
+      baseline.lines, [&](const auto& one) { return baseline.statements.DependsOnMap(one.first); });
   // A request that has no reply may have been carried out.
   const bool is_undone = !run.keys.empty() && run.keys != baseline.run.keys;
   return only_sets && is_undone && ChangesMap(baseline.run) && !ChangesMap(run);

@@ -51,7 +51,7 @@ bool InventsValue(const std::string& line, const Baseline& baseline, const Progr
   const auto is_seen = [&seen](std::string_view number) { return seen.contains(number); };
   for (size_t i = 0; i < usual.size(); ++i) {
     if (usual[i].size() > 1 && std::ranges::all_of(usual[i], is_seen) &&
-        !is_seen(shape.numbers[i]) && baseline.statements.IsOfMap(line)) {
+        !is_seen(shape.numbers[i]) && baseline.statements.DependsOnMap(line)) {
       return true;
     }
   }
@@ -116,7 +116,9 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   const auto failed = std::ranges::find_if(calls, &Call::Failed);
   if (added.empty() || (failed == calls.end() && !calls.empty())) return {};
   const std::vector<std::string> lacking = Lacking(usual, shown);
-  const auto of_map = [&](const std::string& line) { return baseline.statements.IsOfMap(line); };
+  const auto of_map = [&](const std::string& line) {
+    return baseline.statements.DependsOnMap(line);
+  };
   const auto admits_gap = [&](const auto& line) { return baseline.words.Says(Topic::kGap, line); };
   if (std::ranges::none_of(lacking, of_map) || std::ranges::any_of(added, admits_gap) ||
       Reports(baseline, trial, run)) {

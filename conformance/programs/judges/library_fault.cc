@@ -53,7 +53,7 @@ std::string Untyped(const std::string& function) {
 
 int64_t LeaksOfLibrary(const ProgramOutcome& run) {
   return std::ranges::count_if(OpenDescriptorsIn(run.trace),
-                               [](const auto& one) { return one.second.is_of_library; });
+                               [](const auto& one) { return one.second.concerns_library; });
 }
 
 class LibraryJudge {

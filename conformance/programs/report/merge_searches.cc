@@ -24,10 +24,10 @@ SummedPart PartIn(const RecordedSearch& shard, size_t index) {
   ProgramCause cause = shard.share.causes[index];
   if (!shard.share.examples.empty()) return {cause, shard.share.examples[index]};
   const auto example = std::ranges::find_if(shard.findings, [&](const ProgramCause& one) {
-    return shard.is_of_library ? one.id == cause.key : IsListed(cause.key, one.keys);
+    return shard.concerns_library ? one.id == cause.key : IsListed(cause.key, one.keys);
   });
   if (example == shard.findings.end()) return {cause, {}};
-  if (shard.is_of_library) {
+  if (shard.concerns_library) {
     cause.runs = example->runs;
     cause.faults = example->faults;
   } else if (example->keys.front() == cause.key) {
@@ -96,7 +96,7 @@ void JoinParts(const SummedParts& parts, RecordedSearch& sum) {
 RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
   const RecordedSearch& first = shards.front();
   RecordedSearch sum = {first.identity, {}, first.search, first.program, {}, {}, {}};
-  sum.is_of_library = first.is_of_library;
+  sum.concerns_library = first.concerns_library;
   RecordedShare& share = sum.share = {{}, first.share.known, first.share.of_whole};
   SummedParts parts;
   for (const RecordedSearch& shard : shards) {
@@ -115,10 +115,10 @@ RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
   for (const auto& [key, part] : parts) {
     share.causes.push_back(part.cause);
     share.examples.push_back(part.example);
-    if (sum.is_of_library && part.example)
+    if (sum.concerns_library && part.example)
       sum.findings.push_back(WithRunsOf(part.cause, *part.example));
   }
-  if (!sum.is_of_library) JoinParts(parts, sum);
+  if (!sum.concerns_library) JoinParts(parts, sum);
   return sum;
 }
 

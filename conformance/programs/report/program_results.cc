@@ -135,7 +135,7 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
     kinds.insert(finding.kind);
   }
   std::string line = fresh == 0 ? "no finding"
-                     : search.is_of_library
+                     : search.concerns_library
                          ? Count(kinds.size(), "finding") + " in " + Count(fresh, "plan")
                          : Count(fresh, "finding");
   if (const int64_t others = CountIn(search.counts, "not_in_sample"); others > 0) {
@@ -149,7 +149,7 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
     line += "; not complete: some faults were not injected";
   }
   // The released status of a program's search that has ended early is 2, even with findings.
-  const bool counts = fresh > 0 && (search.is_of_library || search.problem.empty());
+  const bool counts = fresh > 0 && (search.concerns_library || search.problem.empty());
   return {ExitStatusOf(counts, search.problem.empty() && !search.lacks_faults), line};
 }
 
@@ -167,13 +167,13 @@ std::string SuiteOfSearch(const RecordedSearch& search) {
   for (const auto& [what, count] : search.counts) suite.AddProperty(what, std::to_string(count));
   // The kinds of a library's findings are not known beforehand, so they have one case.
   InOrder<std::string, std::string> cases = {{"findings", ""}};
-  if (!search.is_of_library) {
+  if (!search.concerns_library) {
     cases.clear();
     for (const FindingKind kind : AllFindingKinds()) cases.emplace_back(FindingKindName(kind), "");
   }
   for (const ProgramCause& finding : search.findings) {
     if (finding.known.empty())
-      cases[search.is_of_library ? "findings" : finding.kind] += Failure(finding);
+      cases[search.concerns_library ? "findings" : finding.kind] += Failure(finding);
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
   suite.AddCompleteness(search.problem);

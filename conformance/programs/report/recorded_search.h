@@ -38,7 +38,7 @@ struct RecordedSearch {
   std::vector<ProgramCause> of_libraries =
       {};  // defects of the client libraries, which do not count
   int64_t search_ms = 0;
-  bool is_of_library = false;  // `program` is the library then
+  bool concerns_library = false;  // `program` is the library then
   // Some faults could not be injected, or were left out because of hangs.
   bool lacks_faults = false;
   RecordedShare share = {};  // only of a shard

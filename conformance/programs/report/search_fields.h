@@ -99,7 +99,7 @@ void Fields(auto& field, RecordedSearch& search) {
   field("trouble", OrNull{search.problem}, Key::kSpare);
   field("findings", ListWith(search.findings, kFieldsOfFinding));
   field("of_libraries", ListWith(search.of_libraries, kFieldsOfLibraryDefect));
-  field("of_library", search.is_of_library, Key::kIfSet);
+  field("of_library", search.concerns_library, Key::kIfSet);
   field("lacks_faults", search.lacks_faults, Key::kIfSet);
   if (search.identity.shard.count != 1) field("share", search.share, Key::kLater);
   field("wall", NamedCounts{{"search_ms", search.search_ms}}, Key::kSpare);

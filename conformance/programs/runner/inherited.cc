@@ -19,8 +19,8 @@ std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::str
   std::vector<int> files;
   for (int fd = 3; fd <= kHighest && nothing >= 0 && stand_ins.size() < kMostStandIns; ++fd) {
     struct stat status = {};
-    const bool is_of_world = fd >= kFirstOwnFd && fd <= kMemoryFd;
-    if (is_of_world || fcntl(fd, F_GETFD) != 0 || fstat(fd, &status) != 0) continue;
+    const bool belongs_to_world = fd >= kFirstOwnFd && fd <= kMemoryFd;
+    if (belongs_to_world || fcntl(fd, F_GETFD) != 0 || fstat(fd, &status) != 0) continue;
     const bool reads = (fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDONLY;
     const bool is_named = std::ranges::any_of(arguments, [fd](const std::string& argument) {
       return argument.ends_with("/fd/" + std::to_string(fd));

@@ -47,10 +47,10 @@ TEST(Statements, AreLinesThatAnotherMapChanges) {
   statements.Compare(count("connecting\nup 1\nno limit\n"));
   for (const char* const line :
        {"limit 7 after 1 tries", "limit 0 after 2 tries", "no limit", "name (null)"}) {
-    EXPECT_TRUE(statements.IsOfMap(line)) << line;
+    EXPECT_TRUE(statements.DependsOnMap(line)) << line;
   }
   for (const char* const line : {"connecting", "up 0", "limit 7 after 2 tries", "out of order"}) {
-    EXPECT_FALSE(statements.IsOfMap(line)) << line;
+    EXPECT_FALSE(statements.DependsOnMap(line)) << line;
   }
   EXPECT_EQ(statements.Counters().Masked("limit 7 after 2 tries"), "limit 7 after # tries");
 }

@@ -157,7 +157,7 @@ void Statements::Compare(const LineCounts& other) {
   }
 }
 
-bool Statements::IsOfMap(const std::string& line) const {
+bool Statements::DependsOnMap(const std::string& line) const {
   if (of_map_.count(line) != 0) return true;
   if (usual_.count(line) != 0) return false;
   const std::string shape = ShapeOf(line).text;

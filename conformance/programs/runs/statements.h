@@ -4,8 +4,8 @@
 //   Statements statements(CountLines(usual, ignored));
 //   statements.Compare(CountLines(with_other_values, ignored));
 //   statements.Compare(CountLines(without_keys, ignored));
-//   statements.IsOfMap("limit 0")           // true: the number is another one with another map
-//   statements.IsOfMap("corosync_up 0")     // false: no map changes this line
+//   statements.DependsOnMap("limit 0")           // true: the number is another one with another map
+//   statements.DependsOnMap("corosync_up 0")     // false: no map changes this line
 //
 // A wrong line about the map is a wrong answer. Any other new line reports the disturbance.
 #pragma once
@@ -31,7 +31,7 @@ class Statements {
 
   // `other`: what the program prints with another map.
   void Compare(const LineCounts& other);
-  [[nodiscard]] bool IsOfMap(const std::string& line) const;
+  [[nodiscard]] bool DependsOnMap(const std::string& line) const;
   // Returns the numbers that no map changes, such as the number of the program's connection.
   // Without them, different lines must still differ.
   [[nodiscard]] VaryingNumbers Counters() const;

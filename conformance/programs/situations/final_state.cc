@@ -201,7 +201,7 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   const size_t head = usual.size() - state;
   const auto begin = usual.begin() + static_cast<std::ptrdiff_t>(head);
   const auto of_map = [&baseline](const std::string& line) {
-    return baseline.statements.IsOfMap(line);
+    return baseline.statements.DependsOnMap(line);
   };
   if (std::none_of(usual.begin(), begin, of_map) && std::any_of(begin, usual.end(), of_map)) {
     const size_t same = SameEnd(right, shown);

@@ -175,7 +175,7 @@ class GoneJudge {
       if (earlier > 0 && earlier < std::min(count, CountOf(usual_, line))) {
         return found("print ", line);
       }
-      if (usual_.contains(line) && baseline_.statements.IsOfMap(line)) {
+      if (usual_.contains(line) && baseline_.statements.DependsOnMap(line)) {
         auto& [stay, change] = stay_and_change[ShapeOf(line).text];
         ++(earlier > 0 ? stay : change);
         if (stay > 0 && change > 1 && IsReplaced(line, fresh)) return found("print ", line);

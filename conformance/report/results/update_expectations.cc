@@ -269,7 +269,7 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
       for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {
         const std::string& outcome = met.outcomes[i].first;
         const Expectation* const e = CorosyncExpectations().Find(met.clause, *situation, outcome);
-        if (e != nullptr && e->Accepts(outcome) && !e->is_of_service) shown.insert(e);
+        if (e != nullptr && e->Accepts(outcome) && !e->concerns_service) shown.insert(e);
       }
     }
   }

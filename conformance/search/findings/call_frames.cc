@@ -18,7 +18,7 @@ bool BeginsWithOneOf(std::string_view text, std::span<const std::string_view> be
 }
 
 // Static programs, templates, Rust and Go have their language's library in their own file.
-bool IsOfLanguage(const CallFrame& frame) {
+bool IsRuntimeFrame(const CallFrame& frame) {
   constexpr std::string_view kSources[] = {"/usr/include/", "/rustc/", "/usr/src/rustc"};
   constexpr std::string_view kFunctions[] = {
       "__rust", "__libc", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
@@ -78,7 +78,7 @@ const CallFrame* CallStack::OwnFrame() const {
   const CallFrame* of_library = nullptr;
   for (const CallFrame& frame : frames) {
     const std::string file = FileNameIn(frame.module);
-    if (IsOfLanguage(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
+    if (IsRuntimeFrame(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
     // A shared library with line numbers is probably the user's own. One without them is chosen
     // only if there is no better frame.
     if (!frame.source.empty() || file.find(".so") == file.npos) return &frame;
@@ -90,7 +90,7 @@ const CallFrame* CallStack::OwnFrame() const {
 std::string CallStack::Function() const {
   const auto frame = std::ranges::find_if(frames, [](const CallFrame& one) {
     // Every lambda is named operator(), so that name identifies no function.
-    return !IsOfLanguage(one) && one.function != "operator()";
+    return !IsRuntimeFrame(one) && one.function != "operator()";
   });
   return frame == frames.end() || has_left_main ? "" : frame->function;
 }

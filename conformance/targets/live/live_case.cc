@@ -473,7 +473,8 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
       daemon_meant_to_run_ = false;
       // Steps that wait for the stopped service are dropped: it dies without answering them.
       std::erase_if(case_.others, [this](const Other& kept) {
-        return daemon_.stopped() && !IsOfOthers(kept.step->op) && kept.due_ns <= MonotonicNow();
+        return daemon_.stopped() && !HappensOutsideClient(kept.step->op) &&
+               kept.due_ns <= MonotonicNow();
       });
       daemon_.Kill();
       break;

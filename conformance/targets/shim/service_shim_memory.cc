@@ -25,14 +25,14 @@ constexpr size_t kWorthACall = size_t{256} << 10;
 
 // A check starts hundreds of daemons. Beside a program the daemon makes no more calls than it must,
 // because they are in the world's log.
-const bool kIsOfCheck = std::getenv(kOrdersVariable) != nullptr;
+const bool kRunsInCheck = std::getenv(kOrdersVariable) != nullptr;
 constexpr size_t kLargeBuffer = size_t{16} << 20;
 
 // The kernel takes MADV_REMOVE only for a shared mapping of a file in memory, and MADV_FREE only
 // for private memory without a file. Only there does MADV_DONTNEED give zeros.
 bool GiveBack(char* begin, size_t size) {
   if (madvise(begin, size, MADV_REMOVE) == 0) return true;
-  return kIsOfCheck && size >= kLargeBuffer && madvise(begin, size, MADV_FREE) == 0 &&
+  return kRunsInCheck && size >= kLargeBuffer && madvise(begin, size, MADV_FREE) == 0 &&
          madvise(begin, size, MADV_DONTNEED) == 0;
 }
 

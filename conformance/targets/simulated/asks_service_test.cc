@@ -43,7 +43,7 @@ class AsksServiceTest : public SimulatedTest {};
 TEST_P(AsksServiceTest, IsTrueOfWhatAStoppedServiceHoldsUp) {
   for (const std::string_view name : OpNames()) {
     const Op op = *ParseOp(name);
-    if (!IsOfLibrary(op)) continue;
+    if (!IsLibraryCall(op)) continue;
     const auto trace = target_->Run(Stopped(op), TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
     const auto ending = EndingOf(*trace);

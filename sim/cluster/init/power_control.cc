@@ -20,7 +20,7 @@ void PowerControl::Reset(int node, PowerCause cause, bool boots, int by, const s
   StatusOfNode(node).boots_at = 0;
   NodeDevices& devices = DevicesAt(node);
   const bool is_asked = std::exchange(devices.is_reset_asked, false) ||
-                        (cause == PowerCause::kWatchdog && devices.watchdog.is_of_step);
+                        (cause == PowerCause::kWatchdog && devices.watchdog.is_opened_by_step);
   if (At(node).has_power()) {
     Note(node, ev::Power{cause, by, is_asked, who});
     ++resets_[static_cast<size_t>(node)];

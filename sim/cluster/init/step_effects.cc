@@ -18,7 +18,7 @@ void Tell(int step, const std::string& why, bool is_partial = false) {
   Note(kNoNode, ev::NoEffect{step, is_partial, why});
 }
 
-bool IsOfDisk(const ClusterPlan& plan, const ClusterStep& step) {
+bool NamesDisk(const ClusterPlan& plan, const ClusterStep& step) {
   return std::ranges::count(plan.disks, step.part) != 0;
 }
 
@@ -142,7 +142,7 @@ void StepEffects::Finish() {
   for (const int number : faults_) {
     const auto index = static_cast<size_t>(number);
     const ClusterStep& step = plan_.steps[index];
-    if (IsOfDisk(plan_, step)) {
+    if (NamesDisk(plan_, step)) {
       // The kernel injects the faults of disks, and does not count them.
       if (plan_.sbd.empty() && !plan_.has_commands())
         Tell(number, "neither sbd nor a command uses " + step.part);

@@ -78,7 +78,7 @@ struct PlannedResource {
 // A pattern of `allow` or --clause. ReadClusterGlob (conformance/cluster/clauses.h) makes it.
 struct ClusterGlob {
   std::string text;
-  bool is_of_rows = false;  // of the table of failures, and not of the ids of findings
+  bool selects_rows = false;  // of the table of failures, and not of the ids of findings
 
   bool operator==(const ClusterGlob&) const = default;
 };

@@ -42,7 +42,7 @@ EVENT(Restless, "restless", )               // the last look was at a cluster th
 EVENT(Unjudged, "unjudged", TEXT(why, ""))  // the run ends without a look
 EVENT(Over, "over", )  // the nodes are switched off; of the later events only Keys count
 // "KEY VALUE", each before a tab, after the node's reload with this number.
-EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_of_new_daemon) TEXT(keys, ""))
+EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_from_new_daemon) TEXT(keys, ""))
 // The daemon at a step `measure`. The sizes are bytes; `memory` is 0 if its heap cannot be read.
 EVENT(Size, "size", NUMBER(int64_t, descriptors) NUMBER(int64_t, shared) NUMBER(int64_t, memory))
 // What the preceding Log means (corosync_log.h).
@@ -95,7 +95,7 @@ EVENT(PeerAddresses, "peer-addresses", NUMBER(int, peer) NUMBER(int, count) NUMB
 #define IN_GROUP NUMBER(int64_t, process) NAME(group, "")
 EVENT(Asks, "asks", IN_GROUP NUMBER(bool, joins) EXTRA(int, result))
 // A change of the group. The list has those that left, those that joined, and then the members.
-EVENT(Sees, "sees", IN_GROUP NUMBER(bool, is_of_nodes) NUMBER(size_t, left) NUMBER(size_t, joined)
+EVENT(Sees, "sees", IN_GROUP NUMBER(bool, lists_nodes) NUMBER(size_t, left) NUMBER(size_t, joined)
       NUMBERS(processes))
 EVENT(Sends, "sends", IN_GROUP NUMBER(int64_t, message))
 // The message 0 is damaged, or belongs to another group.
@@ -153,7 +153,7 @@ EVENT(Finding, "finding", NUMBER(NodeSet, nodes) NAME(id, " ") TEXT(text, ""))
 // The plan or votequorum(5) allows this finding.
 EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))
 // A line that belongs to the preceding finding.
-EVENT(Report, "report", EXTRA(bool, is_of_stack) EXTRA(int, process) TEXT(line, ""))
+EVENT(Report, "report", EXTRA(bool, is_stack_frame) EXTRA(int, process) TEXT(line, ""))
 EVENT(Remark, "remark", TEXT(text, ""))
 // These clauses, with commas between them, have no full verdict from here on.
 EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))

@@ -120,7 +120,7 @@ std::optional<ControllerState> NewControllerState(std::string_view line) {
   if (name == "S_INTEGRATION" || name == "S_IDLE") state.is_coordinator = true;
   if (name == "S_NOT_DC" || name == "S_PENDING" || name == "S_RELEASE_DC")
     state.is_coordinator = false;
-  state.is_of_transition =
+  state.is_in_transition =
       name == "S_POLICY_ENGINE" || name == "S_TRANSITION_ENGINE" || name == "S_IDLE";
   return state;
 }

@@ -19,7 +19,7 @@ inline namespace trace {
 struct ControllerState {
   bool is_busy;
   std::optional<bool> is_coordinator;  // nothing: as before
-  bool is_of_transition = false;       // the DC computes or executes a transition, or has ended one
+  bool is_in_transition = false;       // the DC computes or executes a transition, or has ended one
 };
 // Nothing: the line is about something else.
 [[nodiscard]] std::optional<ControllerState> NewControllerState(std::string_view line);

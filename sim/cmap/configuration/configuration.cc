@@ -17,7 +17,7 @@ constexpr std::string_view kSections[] = {
     "system.",  "uidgid.config.", "totem."};
 
 // With a nodelist the daemon makes the addresses of its links from it.
-bool IsOfDaemon(std::string_view key, bool has_nodes) {
+bool IsDerivedByDaemon(std::string_view key, bool has_nodes) {
   return key == kLocalNode ||
          (has_nodes && key.starts_with("totem.interface.") && key.ends_with(".bindnetaddr"));
 }
@@ -57,7 +57,7 @@ const Configuration::Keys& Configuration::keys() {
     if (entry.key == kLocalNode) local = std::to_string(NumberOf(entry.bytes));
     const bool in_file = std::any_of(std::begin(kSections), std::end(kSections),
                                      [&](auto section) { return entry.key.starts_with(section); });
-    if (in_file && !IsOfDaemon(entry.key, has_nodes)) keys_->emplace(entry.key, value);
+    if (in_file && !IsDerivedByDaemon(entry.key, has_nodes)) keys_->emplace(entry.key, value);
   }
   const auto text = [&](const char* field) {
     const auto at = keys_->find(std::string(kNode) + local + field);

@@ -131,7 +131,7 @@ bool VirtualHost::Happen(const Scheduler::Entry& event) {
   if (static_cast<Due>(event.kind) != Due::kOtherStep) return service_.Happen(event);
   // What another process causes also happens while the service is stopped.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];
-  const bool passes = IsOfOthers(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
+  const bool passes = HappensOutsideClient(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
   if (!passes && service_.KeepWhileStopped(event)) return false;
   CarryOut(step);
   return true;

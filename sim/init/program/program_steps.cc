@@ -22,7 +22,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-bool IsOfPeer(const Step& step) {
+bool IsPeerStep(const Step& step) {
   return step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput &&
          step.op != Op::kSync && step.op != Op::kMember;
 }
@@ -103,7 +103,7 @@ void ProgramSteps::Run() {
 
 void ProgramSteps::Take(int64_t index) {
   const Step& step = plan_.steps[static_cast<size_t>(index)];
-  if (IsOfPeer(step)) return AskPeers(index);
+  if (IsPeerStep(step)) return AskPeers(index);
   AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
   trace_.OnStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();

@@ -37,14 +37,14 @@ SavedFile& AddNamedFile(uint64_t identity, std::string_view name) {
   struct stat status = {};
   Must(Syscall(SYS_lstat, file.name, &status), "lstat");
   file.size = status.st_size;
-  if (S_ISREG(status.st_mode) && !IsOfWorld(name)) file.changed = status.st_mtim;
+  if (S_ISREG(status.st_mode) && !IsPrivateToWorld(name)) file.changed = status.st_mtim;
   return file;
 }
 
 // The file is mapped at `address` from its beginning on.
 SavedFile& AddNamelessFile(uint64_t identity, std::string_view name, uint64_t address,
                            uint64_t size) {
-  if (!IsOfWorld(name)) Refuse("a file of the machine is in use, but has been removed");
+  if (!IsPrivateToWorld(name)) Refuse("a file of the machine is in use, but has been removed");
   SavedFile& file = AddFile(SavedFile::kNameless, identity);
   file.size = static_cast<int64_t>(size);
   const size_t first = TheImage().extents.size;

@@ -20,13 +20,15 @@ namespace {
 // For more, as a sanitizer maps, reading the page map takes longer than starting a new world.
 constexpr uint64_t kLargestRegion = uint64_t{4} << 30;
 
-bool IsOfKernel(const SavedRegion& region) { return region.begin - kKernelAddress < kKernelSize; }
+bool IsKernelRegion(const SavedRegion& region) {
+  return region.begin - kKernelAddress < kKernelSize;
+}
 
 // Regions that a new process has anyway, and that are therefore not saved.
 bool IsLeftOut(const SavedRegion& region, std::string_view name) {
   return (name.starts_with('[') && !name.starts_with("[anon")) ||
          region.begin - kWorldAddress < kWorldSize || region.begin == kImageAddress ||
-         (IsOfKernel(region) && (region.rights & PROT_WRITE) == 0);
+         (IsKernelRegion(region) && (region.rights & PROT_WRITE) == 0);
 }
 
 void SavePages(SavedRegion& region, long page_map) {
@@ -34,7 +36,7 @@ void SavePages(SavedRegion& region, long page_map) {
   constexpr uint64_t kSwappedOut = uint64_t{1} << 62;
   constexpr uint64_t kOfFile = uint64_t{1} << 61;
   if (region.end - region.begin > kLargestRegion) Refuse("a process has too much memory");
-  const bool has_file = region.file != nullptr || IsOfKernel(region);
+  const bool has_file = region.file != nullptr || IsKernelRegion(region);
   const size_t first = TheImage().extents.size;
   bool is_readable = (region.rights & PROT_READ) != 0;
   std::array<uint64_t, kLargestExtent / kPage> entries;
@@ -80,7 +82,7 @@ void SaveRegion(std::string_view line, long page_map) {
   const uint64_t inode = TakeNumber(line, 10);
   const std::string_view name = line.substr(std::min(line.find_first_not_of(' '), line.size()));
   if (IsLeftOut(region, name)) return;
-  if (inode != 0 && !IsOfKernel(region)) {
+  if (inode != 0 && !IsKernelRegion(region)) {
     const uint64_t device = (minor & 0xff) | major << 8 | (minor & ~uint64_t{0xff}) << 12;
     region.file = &SaveMappedFile(region, IdentityOf(device, inode), name);
   }
@@ -141,14 +143,14 @@ void SaveMemory(SavedProcess& process) {
 void RestoreMemory(const SavedProcess& process) {
   // The kernel's variables come first, since they say what is borrowed.
   for (const SavedRegion& region : process.regions) {
-    if (!IsOfKernel(region)) continue;
+    if (!IsKernelRegion(region)) continue;
     Syscall(SYS_madvise, region.begin, region.end - region.begin,
             MADV_DONTNEED);  // reverts to the kernel's file
     for (const Extent& extent : region.extents) ReadExtent(extent, extent.place);
   }
   MappedFile file;
   for (const SavedRegion& region : process.regions) {
-    if (!IsOfKernel(region)) RestoreRegion(region, file.Of(region));
+    if (!IsKernelRegion(region)) RestoreRegion(region, file.Of(region));
   }
   file.Close();
 }

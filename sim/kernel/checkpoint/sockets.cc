@@ -171,7 +171,7 @@ void SaveSocket(int fd, OpenFile& open) {
     }
   }
   const std::string_view path = socket.name.size == 0 ? "" : PathOf(socket.name);
-  if (!path.empty() && (!IsOfWorld(path) || path.ends_with("/.socket"))) {
+  if (!path.empty() && (!IsPrivateToWorld(path) || path.ends_with("/.socket"))) {
     Refuse("a socket has a relative or long name");
   }
 }

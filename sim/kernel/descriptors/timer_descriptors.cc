@@ -22,7 +22,9 @@ namespace {
 constexpr time_t kFirstMark = 1'000'000'000;
 
 bool IsDescriptor(const Timer& timer) { return timer.pid != 0 && timer.signal == 0; }
-bool IsOfMe(const Timer& timer) { return IsDescriptor(timer) && timer.pid == Me().pid; }
+bool IsOwnTimerDescriptor(const Timer& timer) {
+  return IsDescriptor(timer) && timer.pid == Me().pid;
+}
 
 // Sets Linux's timer, which discards its unread expirations. `after_ns` 0 disarms it.
 long SetRealTimer(const Timer& timer, long after_ns) {
@@ -91,7 +93,7 @@ itimerspec SettingNow(const Timer& timer) {
 
 void FireDescriptorTimers() {
   for (Timer& timer : UsedTimers()) {
-    if (!IsOfMe(timer)) continue;
+    if (!IsOwnTimerDescriptor(timer)) continue;
     if (timer.due <= TheClock().now) Expire(timer);
     if (timer.expired == kNever || timer.rang) continue;
     timer.rang = true;
@@ -125,7 +127,7 @@ void CopyTimerDescriptor(int from, int to) {
 void CloseTimerDescriptors(uint32_t first, uint32_t last) {
   for (Timer& timer : UsedTimers()) {
     const auto fd = static_cast<uint32_t>(timer.id);
-    if (IsOfMe(timer) && fd >= first && fd <= last) FreeTimer(timer);
+    if (IsOwnTimerDescriptor(timer) && fd >= first && fd <= last) FreeTimer(timer);
   }
 }
 
@@ -146,7 +148,7 @@ void ReceiveTimerDescriptors(const msghdr& message) {
 
 void CloseTimerDescriptorsAtExec() {
   for (Timer& timer : UsedTimers()) {
-    if (IsOfMe(timer) && Syscall(SYS_fcntl, timer.id, F_GETFD) < 0) FreeTimer(timer);
+    if (IsOwnTimerDescriptor(timer) && Syscall(SYS_fcntl, timer.id, F_GETFD) < 0) FreeTimer(timer);
   }
 }
 

@@ -155,7 +155,7 @@ long ChangeOpened(Call& call) {
 }
 
 // Whether a path in /proc is below the directory of a process, where changes are allowed.
-bool IsOfProcess(std::string_view path) {
+bool IsBelowProcessDirectory(std::string_view path) {
   path.remove_prefix(std::min(path.size(), sizeof "/proc"));
   return path.starts_with("self/") || path.starts_with("thread-self/") ||
          (!path.empty() && path[0] >= '0' && path[0] <= '9');
@@ -236,7 +236,7 @@ long NoteEntries(const Call& call, long result, int first, int last) {
 long RefuseIfReadOnly(const FileEntry& entry) {
   if (entry.mount == nullptr) return 0;
   const Mount::Kind kind = entry.mount->kind;
-  const bool is_setting = kind == Mount::kProc && !IsOfProcess(entry.path.view());
+  const bool is_setting = kind == Mount::kProc && !IsBelowProcessDirectory(entry.path.view());
   return kind == Mount::kReadOnly || is_setting || entry.mount->is_device() ? -EROFS : 0;
 }
 

@@ -64,8 +64,8 @@ void NoteEntryChange(const FileEntry& entry, bool is_new) {
   if (entry.mount == nullptr || path.starts_with(kRingPrefix) || path.starts_with(kSpareDirectory))
     return;
   RecordChangeOfFile(path);
-  const bool is_of_world = entry.is_layered() || entry.mount->is_own();
-  Path name(is_of_world ? RootOf(*entry.mount, Me().node).view() : "");
+  const bool belongs_to_world = entry.is_layered() || entry.mount->is_own();
+  Path name(belongs_to_world ? RootOf(*entry.mount, Me().node).view() : "");
   name << path;
   struct stat status = {};
   if (is_new && Syscall(SYS_lstat, name.c_str(), &status) == 0) NoteChange(status);

@@ -32,7 +32,7 @@ bool TakesReactions() {
 }
 
 void NoteRemoval(const char* name) {
-  if (name == nullptr || !IsOfWorld(name)) return;
+  if (name == nullptr || !IsPrivateToWorld(name)) return;
   Path own(name);
   const std::string_view path(
       own.data(), static_cast<size_t>(ProgramsFileName(own.data(), static_cast<long>(own.size()))));

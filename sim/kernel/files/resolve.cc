@@ -238,7 +238,7 @@ class Walk {
     // it is the last component and no layer can redirect it.
     const std::string_view target = target_.view();
     if (!target.starts_with('/') || target.ends_with(" (deleted)")) return -EINVAL;
-    if (IsLast() && (IsOfWorld(target) || !MountOf(TheConfig().mounts, target).is_layer() ||
+    if (IsLast() && (IsPrivateToWorld(target) || !MountOf(TheConfig().mounts, target).is_layer() ||
                      IsKernelsDescriptor()))
       return -EINVAL;
     differs_ = true;
@@ -257,8 +257,9 @@ class Walk {
     entry_.ends_with_dot = given_ == "." || given_.ends_with("/.");
     const bool is_in_world = mount_->is_own() || entry_.place == FileEntry::kWorld;
     if (mount_->is_own()) {
-      const bool is_of_rings = !RingDirectoryAbove(path_.view()).empty();
-      TheSnapshot().used_directories |= is_of_rings ? kUsedSharedMemory : kUsedOtherDirectories;
+      const bool is_in_ring_directory = !RingDirectoryAbove(path_.view()).empty();
+      TheSnapshot().used_directories |=
+          is_in_ring_directory ? kUsedSharedMemory : kUsedOtherDirectories;
     }
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
       entry_.name = kNowhere;
@@ -335,7 +336,7 @@ Text<64> RootOf(const Mount& mount, int node) {
                                            : root << "/" << static_cast<uint64_t>(node);
 }
 
-bool IsOfWorld(std::string_view name) {
+bool IsPrivateToWorld(std::string_view name) {
   return IsBelow(name, DirectoryOfWorld().view()) || name.starts_with("/memfd:") ||
          name.starts_with("/dev/zero");
 }

@@ -52,7 +52,7 @@ void ResolveOpened(int fd, FileEntry& entry);
 // Where the world has the files of this mount, under their full names.
 [[nodiscard]] Text<64> RootOf(const Mount& mount, int node);
 // Whether Linux's name is that of a file that only this world has.
-[[nodiscard]] bool IsOfWorld(std::string_view name);
+[[nodiscard]] bool IsPrivateToWorld(std::string_view name);
 // Changes a name of Linux's into the program's, and returns its size. It is never longer.
 [[nodiscard]] long ProgramsFileName(char* name, long size);
 // What Linux calls the file behind a descriptor, or the working directory for AT_FDCWD.

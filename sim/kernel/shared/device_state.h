@@ -11,10 +11,10 @@ namespace cmapsim {
 inline namespace kernel {
 
 struct WatchdogState {
-  Nanos timeout;    // 0: no program has opened the watchdog since the node started
-  Nanos due;        // when the first process resets the node; 0: the watchdog is off
-  bool may_stop;    // the last write had the magic "V", so closing stops the watchdog
-  bool is_of_step;  // a plan's step `run` has opened it, so its reset is intended
+  Nanos timeout;           // 0: no program has opened the watchdog since the node started
+  Nanos due;               // when the first process resets the node; 0: the watchdog is off
+  bool may_stop;           // the last write had the magic "V", so closing stops the watchdog
+  bool is_opened_by_step;  // a plan's step `run` has opened it, so its reset is intended
 };
 
 // What a program has asked of its node, by reboot(2) or by sysrq.

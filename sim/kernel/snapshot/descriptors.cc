@@ -64,7 +64,7 @@ Obstacle SavedDescriptors::Add(int number) {
   const bool writes = S_ISREG(status.st_mode) && kind == Kind::kFile && (flags & O_ACCMODE) != 0;
   // Descriptors inherited from outside are no obstacle: all runs share them anyway.
   const bool is_outside = IsOutside(number);
-  if (writes && !is_outside && !IsOfWorld(name)) return Obstacle::kFiles;
+  if (writes && !is_outside && !IsPrivateToWorld(name)) return Obstacle::kFiles;
   polled_[count_] = {kind == Kind::kFile || is_outside ? -1 : number, POLLIN, 0};
   all_[count_++] = {number, kind, false, Syscall(SYS_fcntl, number, F_GETFD), flags, offset};
   return Obstacle::kNone;

@@ -119,7 +119,7 @@ Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
     Syscall(SYS_madvise, region.begin, region.end - region.begin, MADV_NOHUGEPAGE);
   }
   if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0) return Obstacle::kNone;
-  if (!IsOfWorld(line.substr(std::min(line.find('/'), line.size())))) {
+  if (!IsPrivateToWorld(line.substr(std::min(line.find('/'), line.size())))) {
     return Obstacle::kFiles;
   }
   const bool copied = ForEachPageWithBytes(region, [this](uint64_t address) {

@@ -104,7 +104,7 @@ void AddOwn(const WorldSpec& spec, Table& table) {
 }
 
 // Sharing one of these would give the nodes the machine's settings to change.
-bool IsOfSystem(const std::string& directory) {
+bool IsSystemDirectory(const std::string& directory) {
   constexpr std::array<std::string_view, 4> kTops = {"/", "/usr", "/var", "/var/lib"};
   return std::ranges::count(kTops, directory) != 0 || (directory + "/").starts_with("/etc/");
 }
@@ -125,7 +125,7 @@ ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& d
     const Mount::Kind of_user =
         files.changes == FileSpec::kNodes ? Mount::kMachine : Mount::kSharedLayer;
     table.AddOfUser(of_user, "/tmp");
-    if (!IsOfSystem(directory)) table.AddOfUser(of_user, directory);
+    if (!IsSystemDirectory(directory)) table.AddOfUser(of_user, directory);
     for (const std::string& path : files.shared) table.AddOfUser(Mount::kSharedLayer, path);
   } else if (directory.starts_with("/run/") || directory.starts_with("/dev/shm/")) {
     table.AddOfUser(usual, directory);  // it has the user's files

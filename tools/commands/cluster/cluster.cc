@@ -436,7 +436,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   if (auto ready = CheckSearchOptions(search, inputs); !ready) return Error(ready.error());
   const bool is_one_run = search.runs <= 1 && search.limits.shard.total == 1 &&
                           (search.runs == 1 || search.limits.duration == 0);
-  const bool is_table = file->is_of_files || options.table.each_failure;
+  const bool is_table = file->lacks_plan || options.table.each_failure;
   const auto kept =
       search.line->CheckRules({{kTableOfFailures, is_table},
                                {kSeveralRuns, !is_one_run},

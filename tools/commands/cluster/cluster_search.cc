@@ -143,7 +143,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
                             const ClusterSearch& search) {
   const auto old_results = ReadOldResults(options.old_results, options.limits.shard);
   if (!old_results) return Error(old_results.error());
-  const auto of_clusters = std::ranges::find_if(*old_results, &IsOfClusters);
+  const auto of_clusters = std::ranges::find_if(*old_results, &IsClusterRecord);
   const RecordedTarget* const old = of_clusters == old_results->end() ? nullptr : &*of_clusters;
   ClusterSearchSettings settings = {
       .clause = options.clause,

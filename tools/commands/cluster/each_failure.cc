@@ -127,7 +127,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   const ClusterPlan& plan = file.plan;
   if (!plan.steps.empty()) SayNotes({"the table leaves the plan's own steps out"});
   if (plan.until != 0) SayNotes({"the table leaves the plan's `until` out"});
-  const auto files = FilesOfTable(plan, file.is_of_files, builds);
+  const auto files = FilesOfTable(plan, file.lacks_plan, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
     return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");

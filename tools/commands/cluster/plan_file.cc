@@ -147,11 +147,11 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   const std::string& path = paths.front();
   auto text = paths.size() == 1 && !IsPacked(path) ? ReadFile(path) : std::string();
   if (!text) return Error("plan " + path + ": " + text.error());
-  const bool is_of_files =
+  const bool lacks_plan =
       paths.size() > 1 || IsPacked(path) ||
       (!IsClusterPlan(*text) && (KindOfText(*text) || !AdviceOnShownCib(*text).empty()));
   PlanSource source;
-  if (is_of_files && !(text = PlanForFiles(paths, source))) return Error(text.error());
+  if (lacks_plan && !(text = PlanForFiles(paths, source))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
     return ReadClusterFile(configuration, ClusterFileKind::kConfiguration)
         .and_then([&](const std::string& all) {
@@ -160,7 +160,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
               .map_error([&](const std::string& why) { return configuration + ": " + why; });
         });
   };
-  auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
+  auto plan = ParseClusterPlan(*text, lacks_plan ? "" : path, names_in, &source);
   // A command may name the device's daemons without starting them, as `grep` does. If the plan
   // does not work on the assumption that it starts them, cmapsim does so.
   if (source.device_starter == PlanSource::kCommands &&
@@ -173,7 +173,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!notes) return Error(notes.error());
   for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());
-  return ClusterPlanFile{*plan, source, is_of_files, std::move(*notes)};
+  return ClusterPlanFile{*plan, source, lacks_plan, std::move(*notes)};
 }
 
 ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,

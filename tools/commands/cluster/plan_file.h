@@ -19,7 +19,7 @@ inline namespace tools {
 struct ClusterPlanFile {
   ClusterPlan plan;
   PlanSource source;
-  bool is_of_files = false;             // the user has given no plan
+  bool lacks_plan = false;              // the user has given no plan
   std::vector<std::string> notes = {};  // on the CIB
 };
 // One plan, or the files of a real cluster: its corosync.conf, and perhaps its CIB and the settings

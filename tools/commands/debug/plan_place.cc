@@ -70,7 +70,7 @@ ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& tr
 
 std::string FunctionCalledIn(const TraceLine& line) {
   const auto op = line.mark == '>' ? ParseOp(line.Word(1)) : std::nullopt;
-  return op && IsOfLibrary(*op) ? FunctionOf(*op) : "";
+  return op && IsLibraryCall(*op) ? FunctionOf(*op) : "";
 }
 
 bool ShowsCrash(const TraceLine& line) {

@@ -65,8 +65,8 @@ ErrorOr<std::vector<RecordedTarget>> ReadOldResults(const std::string& path, con
   if (path.empty()) return std::vector<RecordedTarget>();
   const auto file = ReadResultFile(path, ResultKinds::kOnlyTargets);
   if (!file) return Error("--baseline: " + file.error());
-  return IsOfShard(*file, shard.index + 1, shard.total) ? file->targets
-                                                        : Joined(MergeShards({*file})).targets;
+  return HasOnlyShard(*file, shard.index + 1, shard.total) ? file->targets
+                                                           : Joined(MergeShards({*file})).targets;
 }
 
 std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Relocation* relocation) {
@@ -94,14 +94,15 @@ std::vector<const Identity*> IdentitiesIn(const ResultFile& file) {
   return all;
 }
 
-bool IsOfShard(const ResultFile& file, int64_t index, int64_t count) {
+bool HasOnlyShard(const ResultFile& file, int64_t index, int64_t count) {
   return std::ranges::all_of(IdentitiesIn(file), [&](const Identity* one) {
     return one->shard.index == index && one->shard.count == count;
   });
 }
 
 bool HasShards(const std::vector<ResultFile>& files) {
-  return !std::ranges::all_of(files, [](const ResultFile& file) { return IsOfShard(file, 1, 1); });
+  return !std::ranges::all_of(files,
+                              [](const ResultFile& file) { return HasOnlyShard(file, 1, 1); });
 }
 
 ResultFile Joined(const std::vector<ResultFile>& files) {

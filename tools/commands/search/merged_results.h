@@ -30,7 +30,7 @@ inline namespace tools {
 [[nodiscard]] std::vector<const Identity*> IdentitiesIn(const ResultFile& file);
 // Whether all of them are of this shard, from 1. Such a file is compared as it is, because the
 // same shard of two builds has the same runs.
-[[nodiscard]] bool IsOfShard(const ResultFile& file, int64_t index, int64_t count);
+[[nodiscard]] bool HasOnlyShard(const ResultFile& file, int64_t index, int64_t count);
 [[nodiscard]] bool HasShards(const std::vector<ResultFile>& files);
 
 // All results, as if they were of one file.

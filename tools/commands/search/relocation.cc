@@ -30,7 +30,7 @@ struct KeptPlan {
 
 std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
   std::vector<KeptPlan> plans;
-  if (!IsOfClusters(target)) {
+  if (!IsClusterRecord(target)) {
     for (ExamplePlan& plan : target.plans)
       plans.push_back({&plan.plan, &plan.text, {&plan.replay}});
   }
@@ -47,7 +47,7 @@ std::vector<KeptPlan> KeptPlansOf(RecordedSearch& search) {
     plans.push_back({&one.path,
                      &one.texts.plan,
                      {&one.texts.again, &one.texts.debug},
-                     search.is_of_library ? "" : "/plan.yaml"});
+                     search.concerns_library ? "" : "/plan.yaml"});
   }
   return plans;
 }

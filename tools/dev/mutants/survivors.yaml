@@ -32,7 +32,7 @@ equivalent:
   messages.Understand.operator.4f4760ef: Every event states its size.
   messages.Answers.operator.d01db36f: Every reply states its size, and has a code.
   messages.Answers.deletion.73232c7a: Every reply states its size, and has a code.
-  transport.IsOfConnection.operator.cbaeda72: Every name that the service gives is of a connection.
+  transport.IsInConnectionDirectory.operator.cbaeda72: Every name that the service gives is of a connection.
   transport.RemoveDirectoryOf.deletion.115f4e8a: Every name that the service gives is of a connection.
   setup.constants.constant.1c4ab7c3: The service refuses what is sent now, with the same error.
   setup.MakeAddress.deletion.96433623: The service gives names that fit.

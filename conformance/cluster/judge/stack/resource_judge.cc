@@ -111,7 +111,7 @@ class ResourceJudge : public EventJudge {
         node = {};
         return;
       case EventKind::kStatus:
-        if (!IsOfScheduler(event.If<ev::Status>())) return;
+        if (!IsSchedulerQuery(event.If<ev::Status>())) return;
         node.answer = SchedulerAnswer(std::exchange(node.output, {}));
         lacks_answer_ |= !node.answer.exists();
         lacks_failures_ |= !node.answer.is_whole();
@@ -140,7 +140,7 @@ class ResourceJudge : public EventJudge {
         return;
       }
       case EventKind::kOutput:
-        if (IsOfScheduler(event.If<ev::Output>())) node.output += event.As<ev::Output>().line;
+        if (IsSchedulerQuery(event.If<ev::Output>())) node.output += event.As<ev::Output>().line;
         return;
       default:
         return;

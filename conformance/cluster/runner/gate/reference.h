@@ -12,7 +12,7 @@ inline namespace cluster {
 
 struct Reference {
   Builds builds;
-  bool is_of_old_results = false;
+  bool comes_from_old_results = false;
 };
 
 // The value of --reference, for the plans that `tested` runs.

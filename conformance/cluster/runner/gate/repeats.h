@@ -54,7 +54,7 @@ class Repeater {
   RunsOnBoth RepeatAbsent(const ClusterFinding& old);
   // Null: the reference is not the daemon of the old results.
   [[nodiscard]] const Builds* old_builds() const {
-    return reference_ && reference_->is_of_old_results ? &reference_->builds : nullptr;
+    return reference_ && reference_->comes_from_old_results ? &reference_->builds : nullptr;
   }
 
   const ClusterSearch& search_;

@@ -228,14 +228,15 @@ class TableRun {
   }
 
   [[nodiscard]] static bool Allows(const ClusterGlob& glob, const RowRuns& row) {
-    return glob.is_of_rows && Glob::Checked(glob.text).Matches(row.name);
+    return glob.selects_rows && Glob::Checked(glob.text).Matches(row.name);
   }
 
   [[nodiscard]] ErrorOr<void> CheckAllowedRows() const {
     std::vector<std::string_view> names;
     for (const RowRuns& row : rows_) names.emplace_back(row.name);
     for (const ClusterGlob& glob : files_.plan.allow) {
-      if (!glob.is_of_rows || std::ranges::any_of(rows_, std::bind_front(&Allows, glob))) continue;
+      if (!glob.selects_rows || std::ranges::any_of(rows_, std::bind_front(&Allows, glob)))
+        continue;
       return Error(settings_.source.file + ": `allow` names " + Quoted(glob.text) +
                    ", which is no row of this table; " + Suggestion(glob.text, names));
     }
@@ -558,11 +559,11 @@ class TableRun {
 
 }  // namespace
 
-ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool is_of_files, const Builds& builds) {
+ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool lacks_plan, const Builds& builds) {
   constexpr Nanos kWatchdogOfProxmox = 60 * kSecond;
   return UserFilesOf(PlannedRow{}.PlanOf(plan), builds).map([&](UserFiles files) {
     files.plan.allow = plan.allow;
-    files.guesses_watchdog = is_of_files && files.is_proxmox;
+    files.guesses_watchdog = lacks_plan && files.is_proxmox;
     if (files.guesses_watchdog) files.plan.watchdog = kWatchdogOfProxmox;
     return files;
   });

@@ -40,9 +40,9 @@ struct TableEnd {
   std::set<std::string> ids = {};  // of all findings, even allowed ones
 };
 
-// The plan's own steps are left out. `is_of_files`: the user has given no plan, so a cluster that
+// The plan's own steps are left out. `lacks_plan`: the user has given no plan, so a cluster that
 // seems to be of Proxmox VE gets its watchdog.
-[[nodiscard]] ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool is_of_files,
+[[nodiscard]] ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool lacks_plan,
                                               const Builds& builds);
 
 // Tells its progress on standard error.

@@ -30,9 +30,9 @@ void SetCoordinator(int node, bool is_it) {
 // does so after each cluster-recheck-interval, which must not keep the cluster from coming to rest.
 void FollowController(int node, const ControllerState& state, int& empty_transitions) {
   constexpr int kMostEmptyTransitions = 4;
-  if (!state.is_of_transition) empty_transitions = 0;
+  if (!state.is_in_transition) empty_transitions = 0;
   if (empty_transitions < kMostEmptyTransitions) TheCluster().changed_at = WorldTime();
-  if (state.is_of_transition && !state.is_busy) ++empty_transitions;
+  if (state.is_in_transition && !state.is_busy) ++empty_transitions;
   StatusOfNode(node).is_busy = state.is_busy;
   if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
 }

@@ -5,15 +5,15 @@
 namespace cmapsim {
 inline namespace tools {
 
-ErrorOr<Expectations> ReadExpectations(const std::string& path, bool is_of_service) {
+ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_service) {
   if (path.empty()) return CorosyncExpectations();
   auto text = ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
   auto expectations = LoadExpectations(*text, path);
   if (!expectations) return expectations;
-  if (!is_of_service) expectations->InheritFromService();
+  if (!concerns_service) expectations->InheritFromService();
   // The file of a service does not describe the library.
-  if (is_of_service || expectations->target == CorosyncExpectations().target) {
+  if (concerns_service || expectations->target == CorosyncExpectations().target) {
     expectations->InheritLaterEntries();
   }
   return expectations;

@@ -13,9 +13,9 @@ namespace cmapsim {
 inline namespace tools {
 
 // Reads the expectations from the file, or else returns those of corosync 3.1.
-// The error names the option. `is_of_service`: the target is a service.
+// The error names the option. `concerns_service`: the target is a service.
 [[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
-                                                     bool is_of_service = false);
+                                                     bool concerns_service = false);
 // Versions in the file replace those that the build's packages have.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 
