@@ -2,7 +2,7 @@
 // fixed cases are left out. Each time costs a new process. A hang also costs a second of computing,
 // and a livelock a tenth of a second.
 //
-//   Breakdowns breakdowns;
+//   BreakdownCounter breakdowns;
 //   for (...) {
 //     if (breakdowns.Enough()) break;
 //     breakdowns.Count(outcome);
@@ -18,7 +18,7 @@
 namespace cmapsim {
 inline namespace fixed {
 
-class Breakdowns {
+class BreakdownCounter {
  public:
   // `outcome`: a result, or an ending with its detail.
   void Count(std::string_view outcome) {

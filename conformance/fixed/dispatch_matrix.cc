@@ -71,7 +71,7 @@ std::string EndingWords(const History& history) {
   if (!history.ending) return {};
   const EndingKind kind = *history.ending;
   if (kind == EndingKind::kDeadlock || kind == EndingKind::kStall) return "waits";
-  if (kind == EndingKind::kLivelock) return std::string(Breakdowns::kLoops);
+  if (kind == EndingKind::kLivelock) return std::string(BreakdownCounter::kLoops);
   std::string_view detail = history.ending_detail;
   const std::string name(EndingName(kind));
   return detail.empty() ? name : name + " " + std::string(TakeTo(detail, " "));
@@ -154,7 +154,7 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
       AddCells(*trace, JudgedStep(plan), pending, cells);
     }
   }
-  Breakdowns breakdowns;
+  BreakdownCounter breakdowns;
   size_t done = 0;
   for (; done < cells.size() && !breakdowns.Enough(); ++done) {
     DispatchCell& cell = cells[done];

@@ -97,7 +97,7 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     if (!trace && own.unprepared().empty()) return Error(witness.path + ": " + trace.error());
     return std::pair(std::string(trace.value_or("")), own.unprepared());
   };
-  Breakdowns breakdowns;
+  BreakdownCounter breakdowns;
   return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const auto& result) {
     const auto& [trace, unprepared] = result;
     FixedCase& shown = cases[runs[i].place];

@@ -96,7 +96,7 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
   static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
   const TargetInfo& info = target.info();
   std::vector<FixedCase> cases;
-  Breakdowns breakdowns;
+  BreakdownCounter breakdowns;
   for (const auto& [file, plan] : plans) {
     if (breakdowns.Enough()) break;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;

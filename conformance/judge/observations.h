@@ -26,8 +26,8 @@ class Observations {
   }
   void Add(Observation&& seen);
   // Calls `judge`, and gives the aspect to the observations that it makes.
-  template <typename Judging>
-  void Of(Aspect aspect, const Judging& judge) {
+  template <typename JudgeContext>
+  void Of(Aspect aspect, const JudgeContext& judge) {
     const size_t first = seen_.size();
     judge();
     for (size_t i = first; i < seen_.size(); ++i) seen_[i].aspect = aspect;
@@ -38,13 +38,13 @@ class Observations {
 
  private:
   friend class StepObserver;
-  friend class About;
+  friend class ScopedPart;
 
   // Tells whether the clause is new in `shown_`, and puts it there.
   bool ShowsFirst(std::string_view clause);
 
   std::vector<Observation> seen_;
-  std::string_view about_;  // goes into each observation's part; see About
+  std::string_view about_;  // goes into each observation's part; see ScopedPart
   // Clauses that are reported only once. They are few, so a linear search is enough.
   std::vector<std::string_view> shown_;
 };
@@ -87,7 +87,7 @@ class StepObserver {
                const Situation& situation = {}) const;
 
  private:
-  friend class About;
+  friend class ScopedPart;
   void Add(std::string_view clause, std::string_view outcome, Conformity conformity,
            std::string detail, const Situation& situation) const;
 
@@ -96,14 +96,14 @@ class StepObserver {
   int32_t operation_ = -1;
 };
 
-// While an About exists, it sets the part (parts.h) of each new observation.
-class About {
+// While a ScopedPart exists, it sets the part (parts.h) of each new observation.
+class ScopedPart {
  public:
-  About(const StepObserver& step, std::string_view part)
+  ScopedPart(const StepObserver& step, std::string_view part)
       : observations_(*step.all_), before_(std::exchange(observations_.about_, part)) {}
-  ~About() { observations_.about_ = before_; }
-  About(const About&) = delete;
-  About& operator=(const About&) = delete;
+  ~ScopedPart() { observations_.about_ = before_; }
+  ScopedPart(const ScopedPart&) = delete;
+  ScopedPart& operator=(const ScopedPart&) = delete;
 
  private:
   Observations& observations_;

@@ -98,7 +98,7 @@ class ProgramSubject : public SweepSubject {
     return DisturbanceText(trial);
   }
 
-  bool GoesOn(const Swept& swept) override {
+  bool GoesOn(const SweepResult& swept) override {
     const std::lock_guard lock(mutex_);
     state_.done = swept.singles.runs + swept.singles.left_out + swept.pairs.runs;
     state_.total = swept.singles.faults + swept.pairs.faults;
@@ -247,7 +247,7 @@ class ProgramSubject : public SweepSubject {
   }
 
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.
-  ProgramSweepReport Report(Swept swept, const Plan& plan) {
+  ProgramSweepReport Report(SweepResult swept, const Plan& plan) {
     if (options_.pairs && !is_first_shard()) {
       swept.singles = {.stopped = swept.singles.stopped, .not_taken = {}};
       of_singles_ = {};
@@ -315,9 +315,9 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
       baseline->harmful.push_back(trial.steps[0]);
     }
   }
-  if (options.every_point) baseline->likeness = Likeness::kNone;
+  if (options.every_point) baseline->likeness = PointSimilarity::kNone;
   // KeepSample thins a daemon's loops over keys. Its main loop is too long even for every_point.
-  if (baseline->daemon) baseline->likeness = Likeness::kSameKeys;
+  if (baseline->daemon) baseline->likeness = PointSimilarity::kSameKeys;
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }
 

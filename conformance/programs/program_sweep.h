@@ -57,7 +57,7 @@ struct SweepState {
   int64_t last_new = 0;                     // the last run that showed a new cause
 };
 
-struct ProgramSweepReport : Swept, SortedCauses {
+struct ProgramSweepReport : SweepResult, SortedCauses {
   Baseline baseline;
   ProgramShare share = {};  // used only if the sweep is sharded
   // These count the single faults of all shards.

@@ -58,7 +58,7 @@ struct SweepCounts {
   }
 };
 
-struct Swept {
+struct SweepResult {
   SweepCounts singles;
   SweepCounts pairs;
   std::string problem;  // why a part is missing, such as a worker that was killed
@@ -92,7 +92,7 @@ class SweepSubject {
   // All jobs call it at the same time. An error ends the sweep.
   [[nodiscard]] virtual ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) = 0;
   // One job at a time asks this before each run. False: the sweep stops.
-  [[nodiscard]] virtual bool GoesOn(const Swept& swept) = 0;
+  [[nodiscard]] virtual bool GoesOn(const SweepResult& swept) = 0;
 };
 
 class Sweeper {
@@ -109,7 +109,7 @@ class Sweeper {
 
   // Returns the indices of the trials with each text, in the order of their first ones.
   [[nodiscard]] std::vector<std::vector<size_t>> GroupsOf(std::span<const Trial> trials) const;
-  [[nodiscard]] const Swept& swept() const { return swept_; }
+  [[nodiscard]] const SweepResult& swept() const { return swept_; }
 
  private:
   struct First {
@@ -130,7 +130,7 @@ class Sweeper {
   std::vector<Trial> taken_;
   std::map<size_t, First> firsts_;           // by order
   std::map<size_t, std::string> not_taken_;  // by order
-  Swept swept_;
+  SweepResult swept_;
 };
 
 }  // namespace sweep

@@ -104,7 +104,7 @@ class PlanSubject : public SweepSubject {
     return FaultsText(trial.faults) + suffix_;
   }
 
-  bool GoesOn(const Swept& swept) override {
+  bool GoesOn(const SweepResult& swept) override {
     const int64_t runs = swept.singles.faults + swept.pairs.faults;
     return options_.go_on(runs - std::exchange(known_runs_, runs));
   }

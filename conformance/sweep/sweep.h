@@ -60,7 +60,7 @@ struct ClassCounts {  // of "poll", "service.reply.error", ...
   int64_t faults = 0;
 };
 
-struct UnitReport : Swept {
+struct UnitReport : SweepResult {
   std::map<std::string, ClassCounts> classes;  // of single faults
   std::map<std::string, SweptFinding> found;   // by id
 

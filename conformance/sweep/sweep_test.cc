@@ -20,7 +20,7 @@ inline namespace sweep {
 namespace {
 
 // Takes every fault at every point, and expects no new finding.
-ErrorOr<UnitReport> Swept(const std::vector<Scenario>& scenarios) {
+ErrorOr<UnitReport> SweepResult(const std::vector<Scenario>& scenarios) {
   const OpenTarget open = [](Transport transport) -> ErrorOr<std::unique_ptr<Target>> {
     return std::unique_ptr<Target>(OpenForTest(transport));
   };
@@ -43,13 +43,13 @@ TEST(Sweep, EverySixteenthScenarioHasNothingNew) {
   EXPECT_GE(all.size(), 40U);
   std::vector<Scenario> some;
   for (size_t i = 0; i < all.size(); i += 16) some.push_back(all[i]);
-  const auto report = Swept(some);
+  const auto report = SweepResult(some);
   EXPECT_TRUE(report) << report.error();
 }
 
 TEST(Sweep, AllScenariosHaveTheKnownFindingsAndNothingNew) {
   CMAPSIM_NEEDS_LIBCMAP();
-  const auto report = Swept(SweepScenarios());
+  const auto report = SweepResult(SweepScenarios());
   ASSERT_TRUE(report) << report.error();
   // No entry may be wider than needed. Each must match a finding, and one with a glob must match
   // several signatures.

@@ -10,11 +10,11 @@
 namespace cmapsim {
 inline namespace targets {
 
-ProcessLook LookAt(pid_t pid) {
+ProcessStatus LookAt(pid_t pid) {
   const ProcStat stat = StatOf(ProcOf(pid));
   const std::vector<std::string> threads = ThreadsOf(pid);
   const auto sleeps = [](const std::string& thread) { return StatOf(thread).state == 'S'; };
-  ProcessLook look;
+  ProcessStatus look;
   look.there = stat.state != '?' && stat.state != 'Z' && stat.state != 'X';
   look.stopped = stat.state == 'T';
   look.asleep = look.there && !threads.empty() && std::ranges::all_of(threads, sleeps);
@@ -25,7 +25,7 @@ ProcessLook LookAt(pid_t pid) {
 
 bool HangWatch::Hangs(uint64_t calls) {
   constexpr int64_t kKernelCounts = 10;  // a tenth of kernel time counts
-  const ProcessLook look = LookAt(pid_);
+  const ProcessStatus look = LookAt(pid_);
   const int64_t work_ms = look.user_ms + look.system_ms / kKernelCounts;
   if (!began_ || calls != calls_ || !look.there) {
     began_ = true;

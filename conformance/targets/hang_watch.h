@@ -38,14 +38,14 @@ class HangWatch {
 };
 
 // What proc(5) shows of a process.
-struct ProcessLook {
+struct ProcessStatus {
   bool there = false;
   bool stopped = false;  // by a signal; nobody will continue it
   bool asleep = false;   // every thread sleeps, and none waits for a disk
   int64_t user_ms = 0;
   int64_t system_ms = 0;
 };
-[[nodiscard]] ProcessLook LookAt(pid_t pid);
+[[nodiscard]] ProcessStatus LookAt(pid_t pid);
 
 }  // namespace targets
 }  // namespace cmapsim

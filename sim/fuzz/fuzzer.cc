@@ -198,7 +198,7 @@ void Fuzzer::CheckWhatIsLeft() {
     const auto alone = [this] { return !host_.tasks().several(); };
     const Nanos until_ns = host_.Now() + target_.quiet_ns;
     host_.time().Expect(until_ns);
-    if (host_.waits().Until(until_ns, alone, "the end of its threads") != Woken::kReady)
+    if (host_.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
       Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
   }
   const std::string open = LeftOpen(host_.descriptors(), trace_.text());

@@ -34,7 +34,7 @@ extern "C" ssize_t qb_ipcc_sendv(void* connection, const iovec* parts, size_t co
   void* const caller = __builtin_return_address(0);
   static const auto real = [caller] {
     const AsHarness harness;
-    const Unnoticed unnoticed;
+    const UntimedCalls unnoticed;
     return reinterpret_cast<decltype(&qb_ipcc_sendv)>(FindFunction("qb_ipcc_sendv", caller));
   }();
   if (real == nullptr) return -ENOSYS;

@@ -85,7 +85,7 @@ NamedProgram& OwnProgram() {
 // The plan of a run that begins here has other faults.
 void ReachFunction() {
   if (!IsFirstProcess()) return;
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   const uint64_t plans = TheScenario().plans;
   CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kFunction));
   if (plans == TheScenario().plans) return;

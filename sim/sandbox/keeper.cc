@@ -55,7 +55,7 @@ void KeepUntilEnd(pid_t tenant, pid_t caller, int link) {
 
 // Returns only in its child. So the parent of a program is never process 1, which some daemons take
 // for a sign.
-void BecomeKeeper(Tenant tenant, NamespaceKind kind, int link) {
+void BecomeKeeper(SandboxPurpose tenant, NamespaceKind kind, int link) {
   // If the caller dies, SIGKILL ends a pid namespace with all in it, whatever the keeper is doing.
   // Without one the keeper must survive to end the processes itself.
   prctl(PR_SET_PDEATHSIG, HasOwnProcesses(kind) ? SIGKILL : SIGCHLD);
@@ -90,7 +90,7 @@ void BecomeKeeper(Tenant tenant, NamespaceKind kind, int link) {
   _exit(0);
 }
 
-ErrorOr<void> AwaitReady(Tenant tenant, const Sandbox& sandbox) {
+ErrorOr<void> AwaitReady(SandboxPurpose tenant, const Sandbox& sandbox) {
   const std::string proc_id = Hear(sandbox.link);
   if (!proc_id.empty() && HasOwnUsers(sandbox.namespaces)) {
     if (auto mapped = MapUsers(tenant, std::atoi(proc_id.c_str())); !mapped) return mapped;
@@ -100,7 +100,7 @@ ErrorOr<void> AwaitReady(Tenant tenant, const Sandbox& sandbox) {
   return Error(answer.empty() ? "the process in them ended" : answer);
 }
 
-ErrorOr<Sandbox> ForkInto(Tenant tenant, NamespaceKind kind) {
+ErrorOr<Sandbox> ForkInto(SandboxPurpose tenant, NamespaceKind kind) {
   std::array<int, 2> link;
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link.data()) != 0) {
     return SystemError("socketpair");
@@ -127,7 +127,7 @@ ErrorOr<Sandbox> ForkInto(Tenant tenant, NamespaceKind kind) {
 
 }  // namespace
 
-ErrorOr<Sandbox> ForkIntoSandbox(Tenant tenant, bool or_without) {
+ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose tenant, bool or_without) {
   std::string refusal;
   for (const NamespaceKind kind : KindsFor(tenant)) {
     auto sandbox = ForkInto(tenant, kind);

@@ -1,6 +1,6 @@
 // Makes a sandbox: a process in namespaces of its own (namespaces.h), below a keeper.
 //
-//   const auto sandbox = ForkIntoSandbox(Tenant::kProgram);
+//   const auto sandbox = ForkIntoSandbox(SandboxPurpose::kProgram);
 //   if (!sandbox) return Error(sandbox.error());       // "clone: Operation not permitted"
 //   if (sandbox->inside()) _exit(Work());
 //   const int status = AwaitSandbox(*sandbox);
@@ -31,7 +31,7 @@ struct Sandbox {
 
 // Returns twice, like fork(2). The caller must have one thread. `or_without`: if the machine
 // refuses namespaces, there is only the keeper.
-[[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(Tenant tenant, bool or_without = false);
+[[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose tenant, bool or_without = false);
 
 // Waits until all processes are gone. Returns the status of the one inside, as from wait.
 int AwaitSandbox(const Sandbox& sandbox);

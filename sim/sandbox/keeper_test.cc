@@ -29,7 +29,7 @@ bool RefuseNamespaces() {
 }
 
 // A process in a session of its own holds a pipe. If it stays, this never returns.
-std::string LeaveAnOrphan(Tenant tenant, bool has_namespaces, bool kill_caller) {
+std::string LeaveAnOrphan(SandboxPurpose tenant, bool has_namespaces, bool kill_caller) {
   std::array<int, 2> alive;
   if (pipe(alive.data()) != 0) return "no pipe";
   const pid_t caller = fork();
@@ -56,11 +56,12 @@ std::string LeaveAnOrphan(Tenant tenant, bool has_namespaces, bool kill_caller) 
 TEST(Keeper, EndsOrphansWhenTheTenantOrTheCallerEnds) {
   if (const auto missing = SandboxUnavailable()) GTEST_SKIP() << *missing;
   for (const bool kill_caller : {false, true}) {
-    for (const Tenant tenant : {Tenant::kProgram, Tenant::kDaemonInWorld, Tenant::kDaemon}) {
+    for (const SandboxPurpose tenant :
+         {SandboxPurpose::kProgram, SandboxPurpose::kDaemonInWorld, SandboxPurpose::kDaemon}) {
       EXPECT_EQ(LeaveAnOrphan(tenant, true, kill_caller), "");
     }
     const auto without = RunInSandbox([kill_caller] {
-      return RefuseNamespaces() ? LeaveAnOrphan(Tenant::kProgram, false, kill_caller) : "";
+      return RefuseNamespaces() ? LeaveAnOrphan(SandboxPurpose::kProgram, false, kill_caller) : "";
     });
     EXPECT_EQ(without.value_or("no sandbox"), "");
   }

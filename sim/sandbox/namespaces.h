@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace sandbox {
 
 // Whom a sandbox is for. All files that are not named here are the machine's.
-enum class Tenant {
+enum class SandboxPurpose {
   // A user's program, in a world or not. It keeps its user and group. /dev/shm shows only the
   // machine's directories and executable files that are not libqb's. Connections to corosync's
   // sockets in /run are refused.
@@ -36,17 +36,17 @@ enum class NamespaceKind {
 };
 
 // The best comes first. kNone is not among them.
-[[nodiscard]] std::vector<NamespaceKind> KindsFor(Tenant tenant);
+[[nodiscard]] std::vector<NamespaceKind> KindsFor(SandboxPurpose tenant);
 
 [[nodiscard]] int NamespaceFlags(NamespaceKind kind);  // of clone(2)
 [[nodiscard]] bool HasOwnUsers(NamespaceKind kind);
 [[nodiscard]] bool HasOwnProcesses(NamespaceKind kind);
 
 // Call this outside, for the process in a new user namespace. `proc_id` is its directory in /proc.
-[[nodiscard]] ErrorOr<void> MapUsers(Tenant tenant, pid_t proc_id);
+[[nodiscard]] ErrorOr<void> MapUsers(SandboxPurpose tenant, pid_t proc_id);
 
 // Call this in the new process, when its users are mapped.
-[[nodiscard]] ErrorOr<void> SetUpNamespaces(Tenant tenant, NamespaceKind kind);
+[[nodiscard]] ErrorOr<void> SetUpNamespaces(SandboxPurpose tenant, NamespaceKind kind);
 
 }  // namespace sandbox
 }  // namespace cmapsim

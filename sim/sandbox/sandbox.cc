@@ -58,14 +58,14 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
 
 // Sends the result of `body`, and ends the process.
 [[noreturn]] void AnswerFromInside(int answer, const std::function<std::string()>& body,
-                                   Tenant tenant) {
+                                   SandboxPurpose tenant) {
   const auto entered = EnterSandbox(tenant);
   _exit(WriteAll(answer, entered ? "." + body() : "!" + entered.error()) ? 0 : 1);
 }
 
 }  // namespace
 
-ErrorOr<void> EnterSandbox(Tenant tenant) {
+ErrorOr<void> EnterSandbox(SandboxPurpose tenant) {
   auto sandbox = ForkIntoSandbox(tenant);
   if (!sandbox) return Refused(sandbox.error());
   if (sandbox->inside()) {
@@ -76,12 +76,12 @@ ErrorOr<void> EnterSandbox(Tenant tenant) {
   EndLike(AwaitSandbox(*sandbox));
 }
 
-std::optional<std::string> SandboxUnavailable(Tenant tenant) {
+std::optional<std::string> SandboxUnavailable(SandboxPurpose tenant) {
   if (auto run = RunInSandbox([] { return std::string(); }, tenant); !run) return run.error();
   return std::nullopt;
 }
 
-ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body, Tenant tenant) {
+ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body, SandboxPurpose tenant) {
   std::array<int, 2> answer;
   if (pipe2(answer.data(), O_CLOEXEC) != 0) return Refused(SystemError("pipe").value());
   const pid_t pid = fork();

@@ -242,7 +242,7 @@ void PlannedService::Act(ServiceAction action) {
 }
 
 void PlannedService::CarryOut(const Step& step, int user) {
-  Surroundings* const around = options_.surroundings;
+  ServerEnvironment* const around = options_.surroundings;
   if (user < 0 || step.op == Op::kService) Trace(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
     if (user < 0) AwaitAnswers();

@@ -64,7 +64,7 @@ struct PlannedServiceOptions {
   bool has_plan_client = false;
   bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
   // Gets the results of the plan's steps and the injections of its faults, in place of `say`.
-  Surroundings* surroundings = nullptr;
+  ServerEnvironment* surroundings = nullptr;
   std::string spare_directory = {};  // for SpareRings
 };
 

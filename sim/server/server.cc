@@ -124,7 +124,7 @@ tl::expected<void, std::string> Server::Bind() {
   Watch(listener_, kListener, 0);
   Watch(signals_, kSignals, 0);
   if (options_.control >= 0) Watch(options_.control, kControl, 0);
-  if (Surroundings* const around = options_.surroundings) {
+  if (ServerEnvironment* const around = options_.surroundings) {
     faults_.OnInjection([around](size_t fault, int64_t nth) { around->OnInjection(fault, nth); });
   }
   // Count the descriptors that belong to no client: the inherited ones and those opened above.

@@ -62,7 +62,7 @@ struct ServerOptions {
   bool has_guest = false;          // as in PlannedServiceOptions
   bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
-  Surroundings* surroundings = nullptr;
+  ServerEnvironment* surroundings = nullptr;
   std::string spare_directory = {};  // for SpareRings
 };
 

@@ -17,9 +17,9 @@
 
 namespace cmapsim::server {
 
-class Surroundings {
+class ServerEnvironment {
  public:
-  virtual ~Surroundings() = default;
+  virtual ~ServerEnvironment() = default;
   // The fault with this index in the plan was injected, at the nth of what it counts.
   virtual void OnInjection(size_t fault, int64_t nth) = 0;
   // The service has come to the nth point that a fault of this kind can hit.

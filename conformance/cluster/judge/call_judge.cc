@@ -101,7 +101,9 @@ class CallJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCallJudge(Judging& all) { return std::make_unique<CallJudge>(all); }
+std::unique_ptr<EventJudge> MakeCallJudge(JudgeContext& all) {
+  return std::make_unique<CallJudge>(all);
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -350,7 +350,7 @@ class CommandJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCommandJudge(Judging& all) {
+std::unique_ptr<EventJudge> MakeCommandJudge(JudgeContext& all) {
   return std::make_unique<CommandJudge>(all);
 }
 

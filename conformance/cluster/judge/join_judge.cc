@@ -192,7 +192,9 @@ class JoinJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeJoinJudge(Judging& all) { return std::make_unique<JoinJudge>(all); }
+std::unique_ptr<EventJudge> MakeJoinJudge(JudgeContext& all) {
+  return std::make_unique<JoinJudge>(all);
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -126,7 +126,7 @@ struct ClusterCase {
 };
 
 // What all judges of one run share.
-struct Judging {
+struct JudgeContext {
   const ClusterCase given;
   ClusterTrace trace = {};
   RecoveryLog recoveries = {};
@@ -136,7 +136,7 @@ struct Judging {
 
 class EventJudge {
  public:
-  explicit EventJudge(Judging& all)
+  explicit EventJudge(JudgeContext& all)
       : case_(all.given),
         trace_(all.trace),
         recoveries_(all.recoveries),
@@ -179,7 +179,7 @@ class EventJudge {
   Verdicts& verdicts_;
 };
 
-using JudgeMaker = std::unique_ptr<EventJudge>(Judging& all);
+using JudgeMaker = std::unique_ptr<EventJudge>(JudgeContext& all);
 JudgeMaker MakeRealTimeJudge;  // which findings of a real run may have another cause
 JudgeMaker MakeMembersJudge;   // quorum and members
 JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)

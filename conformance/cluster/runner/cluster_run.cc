@@ -174,7 +174,8 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     builds.words += " --other-library-dir=" + ShellWord(other->libraries);
   builds.words += WritableWords();
   if (options.real_time) {
-    if (const auto why = SandboxUnavailable(Tenant::kCluster)) return Error("--real-time: " + *why);
+    if (const auto why = SandboxUnavailable(SandboxPurpose::kCluster))
+      return Error("--real-time: " + *why);
     builds.real_time = true;
     builds.has_coverage = false;
     builds.words += " --real-time";

@@ -25,12 +25,12 @@ int NodesToSpare(const Voting& voting, NodeSet all, NodeSet present) {
   });
   const int64_t expected =
       std::max(voting.expected(), voting.listed() + voting.features.device_votes);
-  Standing rest = {.members = present,
-                   .least = expected,
-                   .most = expected,
-                   .before = all,
-                   .was_quorate = true,
-                   .has_device = true};
+  MembershipFacts rest = {.members = present,
+                          .least = expected,
+                          .most = expected,
+                          .before = all,
+                          .was_quorate = true,
+                          .has_device = true};
   const auto is_quorate = [&] {
     return rest.members != 0 && DemandOn(voting, rest).value_or(Demand()).quorate;
   };

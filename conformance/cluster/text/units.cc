@@ -86,7 +86,7 @@ std::string ShareText(int64_t share) {
 }
 
 // For a function that needs nothing of the plan.
-auto Alone(auto function) {
+auto OtherThreadsPaused(auto function) {
   return [function](const auto& value, const auto& /*plan*/) { return function(value); };
 }
 
@@ -165,29 +165,31 @@ Unit<int64_t> Ring() {
 }
 
 Unit<int64_t> Share() {
-  return {"PERCENT", ZeroOrPattern("[0-9]{1,3}([.][0-9]{0,4})?%"), Alone(ReadShare),
-          Alone(ShareText)};
+  return {"PERCENT", ZeroOrPattern("[0-9]{1,3}([.][0-9]{0,4})?%"), OtherThreadsPaused(ReadShare),
+          OtherThreadsPaused(ShareText)};
 }
 
 Unit<int64_t> Rate() {
-  return {"RATE", R"({"type": "string", "pattern": "^[0-9]+[kmMG]bit$"})", Alone(ReadRate),
+  return {"RATE", R"({"type": "string", "pattern": "^[0-9]+[kmMG]bit$"})",
+          OtherThreadsPaused(ReadRate),
           [](int64_t bits, auto&) { return std::to_string(bits / 1000) + "kbit"; }};
 }
 
 Unit<Nanos> Duration() {
-  return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern), Alone(ReadTime),
-          Alone(FormatDuration)};
+  return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern),
+          OtherThreadsPaused(ReadTime), OtherThreadsPaused(FormatDuration)};
 }
 
 Unit<Nanos> Instant() { return {"DURATION", Duration().schema, ReadInstant, Duration().format}; }
 
 Unit<Nanos> Jump() {
-  return {"DURATION", ZeroOrPattern(std::string("[-+]?") + kDurationPattern), Alone(ReadJump),
+  return {"DURATION", ZeroOrPattern(std::string("[-+]?") + kDurationPattern),
+          OtherThreadsPaused(ReadJump),
           [](Nanos by, auto&) { return (by < 0 ? "-" : "") + FormatDuration(std::abs(by)); }};
 }
 
 Unit<bool> Truth() {
-  return {"true or false", R"({"type": "boolean"})", Alone(ReadBool),
+  return {"true or false", R"({"type": "boolean"})", OtherThreadsPaused(ReadBool),
           [](bool truth, auto&) { return truth ? "true" : "false"; }};
 }
 
@@ -216,7 +218,8 @@ Unit<NodeSet> Nodes(Among among) {
 
 Unit<std::string> Text(const std::string& form, std::string_view what) {
   return {form, R"({"type": ["string", "number", "boolean"]})",
-          [what](auto& node, auto&) { return ReadText(node, what); }, Alone(FormatScalar)};
+          [what](auto& node, auto&) { return ReadText(node, what); },
+          OtherThreadsPaused(FormatScalar)};
 }
 
 Unit<std::string> Sections() {
@@ -225,10 +228,12 @@ Unit<std::string> Sections() {
           [](auto& node, auto& in) {
             return ReadSections(node, in.text, !in.plan.steps.empty(), in.source.settings);
           },
-          Alone(FormatScalar)};
+          OtherThreadsPaused(FormatScalar)};
 }
 
-Unit<std::string> Calls() { return {"CALLS", kTextsSchema, Alone(ReadCalls), Alone(FormatScalar)}; }
+Unit<std::string> Calls() {
+  return {"CALLS", kTextsSchema, OtherThreadsPaused(ReadCalls), OtherThreadsPaused(FormatScalar)};
+}
 
 Unit<std::string> Group() {
   const auto read = [](const YamlNode& node) {
@@ -237,12 +242,14 @@ Unit<std::string> Group() {
       FailExpected(node, right);
     return name;
   };
-  return {"NAME", R"({"type": ["string", "number"]})", Alone(read), Alone(FormatScalar)};
+  return {"NAME", R"({"type": ["string", "number"]})", OtherThreadsPaused(read),
+          OtherThreadsPaused(FormatScalar)};
 }
 
 Unit<std::string> Part() {
   return {"NAME", R"({"type": "string"})",
-          [](auto& node, auto& in) { return ReadPart(node, in.plan); }, Alone(FormatScalar)};
+          [](auto& node, auto& in) { return ReadPart(node, in.plan); },
+          OtherThreadsPaused(FormatScalar)};
 }
 
 Unit<std::string> Operation() {
@@ -260,7 +267,7 @@ Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
       check(node.children.empty() ? node : node.children[i], texts[i]);
     return texts;
   };
-  return {"TEXTS", kTextsSchema, Alone(read), Alone(FormatScalars)};
+  return {"TEXTS", kTextsSchema, OtherThreadsPaused(read), OtherThreadsPaused(FormatScalars)};
 }
 
 Unit<std::vector<ClusterGlob>> Globs() {
@@ -281,7 +288,7 @@ Unit<std::vector<ClusterGlob>> Globs() {
     std::ranges::transform(globs, texts.begin(), &ClusterGlob::text);
     return FormatScalars(std::move(texts));
   };
-  return {"TEXTS", kTextsSchema, read, Alone(format)};
+  return {"TEXTS", kTextsSchema, read, OtherThreadsPaused(format)};
 }
 
 }  // namespace units

@@ -165,14 +165,14 @@ void WithServiceFault(Script& s) {
 }  // namespace
 
 void AddAnythingProperties(std::vector<Property>& out) {
-  const Adder add(out, "anything");
+  const PropertyAdder add(out, "anything");
   add("sequence", "any operations in any order, on up to four connections",
       {"cmap_set.returns", "cmap_get.value", "cmap_get.shortcuts.other_type", "cmap_iter_next.next",
        "cmap_dispatch.all", "cmap_track_add.notify_fn", "cmap_track_delete.removes"},
       &Sequence);
   add("faults", "any operations while the service is late or dies",
       {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &WithServiceFault, false);
-  const Adder add_in_world(out, "anything", /*real_time=*/false);
+  const PropertyAdder add_in_world(out, "anything", /*real_time=*/false);
   add_in_world("after-backlog", "any operations while up to 5,000 events are pending",
                {"cmap_set.returns", "cmap_dispatch.all", "cmap_track_add.notify_fn"},
                &AfterBacklog);

@@ -369,7 +369,7 @@ void Parameters(Script& s) {
 }  // namespace
 
 void AddBoundaryProperties(std::vector<Property>& out) {
-  const Adder add(out, "boundaries");
+  const PropertyAdder add(out, "boundaries");
   add("values", "each boundary of each type, by cmap_set and by the function for the type",
       {"cmap_set.returns", "cmap_get.value"}, &Values)
       .table = 2;

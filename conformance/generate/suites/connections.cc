@@ -103,7 +103,7 @@ void Many(Script& s) {
 }  // namespace
 
 void AddConnectionProperties(std::vector<Property>& out) {
-  const Adder add(out, "connections");
+  const PropertyAdder add(out, "connections");
   add("context", "each handle has the context that it was given last",
       {"cmap_context_set.returns", "cmap_context_set.untouched", "cmap_context_get.returns",
        "cmap_context_get.returns_context", "undocumented.context_unset"},

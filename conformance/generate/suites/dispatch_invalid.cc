@@ -66,7 +66,7 @@ void DispatchOnFinalized(Script& s) {
 }  // namespace
 
 void AddInvalidSituations(std::vector<Property>& out) {
-  const Adder add(out, "dispatch/invalid-type");
+  const PropertyAdder add(out, "dispatch/invalid-type");
   add("nothing-pending", "a dispatch type that there is not, where nothing is pending",
       {"cmap_dispatch.possible_types"}, &InvalidTypeNothingPending);
   add("events-pending", "a dispatch type that there is not, where events are pending",

@@ -51,7 +51,7 @@ void FinalizedHandle(Script& s) {
 }  // namespace
 
 void AddHandleProperties(std::vector<Property>& out) {
-  const Adder add(out, "lifecycle");
+  const PropertyAdder add(out, "lifecycle");
   add("bad-handle", "every function says so of a handle that never was one",
       {"cmap_finalize.bad_handle", "cmap_get.returns", "undocumented.invalid_handle"},
       &NeverAHandle);

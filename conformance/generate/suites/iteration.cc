@@ -165,7 +165,7 @@ void IterationServiceGone(Script& s) {
 }  // namespace
 
 void AddIterationProperties(std::vector<Property>& out) {
-  const Adder add(out, "iteration");
+  const PropertyAdder add(out, "iteration");
   const Clauses each = {
       "cmap_iter_init.returns",   "cmap_iter_init.prefix",   "cmap_iter_init.cmap_iter_handle",
       "cmap_iter_next.returns",   "cmap_iter_next.next",     "cmap_iter_next.type",

@@ -182,7 +182,7 @@ void ManyTimes(Script& s) {
 }  // namespace
 
 void AddLifecycleProperties(std::vector<Property>& out) {
-  const Adder add(out, "lifecycle");
+  const PropertyAdder add(out, "lifecycle");
   add("initialize/several", "several connections, each with its own events",
       {"cmap_initialize.returns", "cmap_initialize.connects", "cmap_initialize.several",
        "cmap_initialize.handle_identifies"},

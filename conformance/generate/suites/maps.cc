@@ -96,7 +96,7 @@ void CutOff(Script& s) {
 }  // namespace
 
 void AddMapProperties(std::vector<Property>& out) {
-  const Adder add(out, "maps");
+  const PropertyAdder add(out, "maps");
   add("apart", "the two maps have nothing of each other",
       {"cmap_initialize_map.returns", "cmap_initialize_map.connects", "cmap_initialize_map.several",
        "cmap_initialize_map.handle_identifies", "cmap_initialize_map.icmap",

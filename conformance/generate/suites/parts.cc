@@ -236,7 +236,7 @@ void Maps(Script& s) {
 }  // namespace
 
 void AddPartProperties(std::vector<Property>& out) {
-  const Adder add(out, "parts");
+  const PropertyAdder add(out, "parts");
   const Clauses characters = {"cmap_set.returns", "cmap_set.key_characters", "cmap_get.value",
                               "undocumented.set.key_characters"};
   add("characters/first", "each character as the first of a name", characters, &Characters<0>);

@@ -41,12 +41,12 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
 
 // Adds properties of one topic.
 //
-//   const Adder add(out, "values");
+//   const PropertyAdder add(out, "values");
 //   add("name", "sentence", {clauses}, &Write);
-class Adder {
+class PropertyAdder {
  public:
   // `real_time`: false if they need a virtual clock.
-  Adder(std::vector<Property>& out, std::string_view topic, bool real_time = true)
+  PropertyAdder(std::vector<Property>& out, std::string_view topic, bool real_time = true)
       : out_(out), topic_(topic), real_time_(real_time) {}
   Property& operator()(std::string_view name, std::string_view sentence, Clauses clauses,
                        void (*write)(Script&), bool live = true) const {

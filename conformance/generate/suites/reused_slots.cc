@@ -90,7 +90,7 @@ void ConnectionSlot(Script& s) {
 }  // namespace
 
 void AddReusedSlotProperties(std::vector<Property>& out) {
-  const Adder add(out, "reused-slot");
+  const PropertyAdder add(out, "reused-slot");
   add("tracker", "a new tracker follows a deleted one whose events are pending",
       {"cmap_track_delete.removes", "cmap_track_delete.bad_handle", "cmap_track_add.notify_fn"},
       &TrackerSlot);

@@ -88,9 +88,9 @@ void AddRudeProperties(std::vector<Property>& out) {
                  CallbackClauses(), &CallsInCallbacks, {.promise = Promise::kNone});
   AddForEachMode(out, "high-descriptors", "all descriptors are above 1,024", CallbackClauses(),
                  &HighDescriptors, {.promise = Promise::kNone});
-  Adder(out, "connections")("fork", "a child of the client exits while connections are open",
-                            {"cmap_dispatch.one", "cmap_set.returns", "cmap_iter_next.next"},
-                            &Forks);
+  PropertyAdder(out, "connections")(
+      "fork", "a child of the client exits while connections are open",
+      {"cmap_dispatch.one", "cmap_set.returns", "cmap_iter_next.next"}, &Forks);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 2;
     out[i].gets_faults = false;

@@ -302,7 +302,7 @@ const std::vector<Property>& EnumeratedProperties() {
     for (Property& property : all) {
       property.small_plans = std::bind_front(&suite::small::DispatchPlans, property.mode);
     }
-    const suite::Adder add(all, "enumerated");
+    const suite::PropertyAdder add(all, "enumerated");
     for (const suite::small::Request& request : suite::small::Requests()) {
       add(request.name, "each fault is injected at each place of " + request.function,
           {request.function + ".returns"}, nullptr)

@@ -127,7 +127,7 @@ void Told(Script& s) {
 }  // namespace
 
 void AddStatisticsProperties(std::vector<Property>& out) {
-  const Adder add(out, "statistics");
+  const PropertyAdder add(out, "statistics");
   add("listed", "the statistics that the page lists are there, and cannot be changed",
       {"cmap_keys.stats.srp", "cmap_keys.stats.knet", "cmap_keys.stats.knet.retries",
        "cmap_keys.stats.ipcs", "cmap_keys.stats.read_only", "undocumented.stats_types"},

@@ -186,7 +186,7 @@ void FaultsInSeveralTasks(Script& s) {
 }  // namespace
 
 void AddThreadProperties(std::vector<Property>& out) {
-  const Adder add(out, "threads", /*real_time=*/false);
+  const PropertyAdder add(out, "threads", /*real_time=*/false);
   add("one-handle", "several tasks make requests over one handle: some order explains them",
       {"cmap_set.returns", "cmap_get.returns"}, &OneHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
@@ -215,7 +215,7 @@ void AddThreadProperties(std::vector<Property>& out) {
 }
 
 void AddFaultProperties(std::vector<Property>& out) {
-  const Adder add(out, "faults", /*real_time=*/false);
+  const PropertyAdder add(out, "faults", /*real_time=*/false);
   const Clauses clauses = {"cmap_initialize.returns", "cmap_set.returns"};
   add("one-task",
       "faults in between: what is seen afterwards is explained by what the calls may have done",

@@ -135,7 +135,7 @@ void TrackingServiceGone(Script& s) {
 }  // namespace
 
 void AddTrackingProperties(std::vector<Property>& out) {
-  const Adder add(out, "tracking");
+  const PropertyAdder add(out, "tracking");
   add("masks", "each mask reports just the events that it asks for",
       CallbackClauses({"cmap_track_add.track_type.add", "cmap_track_add.track_type.delete",
                        "cmap_track_add.track_type.modify", "cmap_track_add.track_type.prefix",

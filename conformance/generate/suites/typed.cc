@@ -113,7 +113,7 @@ Clauses EachShortcut(std::string_view page, Clauses more) {
 }  // namespace
 
 void AddTypedProperties(std::vector<Property>& out) {
-  const Adder add(out, "typed");
+  const PropertyAdder add(out, "typed");
   add("round-trip", "each function for one type stores and gives that type",
       EachShortcut("cmap_set", EachShortcut("cmap_get", {"cmap_get.value", "cmap_get.not_exist",
                                                          "cmap_get.shortcuts.other_type"})),

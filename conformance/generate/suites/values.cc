@@ -240,7 +240,7 @@ Clauses OfEachType(std::string_view page, uint32_t count, Clauses more) {
 }  // namespace
 
 void AddValueProperties(std::vector<Property>& out) {
-  const Adder add(out, "values");
+  const PropertyAdder add(out, "values");
   add("round-trip", "what is set comes back: type, length and bytes, into buffers of any size",
       {"cmap_set.returns", "cmap_set.stores", "cmap_set.handle", "cmap_get.returns",
        "cmap_get.value", "cmap_get.no_value", "cmap_get.type.null", "cmap_get.length_checked",

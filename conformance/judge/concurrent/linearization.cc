@@ -107,11 +107,11 @@ bool Linearization::Apply(const Operation& operation) {
 }
 
 bool Linearization::ApplyChange(const Operation& operation) {
-  const Objection objection = map_.ObjectionTo(*operation.step);
+  const RefusalReason objection = map_.ObjectionTo(*operation.step);
   if (!operation.Ok()) {
     const bool absent = operation.result == "CS_ERR_NOT_EXIST";
-    if (absent && objection == Objection::kUnknown) map_.Learn(*operation.step->key, {});
-    return objection != Objection::kNone;
+    if (absent && objection == RefusalReason::kUnknown) map_.Learn(*operation.step->key, {});
+    return objection != RefusalReason::kNone;
   }
   if (HasToFail(objection)) return false;
   Change(operation);

@@ -154,25 +154,25 @@ bool LacksArgument(const Step& step) {
   return !step.key || (EffectOf(step.op) == OpEffect::kSets && !step.value);
 }
 
-Objection MapModel::ObjectionTo(const Step& step) const {
+RefusalReason MapModel::ObjectionTo(const Step& step) const {
   const bool sets = EffectOf(step.op) == OpEffect::kSets;
-  if (LacksArgument(step)) return Objection::kNull;
+  if (LacksArgument(step)) return RefusalReason::kNull;
   const std::string& key = *step.key;
-  if (IsReadOnly(key)) return Objection::kReadOnly;
-  if (sets && !KeyLengthFits(key)) return Objection::kLength;
-  if (sets && !KeyCharactersFit(key)) return Objection::kCharacters;
-  if (sets && !ValueFits(*step.value)) return Objection::kValue;
+  if (IsReadOnly(key)) return RefusalReason::kReadOnly;
+  if (sets && !KeyLengthFits(key)) return RefusalReason::kLength;
+  if (sets && !KeyCharactersFit(key)) return RefusalReason::kCharacters;
+  if (sets && !ValueFits(*step.value)) return RefusalReason::kValue;
   const Entry& entry = Find(key);
   const bool unknown = entry.presence == Presence::kUnknown || IsDoubtful(key);
-  if (unknown && (!sets || IsServiceKey(key))) return Objection::kUnknown;
-  if (sets) return Objection::kNone;
+  if (unknown && (!sets || IsServiceKey(key))) return RefusalReason::kUnknown;
+  if (sets) return RefusalReason::kNone;
   if (entry.presence == Presence::kAbsent) {
-    return KeyLengthFits(key) && KeyCharactersFit(key) ? Objection::kNotExist
-                                                       : Objection::kUnusualName;
+    return KeyLengthFits(key) && KeyCharactersFit(key) ? RefusalReason::kNotExist
+                                                       : RefusalReason::kUnusualName;
   }
   const bool counts = EffectOf(step.op) == OpEffect::kCounts;
-  return counts && entry.value && !IsIntegerType(entry.value->type) ? Objection::kNotInteger
-                                                                    : Objection::kNone;
+  return counts && entry.value && !IsIntegerType(entry.value->type) ? RefusalReason::kNotInteger
+                                                                    : RefusalReason::kNone;
 }
 
 KeyChange MapModel::Carry(const Step& step) {

@@ -69,7 +69,7 @@ struct KeyChange {
 };
 
 // Why a call that changes a key may fail, or must fail.
-enum class Objection : uint8_t {
+enum class RefusalReason : uint8_t {
   kNone,  // the call must succeed
   // The call may succeed or fail.
   kValue,    // its length does not fit its type, or the map has no room for it
@@ -83,8 +83,8 @@ enum class Objection : uint8_t {
   kUnusualName,  // the key does not exist, and no key can have this name
   kNotInteger,
 };
-[[nodiscard]] constexpr bool HasToFail(Objection objection) {
-  return objection >= Objection::kNull;
+[[nodiscard]] constexpr bool HasToFail(RefusalReason objection) {
+  return objection >= RefusalReason::kNull;
 }
 
 // Tells whether the key, or the value to set, is NULL.
@@ -132,7 +132,7 @@ class MapModel {
   [[nodiscard]] bool MayHoldOthers(std::string_view prefix) const;
 
   // Returns why the step, which changes a key, may fail or must fail.
-  [[nodiscard]] Objection ObjectionTo(const Step& step) const;
+  [[nodiscard]] RefusalReason ObjectionTo(const Step& step) const;
   // Applies a successful step, and returns the change. Requires a key and, for a set, a value.
   KeyChange Carry(const Step& step);
   void NoteCause(const Step& step) { entries_[*step.key].cause = &step; }

@@ -39,7 +39,7 @@ void ServiceModel::Carried(ServiceAction action) {
   stopped_ = action == ServiceAction::kStop && !dead_;
 }
 
-void ServiceModel::UnderWay(ServiceAction action, int32_t delta) {
+void ServiceModel::PendingStep(ServiceAction action, int32_t delta) {
   if (action == ServiceAction::kKill) kills_under_way_ += delta;
   if (action == ServiceAction::kStop) stops_under_way_ += delta;
 }

@@ -30,7 +30,7 @@ class ServiceModel {
   void Carried(ServiceAction action);
   // In a live run, a step of the service is now in flight (`delta` 1) or no longer (-1). It can
   // take effect at any time in between.
-  void UnderWay(ServiceAction action, int32_t delta);
+  void PendingStep(ServiceAction action, int32_t delta);
 
   [[nodiscard]] bool SurelyDead() const { return dead_; }
   [[nodiscard]] bool PerhapsDead() const { return dead_ || kills_under_way_ > 0; }

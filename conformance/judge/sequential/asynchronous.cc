@@ -17,10 +17,11 @@ namespace {
 bool ChangesKey(const Step& step) { return step.key && cmapsim::ChangesKey(step.op); }
 
 auto FindUnderWay(RunState& state, const Step& step) {
-  return std::ranges::find_if(state.under_way, [&](const UnderWay& u) { return u.step == &step; });
+  return std::ranges::find_if(state.under_way,
+                              [&](const PendingStep& u) { return u.step == &step; });
 }
 
-void Commit(RunState& state, UnderWay& under_way, Nanos now_ns, Nanos due_ns) {
+void Commit(RunState& state, PendingStep& under_way, Nanos now_ns, Nanos due_ns) {
   under_way.committed = true;
   under_way.change = state.Change(*under_way.step, now_ns);
   if (under_way.change) state.delivery.MadeSince(under_way.change, under_way.since, due_ns);
@@ -30,7 +31,7 @@ void Commit(RunState& state, UnderWay& under_way, Nanos now_ns, Nanos due_ns) {
 
 void BeginUnderWay(RunState& state, const Step& step) {
   if (FindUnderWay(state, step) != state.under_way.end()) return;
-  if (step.op == Op::kService) state.service.UnderWay(step.action, 1);
+  if (step.op == Op::kService) state.service.PendingStep(step.action, 1);
   NoteRace(state, step);
   state.under_way.push_back({.step = &step, .since = state.delivery.changes().next()});
 }
@@ -38,7 +39,7 @@ void BeginUnderWay(RunState& state, const Step& step) {
 bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns) {
   const auto at = FindUnderWay(state, step);
   if (at == state.under_way.end()) return false;
-  if (step.op == Op::kService) state.service.UnderWay(step.action, -1);
+  if (step.op == Op::kService) state.service.PendingStep(step.action, -1);
   if (succeeded && ChangesKey(step)) {
     const Nanos due_ns =
         state.delivery.DueOf(now_ns, static_cast<int64_t>(state.delivery.events().next().number()));
@@ -53,7 +54,7 @@ bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns
 }
 
 bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns) {
-  for (UnderWay& u : state.under_way) {
+  for (PendingStep& u : state.under_way) {
     if (u.committed || !ChangesKey(*u.step) || (u.step->value && !ValueFits(*u.step->value)))
       continue;
     // Applies the step to a copy of the map, to see whether the callback reports its change.
@@ -66,7 +67,7 @@ bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns) {
 
 void NoteRace(RunState& state, const Step& step) {
   if (!ChangesKey(step)) return;
-  if (std::ranges::any_of(state.under_way, [&](const UnderWay& u) {
+  if (std::ranges::any_of(state.under_way, [&](const PendingStep& u) {
         return u.step != &step && ChangesKey(*u.step) && u.step->key == step.key;
       })) {
     state.map.Doubt(*step.key);

@@ -48,7 +48,7 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
     return call.DepartsWith("cmap_track_add.callback.unset_fields", "type is not 0",
                             fmt::format("the value is unset, but was {}", got), situation);
   }
-  const About about(call, TypeOf(expected));
+  const ScopedPart about(call, TypeOf(expected));
   const std::string_view difference = Difference(expected, WithoutData(got));
   if (!difference.empty()) {
     return call.Departs(clause_id, difference, fmt::format("expected {}, got {}", expected, got));
@@ -101,7 +101,7 @@ void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
                     const MapChange& change) {
   call.Conforms("cmap_track_add.notify_fn", kCalled);
   if (change.event != 0) {
-    const About about(call, t.IsPrefix() ? "a prefix" : "a key");
+    const ScopedPart about(call, t.IsPrefix() ? "a prefix" : "a key");
     call.Conforms(EventClause(change.event), kCalled);
   }
   const bool by_prefix = t.IsPrefix() && change.name != t.key;

@@ -57,7 +57,7 @@ void JudgeKeyType(const RunState& state, const Call& call, const std::string& ke
     call.Departs(id, "another", fmt::format("expected {} of {}, got {}", expected, key, got));
   };
   const std::string_view type = ValueTypeName(entry.value->type);
-  const About about(call, type);
+  const ScopedPart about(call, type);
   if (!call.step->null_type) judge("cmap_iter_next.type", type, call.Output("type"));
   if (call.step->null_value_len) return;
   judge("cmap_iter_next.value_len", std::to_string(entry.value->bytes.size()), call.Output("len"));
@@ -77,7 +77,7 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   const std::string text(call.Output("key"));
   const std::string key = ParseTraceKey(text).value_or(text);
   const SituationId excuse = Excuse(state, iterator);
-  const About about(call, "the configuration");
+  const ScopedPart about(call, "the configuration");
   if (!key.starts_with(iterator.prefix)) {
     call.DepartsWith("cmap_iter_init.prefix", "a key without the prefix", text, excuse);
   } else {

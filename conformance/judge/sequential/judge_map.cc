@@ -150,11 +150,11 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
   CreditValue(call, entry);
   {
     const std::string part = ValuePart(held.type, held.bytes);
-    const About about(call, part);
+    const ScopedPart about(call, part);
     call.Conforms("cmap_get.value", "as stored");
   }
   if (suspect != "cmap_get.value") {
-    const About about(call, ValueTypeName(held.type));
+    const ScopedPart about(call, ValueTypeName(held.type));
     call.Conforms(suspect, "as stored");
   }
   if (!call.step->buffer_size) call.Conforms("cmap_get.no_value", "length and type");
@@ -189,7 +189,7 @@ void JudgeGetOfAbsent(const Call& call, const MapModel::Entry& entry) {
 void JudgeShortBuffer(const Call& call, size_t length) {
   const uint32_t size = *call.step->buffer_size;
   const SituationId situation = size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual;
-  const About about(call, BufferPart(size, length));
+  const ScopedPart about(call, BufferPart(size, length));
   if (call.result == kInvalidParam) {
     call.Conforms(FunctionClauses(Op::kGet).returns, "an error", situation);
   }
@@ -203,7 +203,7 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   const std::string_view setter = ShortcutThatSet(entry);
   if (entry.value->type != type) {
     const std::string part = TypesPart(entry.value->type, type);
-    const About about(call, part);
+    const ScopedPart about(call, part);
     return call.Expects("cmap_get.shortcuts.other_type", "CS_ERR_INVALID_PARAM", call.result);
   }
   // The trace does not show whether the shortcut that set the value or the one that got it was
@@ -245,42 +245,42 @@ void JudgeChange(RunState& state, const Call& call) {
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   if (JudgedWithoutService(state, call)) return;
   NoteRace(state, step);
-  const Objection objection = state.map.ObjectionTo(step);
+  const RefusalReason objection = state.map.ObjectionTo(step);
   const MapModel::Entry& entry = state.map.Find(*step.key);
   switch (objection) {
-    case Objection::kNone:
+    case RefusalReason::kNone:
       JudgeDueChange(call, entry);
       break;
-    case Objection::kReadOnly:
+    case RefusalReason::kReadOnly:
       call.Expects(row.read_only, "CS_ERR_ACCESS", call.result);
       break;
-    case Objection::kLength:
+    case RefusalReason::kLength:
       call.Expects("cmap_set.key_length", "CS_ERR_NAME_TOO_LONG", call.result);
       break;
-    case Objection::kNotExist:
-    case Objection::kUnusualName:
+    case RefusalReason::kNotExist:
+    case RefusalReason::kUnusualName:
       JudgeAbsentKey(call);
       break;
-    case Objection::kCharacters:
+    case RefusalReason::kCharacters:
       JudgeOpen(call, "cmap_set.key_characters", "undocumented.set.key_characters");
       break;
-    case Objection::kValue:
+    case RefusalReason::kValue:
       JudgeOpen(call, {}, "undocumented.set.value_length", ValueProblem(*step.value));
       break;
-    case Objection::kNotInteger: {
-      const About about(call, ValueTypeName(entry.value->type));
+    case RefusalReason::kNotInteger: {
+      const ScopedPart about(call, ValueTypeName(entry.value->type));
       JudgeOpen(call, step.op == Op::kInc ? "cmap_inc.types" : "cmap_dec.types",
                 "undocumented.adjust.not_an_integer", InFunction(step.op));
       break;
     }
-    case Objection::kUnknown:
-    case Objection::kNull:
+    case RefusalReason::kUnknown:
+    case RefusalReason::kNull:
       break;
   }
   if (!call.Ok()) return;
   // After a call that should have been refused, it is unknown what the map holds.
-  if (objection == Objection::kReadOnly || objection == Objection::kLength ||
-      objection == Objection::kNotExist) {
+  if (objection == RefusalReason::kReadOnly || objection == RefusalReason::kLength ||
+      objection == RefusalReason::kNotExist) {
     return state.map.Forget(*step.key);
   }
   state.Change(step, call.outputs->at_ns);
@@ -303,7 +303,7 @@ void JudgeGet(RunState& state, const Call& call) {
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   if (JudgedWithoutService(state, call)) return;
   const bool changing = std::any_of(state.under_way.begin(), state.under_way.end(),
-                                    [&](const UnderWay& u) { return u.step->key == step.key; });
+                                    [&](const PendingStep& u) { return u.step->key == step.key; });
   if (changing || state.map.IsDoubtful(*step.key)) return;
   const MapModel::Entry& entry = state.map.Find(*step.key);
   if (entry.presence == MapModel::Presence::kAbsent) return JudgeGetOfAbsent(call, entry);

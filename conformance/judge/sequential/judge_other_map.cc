@@ -33,7 +33,7 @@ std::string_view ClauseOf(const Statistic& statistic) {
 }
 
 void JudgePresence(const Call& call, const Statistic& statistic, bool there, std::string_view key) {
-  const About about(call, statistic.name);
+  const ScopedPart about(call, statistic.name);
   if (there) return call.Conforms(ClauseOf(statistic), "there");
   call.Departs(ClauseOf(statistic), "missing",
                fmt::format("expected the statistic {} in {}", statistic.name, key));
@@ -65,7 +65,7 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   if (const Statistic* const known = FindStatistic(key)) RecordType(call, *known);
   Iterator* const iterator = SteadyIterator(state, call);
   if (iterator == nullptr) return;
-  const About about(call, "the statistics");
+  const ScopedPart about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
   if (again && !key.starts_with(kConnectionStatistics)) {
     call.DepartsWith("cmap_iter_next.next", "a key twice", key);
@@ -111,7 +111,7 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
   const auto change =
       state.connection_counts.Read(key, number, {open, std::ssize(state.connections) - open});
   if (!change || change->expected == 0 || !HasOnlyOwnConnections(state)) return;
-  const About about(call, FindStatistic(key)->name);
+  const ScopedPart about(call, FindStatistic(key)->name);
   if (change->found == change->expected)
     return call.Conforms("cmap_keys.stats.ipcs", change->expected > 0 ? "rises" : "falls");
   call.Departs(
@@ -136,7 +136,7 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   JudgeConnectionCount(state, call, *number);
   const auto cleared = state.cleared_statistics.Read(key, *number);
   if (!cleared || state.injected) return;
-  const About about(call, cleared->what);
+  const ScopedPart about(call, cleared->what);
   if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
   call.DepartsWith("cmap_keys.stats.clear", "not cleared",
                    fmt::format("{} was {} before {}{} was set, and is now {}", key, cleared->before,
@@ -148,7 +148,7 @@ void JudgeClearing(RunState& state, const Call& call) {
   const auto names = ClearableStatistics();
   const auto known = std::find(names.begin(), names.end(), what);
   if (known == names.end() || !call.step->value) return;
-  const About about(call, *known);
+  const ScopedPart about(call, *known);
   call.Expects("cmap_keys.stats.clear", "CS_OK", call.result);
   if (!call.Ok()) return;
   state.cleared_statistics.Clear(*known);
@@ -166,7 +166,7 @@ void JudgeStatisticChange(RunState& state, const Call& call) {
   // Errors other than CS_ERR_ACCESS also leave the statistic unchanged, so they do not break the
   // clause that it is read-only.
   if (!call.Ok() && call.result != "CS_ERR_ACCESS") return;
-  const About about(call, FunctionClauses(step.op).function);
+  const ScopedPart about(call, FunctionClauses(step.op).function);
   call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", call.result);
 }
 
@@ -187,7 +187,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection->map != kStatistics || JudgedWithoutService(state, call)) return;
   const bool own = step.key && step.key->starts_with(kStatsPrefix);
-  const About about(call, step.op == Op::kIterNext ? "an iteration" : "a key");
+  const ScopedPart about(call, step.op == Op::kIterNext ? "an iteration" : "a key");
   if (call.Ok()) NoteConnection(call);
   switch (EffectOf(step.op)) {
     case OpEffect::kIterates: {
@@ -240,7 +240,7 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   const News news = word == "ADD" ? News::kCame : News::kWent;
   watches.ToldKey(call.connection, news, key);
   if (!watches.Told(call.connection, news)) return;
-  const About about(call, word);
+  const ScopedPart about(call, word);
   call.Conforms("cmap_keys.stats.tracked_prefix", "called");
 }
 
@@ -250,7 +250,7 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
   if (!all || call.perhaps_dead || call.perhaps_stopped || call.finalized) return;
   for (const News news : watches.TakeOwed(call.connection, call.begun_ns)) {
     const bool key = news == News::kChanged;
-    const About about(call, news == News::kCame ? "ADD" : "DELETE");
+    const ScopedPart about(call, news == News::kCame ? "ADD" : "DELETE");
     call.DepartsWith(
         key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix", "not called",
         key ? "a connection was closed, and the tracker of the count was not notified"
@@ -258,7 +258,7 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
   }
   const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
   if (left.empty()) return;
-  const About about(call, "DELETE");
+  const ScopedPart about(call, "DELETE");
   call.DepartsWith("cmap_keys.stats.tracked_prefix", "not called",
                    "a connection went, and the tracker of the prefix was not notified of " + left);
 }

@@ -33,7 +33,7 @@ namespace cmapsim {
 inline namespace judge {
 
 // An asynchronous step of the peer or the service that is in flight (live only).
-struct UnderWay {
+struct PendingStep {
   const Step* step = nullptr;
   Index<MapChange> since = {};   // the first change after the client reached the step
   Index<MapChange> change = {};  // the change that it made, once something showed it
@@ -82,7 +82,7 @@ struct RunState {
   Delivery delivery;
   LostEvents lost;
   std::vector<Call> calls;  // open calls, the innermost last
-  std::vector<UnderWay> under_way;
+  std::vector<PendingStep> under_way;
   std::set<int32_t> failed_trackers;  // slots whose last track_add failed
   std::set<int32_t> unknown_handles;  // slots of connections whose last initialize failed
   bool long_name_given = false;       // a call got a too long name, and may leak its connection

@@ -52,7 +52,7 @@ void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
   if (further.empty()) return;
   const std::vector<FurtherRun> surplus =
       sum.share.needs_further ? TakeSurplus(further) : std::exchange(further, {});
-  Swept change;
+  SweepResult change;
   change.singles.points = std::ranges::count(further, true, &FurtherRun::is_own_point);
   change.singles.faults = change.singles.runs = change.singles.taken = -std::ssize(surplus);
   AddCounts(CountsOfSweep(change, /*not_in_sample=*/0), sum.counts);

@@ -113,7 +113,7 @@ void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSea
   }
 }
 
-NamedCounts CountsOfSweep(const Swept& swept, int64_t not_in_sample) {
+NamedCounts CountsOfSweep(const SweepResult& swept, int64_t not_in_sample) {
   return {
       {"points", swept.singles.points}, {"faults", swept.singles.faults},
       {"not_in_sample", not_in_sample}, {"runs", swept.singles.runs},

@@ -26,7 +26,7 @@ void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
 void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search);
 // Records the findings and the share of a library's sweep.
 void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search);
-[[nodiscard]] NamedCounts CountsOfSweep(const Swept& swept, int64_t not_in_sample);
+[[nodiscard]] NamedCounts CountsOfSweep(const SweepResult& swept, int64_t not_in_sample);
 
 // 0 if there is no such count.
 [[nodiscard]] int64_t CountIn(const NamedCounts& counts, std::string_view name);

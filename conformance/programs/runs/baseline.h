@@ -64,9 +64,9 @@ struct Baseline {
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
   bool waits = false;               // not even the signal ends the program
   std::optional<Life> daemon;       // only for a daemon: its life until the signal
-  std::vector<FirstCallAtSite> places;           // call sites; only a sweep finds them
-  Likeness likeness = Likeness::kLoopsOverKeys;  // which points are skipped as alike
-  std::vector<std::string> told;                 // notes for the user
+  std::vector<FirstCallAtSite> places;  // call sites; only a sweep finds them
+  PointSimilarity likeness = PointSimilarity::kLoopsOverKeys;  // which points are skipped as alike
+  std::vector<std::string> told;                               // notes for the user
 
   // Returns the lines of a run's standard output and files, without what is ignored.
   [[nodiscard]] LineCounts OutputLines(const ProgramOutcome& one) const {

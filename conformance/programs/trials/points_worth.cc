@@ -24,9 +24,11 @@ bool IsOften(int64_t count) { return count >= static_cast<int64_t>(kFew); }
 
 }  // namespace
 
-AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts, Likeness likeness) {
-  if (likeness == Likeness::kNone) return;
-  Read(trace, likeness == Likeness::kLoopsOverKeys ? LoopRolesIn(trace) : std::vector<LoopRole>());
+AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts,
+                         PointSimilarity likeness) {
+  if (likeness == PointSimilarity::kNone) return;
+  Read(trace,
+       likeness == PointSimilarity::kLoopsOverKeys ? LoopRolesIn(trace) : std::vector<LoopRole>());
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     if (points_[i].empty() && IsOften(counts.calls[i])) points_[i] = Sampled(counts.calls[i]);
   }

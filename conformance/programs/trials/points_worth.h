@@ -17,12 +17,12 @@ namespace cmapsim {
 inline namespace programs {
 
 // Which points count as alike. Each value includes the one before it.
-enum class Likeness : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
+enum class PointSimilarity : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
 
 // Finds fault points of a long run that are like earlier ones. A program that looks for events each
 // second repeats the same calls thousands of times.
 //
-//   const AlikePoints alike(baseline.run.trace, counts, Likeness::kLoopsOverKeys);
+//   const AlikePoints alike(baseline.run.trace, counts, PointSimilarity::kLoopsOverKeys);
 //   if (alike.Has(fault)) ...      // the same fault is injected at two points like this one
 //
 // Two points are alike if the calls before them were the same, with outcomes of the same kind. The
@@ -34,7 +34,7 @@ enum class Likeness : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
 // other keys get one error of the service.
 class AlikePoints {
  public:
-  AlikePoints(std::string_view trace, const Occurrences& counts, Likeness likeness);
+  AlikePoints(std::string_view trace, const Occurrences& counts, PointSimilarity likeness);
   [[nodiscard]] bool Has(const Fault& fault) const;
   // Gives all faults to this call, and in a loop over keys to the whole libcmap call around it.
   void Keep(LibcCall call, int64_t nth);

@@ -137,7 +137,7 @@ std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& af
   FaultChoice choice;
   choice.robustness = unfair;
   choice.wrong_service = unfair;
-  const MetWaits waits(baseline.run.trace);
+  const FaultWaits waits(baseline.run.trace);
   std::vector<Trial> trials;
   for (Fault& fault : FaultsAfter(after, until, choice)) {
     if ((!unfair && !IsFair(fault)) || alike.Has(fault)) continue;

@@ -79,7 +79,7 @@ Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos q
   return {{*told}, {ChangeAt(std::string(kNobodysKey), value, wait.begin_ns + quiet_ns)}};
 }
 
-MetWaits::MetWaits(std::string_view trace) {
+FaultWaits::FaultWaits(std::string_view trace) {
   std::vector<Nanos>* answers = nullptr;  // the list whose last answer the program awaits
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
@@ -95,7 +95,7 @@ MetWaits::MetWaits(std::string_view trace) {
   }
 }
 
-Nanos MetWaits::For(const Fault& fault) const {
+Nanos FaultWaits::For(const Fault& fault) const {
   const FaultRow& row = RowOf(fault.kind);
   if (!row.Takes(FaultField::kDelay) || fault.nth < 1) return 0;
   if (row.counts != FaultCounts::kConnections && row.counts != FaultCounts::kRequests) return 0;

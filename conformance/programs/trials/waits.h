@@ -45,11 +45,11 @@ struct Wait {
 
 // Finds how long a program waits for an answer of the service before it gives up.
 //
-//   const MetWaits waits(baseline.run.trace);
+//   const FaultWaits waits(baseline.run.trace);
 //   waits.For(fault)      // the program waits 10 s for the answer that this fault delays
-class MetWaits {
+class FaultWaits {
  public:
-  explicit MetWaits(std::string_view trace);
+  explicit FaultWaits(std::string_view trace);
   // 0: the program waits as long as it takes, or the fault delays no answer.
   [[nodiscard]] Nanos For(const Fault& fault) const;
 

@@ -129,7 +129,7 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
 
 // A daemon that starts waits busily for its own timers, so its work must take time.
 ErrorOr<void> LiveCase::StartDaemon() {
-  const FreeWork costs(false);
+  const ZeroCostCalls costs(false);
   const Aside as_client(false);
   return daemon_.Start();
 }

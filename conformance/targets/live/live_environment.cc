@@ -127,7 +127,7 @@ void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
   const Doing doing(state_, LiveActivity::kAwaitingWorker);
   const Aside aside;
-  const Alone alone;
+  const OtherThreadsPaused alone;
   std::string message(1, step.after_ns ? 'L' : 'N');
   message.append(reinterpret_cast<const char*>(&step.id), sizeof step.id);
   if (step.after_ns) {

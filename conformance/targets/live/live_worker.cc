@@ -226,7 +226,7 @@ class Worker {
     if (!std::exchange(is_new_, false) && in_world && needs_new && !case_.HasLostDaemon()) {
       return Next::kNewWorldAnswers;
     }
-    const FreeWork free_work(true);
+    const ZeroCostCalls free_work(true);
     const Aside aside;
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
     // The command judges the trace while this process restores the daemon. The next case notices if
@@ -279,7 +279,7 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   Worker worker(options, *static_cast<SharedState*>(trace), *new (state) LiveState, log_fd);
   const auto ready = worker.Start();
   if (!ready) return Refuse(control, ready.error());
-  const WorldSuccession worlds(options.succession_fd);
+  const WorldSequence worlds(options.succession_fd);
   const std::optional<std::string> left = options.daemon.in_world ? worlds.Arrive() : std::nullopt;
   if (!left && !control.Send("R" + *ready + worker.Lacks())) return 1;
   for (std::string request = left.value_or(""); !request.empty() || control.Receive(request);
@@ -314,7 +314,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   const std::filesystem::path self = OwnProgram();
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
-  if (const auto entered = EnterSandbox(Tenant::kDaemonInWorld); !entered) {
+  if (const auto entered = EnterSandbox(SandboxPurpose::kDaemonInWorld); !entered) {
     return Refuse(control, entered.error());
   }
   WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());

@@ -59,7 +59,7 @@ ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spe
   }
 }
 
-std::optional<std::string> WorldSuccession::Arrive() const {
+std::optional<std::string> WorldSequence::Arrive() const {
   fcntl(fd_, F_SETFD, FD_CLOEXEC);
   OfferCheckpoint();
   lseek(fd_, 0, SEEK_SET);
@@ -67,7 +67,7 @@ std::optional<std::string> WorldSuccession::Arrive() const {
   return left.empty() ? std::nullopt : std::optional(left.substr(1));
 }
 
-int WorldSuccession::Leave(std::string_view request) const {
+int WorldSequence::Leave(std::string_view request) const {
   const bool is_left = ftruncate(fd_, 0) == 0 && lseek(fd_, 0, SEEK_SET) == 0 &&
                        WriteAll(fd_, "R") && WriteAll(fd_, request);
   return is_left ? kWantsNewWorld : 1;

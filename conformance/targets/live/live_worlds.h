@@ -3,7 +3,7 @@
 // (sim/kernel/checkpoint/checkpoint.h), or begins from nothing where that cannot be had.
 //
 //   RunLiveWorlds(host, spec, can_copy);                 // outside
-//   const WorldSuccession worlds(fd);                    // inside
+//   const WorldSequence worlds(fd);                    // inside
 //   if (const auto request = worlds.Arrive()) ...
 //   return worlds.Leave(request);
 #pragma once
@@ -21,16 +21,16 @@
 namespace cmapsim {
 inline namespace targets {
 
-// With it the worker inside is told the descriptor for a WorldSuccession.
+// With it the worker inside is told the descriptor for a WorldSequence.
 inline constexpr std::string_view kSuccessionArgument = "--succession-fd";
 
 // Returns the status of the last worker, as from wait. `spec` has an OwnInitEntry.
 [[nodiscard]] ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spec,
                                          bool can_copy);
 
-class WorldSuccession {
+class WorldSequence {
  public:
-  explicit WorldSuccession(int fd) : fd_(fd) {}
+  explicit WorldSequence(int fd) : fd_(fd) {}
 
   // When the daemon has started.
   // Returns what the worker before has left, which may be empty. Nothing: this is the first one.

@@ -152,7 +152,7 @@ class WorldClock final : public CaseClock {
     if (MonotonicNow() - pending_at_ns_ > kLongestAlone) return "stall";
     if (TimeUntilRoundEnds() > 0) return "";
     if (case_.state.activity == LiveActivity::kLivelock) return "livelock calls";
-    const GroupLook client = LookAtGroup(case_.client);
+    const GroupWaitState client = LookAtGroup(case_.client);
     if (client.stopped && client.stop_signal == 0) return "hang";
     if (std::string end = client.stopped ? case_.EndingOfStop(client.stop_signal) : "";
         !end.empty())

@@ -78,7 +78,7 @@ void NoteRealCut(const InjectedFaults& injected) {
 }
 
 bool IgnoresReally(int signal) {
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   struct sigaction action = {};
   sigset_t blocked;
   if (Real().sigaction(signal, nullptr, &action) != 0) return false;

@@ -27,7 +27,7 @@ bool WaitsForAll(int fd, int flags) {
 }  // namespace
 
 bool HasMessages(int fd) {
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   const int before = errno;
   int type = SOCK_STREAM;
   socklen_t size = sizeof type;
@@ -41,7 +41,7 @@ ssize_t SizeOfNextMessage(int fd, int flags) {
 }
 
 bool HasLeftBytes(int fd, int flags, size_t got) {
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   const int before = errno;
   int bytes = 0;
   bool has_left = false;

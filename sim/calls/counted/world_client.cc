@@ -168,14 +168,14 @@ void* RunThread(void* given) {
 
 bool IsFirstProcess() { return RunningThread().process == TheInit().program; }
 
-Unnoticed::Unnoticed() {
+UntimedCalls::UntimedCalls() {
   if (g_world_client == nullptr) return;
   work_ = RunningThread().work;
   calls_ = TheScheduler().calls;
   keeps_turn_ = std::exchange(RunningThread().keeps_turn, true);
 }
 
-Unnoticed::~Unnoticed() {
+UntimedCalls::~UntimedCalls() {
   if (g_world_client == nullptr) return;
   RunningThread().work = work_;
   TheScheduler().calls = calls_;

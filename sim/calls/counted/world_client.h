@@ -69,12 +69,12 @@ inline int64_t g_program_blocks = 0;
 
 // While it exists, system calls take no time, and the thread keeps its turn. For what cmapsim does
 // only in some runs of a plan.
-class Unnoticed {
+class UntimedCalls {
  public:
-  Unnoticed();
-  ~Unnoticed();
-  Unnoticed(const Unnoticed&) = delete;
-  Unnoticed& operator=(const Unnoticed&) = delete;
+  UntimedCalls();
+  ~UntimedCalls();
+  UntimedCalls(const UntimedCalls&) = delete;
+  UntimedCalls& operator=(const UntimedCalls&) = delete;
 
  private:
   Work work_ = {};

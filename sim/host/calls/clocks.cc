@@ -67,10 +67,10 @@ Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* 
 // A sleep never goes on after a handler (signal(7)).
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
   const Nanos until_ns = call.host.Now() + duration_ns;
-  const Woken woken =
+  const WakeReason woken =
       call.host.waits().Sleep(until_ns, LibcCallName(call.id).data(), OnSignal::kInterrupt);
   if (left != nullptr) *left = ToTimespec(std::max<Nanos>(until_ns - call.host.Now(), 0));
-  return woken == Woken::kTimeout ? 0 : -EINTR;
+  return woken == WakeReason::kTimeout ? 0 : -EINTR;
 }
 
 }  // namespace host

@@ -12,7 +12,7 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
   for (;;) {
     const int error = take();
     if (error != EBUSY) return error;
-    if (host.waits().Park(lock, until.On(host), LibcCallName(id).data()) == Woken::kTimeout)
+    if (host.waits().Park(lock, until.On(host), LibcCallName(id).data()) == WakeReason::kTimeout)
       return ETIMEDOUT;
   }
 }
@@ -30,9 +30,9 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   int result = -call.injected.error;
   if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
   if (result == 0 && !ready()) {
-    const Woken woken = call.host.waits().Until(until.On(call.host), ready,
-                                                LibcCallName(call.id).data(), OnSignal::kRestart);
-    if (woken != Woken::kReady) result = woken == Woken::kTimeout ? -ETIMEDOUT : -EINTR;
+    const WakeReason woken = call.host.waits().Until(
+        until.On(call.host), ready, LibcCallName(call.id).data(), OnSignal::kRestart);
+    if (woken != WakeReason::kReady) result = woken == WakeReason::kTimeout ? -ETIMEDOUT : -EINTR;
   }
   if (result == 0) {
     --ValueOf(semaphore);
@@ -71,9 +71,9 @@ int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Dea
   VirtualHost& host = call.host;
   const Nanos deadline_ns = until.On(host);
   if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;
-  const Woken woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data());
+  const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data());
   if (const int error = Lock(host, mutex)) return error;
-  return woken == Woken::kTimeout ? ETIMEDOUT : 0;
+  return woken == WakeReason::kTimeout ? ETIMEDOUT : 0;
 }
 
 // Waits only while another task runs the function. If it throws, the next call runs it again.

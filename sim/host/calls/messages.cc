@@ -24,13 +24,13 @@ ssize_t Persist(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_n
   ssize_t result = attempt();
   if (result != -EAGAIN || file.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
   file.Hold();
-  Woken woken = Woken::kReady;
-  while (result == -EAGAIN && woken == Woken::kReady) {
+  WakeReason woken = WakeReason::kReady;
+  while (result == -EAGAIN && woken == WakeReason::kReady) {
     woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart);
-    if (woken == Woken::kReady) result = attempt();
+    if (woken == WakeReason::kReady) result = attempt();
   }
   host.descriptors().Release(file);
-  return woken == Woken::kInterrupted ? -EINTR : result;
+  return woken == WakeReason::kInterrupted ? -EINTR : result;
 }
 
 void NoteIfCut(HostCall& call, size_t size, ssize_t result) {

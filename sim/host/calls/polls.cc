@@ -35,13 +35,13 @@ int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos t
     return epoll->Pretend(events, most, static_cast<uint16_t>(call.injected.revents));
   epoll->Hold();
   const auto ready = [&] { return epoll->Readiness() != 0; };
-  const Woken woken = host.waits().WithMask(mask, [&] {
+  const WakeReason woken = host.waits().WithMask(mask, [&] {
     return host.waits().Until(host.time().After(timeout_ns), ready, "epoll_wait",
                               OnSignal::kInterrupt);
   });
-  const int count = woken == Woken::kReady ? epoll->Take(events, most) : 0;
+  const int count = woken == WakeReason::kReady ? epoll->Take(events, most) : 0;
   host.descriptors().Release(*epoll);
-  return woken == Woken::kInterrupted ? -EINTR : count;
+  return woken == WakeReason::kInterrupted ? -EINTR : count;
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t valu
       (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   const Nanos deadline_ns =
       command == FUTEX_WAIT ? host.time().After(TimeoutOf(time)) : Deadline{time, clock}.On(host);
-  return host.waits().Park(word, deadline_ns, "futex") == Woken::kTimeout ? -ETIMEDOUT : 0;
+  return host.waits().Park(word, deadline_ns, "futex") == WakeReason::kTimeout ? -ETIMEDOUT : 0;
 }
 
 bool TakesDescriptor(long number) {

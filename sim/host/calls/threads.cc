@@ -32,7 +32,8 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   if (task->detached) return EINVAL;
   if (task == &host.tasks().current()) return EDEADLK;
   const auto over = [task] { return task->finished; };
-  if (host.waits().Until(until.On(host), over, "pthread_join") == Woken::kTimeout) return ETIMEDOUT;
+  if (host.waits().Until(until.On(host), over, "pthread_join") == WakeReason::kTimeout)
+    return ETIMEDOUT;
   task->joined = true;
   if (result != nullptr) *result = task->result;
   return 0;

@@ -179,8 +179,9 @@ int VirtualHost::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
 int VirtualHost::AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns) {
   int count = 0;
   const auto ready = [&] { return (count = descriptors_.Poll(fds)) > 0; };
-  const Woken woken = waits_.Until(time_.After(timeout_ns), ready, "poll", OnSignal::kInterrupt);
-  return woken == Woken::kInterrupted ? -EINTR : count;
+  const WakeReason woken =
+      waits_.Until(time_.After(timeout_ns), ready, "poll", OnSignal::kInterrupt);
+  return woken == WakeReason::kInterrupted ? -EINTR : count;
 }
 
 bool VirtualHost::StartTask(int32_t number, std::function<void()> body) {

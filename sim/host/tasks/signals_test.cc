@@ -162,9 +162,9 @@ class DeliveredSignals : public testing::Test {
     alarm_.signal = SIGALRM;
     alarm_.after_ns = kSecond;
     host_->OtherStep(alarm_);
-    const Woken woken = host_->waits().Until(
+    const WakeReason woken = host_->waits().Until(
         3 * kSecond, [] { return false; }, "wait", on_signal);
-    const char* const how = woken == Woken::kTimeout ? "timeout" : "interrupted";
+    const char* const how = woken == WakeReason::kTimeout ? "timeout" : "interrupted";
     return how + std::string(" ") + std::to_string(host_->Now() / kSecond);
   }
 

@@ -32,7 +32,7 @@ namespace cmapsim {
 inline namespace host {
 
 // How a wait ended.
-enum class Woken : uint8_t {
+enum class WakeReason : uint8_t {
   kReady,        // the condition holds
   kTimeout,      // the deadline came first
   kInterrupted,  // a signal's handler ran (signal(7))

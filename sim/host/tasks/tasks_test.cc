@@ -327,7 +327,7 @@ TEST_F(HostTasks, OneThatParkedFirstIsWokenFirst) {
   host_.Run([&] {
     for (const int number : {1, 2, 3}) {
       host_->StartTask(number, [this, number] {
-        EXPECT_EQ(host_->waits().Park(&kLock, kForever, "lock"), Woken::kReady);
+        EXPECT_EQ(host_->waits().Park(&kLock, kForever, "lock"), WakeReason::kReady);
         g_told += std::to_string(number);
       });
     }
@@ -346,7 +346,7 @@ TEST_F(HostTasks, OneThatParkedFirstIsWokenFirst) {
 
 TEST_F(HostTasks, OneThatNobodyWakesGoesOnAtItsDeadline) {
   host_.Run([&] {
-    EXPECT_EQ(host_->waits().Park(this, 2 * kSecond, "lock"), Woken::kTimeout);
+    EXPECT_EQ(host_->waits().Park(this, 2 * kSecond, "lock"), WakeReason::kTimeout);
     EXPECT_EQ(host_->Now(), 2 * kSecond);
   });
 }
@@ -373,9 +373,9 @@ TEST_F(HostTasks, ASignalForOneTaskInterruptsThatOne) {
     action.sa_handler = [](int) { g_told += "handler "; };
     host_->signals().SetAction(SIGUSR1, action);
     host_->StartTask(1, [&] {
-      const Woken woken = host_->waits().Until(
+      const WakeReason woken = host_->waits().Until(
           kForever, [] { return false; }, "lock", OnSignal::kInterrupt);
-      g_told += woken == Woken::kInterrupted ? "interrupted " : "never ";
+      g_told += woken == WakeReason::kInterrupted ? "interrupted " : "never ";
     });
     host_->Sleep(kSecond);
     host_->delivery().RaiseFor(*host_->tasks().Find(1), SIGUSR1);

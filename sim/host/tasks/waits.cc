@@ -13,7 +13,7 @@ Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals
   tasks_.OnFinish([this](ClientThread& me) -> ClientThread& { return Finish(me); });
 }
 
-Woken Waits::Wait(const Waiting& waiting) {
+WakeReason Waits::Wait(const Waiting& waiting) {
   ClientThread& me = tasks_.current();
   // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
   // if the only task polls for ever.
@@ -22,17 +22,17 @@ Woken Waits::Wait(const Waiting& waiting) {
     me.waiting = &waiting;
     LetTimePass();
     me.waiting = nullptr;
-    return Woken::kTimeout;
+    return WakeReason::kTimeout;
   }
   for (;;) {
     me.waiting = &waiting;
     SwitchTo(NextTask(), 0);
     me.waiting = nullptr;
-    if (waiting.holds(waiting.condition)) return Woken::kReady;
+    if (waiting.holds(waiting.condition)) return WakeReason::kReady;
     if (signals_.IsDue(me)) {
-      if (signals_.Deliver(waiting.on_signal)) return Woken::kInterrupted;
+      if (signals_.Deliver(waiting.on_signal)) return WakeReason::kInterrupted;
     } else if (waiting.deadline_ns <= time_.Now()) {
-      return Woken::kTimeout;
+      return WakeReason::kTimeout;
     }
   }
 }
@@ -196,13 +196,13 @@ void Waits::Work(Nanos to_ns) {
 
 // Parking --------------------------------------------------------------------------------------
 
-Woken Waits::Park(const void* object, Nanos deadline_ns, const char* what) {
+WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what) {
   Parked parked{object, false, nullptr};
   Parked** end = &parked_;
   while (*end != nullptr) end = &(*end)->next;
   *end = &parked;
 
-  const Woken woken = Until(
+  const WakeReason woken = Until(
       deadline_ns, [&] { return parked.woken; }, what);
 
   Parked** at = &parked_;

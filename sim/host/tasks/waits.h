@@ -33,17 +33,17 @@ class Waits {
   // Waits until `ready()` is true, `deadline_ns` has come, or a signal ends the wait. Ends the run
   // if none of these can happen. `what` names the wait in that ending.
   template <typename Ready>
-  Woken Until(Nanos deadline_ns, Ready ready, const char* what,
-              OnSignal on_signal = OnSignal::kResume) {
+  WakeReason Until(Nanos deadline_ns, Ready ready, const char* what,
+                   OnSignal on_signal = OnSignal::kResume) {
     const bool alone = !tasks_.several();
     if (alone) {  // most waits end here
       time_.HappenDue();
-      if (ready()) return Woken::kReady;
+      if (ready()) return WakeReason::kReady;
     }
     const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
     return Wait({what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone});
   }
-  Woken Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
+  WakeReason Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
     return Until(
         deadline_ns, [] { return false; }, what, on_signal);
   }
@@ -61,7 +61,7 @@ class Waits {
   }
 
   // Waits until another task unparks this object. Locks and conditions are built on this.
-  Woken Park(const void* object, Nanos deadline_ns, const char* what);
+  WakeReason Park(const void* object, Nanos deadline_ns, const char* what);
   // Without `all` it wakes one task, and returns whether there was one.
   bool Unpark(const void* object, bool all) {
     for (Parked* at = parked_; at != nullptr; at = at->next) {
@@ -89,7 +89,7 @@ class Waits {
     Parked* next;
   };
 
-  Woken Wait(const Waiting& waiting);
+  WakeReason Wait(const Waiting& waiting);
   [[nodiscard]] bool CanRun(const ClientThread& task) const;
   [[nodiscard]] Nanos NextDeadline() const;
   [[nodiscard]] ClientThread& NextTask();

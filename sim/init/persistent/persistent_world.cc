@@ -45,11 +45,11 @@ bool IsInWorld() {
   return inside;
 }
 
-FreeWork::FreeWork(bool free) {
+ZeroCostCalls::ZeroCostCalls(bool free) {
   if (IsInWorld()) before_ = SetFreeWork(free);
 }
 
-FreeWork::~FreeWork() {
+ZeroCostCalls::~ZeroCostCalls() {
   if (IsInWorld()) SetFreeWork(before_);
 }
 
@@ -61,11 +61,11 @@ Aside::~Aside() {
   if (IsInWorld()) RunningThread().aside = before_;
 }
 
-Alone::Alone() {
+OtherThreadsPaused::OtherThreadsPaused() {
   if (IsInWorld()) HoldSiblings(true);
 }
 
-Alone::~Alone() {
+OtherThreadsPaused::~OtherThreadsPaused() {
   if (IsInWorld()) HoldSiblings(false);
 }
 
@@ -73,7 +73,7 @@ void LetOthersFinish() {
   const int own = RunningThread().pid;
   const auto has_work = [own](const Thread& thread) { return thread.pid != own && CanRun(thread); };
   if (std::ranges::none_of(UsedThreads(), has_work)) return;
-  const Alone alone;
+  const OtherThreadsPaused alone;
   syscall(kOwnCall, kLetOthersFinish);
 }
 
@@ -102,8 +102,8 @@ bool HasEnded(pid_t process) {
   });
 }
 
-GroupLook LookAtGroup(pid_t group) {
-  GroupLook look;
+GroupWaitState LookAtGroup(pid_t group) {
+  GroupWaitState look;
   Nanos due = kNever;
   bool some_stand = false;
   bool some_go_on = false;

@@ -1,7 +1,7 @@
 // For a world that lasts over many cases. Its first process is a program of cmapsim's own
 // (OwnInitEntry), which starts a service and its clients, and controls them with these functions.
 //
-//   const FreeWork free_work(true);
+//   const ZeroCostCalls free_work(true);
 //   if (LookAtGroup(client).left_ns < 0) ...             // only others can wake the client
 //   SkipTime(kDay, daemon);
 #pragma once
@@ -18,12 +18,12 @@ inline namespace init {
 
 // While this lives and `free` is true, only waits take time. Then the times of a case do not depend
 // on what the service's own timers do meanwhile. Outside of a world it does nothing.
-class FreeWork {
+class ZeroCostCalls {
  public:
-  explicit FreeWork(bool free);
-  ~FreeWork();
-  FreeWork(const FreeWork&) = delete;
-  FreeWork& operator=(const FreeWork&) = delete;
+  explicit ZeroCostCalls(bool free);
+  ~ZeroCostCalls();
+  ZeroCostCalls(const ZeroCostCalls&) = delete;
+  ZeroCostCalls& operator=(const ZeroCostCalls&) = delete;
 
  private:
   bool before_ = false;
@@ -46,12 +46,12 @@ class Aside {
 [[nodiscard]] bool IsInWorld();
 
 // While this lives, the other threads of this process stand still.
-class Alone {
+class OtherThreadsPaused {
  public:
-  Alone();
-  ~Alone();
-  Alone(const Alone&) = delete;
-  Alone& operator=(const Alone&) = delete;
+  OtherThreadsPaused();
+  ~OtherThreadsPaused();
+  OtherThreadsPaused(const OtherThreadsPaused&) = delete;
+  OtherThreadsPaused& operator=(const OtherThreadsPaused&) = delete;
 };
 
 // Returns when no other process has anything to do at this instant.
@@ -67,13 +67,13 @@ void GiveTurnToTask(int task, uint64_t random_number);
 [[nodiscard]] bool HasEnded(pid_t process);
 
 // What a process group waits for.
-struct GroupLook {
+struct GroupWaitState {
   Nanos left_ns = -1;    // until one of its threads wakes by itself; -1: none does
   bool busy = false;     // a thread makes calls and does not wait
   bool stopped = false;  // the group's leader is stopped, by a signal or for computing too long
   int stop_signal = 0;   // the signal, if it was one
 };
-[[nodiscard]] GroupLook LookAtGroup(pid_t group);
+[[nodiscard]] GroupWaitState LookAtGroup(pid_t group);
 
 // Moves time at once, for all processes. A timer that was due meanwhile fires once.
 void JumpTime(Nanos duration_ns);

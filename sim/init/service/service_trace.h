@@ -17,7 +17,7 @@
 namespace cmapsim {
 inline namespace init {
 
-class ServiceTrace : public server::Surroundings {
+class ServiceTrace : public server::ServerEnvironment {
  public:
   ServiceTrace(const Plan& plan, int input);
 

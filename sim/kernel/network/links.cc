@@ -34,13 +34,15 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-Arrivals UnderWay() { return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order}; }
+Arrivals PendingStep() {
+  return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order};
+}
 
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
-  if (UnderWay().is_full()) return;  // lost, as on a network that is full
+  if (PendingStep().is_full()) return;  // lost, as on a network that is full
   datagram.bytes = std::exchange(bytes, {});
-  UnderWay().Add(datagram);
+  PendingStep().Add(datagram);
 }
 
 }  // namespace
@@ -113,12 +115,12 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 
-Nanos NextArrival() { return UnderWay().next_due(); }
+Nanos NextArrival() { return PendingStep().next_due(); }
 
-Datagram TakeArrival() { return UnderWay().Take(); }
+Datagram TakeArrival() { return PendingStep().Take(); }
 
 void LoseDatagramsTo(int node) {
-  UnderWay().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
+  PendingStep().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
 }
 
 }  // namespace kernel

@@ -30,7 +30,7 @@ void (*g_hook)() = nullptr;
 struct sigaction g_action_before = {};
 
 void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   const AsHarness harness;
   const int error = errno;
   auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];

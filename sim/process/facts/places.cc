@@ -69,7 +69,7 @@ _Unwind_Reason_Code FindOwnFrame(_Unwind_Context* context, void* found) {
 }  // namespace
 
 void NotePlace(LibcCall call) {
-  const Unnoticed unnoticed;
+  const UntimedCalls unnoticed;
   KnownAddress* known = nullptr;
   _Unwind_Backtrace(&FindOwnFrame, static_cast<void*>(&known));
   const auto index = static_cast<size_t>(call);

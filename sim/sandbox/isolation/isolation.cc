@@ -84,7 +84,8 @@ ErrorOr<std::unique_ptr<Isolation>> Isolation::Enter(const IsolationOptions& opt
     return SystemError("socketpair");
   }
   std::unique_ptr<Isolation> isolation(new Isolation(control[0]));
-  const auto sandbox = ForkIntoSandbox(Tenant::kProgram, /*or_without=*/!options.companion_first);
+  const auto sandbox =
+      ForkIntoSandbox(SandboxPurpose::kProgram, /*or_without=*/!options.companion_first);
   if (sandbox && sandbox->inside()) {
     close(control[0]);
     RunLauncher(sandbox->namespaces, control[1], options);

@@ -204,7 +204,9 @@ class LinkJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeLinkJudge(Judging& all) { return std::make_unique<LinkJudge>(all); }
+std::unique_ptr<EventJudge> MakeLinkJudge(JudgeContext& all) {
+  return std::make_unique<LinkJudge>(all);
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -41,7 +41,7 @@ struct Notice {
 
 class TimeJudge : public EventJudge {
  public:
-  explicit TimeJudge(Judging& all) : EventJudge(all) {
+  explicit TimeJudge(JudgeContext& all) : EventJudge(all) {
     FollowSettings(0);
     if (plan_.qnetd >= 0) OnEffect(0, {CommandEffect::kRegistersDevice});
     FollowConditions();
@@ -387,7 +387,9 @@ class TimeJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeTimeJudge(Judging& all) { return std::make_unique<TimeJudge>(all); }
+std::unique_ptr<EventJudge> MakeTimeJudge(JudgeContext& all) {
+  return std::make_unique<TimeJudge>(all);
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

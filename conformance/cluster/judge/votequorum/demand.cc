@@ -21,7 +21,7 @@ Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expect
 }
 
 // The demand of auto_tie_breaker on a partition that has about half of the votes, but no majority.
-std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
+std::optional<Demand> OnTie(const Voting& voting, const MembershipFacts& standing) {
   if (standing.before == 0 || 2 * voting.VotesOf(standing.before) <= standing.most) {
     return std::nullopt;
   }
@@ -43,7 +43,7 @@ std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
 
 }  // namespace
 
-std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
+std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& standing) {
   const VotingFeatures& features = voting.features;
   const int64_t votes =
       voting.VotesOf(standing.members) + (standing.has_device == true ? features.device_votes : 0);

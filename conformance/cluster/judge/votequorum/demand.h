@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // A membership, and what is known of its past.
-struct Standing {
+struct MembershipFacts {
   NodeSet members = 0;
   // The lower and upper bound of the members' expected votes.
   int64_t least = 0;
@@ -34,7 +34,7 @@ struct Demand {
   std::string why;
 };
 
-[[nodiscard]] std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing);
+[[nodiscard]] std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& standing);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -115,7 +115,7 @@ void QuorumModel::Reread(int node) {
 
 void QuorumModel::JudgeDevice(int favourite) {
   for (const int node : Each(running_)) {
-    Standing standing = LooseStanding(At(node).members);
+    MembershipFacts standing = LooseStanding(At(node).members);
     standing.has_device = Has(standing.members, favourite);
     Judge(now_, node, DemandOn(voting_, standing));
   }
@@ -188,7 +188,7 @@ void QuorumModel::AdoptReload(Nanos grace) {
   LowerLeastExpected();
 }
 
-Standing QuorumModel::LooseStanding(NodeSet members) const {
+MembershipFacts QuorumModel::LooseStanding(NodeSet members) const {
   return {.members = members,
           .least = std::max(least_expected_, voting_.VotesOf(members)),
           .most = most_expected_ + voting_.features.device_votes,
@@ -223,13 +223,13 @@ void QuorumModel::Settle(NodeSet members) {
 }
 
 std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Nanos since) {
-  Standing standing = LooseStanding(members);
+  MembershipFacts standing = LooseStanding(members);
   const std::shared_ptr<Settled> last = At(std::countr_zero(members)).settled;
   const auto comes_from_last = [&](int node) {
     return At(node).settled == last && At(node).rings == 1;
   };
   if (last && std::ranges::all_of(Each(members), comes_from_last)) {
-    const Standing& past = last->standing;
+    const MembershipFacts& past = last->standing;
     const VotingFeatures& features = voting_.features;
     standing.before = past.members;
     standing.was_quorate = last->is_quorate;

@@ -21,7 +21,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // A node whose quorum contradicts the demand on its membership.
-struct Breach {
+struct QuorumViolation {
   Nanos at = 0;
   int node = 0;
   NodeSet members = 0;
@@ -54,12 +54,12 @@ class QuorumModel {
   void JudgeDevice(int favourite);
 
   [[nodiscard]] bool awaits_reload() const { return next_ && unread_ != 0; }
-  [[nodiscard]] std::vector<Breach> TakeBreaches() { return std::exchange(breaches_, {}); }
+  [[nodiscard]] std::vector<QuorumViolation> TakeBreaches() { return std::exchange(breaches_, {}); }
 
  private:
   // A membership whose nodes have all synchronised, and all report the same members.
   struct Settled {
-    Standing standing;
+    MembershipFacts standing;
     std::optional<Demand> demand;
     Nanos since = 0;
     std::optional<Nanos> until = {};
@@ -79,7 +79,7 @@ class QuorumModel {
   Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
   [[nodiscard]] std::vector<int> Each(NodeSet nodes) const;
   [[nodiscard]] bool is_silent() const { return next_ || downscales_; }
-  [[nodiscard]] Standing LooseStanding(NodeSet members) const;
+  [[nodiscard]] MembershipFacts LooseStanding(NodeSet members) const;
   void Touch(int node);
   void Unsettle();
   void Spread();
@@ -108,7 +108,7 @@ class QuorumModel {
   bool downscales_ = false;
   std::optional<Voting> next_;  // the settings of a reload that is under way
   NodeSet unread_ = 0;
-  std::vector<Breach> breaches_;
+  std::vector<QuorumViolation> breaches_;
 };
 
 }  // namespace cluster

@@ -12,7 +12,7 @@ namespace {
 // Gives the events to the model, for as long as it knows what each daemon has read.
 class VotesJudge : public EventJudge {
  public:
-  explicit VotesJudge(Judging& all) : EventJudge(all) {
+  explicit VotesJudge(JudgeContext& all) : EventJudge(all) {
     voting_ = VotingOf(0);
     if (voting_) model_.emplace(*voting_, case_.rules.timing.detect);
     if (!voting_) verdicts_.Suspend(0, kClause, kUncovered);
@@ -138,7 +138,7 @@ class VotesJudge : public EventJudge {
   }
 
   void Report() {
-    for (const Breach& breach : model_->TakeBreaches()) {
+    for (const QuorumViolation& breach : model_->TakeBreaches()) {
       if (differs_since_) continue;
       verdicts_.Find({breach.at, breach.node}, "quorum.votes/" + breach.demand.rule,
                      (breach.demand.quorate ? "is not quorate with " : "is quorate with ") +
@@ -162,7 +162,7 @@ class VotesJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeVotesJudge(Judging& all) {
+std::unique_ptr<EventJudge> MakeVotesJudge(JudgeContext& all) {
   return std::make_unique<VotesJudge>(all);
 }
 

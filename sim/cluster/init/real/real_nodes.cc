@@ -324,7 +324,7 @@ int RunRealCluster() {
   std::vector<std::vector<PlannedFile>> files(static_cast<size_t>(TheNodes().count));
   for (size_t node = 0; node < files.size(); ++node)
     files[node] = FilesOfNode(static_cast<int>(node));
-  Demand(EnterSandbox(Tenant::kCluster));
+  Demand(EnterSandbox(SandboxPurpose::kCluster));
   // No descriptor of the caller leads out of the sandbox.
   close_range(0, kInboxFd, 0);
   close_range(kMemoryFd + 1, ~0U, 0);
