@@ -99,7 +99,7 @@ class Aftermath {
                                                     const Observation& seen) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_slow = [&](const Operation& request) {
-      // The service may also have died, or have had no room for the reply. A signal ends the wait.
+      // The service may also have died, or have had no space for the reply. A signal ends the wait.
       const bool is_unanswered =
           request.hits.Has(DispatchRow::kSignal) || request.Took() >= kSecond;
       return request.called > failed.hit.line &&

@@ -17,7 +17,7 @@ Result Code(const std::string& function, const std::string& code, Verdict verdic
 
 const std::vector<Result>& Results() {
   static const std::vector<Result> results = {
-      Code("cmap_get", "CS_ERR_TRY_AGAIN", kPass, "No room.", "a.yaml"),
+      Code("cmap_get", "CS_ERR_TRY_AGAIN", kPass, "No space.", "a.yaml"),
       Code("cmap_get", "CS_ERR_LIBRARY", kPass, "Dead.", "b.yaml"),
       Code("cmap_get", "CS_ERR_LIBRARY/closed", kFail, "expected it", "c.yaml"),
       Code("cmap_get", "CS_ERR_NOT_EXIST", kKnown, "expected it", "d.yaml"),
@@ -47,7 +47,7 @@ TEST(ErrorCodesTable, CountsAFlakyPair) {
 
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
   const std::string text = FormatErrorCodes(Results(), /*details=*/true);
-  EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No room.\n"
+  EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No space.\n"
                       "                                     plan: a.yaml\n"),
             std::string::npos)
       << text;

@@ -188,7 +188,7 @@ TEST(WrapLines, LetsAShellJoinTheLinesOfACommand) {
             "replay: cmapsim \\\n    replay \\\n    'a b c.yaml'\n");
 }
 
-TEST(WrapLines, GivesColoursNoRoom) {
+TEST(WrapLines, GivesColoursNoWidth) {
   EXPECT_EQ(WrapLines("\x1b[32mpass\x1b[0m ok\n", 7), "\x1b[32mpass\x1b[0m ok\n");
 }
 

@@ -109,8 +109,8 @@ class Table {
            !LackingFunction(report_.target.lacking_functions, result.clause).empty();
   }
 
-  // The room that a line has left after `columns`. SIZE_MAX: no limit is set, or nothing is left.
-  [[nodiscard]] size_t RoomBeside(size_t columns) const {
+  // The space that a line has left after `columns`. SIZE_MAX: no limit is set, or nothing is left.
+  [[nodiscard]] size_t ColumnsBeside(size_t columns) const {
     return options_.width > columns ? options_.width - columns : SIZE_MAX;
   }
 
@@ -165,7 +165,7 @@ class Table {
     if (rows_.empty() && !report_.results.empty()) return;
     size_t width = std::string_view("clause").size();
     for (const Row& row : rows_) width = std::max(width, row.sum.clause.size());
-    width = std::min(width, RoomBeside(2 * kVerdictWidth + 13));
+    width = std::min(width, ColumnsBeside(2 * kVerdictWidth + 13));
     out_ += fmt::format("  {:<{}}  {:<{}}{:<{}}{:>9}\n", "clause", width, "documented",
                         kVerdictWidth, "compatible", kVerdictWidth, "cases");
     for (const Row& row : rows_) {
@@ -225,7 +225,7 @@ class Table {
     };
     size_t width = kTitle.size();
     for (const SituationMet& met : report_.situations) width = std::max(width, name(met).size());
-    width = std::max(kTitle.size(), std::min(width, RoomBeside(21)));
+    width = std::max(kTitle.size(), std::min(width, ColumnsBeside(21)));
     out_ += fmt::format("\n  {:<{}}  {:>8}  {:>7}\n", kTitle, width, "cases", "failing");
     for (const SituationMet& met : report_.situations) {
       out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", NameIn(width, name(met)), width, met.cases,

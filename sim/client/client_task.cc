@@ -49,8 +49,9 @@ std::string_view EventName(int32_t event) {
   }
 }
 
-bool IsReadable(const cmap_notify_value& v, size_t room) {
-  return v.len <= room && (v.data != nullptr || v.len == 0) && static_cast<uint32_t>(v.type) <= 255;
+bool IsReadable(const cmap_notify_value& v, size_t capacity) {
+  return v.len <= capacity && (v.data != nullptr || v.len == 0) &&
+         static_cast<uint32_t>(v.type) <= 255;
 }
 
 // In the message the old value follows the new one. If the length of the new one is wrong, the old
@@ -73,14 +74,14 @@ std::array<size_t, 3> HashPointedTo(const char* key, const cmap_notify_value& ne
           of_value(old_value, LongestOldValue(new_value))};
 }
 
-// Does not read a value that is longer than `room` bytes.
-void AppendNotifyValue(const cmap_notify_value& v, size_t room, std::string& out) {
+// Does not read a value that is longer than `capacity` bytes.
+void AppendNotifyValue(const cmap_notify_value& v, size_t capacity, std::string& out) {
   const auto type = static_cast<uint32_t>(v.type);
   if (type == 0 && v.len == 0) {
     out += v.data == nullptr ? "unset" : "unset!data";
     return;
   }
-  if (!IsReadable(v, room)) {
+  if (!IsReadable(v, capacity)) {
     out += "invalid(type=" + std::to_string(type) + ",len=" + std::to_string(v.len) +
            (v.data == nullptr ? ",data=null)" : ")");
     return;

@@ -108,7 +108,7 @@ class TraceWriter {
     Publish(cursor_ + 1);
   }
 
-  // Begins the line of the ending. There is always room for it.
+  // Begins the line of the ending. There is always space for it.
   TraceWriter& BeginLast(Nanos now_ns, char mark) {
     was_full_ = full_;
     full_ = false;
@@ -143,7 +143,7 @@ class TraceWriter {
     *at++ = mark;
     cursor_ = at;
   }
-  // Most lines have the same time as the line before, so its text is kept. There is always room for
+  // Most lines have the same time as the line before, so its text is kept. There is always space for
   // a whole line, so a fixed number of bytes is copied, without a call of memcpy.
   [[nodiscard]] char* Now(char* at, Nanos now_ns) {
     if (now_ns != now_ns_) {

@@ -9,12 +9,12 @@ namespace cmapsim {
 inline namespace client {
 namespace {
 
-constexpr size_t kRoom = size_t{3} * 8192;  // the writer keeps two times 8192 bytes free
+constexpr size_t kCapacity = size_t{3} * 8192;  // the writer keeps two times 8192 bytes free
 
 class TraceWriterTest : public testing::Test {
  protected:
   SharedState shared_{};
-  std::string text_ = std::string(kRoom, '#');
+  std::string text_ = std::string(kCapacity, '#');
   TraceWriter trace_{&shared_, text_.data(), text_.size()};
 };
 

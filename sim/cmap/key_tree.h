@@ -62,7 +62,7 @@ class KeyTree {
   void Reset(const Image& image);
   // What other trees can start from. Requires that this tree was never reset to an image.
   [[nodiscard]] Image ToImage() &&;
-  // Makes room for this many keys, so that growing copies nothing.
+  // Makes space for this many keys, so that growing copies nothing.
   void Reserve(size_t keys);
 
   [[nodiscard]] const KeyNode& At(NodeId id) const { return nodes_[static_cast<size_t>(id)]; }

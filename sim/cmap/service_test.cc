@@ -113,7 +113,7 @@ TEST_F(ServiceTest, GetGivesAStringWithItsNul) {
   EXPECT_EQ(got_.bytes, "on\0"s);
 }
 
-TEST_F(ServiceTest, GetNeedsRoomForTheWholeValueOrACapacityOfZero) {
+TEST_F(ServiceTest, GetNeedsSpaceForTheWholeValueOrACapacityOfZero) {
   service_.Set(1, "test.a", ValueType::kString, "on");
   EXPECT_EQ(service_.Get(1, "test.a", 2, got_), kInvalidParam);
   EXPECT_EQ(service_.Get(1, "test.a", 3, got_), kOk);

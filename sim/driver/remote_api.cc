@@ -96,10 +96,10 @@ class RemoteCall {
   }
   // Cuts bytes that do not fit. The driver has a buffer of its own, and the client's may be
   // smaller.
-  void TakeBytes(const char* name, void* place, size_t room) {
+  void TakeBytes(const char* name, void* place, size_t capacity) {
     if (place == nullptr || !answer_.contains(name)) return;
     const std::string bytes = Bytes(answer_, name);
-    std::memcpy(place, bytes.data(), std::min(room, bytes.size()));
+    std::memcpy(place, bytes.data(), std::min(capacity, bytes.size()));
   }
   // Copies a string into memory that the client frees. Null if the driver returns null.
   void TakeString(const char* name, char** place) {
@@ -243,13 +243,13 @@ cs_error_t Set(cmap_handle_t handle, const char* key, const void* value, size_t 
 cs_error_t Get(cmap_handle_t handle, const char* key, void* value, size_t* size,
                cmap_value_types_t* type) {
   RemoteCall call("cmap_get", handle);
-  const size_t room = size == nullptr ? 0 : *size;
+  const size_t capacity = size == nullptr ? 0 : *size;
   const cs_error_t result = call.Key(key)
                                 .Out("value", value)
-                                .With("value_len", size == nullptr ? Json() : Json(room))
+                                .With("value_len", size == nullptr ? Json() : Json(capacity))
                                 .Out("type", type)
                                 .Make();
-  call.TakeBytes("value", value, room);
+  call.TakeBytes("value", value, capacity);
   call.Take("value_len", size);
   call.Take("type", reinterpret_cast<uint32_t*>(type));
   return result;

@@ -208,7 +208,7 @@ Timer& NewTimer() {
   Timer* const timer = std::ranges::find(timers, 0, &Timer::pid);
   if (timer == timers.end()) {
     GiveUp((Text<128>("the programs have more than ")
-            << timers.size() << " timers at once, and a world has room for no more")
+            << timers.size() << " timers at once, and a world has space for no more")
                .view());
   }
   int& top = TheClock().timer_top;

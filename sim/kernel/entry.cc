@@ -323,7 +323,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
     if (timer.pid == pid && timer.tells) FreeTimer(timer);
   }
   CloseTimerDescriptorsAtExec();
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   Record(SYS_execve, {}, 0);
 
   auto** const words = reinterpret_cast<char**>(stack + 1);

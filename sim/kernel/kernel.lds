@@ -37,7 +37,7 @@ SECTIONS {
       .text.*HasDescriptor* .text.*LinuxNameOf* .text.*BindIfUnbound* .text.*ReadPlace*
       .text.*WritePlace* .text.*RouteE* .text.*HasAddress* .text.*NodeOf* .text.*IsAnyE*
       .text.*IsIpv4* .text.*IsLoopback* .text.*IsCut* .text.*LinkTo* .text.*MtuTo* .text.*HeadersTo*
-      .text.*FragmentsOf* .text.*SendOverLink* .text.*Parts* .text.*ByteQueue* .text.*RoomForBytes*)
+      .text.*FragmentsOf* .text.*SendOverLink* .text.*Parts* .text.*ByteQueue* .text.*FreeBytes*)
     *(.text.*)
   }
   . = ALIGN(4096); /* lld maps what follows without the right to execute */

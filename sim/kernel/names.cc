@@ -64,12 +64,12 @@ long NameOfSocketFile(const char* name) {
   if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
   const bool is_too_long = std::string_view(entry.name).size() >= sizeof(sockaddr_un::sun_path);
   if (!is_too_long || !IsPrivateToWorld(entry.name)) {
-    if (entry.name == name) entry.name = (entry.room = Path(name)).c_str();
+    if (entry.name == name) entry.name = (entry.scratch = Path(name)).c_str();
     return 0;
   }
   Syscall(SYS_unlink, ShortName().c_str());
   if (!binds) Syscall(SYS_link, entry.name, ShortName().c_str());
-  entry.name = (entry.room = Path(ShortName().view())).c_str();
+  entry.name = (entry.scratch = Path(ShortName().view())).c_str();
   return 0;
 }
 
@@ -125,7 +125,7 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
     const uint64_t file = SocketFileOf(name);
     return file == 0 || IsRemembered(file) ? 0 : -ECONNREFUSED;
   }
-  // libqb pads abstract names with zeros to the full length, so the mark takes room from those.
+  // libqb pads abstract names with zeros to the full length, so the mark takes space from those.
   const size_t length = size - kBegin;
   const std::string_view given(local.sun_path, length);
   const size_t used = std::max<size_t>(given.find_last_not_of('\0') + 1, 1);
@@ -136,8 +136,8 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
   return 0;
 }
 
-void ProgramsSocketName(void* address, socklen_t* size, socklen_t room) {
-  if (address == nullptr || size == nullptr || *size > room) return;
+void ProgramsSocketName(void* address, socklen_t* size, socklen_t capacity) {
+  if (address == nullptr || size == nullptr || *size > capacity) return;
   auto& local = *static_cast<sockaddr_un*>(address);
   constexpr size_t kBegin = offsetof(sockaddr_un, sun_path);
   if (*size <= kBegin || local.sun_family != AF_UNIX) return;

@@ -27,8 +27,8 @@ struct SocketName {
 };
 // Translates a program's address into `name`. Returns 0, or -errno if it must not be reached.
 [[nodiscard]] long LinuxSocketName(const void* address, socklen_t size, SocketName& name);
-// Translates an address from Linux back, in place. `room` is the size of the program's buffer.
-void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
+// Translates an address from Linux back, in place. `capacity` is the size of the program's buffer.
+void ProgramsSocketName(void* address, socklen_t* size, socklen_t capacity);
 // Call after bind(2). Remembers the socket's file: programs may reach only those of their world.
 void FinishBinding(const SocketName& name, long result);
 

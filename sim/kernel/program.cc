@@ -175,7 +175,7 @@ class Stack {
     std::memcpy(reinterpret_cast<void*>(top_), text.data(), text.size());
     return top_;
   }
-  // Room that the caller fills.
+  // Space that the caller fills.
   uint64_t Take(size_t size) { return top_ -= size; }
   // Where the program's stack begins. It is the same place however long the paths above it are:
   // mkstemp and mkdtemp make their names of an address on the stack.

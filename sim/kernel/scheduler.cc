@@ -79,7 +79,7 @@ void BeginToWait(uint32_t awaits, Nanos deadline) {
   ChangeState(me, State::kWaits);
   WaitOn(me);
   WaitIndex& waits = TheScheduler().waits;
-  if ((awaits & (kData | kRoom)) != 0) waits.NoteNode(Own().index, me.node);
+  if ((awaits & (kData | kSpace)) != 0) waits.NoteNode(Own().index, me.node);
   waits.NoteFutex(Own().index, (awaits & kFutex) != 0);
 }
 
@@ -126,7 +126,7 @@ int NextThatMayFind(int& from) {
   return -1;
 }
 
-// With data or room, Linux may have sent SIGIO.
+// With data or space, Linux may have sent SIGIO.
 void WakeForIoSignal(Thread& thread) {
   if (!thread.gets_io_signals || thread.state == State::kFree) return;
   ++TheScheduler().signals;
@@ -431,7 +431,7 @@ void WakeOn(int node, uint32_t awaited) {
 
 void Wake(uint32_t awaited) {
   NoteEvent();
-  if ((awaited & ~(kData | kRoom)) == 0) return WakeOn(Me().node, awaited);
+  if ((awaited & ~(kData | kSpace)) == 0) return WakeOn(Me().node, awaited);
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
     WakeForIoSignal(thread);

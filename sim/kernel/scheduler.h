@@ -132,7 +132,7 @@ void SendGo(Thread& thread, uint32_t go);
 [[nodiscard]] bool AskAndAwait(Thread& thread, uint32_t request);
 // Makes a waiting thread runnable, so that it tries its call again.
 void MarkForPoll(Thread& thread);
-// All threads that wait for one of these poll again. Data and room concern only the own node.
+// All threads that wait for one of these poll again. Data and space concern only the own node.
 void Wake(uint32_t awaited);
 void WakeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that

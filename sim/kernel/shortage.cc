@@ -61,7 +61,7 @@ void GiveUpIfShmLacks(uint64_t bytes) {
   const uint64_t size = system.f_blocks * block / kMebi;
   const uint64_t wanted = size < 256 ? 512 : 2 * size;
   Message message = Lacks();
-  message << "room in /dev/shm, which has " << size << " MiB; make room there, or give it "
+  message << "space in /dev/shm, which has " << size << " MiB; make space there, or give it "
           << wanted << " MiB: docker run --shm-size=" << wanted
           << "m, or mount -o remount,size=" << wanted << "m /dev/shm";
   GiveUp(message.view());

@@ -20,7 +20,7 @@ void GiveUpIfShort(const Call& call, long error);
 void GiveUpIfShortOfMemory(uint64_t bytes);
 void GiveUpIfShortOfDescriptors();
 void GiveUpIfShortOfProcesses();
-// For SIGBUS, which Linux sends if a mapped file in /dev/shm finds no room.
+// For SIGBUS, which Linux sends if a mapped file in /dev/shm finds no space.
 void GiveUpIfShmIsFull();
 
 }  // namespace kernel

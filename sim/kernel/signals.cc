@@ -193,10 +193,10 @@ extern "C" [[gnu::used]] void CmapsimRunHandler(const HandlerCall* call) {
   constexpr uint64_t kRedZone = 512;
   stack_t before = {};
   Syscall(SYS_sigaltstack, nullptr, &before);
-  const uint64_t room = reinterpret_cast<uint64_t>(call) - kRedZone;
+  const uint64_t stack_top = reinterpret_cast<uint64_t>(call) - kRedZone;
   const stack_t below = {.ss_sp = before.ss_sp,
                          .ss_flags = 0,
-                         .ss_size = room - reinterpret_cast<uint64_t>(before.ss_sp)};
+                         .ss_size = stack_top - reinterpret_cast<uint64_t>(before.ss_sp)};
   Syscall(SYS_sigaltstack, &below, nullptr);
   reinterpret_cast<void (*)(int, siginfo_t*, void*)>(call->handler)(call->signal, call->information,
                                                                     call->context);

@@ -68,7 +68,7 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   Real().raise(signal);
 }
 
-// The last entry serves all programs for which there is no room.
+// The last entry serves all programs for which there is no space.
 NamedProgram& OwnProgram() {
   std::string_view path = reinterpret_cast<const char*>(getauxval(AT_EXECFN));
   ProgramName name = {};

@@ -4,7 +4,7 @@
 //   auto channel = OpenSocketChannel({.directory = directory, .service = "cmap", ...}, names);
 //   std::string request;
 //   if ((*channel)->Receive(request) == Received::kMessage) (*channel)->Reply(reply);
-//   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no room now: try again later
+//   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no space now: try again later
 //
 // The client is not trusted. So Receive returns a copy.
 #pragma once
@@ -34,7 +34,7 @@ class Channel {
   [[nodiscard]] virtual Received Receive(std::string& message) = 0;
   // A reply that cannot be sent is lost: corosync does not check either.
   virtual void Reply(std::string_view bytes) = 0;
-  // Returns false if there is no room now.
+  // Returns false if there is no space now.
   [[nodiscard]] virtual bool SendEvent(Parts parts) = 0;
 
   // A descriptor that becomes readable when requests come. -1: the stream gets a byte for each

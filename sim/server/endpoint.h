@@ -9,8 +9,8 @@
 //   }
 //   endpoint.Event(client, {head, new_value, old_value});    // also while a request is carried out
 //
-// Events that find no room, and messages that a fault delays, wait here. Without faults, messages
-// for which there is room pass by without a copy.
+// Events that find no space, and messages that a fault delays, wait here. Without faults, messages
+// for which there is space pass by without a copy.
 #pragma once
 
 #include <cstddef>
@@ -58,8 +58,8 @@ class Endpoint {
     [[nodiscard]] virtual std::optional<uint64_t> SeedOfFaults() = 0;
     // A reply that cannot be sent is lost: corosync does not check either.
     virtual void SendReply(ClientId client, std::string_view bytes) = 0;
-    // Returns false if there is no room now; the server calls Wake when there may be. `again`: the
-    // event found no room before. Corosync then refuses it if it is larger than the connection
+    // Returns false if there is no space now; the server calls Wake when there may be. `again`: the
+    // event found no space before. Corosync then refuses it if it is larger than the connection
     // allows, and the events after it wait for ever (observed, 3.1.7).
     [[nodiscard]] virtual bool SendEvent(ClientId client, Parts parts, bool again) = 0;
     // Calls Wake at this instant.
@@ -106,7 +106,7 @@ class Endpoint {
   // The process is gone.
   void ForgetAll();
 
-  // When the next message is due, apart from events that wait for room.
+  // When the next message is due, apart from events that wait for space.
   [[nodiscard]] std::optional<Nanos> NextDue() const;
   // The bytes of all events that wait, and the client for which most of them wait.
   [[nodiscard]] size_t queued_bytes() const { return queued_bytes_; }

@@ -61,8 +61,8 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
     Note(std::string(bytes.substr(0, 2)));
   }
   bool SendEvent(Endpoint::ClientId, Parts parts, bool again) override {
-    if (room_ == 0) return false;
-    --room_;
+    if (capacity_ == 0) return false;
+    --capacity_;
     for (const std::string_view part : parts) Note(std::string(part) + (again ? "!" : ""));
     return true;
   }
@@ -78,7 +78,7 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
 
   std::vector<Fault> faults_;
   int64_t now_s_ = 0;
-  int room_ = 100;
+  int capacity_ = 100;
   bool goes_on_ = true;
   std::vector<std::pair<Endpoint::ClientId, Nanos>> wakes_;
   std::string done_;
@@ -87,17 +87,17 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
   Endpoint endpoint_{*this, inject_, counts_};
 };
 
-TEST_F(EndpointTest, EventsWithoutRoomWaitInOrder) {
-  room_ = 1;
+TEST_F(EndpointTest, EventsWithoutSpaceWaitInOrder) {
+  capacity_ = 1;
   Events(1, "abc");
   EXPECT_EQ(Done(), "0a ");
   EXPECT_EQ(endpoint_.queued_bytes(), 2U);
   EXPECT_EQ(endpoint_.Slowest(), 1);
   EXPECT_FALSE(endpoint_.Wake(1));
-  room_ = 1;
+  capacity_ = 1;
   EXPECT_TRUE(endpoint_.Wake(1));
   Events(1, "d");
-  room_ = 100;
+  capacity_ = 100;
   endpoint_.Wake(1);
   Events(1, "e");
   EXPECT_EQ(Done(), "0b! 0c! 0d! 0e ");

@@ -313,9 +313,9 @@ void PlannedService::TellUser(int user, const std::string& text) {
   const std::string line = text + "\n";
   for (size_t sent = 0; sent < line.size();) {
     // Waits no longer than this for a user who does not read.
-    pollfd room = {user, POLLOUT, 0};
+    pollfd writable = {user, POLLOUT, 0};
     constexpr int kPatienceMs = 1000;
-    const bool can = poll(&room, 1, kPatienceMs) > 0;
+    const bool can = poll(&writable, 1, kPatienceMs) > 0;
     const ssize_t n =
         can ? send(user, line.data() + sent, line.size() - sent, MSG_NOSIGNAL | MSG_DONTWAIT) : -1;
     if (n <= 0) {

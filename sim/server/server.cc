@@ -38,12 +38,13 @@ void RunInRealTime() {
   static_cast<void>(sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &priority));
 }
 
-// Leaves room on the heap for a connection. If it had to grow after a snapshot, each run would
+// Leaves space on the heap for a connection. If it had to grow after a snapshot, each run would
 // pay for new pages, which took a twentieth of a sweep in a profile.
 void ReserveHeap() {
-  constexpr size_t kRoom = 96 << 10;  // less than what malloc maps apart, or gives back to Linux
-  void* volatile room = std::malloc(kRoom);
-  std::free(room);
+  constexpr size_t kCapacity =
+      96 << 10;  // less than what malloc maps apart, or gives back to Linux
+  void* volatile scratch = std::malloc(kCapacity);
+  std::free(scratch);
 }
 
 // Raises the limit as far as allowed and returns it.
@@ -192,7 +193,7 @@ void Server::TakeNewFaults() {
 }
 
 // Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for
-// room whenever the client has made a call.
+// space whenever the client has made a call.
 int Server::Wait(std::span<epoll_event> events) const {
   if (options_.has_guest) options_.surroundings->OnBacklog(!full_.empty());
   Nanos next_ns =

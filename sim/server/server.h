@@ -95,7 +95,7 @@ class Server : private Endpoint::Below {
     std::string directory;
     uintmax_t directory_size = 0;  // beside a guest: of its files, as they were made
     uint32_t max_message = 0;
-    size_t unsent_wakeups = 0;  // events whose byte found no room in the stream
+    size_t unsent_wakeups = 0;  // events whose byte found no space in the stream
   };
   using Clients = std::map<cmap::ConnectionId, std::unique_ptr<Client>>;
 
@@ -173,7 +173,7 @@ class Server : private Endpoint::Below {
   cmap::ConnectionId last_id_ = 0;
   std::deque<cmap::ConnectionId> setting_up_;           // oldest first; some may have gone
   std::set<std::pair<Nanos, cmap::ConnectionId>> due_;  // when something is to be sent
-  std::set<cmap::ConnectionId> full_;                   // without room for an event or a byte
+  std::set<cmap::ConnectionId> full_;                   // without space for an event or a byte
   Nanos sync_until_ns_ = 0;                // until then no request is carried out; 0: now
   std::set<cmap::ConnectionId> unsynced_;  // with requests from that time
   int retry_ms_ = 1;

@@ -12,7 +12,7 @@
 namespace cmapsim::server {
 namespace {
 
-// The longest time between two attempts to send to clients without room. There is no wait while any
+// The longest time between two attempts to send to clients without space. There is no wait while any
 // client reads; otherwise the time doubles.
 constexpr int kLastRetryMs = 32;
 
@@ -66,7 +66,7 @@ bool Server::SendEvent(Endpoint::ClientId id, Parts parts, bool again) {
   return true;
 }
 
-// Like libqb, sends all outstanding bytes in one message. Bytes that find no room are sent later.
+// Like libqb, sends all outstanding bytes in one message. Bytes that find no space are sent later.
 void Server::SendWakeups(Client& client) {
   static constexpr char kBytes[4096] = {};
   while (client.unsent_wakeups > 0) {

@@ -35,7 +35,7 @@ class ServerEnvironment {
   virtual void OnLastKeys(std::string_view keys) = 0;
   // Whether those keys still hold, so that nobody need ask for them.
   virtual void OnKeysHold(bool hold) = 0;
-  // Beside a guest: the service is about to wait. `waits`: it has events that found no room.
+  // Beside a guest: the service is about to wait. `waits`: it has events that found no space.
   virtual void OnBacklog(bool waits) = 0;
   // Carries out a signal or an input.
   virtual void Reach(const Step& step) = 0;

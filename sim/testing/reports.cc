@@ -8,7 +8,7 @@ inline namespace testing {
 
 void Reports::Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
   const size_t size = head_->size.load(std::memory_order_relaxed);
-  const size_t left = kRoom - size;
+  const size_t left = kCapacity - size;
   if (left < sizeof(Record) + file.size()) return;
   message = message.substr(0, left - sizeof(Record) - file.size());
   const Record record = {kind, line, static_cast<uint32_t>(file.size()),
@@ -25,7 +25,8 @@ std::vector<Report> Reports::Read() const {
   std::vector<Report> reports;
   const char* at = begin();
   // A body can write anywhere, so check everything that is read here.
-  const char* const end = at + std::min<size_t>(head_->size.load(std::memory_order_acquire), kRoom);
+  const char* const end =
+      at + std::min<size_t>(head_->size.load(std::memory_order_acquire), kCapacity);
   while (static_cast<size_t>(end - at) >= sizeof(Record)) {
     Record record;
     std::memcpy(&record, at, sizeof record);

@@ -78,9 +78,9 @@ class Reports {
     uint32_t file_size;
     uint32_t message_size;
   };
-  static constexpr size_t kRoom = kRecordsSize - sizeof(Head);
+  static constexpr size_t kCapacity = kRecordsSize - sizeof(Head);
   [[nodiscard]] char* begin() const { return reinterpret_cast<char*>(head_ + 1); }
-  [[nodiscard]] char* plan_begin() const { return begin() + kRoom; }
+  [[nodiscard]] char* plan_begin() const { return begin() + kCapacity; }
   [[nodiscard]] char* note_begin(size_t topic) const {
     return plan_begin() + kMaxPlanTextSize + topic * kNoteSize;
   }

@@ -74,7 +74,7 @@ class Ring {
     return size_t{free_words} * 4;
   }
 
-  // Appends one chunk made of these parts. Returns false if there is no room now.
+  // Appends one chunk made of these parts. Returns false if there is no space now.
   [[nodiscard]] bool Write(std::initializer_list<std::string_view> parts) {
     size_t size = 0;
     for (const std::string_view part : parts) size += part.size();

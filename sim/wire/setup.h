@@ -56,7 +56,7 @@ struct SetupResponse {
   // Over shm, the names of the rings. Over sockets, the control file, the base name, and nothing.
   std::string_view request = {}, response = {}, event = {};
 };
-// `bytes` has room for kSetupResponseSize bytes. It must be all zeros or contain an earlier
+// `bytes` has space for kSetupResponseSize bytes. It must be all zeros or contain an earlier
 // response: only the first kNameMax bytes of each name are cleared, which is the most that a name
 // takes.
 inline void WriteSetupResponse(const SetupResponse& r, void* bytes) {

@@ -100,7 +100,7 @@ std::string WhyEnded(const WorldMemory& world) {
     case WorldEnd::kRefused:
       return std::string("the kernel refuses what a world needs: ") + strerror(world.end.detail);
     case WorldEnd::kProcesses:
-      return "there are more threads or timers than a world has room for";
+      return "there are more threads or timers than a world has space for";
     default:
       return "nothing in the world can go on";
   }

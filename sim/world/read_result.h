@@ -17,7 +17,7 @@ inline namespace world {
 // ended, or empty.
 [[nodiscard]] ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec,
                                             int status, const std::string& stopped, CallNamer name);
-// A line for each system call. `bytes`: the records that the world had no room for.
+// A line for each system call. `bytes`: the records that the world had no space for.
 [[nodiscard]] std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name);
 
 }  // namespace world

@@ -85,7 +85,7 @@ ErrorOr<Sides> Scenarios(Transport transport) {
   return Sides{.ours = simulate, .instead = run_live};
 }
 
-// The number of events in a batch, for which the ring of events has room.
+// The number of events in a batch, for which the ring of events has space.
 constexpr int kBatch = 500;
 
 Plan Changes(bool dispatched) {

@@ -95,7 +95,7 @@ class Picture {
         lanes_(trace.names.size()),
         resources_(trace),
         has_links_(std::ranges::any_of(trace.events, &ChangesLinks)) {
-    // What is found at the last instant needs some room.
+    // What is found at the last instant needs some space.
     end_ = view.to > from_ ? std::min(view.to, end_) : end_ + (end_ - begin_) / 25;
   }
 
@@ -274,7 +274,7 @@ class Picture {
         R"(<path class="fence{}" d="M{:.1f} {}Q{:.1f} {} {:.1f} {}"><title>{}</title></path>)",
         fails ? " failed" : "", x + 3 * side, from, x + 24 * side, (from + to) / 2, x + 3 * side,
         to, Html(text));
-    // A label that has no room on the left stands on the right, one line higher.
+    // A label that has no space on the left stands on the right, one line higher.
     const double length = 7.5 * static_cast<double>(text.size());
     const bool is_left = side < 0 && x - 24 - length > 0;
     const double left = is_left ? x - 24 - length : std::min(x + 24, width() - length);

@@ -1,5 +1,5 @@
 // Tests backlogs that are larger than a connection's ring of 1 MiB, or than its socket's buffer.
-// The daemon then queues the events, and sends them when there is room again.
+// The daemon then queues the events, and sends them when there is space again.
 //
 // It is unknown when a queued event is due. So the client waits for each with a dispatch of ONE,
 // which blocks if the event is lost.

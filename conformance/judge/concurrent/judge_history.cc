@@ -29,9 +29,9 @@ bool TakesPart(const Operation& operation) {
 
 // Tells whether so much is pending that a real daemon may hold events back.
 bool MayFlood(const Linearization& world) {
-  EventRoom room;
-  for (const Linearization::Notification& n : world.pending()) room.Take(n.change);
-  return room.MayBeFull();
+  EventCapacity capacity;
+  for (const Linearization::Notification& n : world.pending()) capacity.Take(n.change);
+  return capacity.MayBeFull();
 }
 
 class HistoryJudge {

@@ -1,10 +1,10 @@
-// Tells whether a real daemon surely has room for another event on a connection.
+// Tells whether a real daemon surely has space for another event on a connection.
 //
-//   EventRoom room;
-//   for (const KeyChange& change : pending) room.Take(change);
-//   if (room.MayBeFull()) ...      // the daemon may hold back the next event, and all later ones
+//   EventCapacity capacity;
+//   for (const KeyChange& change : pending) capacity.Take(change);
+//   if (capacity.MayBeFull()) ...      // the daemon may hold back the next event, and all later ones
 //
-// Over shared memory there is room for 278 events, each of which is a byte on a socket, and for
+// Over shared memory there is space for 278 events, each of which is a byte on a socket, and for
 // 1 MiB (observed with 3.1.7). A socket takes events until its buffer is full, which comes first
 // unless the machine has raised net.core.wmem_max.
 #pragma once
@@ -17,7 +17,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-class EventRoom {
+class EventCapacity {
  public:
   // Linux charges a socket for the memory that a datagram takes. It rounds the first 16 KiB up to a
   // power of two and the rest up to pages, and adds its own records.

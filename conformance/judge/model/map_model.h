@@ -72,7 +72,7 @@ struct KeyChange {
 enum class RefusalReason : uint8_t {
   kNone,  // the call must succeed
   // The call may succeed or fail.
-  kValue,    // its length does not fit its type, or the map has no room for it
+  kValue,    // its length does not fit its type, or the map has no space for it
   kUnknown,  // it is unknown whether the key exists or may be changed
   // The call must fail.
   kNull,

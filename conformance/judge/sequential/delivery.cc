@@ -62,16 +62,17 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
 void Delivery::NoteFlood(Connection& c) const {
   if (c.queue_.empty()) c.flooded_ = false;
   if (!live_ || c.flooded_) return;
-  EventRoom room;
-  for (const Index<Event> index : c.queue_) room.Take(ChangeOf(events_[index]));
-  c.flooded_ = room.MayBeFull();
+  EventCapacity capacity;
+  for (const Index<Event> index : c.queue_) capacity.Take(ChangeOf(events_[index]));
+  c.flooded_ = capacity.MayBeFull();
 }
 
 void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
   if (!c.flooded_) return;
-  EventRoom room;
+  EventCapacity capacity;
   auto next = c.queue_.begin();
-  for (; next != c.queue_.end() && !room.MayBeFull(); ++next) room.Take(ChangeOf(events_[*next]));
+  for (; next != c.queue_.end() && !capacity.MayBeFull(); ++next)
+    capacity.Take(ChangeOf(events_[*next]));
   c.flooded_ = next != c.queue_.end();
   for (auto sent = c.queue_.begin(); sent != next; ++sent) {
     Event& e = events_[*sent];

@@ -50,7 +50,7 @@ struct Event {
   Index<Tracker> tracker;
   State state = State::kWaiting;
   bool optional = false;      // it is also correct if it never comes
-  bool held_back = false;     // the daemon may have had no room for it, and sends it later
+  bool held_back = false;     // the daemon may have had no space for it, and sends it later
   Nanos due_ns = 0;           // unless it is held back, it has arrived by then; kNever: unknown
   int32_t caused_in = kNone;  // serial number of the innermost dispatch whose callback caused it
   int32_t dispatched_in = kNone;  // serial number of the dispatch that ran its callback
@@ -139,7 +139,7 @@ class Delivery {
   // change. Its events are due at `due_ns`.
   void MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos due_ns);
   void DueBy(Index<MapChange> change, Nanos now_ns);
-  // The daemon has had time to send the events that it held back, as far as they have room.
+  // The daemon has had time to send the events that it held back, as far as they have space.
   void SendHeldBack(Connection& c, Nanos now_ns);
 
   void DeleteTracker(Tracker& tracker);

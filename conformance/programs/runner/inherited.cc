@@ -13,7 +13,7 @@ inline namespace programs {
 
 std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::string>& arguments) {
   constexpr int kHighest = 1023;
-  constexpr size_t kMostStandIns = 8;  // a message to the launcher has room for 16 descriptors
+  constexpr size_t kMostStandIns = 8;  // a message to the launcher has space for 16 descriptors
   static const int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
   std::vector<std::pair<int, int>> stand_ins;
   std::vector<int> files;

@@ -38,7 +38,7 @@ Need NeedOf(const RecordedCheck& target, const Result& clause) {
 // Stores each text once, because several clauses and targets share it.
 class Texts {
  public:
-  // Returns the number of the text. -1: the text is empty, or there is no room for it.
+  // Returns the number of the text. -1: the text is empty, or there is no space for it.
   int64_t Add(Json text) {
     if (text.empty() || (text.is_string() && text.get_ref<const std::string&>().empty())) return -1;
     const std::string key = text.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -22,7 +22,7 @@ bool HasCommand(std::string_view line) {
          (line.starts_with("cmapsim ") && line.find(" --") != line.npos);
 }
 
-// Codes of colours, and the later bytes of a character, take no room.
+// Codes of colours, and the later bytes of a character, take no space.
 size_t ColumnsOf(std::string_view text) {
   size_t columns = 0;
   bool in_code = false;
@@ -51,15 +51,15 @@ std::string_view TakeWord(std::string_view& line, bool command) {
 
 // Writes a word at the beginning of a line, and returns the column behind it. It stands further
 // left than `indent` if it then fits. A longer path is cut behind a slash.
-size_t BeginLine(std::string_view word, size_t indent, size_t room, std::string& out) {
-  while (ColumnsOf(word) > room && room > 1 && word.find('\'') == word.npos) {
-    const size_t slash = word.rfind('/', room - 2);
+size_t BeginLine(std::string_view word, size_t indent, size_t capacity, std::string& out) {
+  while (ColumnsOf(word) > capacity && capacity > 1 && word.find('\'') == word.npos) {
+    const size_t slash = word.rfind('/', capacity - 2);
     if (slash == word.npos || slash == 0) break;
     out.append(word.substr(0, slash + 1)).append("\\\n");
     word.remove_prefix(slash + 1);
     indent = 0;  // a shell joins the parts
   }
-  indent = std::min(indent, room - std::min(room, ColumnsOf(word)));
+  indent = std::min(indent, capacity - std::min(capacity, ColumnsOf(word)));
   out.append(indent, ' ').append(word);
   return indent + ColumnsOf(word);
 }
@@ -75,19 +75,19 @@ size_t IndentOf(std::string_view line, size_t width) {
 void WrapLine(std::string_view line, size_t width, std::string& out) {
   const bool command = HasCommand(line);
   const std::string_view line_end = command ? " \\\n" : "\n";
-  const size_t room = width - std::min(width, line_end.size() - 1);
+  const size_t capacity = width - std::min(width, line_end.size() - 1);
   const size_t begin = std::min(line.find_first_not_of(kBlank), line.size());
   const size_t indent = command ? begin + kCommandIndent : IndentOf(line, width);
   line = line.substr(begin, line.find_last_not_of(kBlank) + 1 - begin);
-  size_t column = BeginLine(TakeWord(line, command), begin, room, out);
+  size_t column = BeginLine(TakeWord(line, command), begin, capacity, out);
   while (!line.empty()) {
     const std::string_view word = TakeWord(line, command);
     column += ColumnsOf(word);
-    if (column <= room) {
+    if (column <= capacity) {
       out.append(word);
     } else {
       out.append(line_end);
-      column = BeginLine(word.substr(word.find_first_not_of(kBlank)), indent, room, out);
+      column = BeginLine(word.substr(word.find_first_not_of(kBlank)), indent, capacity, out);
     }
   }
 }

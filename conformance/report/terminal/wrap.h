@@ -4,7 +4,7 @@
 //   Inform("cmapsim: note: ...");      // on standard error
 //
 // The rest of a line begins below its text: below the first column that follows two blanks, or two
-// columns deeper than the line. Codes of colours take no room. A command to copy ("again: ",
+// columns deeper than the line. Codes of colours take no space. A command to copy ("again: ",
 // "replay: ") and a path that is longer than a line go on behind a backslash, so that a shell joins
 // their parts.
 #pragma once

@@ -49,9 +49,9 @@ void TellOf(const Observation& seen, const std::string& note, Result& result) {
   result.reason.clear();
 }
 
-// Returns null if there is no room for another outcome.
+// Returns null if there is no space for another outcome.
 // Findings have more, because expectations are written from them.
-OutcomeTally* RoomFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes, bool fails) {
+OutcomeTally* SlotFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes, bool fails) {
   constexpr size_t kWithFindings = 128;
   const auto at = std::ranges::find(outcomes, outcome, &OutcomeTally::outcome);
   if (at != outcomes.end()) return &*at;
@@ -105,13 +105,13 @@ SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>&
 void SituationTally::Meet(int64_t case_index, const Observation& seen) {
   cases.Add(case_index);
   if (seen.conformity == Conformity::kConforms) ++kept;
-  if (OutcomeTally* one = RoomFor(seen.outcome, outcomes, false)) one->cases.Add(case_index);
+  if (OutcomeTally* one = SlotFor(seen.outcome, outcomes, false)) one->cases.Add(case_index);
 }
 
 void SituationTally::AddVerdicts(const std::string& outcome, const Judgement& judgement,
                                  bool fails) {
   Worsen(worst, judgement);
-  if (OutcomeTally* one = fails ? RoomFor(outcome, outcomes, true) : nullptr) {
+  if (OutcomeTally* one = fails ? SlotFor(outcome, outcomes, true) : nullptr) {
     one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
   }
 }
@@ -129,7 +129,7 @@ void SituationTally::Merge(const SituationTally& later) {
   kept += later.kept;
   Worsen(worst, later.worst);
   for (const OutcomeTally& from : later.outcomes) {
-    OutcomeTally* one = RoomFor(from.outcome, outcomes, IsFinding(from.finding));
+    OutcomeTally* one = SlotFor(from.outcome, outcomes, IsFinding(from.finding));
     if (one == nullptr) continue;
     one->cases.count += from.cases.count;
     one->finding = Worse(one->finding, from.finding);

@@ -138,7 +138,7 @@ steps:
 }
 
 // In a plan with a fault, cmapsim queues the events in place of the daemon.
-TEST_P(WorldTargetTest, EventsThatFindNoRoomComeLaterInAPlanWithAFault) {
+TEST_P(WorldTargetTest, EventsThatFindNoSpaceComeLaterInAPlanWithAFault) {
   CMAPSIM_NEEDS_LIBCMAP();
   auto world = OpenLiveForTest(GetParam());
   if (!world) GTEST_SKIP() << world.error();

@@ -222,7 +222,7 @@ void ServiceShim::Wake(uintptr_t timer) {
     endpoint_.Wake(wakes_.extract(wakes_.begin()).mapped());
   }
   NoteNextDue();
-  // Events that wait for room are not due, but need another attempt.
+  // Events that wait for space are not due, but need another attempt.
   if (!endpoint_.NextDue() && endpoint_.queued_bytes() == 0) wakes_.clear();
   if (!wakes_.empty()) SetTimer();
 }

@@ -43,8 +43,8 @@ void* RunC11Thread(void* start) {
 }
 
 // What a fortified call checks.
-size_t Within(size_t size, size_t room) {
-  if (size > room) std::abort();
+size_t Within(size_t size, size_t capacity) {
+  if (size > capacity) std::abort();
   return size;
 }
 
@@ -67,22 +67,22 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-ssize_t __recv_chk(int fd, void* out, size_t size, size_t room, int flags) {
-  return recv(fd, out, Within(size, room), flags);
+ssize_t __recv_chk(int fd, void* out, size_t size, size_t capacity, int flags) {
+  return recv(fd, out, Within(size, capacity), flags);
 }
-ssize_t __recvfrom_chk(int fd, void* out, size_t size, size_t room, int flags, sockaddr* address,
-                       socklen_t* length) {
-  return recvfrom(fd, out, Within(size, room), flags, address, length);
+ssize_t __recvfrom_chk(int fd, void* out, size_t size, size_t capacity, int flags,
+                       sockaddr* address, socklen_t* length) {
+  return recvfrom(fd, out, Within(size, capacity), flags, address, length);
 }
-ssize_t __read_chk(int fd, void* out, size_t size, size_t room) {
-  return read(fd, out, Within(size, room));
+ssize_t __read_chk(int fd, void* out, size_t size, size_t capacity) {
+  return read(fd, out, Within(size, capacity));
 }
-int __poll_chk(pollfd* fds, nfds_t count, int timeout_ms, size_t room) {
-  return poll(fds, Within(count, room / sizeof *fds), timeout_ms);
+int __poll_chk(pollfd* fds, nfds_t count, int timeout_ms, size_t capacity) {
+  return poll(fds, Within(count, capacity / sizeof *fds), timeout_ms);
 }
 int __ppoll_chk(pollfd* fds, nfds_t count, const timespec* timeout, const sigset_t* mask,
-                size_t room) {
-  return ppoll(fds, Within(count, room / sizeof *fds), timeout, mask);
+                size_t capacity) {
+  return ppoll(fds, Within(count, capacity / sizeof *fds), timeout, mask);
 }
 
 int open(const char* path, int flags, ...) {

@@ -68,9 +68,9 @@ bool GrantsKnetsBuffers() {
   const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   const auto grants = [&](int option, int forcing) {
     int size = 0;
-    socklen_t room = sizeof size;
+    socklen_t capacity = sizeof size;
     setsockopt(fd, SOL_SOCKET, option, &kDemanded, sizeof kDemanded);
-    getsockopt(fd, SOL_SOCKET, option, &size, &room);
+    getsockopt(fd, SOL_SOCKET, option, &size, &capacity);
     return size >= kDemanded ||
            setsockopt(fd, SOL_SOCKET, forcing, &kDemanded, sizeof kDemanded) == 0;
   };

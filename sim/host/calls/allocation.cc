@@ -24,7 +24,7 @@ void* OrNoMemory(void* block) {
   return block;
 }
 
-// Returns the arena's block. If the arena has no room for a block of ordinary size, the client
+// Returns the arena's block. If the arena has no space for a block of ordinary size, the client
 // allocates without end. Then the run ends, as the kernel would end the process.
 void* FromClientArena(void* block, size_t size) {
   constexpr size_t kOrdinary = size_t{16} << 20;

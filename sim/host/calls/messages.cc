@@ -117,7 +117,7 @@ ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int f
   return result;
 }
 
-// Adds the sender's credentials (unix(7), SCM_CREDENTIALS) where there is room for them.
+// Adds the sender's credentials (unix(7), SCM_CREDENTIALS) where there is space for them.
 ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, int flags) {
   const ucred sender = socket.Peer();  // another task may close the socket meanwhile
   const bool passes = socket.options.pass_credentials;
@@ -143,7 +143,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-// Unlike recv, it takes no message if it has no room.
+// Unlike recv, it takes no message if it has no space.
 ssize_t read(int fd, void* out, size_t size) {
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {

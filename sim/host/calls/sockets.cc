@@ -40,7 +40,7 @@ bool IsBound(VirtualHost& host, std::string_view name) {
   });
 }
 
-// Copies as many bytes of the answer as there is room for.
+// Copies as many bytes of the answer as there is space for.
 template <typename T>
 int Give(const T& answer, void* value, socklen_t* size) {
   *size = static_cast<socklen_t>(std::min<size_t>(*size, sizeof answer));
@@ -138,7 +138,7 @@ int SetOption(ServiceSocket& socket, int level, int option, const void* value, s
   }
   int number = 0;
   std::memcpy(&number, value, sizeof number);
-  // The kernel doubles what is asked for, to have room for its own bookkeeping (socket(7)).
+  // The kernel doubles what is asked for, to have space for its own bookkeeping (socket(7)).
   if (option == SO_SNDBUF) options.send_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_RCVBUF) options.receive_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_PASSCRED) options.pass_credentials = number != 0;

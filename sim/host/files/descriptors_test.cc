@@ -21,7 +21,7 @@ TEST(StreamBufferTest, HoldsAsManySmallMessagesAsTheKernel) {
   EXPECT_EQ(sent, 278) << "observed, Linux 6.18: messages of 1 and of 100 bytes alike";
   char out[3];
   EXPECT_EQ(buffer.Pull(out, 3, false), 3U);
-  EXPECT_TRUE(buffer.CanSend()) << "what was read makes room";
+  EXPECT_TRUE(buffer.CanSend()) << "what was read makes space";
 }
 
 TEST(StreamBufferTest, PeekingTakesNothing) {

@@ -171,7 +171,7 @@ TEST_F(EpollTest, AReportedLevelMovesBehindTheOthers) {
   EXPECT_EQ(Take(), In(b) + " " + In(c) + " " + In(a));
 }
 
-TEST_F(EpollTest, EventsThatFindNoRoomAreNotLost) {
+TEST_F(EpollTest, EventsThatFindNoSpaceAreNotLost) {
   const int a = Counter();
   const int b = Counter();
   for (const int fd : {a, b}) EXPECT_EQ(Add(fd, EPOLLIN | EPOLLET), 0);

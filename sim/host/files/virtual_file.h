@@ -68,7 +68,7 @@ class VirtualFile {
   virtual void OnCloseOf(const VirtualFile& /*other*/) {}
   // Keeps it while a call waits, even if another task closes it: until Descriptors::Release.
   void Hold() { ++holders_; }
-  // Call this when bytes, room or an end have come (POLLIN, POLLOUT). It is an edge for epoll.
+  // Call this when bytes, space or an end have come (POLLIN, POLLOUT). It is an edge for epoll.
   void Wake(int conditions) {
     ++wakes_;
     if ((conditions & POLLIN) != 0) woke_in = wakes_;

@@ -80,7 +80,7 @@ TEST(ArenaTest, ZeroedBlocksThatAreWrittenAreBounded) {
     if (block == nullptr) break;
     arena.OnWrite(block);
   }
-  EXPECT_GE(taken, size_t{128} << 20) << "what a case needs, with room";
+  EXPECT_GE(taken, size_t{128} << 20) << "what a case needs, with space";
   EXPECT_LT(taken, kMost);
   arena.Reset();
   EXPECT_NE(arena.AllocateZeroed(kBlock), nullptr);

@@ -82,7 +82,7 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   int Connect();
 
   // For the service. Lend makes no copy: see StreamBuffer.
-  [[nodiscard]] bool HasRoom() const { return incoming_.CanSend(); }
+  [[nodiscard]] bool HasSpace() const { return incoming_.CanSend(); }
   void Give(std::string_view bytes);
   void Lend(std::string_view bytes);
   // The service closes its end. `unread`: it has not read all that the client sent.

@@ -2,7 +2,7 @@
 // not bytes, and lets a sender go on until the buffer is full or more than full.
 //
 //   SentDatagrams sent;
-//   if (!sent.HasRoom(send_buffer, waiting.size())) return EAGAIN;
+//   if (!sent.HasSpace(send_buffer, waiting.size())) return EAGAIN;
 //   sent.Add(bytes.size());
 //
 // This is the only limit between two sockets that are connected to each other. Otherwise a receiver
@@ -38,7 +38,7 @@ inline constexpr size_t kDatagramBlock = 16064;
 class SentDatagrams {
  public:
   // `waiting` is how many of them the receiver has not read yet.
-  [[nodiscard]] bool HasRoom(size_t buffer, size_t waiting) {
+  [[nodiscard]] bool HasSpace(size_t buffer, size_t waiting) {
     for (; costs_.size() > waiting; costs_.pop_front()) held_ -= costs_.front();
     return held_ < buffer;
   }

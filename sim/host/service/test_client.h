@@ -201,14 +201,14 @@ class ServiceTest : public testing::TestWithParam<Transport> {
     EXPECT_EQ(service().CarryOut(step), cmap::CsError::kOk);
   }
 
-  // More than any connection has room for.
+  // More than any connection has space for.
   static constexpr int kManyEvents = 150;
   static constexpr size_t kLongValue = 16'000;
   void Fill() {
     const std::string value(kLongValue, 'x');
     for (int i = 0; i < kManyEvents; ++i) PeerSets("test." + std::to_string(100 + i), value);
   }
-  // How many of these wait for room.
+  // How many of these wait for space.
   [[nodiscard]] size_t Queued() {
     return service().endpoint().queued_bytes() / (wire::kNotificationHead + kLongValue);
   }

@@ -4,7 +4,7 @@
 //
 // To a client it behaves like libqb 2.0.6's server and corosync 3.1.7's code around it. It sends
 // the notifications of a change before the reply to the request that made the change. Messages that
-// do not fit into a full ring or socket wait in a queue, and follow when there is room. It
+// do not fit into a full ring or socket wait in a queue, and follow when there is space. It
 // disconnects a client that writes nonsense. Faults of the service in the plan change what it does
 // (sim/server/endpoint.h).
 //
@@ -86,7 +86,7 @@ struct VirtualConnection {
   wire::Inbox inbox;                 // socket: where they are read
   SentDatagrams sent_requests, sent_replies, sent_events;
   bool answered = false;       // socket: the service has connected back to the client
-  size_t unsent_wakeups = 0;   // shm: events in the ring whose byte found no room in the stream
+  size_t unsent_wakeups = 0;   // shm: events in the ring whose byte found no space in the stream
   bool accepts_later = false;  // Due::kAccept is scheduled
 
   // How many bytes of datagrams the service may have on the way. libqb asks for max_message if the
@@ -155,7 +155,7 @@ class VirtualService : private server::Endpoint::Below {
 
   // Carries out an event of the service. Returns false if it is stopped, and keeps it for later.
   bool Happen(const Scheduler::Entry& event);
-  // Sends queued events where there is room now.
+  // Sends queued events where there is space now.
   void FlushQueues();
   [[nodiscard]] bool has_queued() const { return full_; }
   [[nodiscard]] const server::Endpoint& endpoint() const { return endpoint_; }
@@ -200,9 +200,9 @@ class VirtualService : private server::Endpoint::Below {
   void WakeAt(server::Endpoint::ClientId index, Nanos due_ns) override;
   void Close(server::Endpoint::ClientId index) override { Disconnect(static_cast<int>(index)); }
   [[nodiscard]] bool Raise(int signal, std::optional<Nanos> undone_after_ns) override;
-  // Writes into a ring of the connection. Returns false if there is no room now.
+  // Writes into a ring of the connection. Returns false if there is no space now.
   bool WriteChunk(VirtualConnection& c, RingIndex ring, server::Parts parts);
-  // Sends an event over sockets. Returns false if there is no room now.
+  // Sends an event over sockets. Returns false if there is no space now.
   bool SendDatagram(VirtualConnection& c, server::Parts parts, size_t size);
   void SendWakeups(VirtualConnection& c);
   void ScheduleReadable(int index);
@@ -232,7 +232,7 @@ class VirtualService : private server::Endpoint::Below {
   wire::InjectFn inject_;
   server::Endpoint::Counts counts_;
   server::Endpoint endpoint_{*this, inject_, counts_};
-  bool full_ = false;  // an event or its byte has found no room
+  bool full_ = false;  // an event or its byte has found no space
   std::vector<Scheduler::Entry> kept_;
   std::string reply_;
   std::string refusal_;  // of a connection set-up

@@ -1,4 +1,4 @@
-// Notifications: who gets them, in which order, and what happens to those that find no room.
+// Notifications: who gets them, in which order, and what happens to those that find no space.
 
 #include <gtest/gtest.h>
 
@@ -91,7 +91,7 @@ TEST_P(ServiceEventsTest, ADelayedEventHoldsUpThoseBehindIt) {
 
 // Events that do not fit wait and keep their order. 64 values of 16 kB fit into a ring of 1 MiB,
 // and 102 into the buffer of a socket.
-TEST_P(ServiceEventsTest, EventsThatFindNoRoomFollowLater) {
+TEST_P(ServiceEventsTest, EventsThatFindNoSpaceFollowLater) {
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
     EXPECT_FALSE(service().has_queued());
@@ -175,7 +175,7 @@ TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake
   });
 }
 
-TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForRoom) {
+TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForSpace) {
   // As many messages of one byte as a stream socket holds (descriptors.h).
   constexpr int kFit = 278;
   RunConnected([&](TestClient& client) {

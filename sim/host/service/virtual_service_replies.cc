@@ -27,7 +27,8 @@ void VirtualService::SendReply(server::Endpoint::ClientId index, std::string_vie
   } else if (c.replies != nullptr) {
     c.answered = true;
     const size_t waiting = c.replies->waiting();
-    if (bytes.size() > c.LargestReply() || !c.sent_replies.HasRoom(c.SendBuffer(), waiting)) return;
+    if (bytes.size() > c.LargestReply() || !c.sent_replies.HasSpace(c.SendBuffer(), waiting))
+      return;
     c.sent_replies.Add(bytes.size());
     c.replies->Give() = bytes;
     ++c.control[2];
@@ -65,7 +66,7 @@ bool VirtualService::SendEvent(server::Endpoint::ClientId index, server::Parts p
 }
 
 bool VirtualService::SendDatagram(VirtualConnection& c, server::Parts parts, size_t size) {
-  if (c.events == nullptr || !c.sent_events.HasRoom(c.SendBuffer(), c.events->waiting()))
+  if (c.events == nullptr || !c.sent_events.HasSpace(c.SendBuffer(), c.events->waiting()))
     return false;
   if (size > c.LargestReply()) return true;  // EMSGSIZE: corosync logs it, and it is lost
   c.sent_events.Add(size);
@@ -76,7 +77,7 @@ bool VirtualService::SendDatagram(VirtualConnection& c, server::Parts parts, siz
 }
 
 void VirtualService::SendWakeups(VirtualConnection& c) {
-  if (c.stream == nullptr || !c.stream->HasRoom()) {
+  if (c.stream == nullptr || !c.stream->HasSpace()) {
     full_ = true;
     return;
   }

@@ -17,7 +17,7 @@ bool VirtualService::IsFull(int index, size_t buffer) {
   if (c.stage != VirtualConnection::Stage::kEstablished) return false;
   // The service connects its socket to the client's when it sends the first reply.
   if (!c.answered && c.requests.size() >= kUnconnectedQueue) return true;
-  return !c.sent_requests.HasRoom(buffer, c.requests.size());
+  return !c.sent_requests.HasSpace(buffer, c.requests.size());
 }
 
 int VirtualService::OnDatagram(int index, std::string_view bytes, size_t buffer) {

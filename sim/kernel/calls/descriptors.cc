@@ -48,7 +48,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has room takes so much at once
+constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has space takes so much at once
 
 uint64_t IdentityOf(const struct stat& status) {
   return kernel::IdentityOf(status.st_dev, status.st_ino);
@@ -125,7 +125,7 @@ long WriteFrom(int fd, std::span<const iovec> parts, uint64_t done) {
                  parts.front().iov_len - done);
 }
 
-// A write of more than a pipe or socket may have room for.
+// A write of more than a pipe or socket may have space for.
 long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size) {
   const int fd = call.Int(0);
   std::optional<Nanos> deadline;
@@ -137,7 +137,7 @@ long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size)
       written += static_cast<uint64_t>(result);
       Wake(kData);
       if (written == size) return static_cast<long>(size);
-      if (parts.size() > 1) continue;  // a part may have ended before the room
+      if (parts.size() > 1) continue;  // a part may have ended before the space
     }
     const auto so_far_or = [&](long error) {
       return written > 0 ? static_cast<long>(written) : error;
@@ -297,7 +297,7 @@ long Read(Call& call) {
     const bool fits = first.iov_len >= sizeof(uint64_t);
     CountExpirations(call.Int(0), fits ? static_cast<uint64_t*>(first.iov_base) : nullptr);
   }
-  Wake(kRoom);
+  Wake(kSpace);
   return result;
 }
 
@@ -394,7 +394,7 @@ long Transfer(Call& call) {
   if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0) NoteChange(StatusOfDescriptor(to));
   if (result > 0 && is_output) CountOutput(static_cast<uint64_t>(result));
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   return result;
 }
 
@@ -407,9 +407,9 @@ long Allocate(Call& call) {
   const bool in_memory = call.Int(1) == 0 && static_cast<off_t>(end) > 0 &&
                          Syscall(SYS_fstatfs, call.Int(0), &system) == 0 &&
                          system.f_type == TMPFS_MAGIC;
-  const bool has_room =
+  const bool has_space =
       end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
-  if (!in_memory || (!has_room && !TheConfig().ignores_full_shm)) return call.Pass();
+  if (!in_memory || (!has_space && !TheConfig().ignores_full_shm)) return call.Pass();
   if (static_cast<off_t>(end) <= StatusOfDescriptor(call.Int(0)).st_size) return 0;
   return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
 }
@@ -424,7 +424,7 @@ long Close(Call& call) {
   const auto fd = static_cast<uint32_t>(call.Int(0));
   if (call.number == SYS_close) ForgetDescriptors(fd, fd);
   const long result = call.Pass();
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   return result;
 }
 
@@ -441,7 +441,7 @@ long CloseRange(Call& call) {
   }
   if (last >= own) first = std::max<uint64_t>(first, kMemoryFd + 1);
   const long result = first <= last ? Syscall(call.number, first, last, call.arguments[2]) : 0;
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   return result;
 }
 
@@ -450,7 +450,7 @@ long Duplicate(Call& call) {
   const auto fd = static_cast<uint32_t>(call.Int(1));
   ForgetDescriptors(fd, fd);
   const long result = call.Pass();
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   return result;
 }
 

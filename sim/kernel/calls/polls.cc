@@ -93,7 +93,7 @@ long PollUntil(const Call& call, Nanos deadline) {
   bool all_read = true;  // without POLLIN, Linux may miss a network socket's events
   for (uint64_t i = 0; i < count; ++i) {
     if (polled[i].fd >= 0 && (polled[i].events & POLLIN) == 0) all_read = false;
-    if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
+    if ((polled[i].events & POLLOUT) != 0) awaits |= kSpace;
   }
   const auto look = [&](int really_ms, IdleDescriptors& idle) {
     const long ready = Syscall(SYS_poll, polled, count, really_ms);
@@ -131,7 +131,7 @@ long SelectUntil(const Call& call, Nanos deadline) {
         count, wanted, found,
         Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &timeout));
   };
-  const long result = LookUntil(call, sets[1] != nullptr ? kData | kRoom : kData, deadline, look,
+  const long result = LookUntil(call, sets[1] != nullptr ? kData | kSpace : kData, deadline, look,
                                 [&] { return AnyLeadsOutside(count, wanted); });
   // After an error the sets are as before: Python uses them again after EINTR.
   for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
@@ -213,7 +213,7 @@ long EpollControl(Call& call) {
   const auto* const event = call.Pointer<epoll_event>(3);
   const int fd = call.Int(2);
   if (call.Int(1) != EPOLL_CTL_DEL && event != nullptr) {
-    if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kRoom;
+    if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kSpace;
     if (LeadsOutside(fd)) epoll_has_led_outside = true;
   }
   if (call.Int(1) == EPOLL_CTL_ADD) NoteAddedToEpoll(fd);

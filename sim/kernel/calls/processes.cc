@@ -211,8 +211,8 @@ void PutBefore(Interpreter& found, std::string_view file, std::string_view argum
 }
 
 // Falls back to the machine's file, so that programs run from directories that begin empty here.
-const char* ProgramFile(const char* name, Path& room) {
-  const char* const file = FileName(name, room);
+const char* ProgramFile(const char* name, Path& scratch) {
+  const char* const file = FileName(name, scratch);
   return Syscall(SYS_access, file, 0) == -ENOENT ? name : file;
 }
 
@@ -229,8 +229,8 @@ void TellOfRights(const char* name, const struct stat& status) {
 long FindInterpreter(const char* name, Interpreter& found) {
   found.file = Path(name);
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
-    Path room;
-    const char* const file = ProgramFile(found.file.c_str(), room);
+    Path scratch;
+    const char* const file = ProgramFile(found.file.c_str(), scratch);
     struct stat status = {};
     if (const long error = Syscall(SYS_stat, file, &status); error != 0) return error;
     if (!S_ISREG(status.st_mode)) return -EACCES;
@@ -333,9 +333,9 @@ long ExecuteProgram(Call& call) {
   constexpr size_t kOwnWords = 3;
   const char* words[kOwnWords + found.words.size() + count + 1];
   size_t at = 0;
-  Path room;
+  Path scratch;
   words[at++] = "cmapsim-world";
-  words[at++] = ProgramFile(found.file.c_str(), room);
+  words[at++] = ProgramFile(found.file.c_str(), scratch);
   words[at++] = name;
   for (size_t i = 0; i < found.count; ++i) words[at++] = found.words[i].c_str();
   // A script's name takes the place of the first word.

@@ -49,7 +49,7 @@ long OnSharedObject(Call& call) {
   NoteLastingObstacle("a program has used objects of System V, or queues");
   if (call.number == SYS_shmdt) KeepPeaks();
   const long result = WithWorldsNumbers(call, call.Pass());
-  Wake(kData | kRoom);
+  Wake(kData | kSpace);
   return result;
 }
 
@@ -76,7 +76,7 @@ long UseQueue(Call& call) {
       Wake(kAnything);
     }
     if (result != -ETIMEDOUT || TheClock().now >= deadline) return result;
-    if (WaitInterrupted(call, kData | kRoom, deadline, true)) return -EINTR;
+    if (WaitInterrupted(call, kData | kSpace, deadline, true)) return -EINTR;
   }
 }
 
@@ -88,9 +88,9 @@ long UseMessages(Call& call) {
   call.arguments[flags_at] |= IPC_NOWAIT;
   for (;;) {
     const long result = call.Pass();
-    if (result >= 0) Wake(kData | kRoom);
+    if (result >= 0) Wake(kData | kSpace);
     if (!waits || (result != -EAGAIN && result != -ENOMSG)) return result;
-    if (WaitInterrupted(call, kData | kRoom, kNever, false)) return -EINTR;
+    if (WaitInterrupted(call, kData | kSpace, kNever, false)) return -EINTR;
   }
 }
 
@@ -105,13 +105,13 @@ long UseSemaphores(Call& call) {
   for (;;) {
     const long result =
         Syscall(SYS_semtimedop, call.Int(0), operations, call.arguments[2], &at_once);
-    if (result == 0) Wake(kData | kRoom);
+    if (result == 0) Wake(kData | kSpace);
     if (result != -EAGAIN || TheClock().now >= deadline ||
         std::any_of(operations, operations + call.arguments[2],
                     [](const sembuf& one) { return (one.sem_flg & IPC_NOWAIT) != 0; })) {
       return result;
     }
-    if (WaitInterrupted(call, kData | kRoom, deadline, false)) return -EINTR;
+    if (WaitInterrupted(call, kData | kSpace, deadline, false)) return -EINTR;
   }
 }
 

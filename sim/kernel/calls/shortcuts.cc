@@ -97,10 +97,10 @@ bool NeedsFrame(long number) {
 
 class Assembler {
  public:
-  Assembler(char* room, uint64_t address) : room_(room), address_(address) {}
+  Assembler(char* scratch, uint64_t address) : storage_(scratch), address_(address) {}
 
   Assembler& operator<<(std::string_view bytes) {
-    size_ += bytes.copy(room_ + size_, bytes.size());
+    size_ += bytes.copy(storage_ + size_, bytes.size());
     return *this;
   }
   template <typename Number>
@@ -111,19 +111,19 @@ class Assembler {
   Assembler& DistanceTo(uint64_t target) {
     return Add(static_cast<int32_t>(target - (address_ + size_ + sizeof(int32_t))));
   }
-  [[nodiscard]] std::string_view bytes() const { return {room_, size_}; }
+  [[nodiscard]] std::string_view bytes() const { return {storage_, size_}; }
 
  private:
-  char* room_;
+  char* storage_;
   uint64_t address_;
   size_t size_ = 0;
 };
 
 // The tail of `code` that begins with `mov $NUMBER, %eax`. Empty if that instruction is not there.
 std::string_view FromNumberOn(std::string_view code, const Call& call) {
-  std::array<char, 5> room;
+  std::array<char, 5> scratch;
   const std::string_view mov =
-      (Assembler(room.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
+      (Assembler(scratch.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
   // glibc puts `xor $NUMBER, %sil` between for futexes, and two instructions in posix_fallocate.
   constexpr size_t kXor = 4;
   constexpr std::string_view kOfAllocate = "\x48\x89\xf2\x31\xf6";  // mov %rsi,%rdx; xor %esi,%esi

@@ -24,8 +24,8 @@ inline namespace kernel {
 namespace {
 
 constexpr unsigned kStockLimit = 212'992;
-// Exceeds the first pause that the scheduler imposes on a busy reader, so the reader can make room.
-constexpr Nanos kLongestWaitForRoom = 10 * kMillisecond;
+// Exceeds the first pause that the scheduler imposes on a busy reader, so the reader can make space.
+constexpr Nanos kLongestWaitForSpace = 10 * kMillisecond;
 
 bool IsForcing(int option) { return option == SO_RCVBUFFORCE || option == SO_SNDBUFFORCE; }
 int PlainOption(int option) {
@@ -51,9 +51,9 @@ ForcedBuffer* FindForced(int fd, int option) {
 long SendAgainIfForced(Call& call, CallFunction carry_out) {
   long result = -EAGAIN;
   if (!IsSend(call.number) || FindForced(call.Int(0), SO_SNDBUF) == nullptr) return result;
-  const Nanos deadline = TheClock().now + kLongestWaitForRoom;
+  const Nanos deadline = TheClock().now + kLongestWaitForSpace;
   while (result == -EAGAIN && TheClock().now < deadline && !Me().closes) {
-    Wait(kRoom, deadline);
+    Wait(kSpace, deadline);
     result = carry_out(call);
   }
   return result;

@@ -73,7 +73,7 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
     if (result == -EPIPE) ++TheScheduler().signals;
     if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
     done += static_cast<uint64_t>(result);
-    Wake(sends ? kData : kRoom);
+    Wake(sends ? kData : kSpace);
     if (done >= wanted || !GoesOn(fd, flags, sends)) return static_cast<long>(done);
   }
 }
@@ -123,17 +123,17 @@ long SendHeader(const Call& call, const msghdr& given, int flags) {
 }
 
 long ReceiveHeader(const Call& call, msghdr& message, int flags) {
-  const socklen_t room = message.msg_namelen;
+  const socklen_t capacity = message.msg_namelen;
   const size_t control = message.msg_controllen;
   const long result = Exchange(call, flags, false, [&] {
-    message.msg_namelen = room;
+    message.msg_namelen = capacity;
     message.msg_controllen = control;
     return Syscall(SYS_recvmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
   if (result < 0) return result;
   TranslateCredentials(message, &ForProgram);
-  ProgramsSocketName(message.msg_name, &message.msg_namelen, room);
-  Wake(kRoom);
+  ProgramsSocketName(message.msg_name, &message.msg_namelen, capacity);
+  Wake(kSpace);
   return ExchangeRest(call, false, message, flags, result);
 }
 
@@ -181,18 +181,18 @@ long Accept(Call& call) {
   });
   if (waited != 0) return waited;
   auto* const size = call.Pointer<socklen_t>(2);
-  const socklen_t room = size == nullptr ? 0 : *size;
+  const socklen_t capacity = size == nullptr ? 0 : *size;
   const long result = call.Pass();
-  if (result >= 0) ProgramsSocketName(call.Pointer<void>(1), size, room);
-  Wake(kRoom);
+  if (result >= 0) ProgramsSocketName(call.Pointer<void>(1), size, capacity);
+  Wake(kSpace);
   return result;
 }
 
 long SocketNameOf(Call& call) {
   auto* const size = call.Pointer<socklen_t>(2);
-  const socklen_t room = size == nullptr ? 0 : *size;
+  const socklen_t capacity = size == nullptr ? 0 : *size;
   const long result = call.Pass();
-  if (result == 0) ProgramsSocketName(call.Pointer<void>(1), size, room);
+  if (result == 0) ProgramsSocketName(call.Pointer<void>(1), size, capacity);
   return result;
 }
 
@@ -226,9 +226,9 @@ long SendTo(Call& call) {
 
 long ReceiveFrom(Call& call) {
   auto* const size = call.Pointer<socklen_t>(5);
-  const socklen_t room = size == nullptr ? 0 : *size;
+  const socklen_t capacity = size == nullptr ? 0 : *size;
   const long result = ExchangeBytes(call, false, call.Pointer<void>(4), size);
-  if (result >= 0) ProgramsSocketName(call.Pointer<void>(4), size, room);
+  if (result >= 0) ProgramsSocketName(call.Pointer<void>(4), size, capacity);
   return result;
 }
 

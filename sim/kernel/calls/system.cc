@@ -146,8 +146,8 @@ long StatExtended(Call& call) {
 long ReadLink(Call& call) {
   const int first = call.number == SYS_readlinkat ? 1 : 0;
   const auto* const name = call.Pointer<const char>(first);
-  const int room = call.Int(first + 2);
-  if (name == nullptr || room <= 0) return call.Pass();
+  const int capacity = call.Int(first + 2);
+  if (name == nullptr || capacity <= 0) return call.Pass();
   FileEntry& entry = call.files[0];
   if (const long error = Resolve(call.DirectoryOf(first), name, /*follows=*/false, entry))
     return error;
@@ -159,19 +159,19 @@ long ReadLink(Call& call) {
     if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
   }
   if (size < 0) return size;
-  const char* const in_proc = ProgramsProcName(target.view(), entry.room);
+  const char* const in_proc = ProgramsProcName(target.view(), entry.scratch);
   const std::string_view text = in_proc == nullptr ? target.view() : in_proc;
-  return static_cast<long>(text.copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
+  return static_cast<long>(text.copy(call.Pointer<char>(first + 1), static_cast<size_t>(capacity)));
 }
 
 long GetDirectory(Call& call) {
   const long result = call.Pass();
   if (result <= 0) return result;
   auto* const name = call.Pointer<char>(0);
-  if (Path room; ProgramsProcName(name, room) != nullptr) {
-    if (room.size() >= call.arguments[1]) return -ERANGE;
-    std::memcpy(name, room.c_str(), room.size() + 1);
-    return static_cast<long>(room.size()) + 1;
+  if (Path scratch; ProgramsProcName(name, scratch) != nullptr) {
+    if (scratch.size() >= call.arguments[1]) return -ERANGE;
+    std::memcpy(name, scratch.c_str(), scratch.size() + 1);
+    return static_cast<long>(scratch.size()) + 1;
   }
   const long size = ProgramsFileName(name, result - 1);
   name[size] = '\0';

@@ -45,7 +45,7 @@ class DescriptorSaver {
     const long size = Syscall(SYS_readlink, (Text<64>("/proc/self/fd/") << number).c_str(),
                               name_.data(), kPage - 1);
     name_.Cut(static_cast<size_t>(Must(size, "readlink")));
-    facts_ = ReadIntoRoom((Text<64>("/proc/self/fdinfo/") << number).c_str());
+    facts_ = ReadIntoScratch((Text<64>("/proc/self/fdinfo/") << number).c_str());
   }
 
   void Save() {

@@ -108,7 +108,7 @@ std::span<Extent> FinishExtents(size_t first, uint64_t shift) {
     if (image.end - kImageAt - sizeof(Image) > kLargestCheckpoint) Refuse("the world is too large");
     const long written =
         Syscall(SYS_pwrite64, kMemoryFd, extent.place + shift, extent.size, extent.at);
-    if (written != static_cast<long>(extent.size)) Refuse("the checkpoint has no room");
+    if (written != static_cast<long>(extent.size)) Refuse("the checkpoint has no space");
   }
   return image.extents.From(first);
 }
@@ -132,17 +132,17 @@ bool IsZeroPage(uint64_t address) {
   return true;
 }
 
-std::string_view ReadIntoRoom(const char* path) {
-  auto& room = TheImage().room;
+std::string_view ReadIntoScratch(const char* path) {
+  auto& scratch = TheImage().scratch;
   const long fd = Must(Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC), "opening a file of /proc");
   size_t size = 0;
   while (const long more =
-             Must(Syscall(SYS_read, fd, room.data() + size, room.size() - size), "read")) {
+             Must(Syscall(SYS_read, fd, scratch.data() + size, scratch.size() - size), "read")) {
     size += static_cast<size_t>(more);
   }
   Syscall(SYS_close, fd);
-  if (size == room.size()) Refuse("the world is too large");
-  return {room.data(), size};
+  if (size == scratch.size()) Refuse("the world is too large");
+  return {scratch.data(), size};
 }
 
 }  // namespace kernel

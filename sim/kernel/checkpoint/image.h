@@ -168,7 +168,7 @@ struct Image {
   ImageTable<SavedRegion, 1 << 18> regions;
   ImageTable<Extent, 1 << 19> extents;
   ImageTable<char, 8 << 20> names;
-  alignas(kPage) std::array<char, 4 << 20> room;  // scratch space for ReadIntoRoom
+  alignas(kPage) std::array<char, 4 << 20> scratch;  // scratch space for ReadIntoScratch
 };
 
 inline constexpr uint64_t kImageAddress = 0x7e8400000000;
@@ -192,8 +192,8 @@ void AddPage(size_t first, uint64_t place);
 void ReadExtent(const Extent& extent, uint64_t address);
 [[nodiscard]] bool IsZeroPage(uint64_t address);
 
-// The whole text of a file of /proc, in Image::room.
-[[nodiscard]] std::string_view ReadIntoRoom(const char* path);
+// The whole text of a file of /proc, in Image::scratch.
+[[nodiscard]] std::string_view ReadIntoScratch(const char* path);
 
 }  // namespace kernel
 }  // namespace cmapsim

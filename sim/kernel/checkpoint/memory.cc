@@ -133,7 +133,7 @@ void SaveMemory(SavedProcess& process) {
   const long page_map =
       Must(Syscall(SYS_open, "/proc/self/pagemap", O_RDONLY | O_CLOEXEC), "opening the page map");
   const size_t first = TheImage().regions.size;
-  for (std::string_view maps = ReadIntoRoom("/proc/self/maps"); !maps.empty();) {
+  for (std::string_view maps = ReadIntoScratch("/proc/self/maps"); !maps.empty();) {
     SaveRegion(TakeTo(maps, "\n"), page_map);
   }
   process.regions = TheImage().regions.From(first);

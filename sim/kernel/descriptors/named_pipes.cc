@@ -75,7 +75,7 @@ long OpenPipe(Call& call, int flags_at, const struct stat& status) {
   }
   if (opened < 0) return opened;
   const auto fd = static_cast<int>(opened);
-  Wake(kRoom);
+  Wake(kSpace);
   Thread& me = Me();
   me.pipe = HasNoName(fd) ? 0 : PipeOf(fd);
   me.writes_pipe = writes;

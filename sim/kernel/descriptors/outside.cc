@@ -114,11 +114,11 @@ bool LeadsOutside(int fd) {
 }
 
 bool DescriptorWait::IsInterrupted(const Call& call, Nanos deadline) {
-  return Await(call, polled_.events == POLLIN ? kData : kRoom, deadline, ChannelOf(polled_.fd));
+  return Await(call, polled_.events == POLLIN ? kData : kSpace, deadline, ChannelOf(polled_.fd));
 }
 
 bool DescriptorWait::IsOpeningInterrupted(const Call& call, const struct stat& pipe) {
-  return Await(call, kData | kRoom, kNever, FindChannel(pipe));
+  return Await(call, kData | kSpace, kNever, FindChannel(pipe));
 }
 
 bool DescriptorWait::Await(const Call& call, uint32_t awaits, Nanos deadline,

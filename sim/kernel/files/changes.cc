@@ -63,7 +63,7 @@ long BeginRemoval(FileEntry& entry, const struct stat& status) {
   return BeginChange(entry);
 }
 
-// Makes room in the layer for a file that is renamed to this entry.
+// Makes space in the layer for a file that is renamed to this entry.
 long BeginReplacement(FileEntry& target, bool by_directory) {
   if (!target.exists()) return BeginCreation(target);
   const struct stat status = StatusOf(target);

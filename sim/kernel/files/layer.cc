@@ -191,7 +191,7 @@ bool HideBelow(Pair& pair) {
 // Tells the user of a failed copy-up, or gives up if /dev/shm is full. Returns `error`.
 long NoteIfFailed(const FileEntry& entry, long error) {
   if (error == 0 || error == -EMFILE) return error;
-  Path note(error == -ENOSPC ? "this machine is too small: /dev/shm has no room for a copy of "
+  Path note(error == -ENOSPC ? "this machine is too small: /dev/shm has no space for a copy of "
                              : "told a change of ");
   note << entry.path.view();
   if (error == -ENOSPC)
@@ -208,8 +208,8 @@ void NoteUse(FileEntry& entry, bool changes) {
                           Syscall(SYS_stat, DirectoryOfWorld().c_str(), &status) == 0)
     TheFiles().device = status.st_dev;
   const bool has_slash = std::string_view(entry.name).ends_with('/');
-  entry.room = NameInLayer(entry);
-  entry.name = (has_slash ? entry.room << "/" : entry.room).c_str();
+  entry.scratch = NameInLayer(entry);
+  entry.name = (has_slash ? entry.scratch << "/" : entry.scratch).c_str();
 }
 
 }  // namespace

@@ -25,7 +25,7 @@ namespace {
 // through dup, fork, exec and snapshots.
 constexpr int kMarkOfLog = 514;
 
-// Reactions may fill only half of the notes, to leave room for the call stacks at the end.
+// Reactions may fill only half of the notes, to leave space for the call stacks at the end.
 bool TakesReactions() {
   const ProgramState& state = TheProgram();
   return state.takes_notes && state.notes_size < state.notes.size() / 2;

@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-constexpr size_t kLongestPath = 4000;  // leaves room for the root of a layer
+constexpr size_t kLongestPath = 4000;  // leaves space for the root of a layer
 constexpr int kMostLinks = 40;
 constexpr char kNowhere[] = "/proc/none";
 
@@ -160,8 +160,8 @@ class Walk {
   }
 
   const char* InWorld() {
-    entry_.room.Cut(0);
-    return (entry_.room << RootOf(*mount_, Me().node).view() << path_.view()).c_str();
+    entry_.scratch.Cut(0);
+    return (entry_.scratch << RootOf(*mount_, Me().node).view() << path_.view()).c_str();
   }
 
   // Finds the mount and the place of the path so far. Returns what ReadTarget does.
@@ -206,8 +206,8 @@ class Walk {
   // Linux's name, in the world's tree, of the directory that holds the last component.
   const char* DirectoryInWorld() {
     InWorld();
-    entry_.room.Cut(entry_.room.view().rfind('/'));
-    return entry_.room.c_str();
+    entry_.scratch.Cut(entry_.scratch.view().rfind('/'));
+    return entry_.scratch.c_str();
   }
 
   bool LayerHasDirectory() {
@@ -217,7 +217,7 @@ class Walk {
   }
 
   // Linux's name of the path in /proc, or null if that is the same.
-  const char* InProc() { return ProcFileName(path_.view(), entry_.room); }
+  const char* InProc() { return ProcFileName(path_.view(), entry_.scratch); }
 
   long LookInProc() {
     entry_.place = FileEntry::kMachine;
@@ -243,7 +243,7 @@ class Walk {
       return -EINVAL;
     differs_ = true;
     MakeProgramsName(target_);
-    if (ProgramsProcName(target_.view(), entry_.room) != nullptr) target_ = entry_.room;
+    if (ProgramsProcName(target_.view(), entry_.scratch) != nullptr) target_ = entry_.scratch;
     if (target_.size() == 0) target_ << "/";
     return 0;
   }
@@ -264,18 +264,18 @@ class Walk {
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
       entry_.name = kNowhere;
     } else if (mount_->is_device()) {
-      entry_.name = (entry_.room = Path(FileOfDevice(*mount_).view())).c_str();
+      entry_.name = (entry_.scratch = Path(FileOfDevice(*mount_).view())).c_str();
     } else if (const char* const name = mount_->kind == Mount::kProc ? InProc() : nullptr) {
       entry_.name = name;
     } else if (is_in_world || differs_) {
-      entry_.room.Cut(0);
-      if (is_in_world) entry_.room << RootOf(*mount_, Me().node).view();
-      entry_.room << (path_.size() == 0 ? "/" : path_.view());
+      entry_.scratch.Cut(0);
+      if (is_in_world) entry_.scratch << RootOf(*mount_, Me().node).view();
+      entry_.scratch << (path_.size() == 0 ? "/" : path_.view());
       // Keeps a trailing "/" or "/.", with which Linux demands a directory.
       for (const std::string_view end : {"/", "/."}) {
-        if (given_.ends_with(end)) entry_.room << end;
+        if (given_.ends_with(end)) entry_.scratch << end;
       }
-      entry_.name = entry_.room.c_str();
+      entry_.name = entry_.scratch.c_str();
     }
   }
 
@@ -310,22 +310,22 @@ long Resolve(int directory, const char* name, bool follows, FileEntry& entry) {
 }
 
 void ResolveOpened(int fd, FileEntry& entry) {
-  NameOfDescriptor(fd, entry.room);
-  entry.name = entry.room.c_str();
+  NameOfDescriptor(fd, entry.scratch);
+  entry.name = entry.scratch.c_str();
   entry.path.Cut(0);
-  entry.path << entry.room.view();
+  entry.path << entry.scratch.view();
   const bool has_name =
       entry.path.view().starts_with('/') && !entry.path.view().ends_with(" (deleted)");
   entry.place = MakeProgramsName(entry.path) ? FileEntry::kWorld : FileEntry::kMachine;
   entry.mount = has_name ? &MountOf(TheConfig().mounts, entry.path.view()) : nullptr;
 }
 
-const char* FileName(const char* name, Path& room) {
+const char* FileName(const char* name, Path& scratch) {
   FileEntry entry;
   if (Resolve(AT_FDCWD, name, /*follows=*/true, entry) != 0) return kNowhere;
-  if (entry.name != entry.room.c_str()) return entry.name;
-  room.Cut(0);
-  return (room << entry.room.view()).c_str();
+  if (entry.name != entry.scratch.c_str()) return entry.name;
+  scratch.Cut(0);
+  return (scratch << entry.scratch.view()).c_str();
 }
 
 Text<64> DirectoryOfWorld() { return Text<64>("/dev/shm") << TheConfig().directory.view(); }
@@ -352,10 +352,10 @@ long ProgramsFileName(char* name, long size) {
 }
 
 void NameOfDescriptor(long fd, Path& name) {
-  constexpr size_t kRoom = 4095;
-  const long size = fd == AT_FDCWD
-                        ? Syscall(SYS_getcwd, name.data(), kRoom) - 1
-                        : Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), kRoom);
+  constexpr size_t kCapacity = 4095;
+  const long size =
+      fd == AT_FDCWD ? Syscall(SYS_getcwd, name.data(), kCapacity) - 1
+                     : Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), kCapacity);
   name.Cut(static_cast<size_t>(std::max(size, 0L)));
 }
 

@@ -28,8 +28,8 @@ struct FileEntry {
   Path path;                     // as programs see it, without symbolic links; the root is empty
   const Mount* mount = nullptr;  // null: the name is no path, and Linux says why
   Origin place = kAbsent;
-  const char* name = nullptr;  // for Linux: the given one if that means the same, or else `room`
-  Path room;
+  const char* name = nullptr;  // for Linux: the given one if that means the same, or else `scratch`
+  Path scratch;
   bool ends_with_dot = false;
   // One of libqb's names, which was not looked up. It is no link or pipe, but may be missing.
   bool is_ring = false;
@@ -44,8 +44,8 @@ struct FileEntry {
 // As Resolve, for the file behind a descriptor. A file without a path gets no mount.
 void ResolveOpened(int fd, FileEntry& entry);
 
-// Linux's path for reading the file that programs call `name`. The result may point into `room`.
-[[nodiscard]] const char* FileName(const char* name, Path& room);
+// Linux's path for reading the file that programs call `name`. The result may point into `scratch`.
+[[nodiscard]] const char* FileName(const char* name, Path& scratch);
 
 // "/dev/shm/cmapsim-AbCdEf"
 [[nodiscard]] Text<64> DirectoryOfWorld();

@@ -17,12 +17,12 @@ inline namespace kernel {
 // one that was sent first arrives first.
 class Arrivals {
  public:
-  Arrivals(std::span<Datagram> room, int& count, uint64_t& sent)
-      : room_(room), count_(count), sent_(sent) {}
+  Arrivals(std::span<Datagram> scratch, int& count, uint64_t& sent)
+      : storage_(scratch), count_(count), sent_(sent) {}
 
-  [[nodiscard]] bool is_full() const { return all().size() == room_.size(); }
+  [[nodiscard]] bool is_full() const { return all().size() == storage_.size(); }
   // kNever: nothing is under way.
-  [[nodiscard]] Nanos next_due() const { return count_ == 0 ? kNever : room_.front().due; }
+  [[nodiscard]] Nanos next_due() const { return count_ == 0 ? kNever : storage_.front().due; }
 
   void Add(Datagram datagram) {
     datagram.order = ++sent_;
@@ -32,13 +32,13 @@ class Arrivals {
   }
   [[nodiscard]] Datagram Take() {
     std::ranges::pop_heap(all(), &ArrivesLater);
-    return room_[static_cast<size_t>(--count_)];
+    return storage_[static_cast<size_t>(--count_)];
   }
   // Removes the datagrams that are bound for the node, and calls `lose` with each.
   void RemoveTo(int node, const auto& lose) {
     size_t kept = 0;
     for (Datagram& datagram : all()) {
-      datagram.node == node ? lose(datagram) : void(room_[kept++] = datagram);
+      datagram.node == node ? lose(datagram) : void(storage_[kept++] = datagram);
     }
     count_ = static_cast<int>(kept);
     std::ranges::make_heap(all(), &ArrivesLater);
@@ -48,9 +48,11 @@ class Arrivals {
   static bool ArrivesLater(const Datagram& one, const Datagram& other) {
     return one.due != other.due ? one.due > other.due : one.order > other.order;
   }
-  [[nodiscard]] std::span<Datagram> all() const { return room_.first(static_cast<size_t>(count_)); }
+  [[nodiscard]] std::span<Datagram> all() const {
+    return storage_.first(static_cast<size_t>(count_));
+  }
 
-  std::span<Datagram> room_;
+  std::span<Datagram> storage_;
   int& count_;
   uint64_t& sent_;
 };

@@ -67,7 +67,7 @@ std::span<char> Parts::Take(size_t most) {
   return taken;
 }
 
-size_t RoomForBytes() {
+size_t FreeBytes() {
   return size_t{kMostBlocks - TheNetwork().block_top + TheNetwork().free_blocks} * kInBlock;
 }
 

@@ -1,7 +1,7 @@
 // Queues of bytes in the world's memory, where the sockets of the network keep their data.
 //
 //   Parts from(message);                                  // the program's buffers
-//   if (size <= RoomForBytes()) Append(socket.unsent, from, size);
+//   if (size <= FreeBytes()) Append(socket.unsent, from, size);
 #pragma once
 
 #include <sys/socket.h>
@@ -31,8 +31,8 @@ class Parts {
   size_t left_ = 0;
 };
 
-// How many bytes the world has room for, in all queues together.
-[[nodiscard]] size_t RoomForBytes();
+// How many bytes the world has space for, in all queues together.
+[[nodiscard]] size_t FreeBytes();
 void Append(ByteQueue& queue, Parts& from, size_t size);
 // Appends the first `size` bytes of `from`, which keeps them.
 void Append(ByteQueue& queue, const ByteQueue& from, size_t size);

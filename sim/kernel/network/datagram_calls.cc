@@ -26,15 +26,15 @@ namespace {
 
 constexpr size_t kLargestMessage = 65535;
 
-// Appends control messages as Linux does: what has no room is cut off.
+// Appends control messages as Linux does: what has no space is cut off.
 class Controls {
  public:
   explicit Controls(msghdr& message)
-      : message_(message), room_(std::exchange(message.msg_controllen, 0)) {}
+      : message_(message), capacity_(std::exchange(message.msg_controllen, 0)) {}
 
   template <typename Data>
   void Add(int level, int type, const Data& data, size_t size = sizeof(Data)) {
-    const size_t left = message_.msg_control == nullptr ? 0 : room_ - message_.msg_controllen;
+    const size_t left = message_.msg_control == nullptr ? 0 : capacity_ - message_.msg_controllen;
     const cmsghdr head = {std::min(CMSG_LEN(size), left), level, type};
     if (left < CMSG_LEN(size)) message_.msg_flags |= MSG_CTRUNC;
     if (left < sizeof head) return;
@@ -52,7 +52,7 @@ class Controls {
 
  private:
   msghdr& message_;
-  size_t room_;
+  size_t capacity_;
 };
 
 void AddTime(const NetworkSocket& socket, const DatagramHead& head, Controls& controls) {

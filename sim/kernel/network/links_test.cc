@@ -77,10 +77,10 @@ class ArrivalsTest : public ::testing::Test {
     return nodes;
   }
 
-  std::array<Datagram, 6> room_ = {};
+  std::array<Datagram, 6> storage_ = {};
   int count_ = 0;
   uint64_t sent_ = 0;
-  Arrivals arrivals_{room_, count_, sent_};
+  Arrivals arrivals_{storage_, count_, sent_};
 };
 
 TEST_F(ArrivalsTest, OfEqualInstantsTheFirstSentArrivesFirst) {

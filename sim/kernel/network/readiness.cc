@@ -134,7 +134,7 @@ void Notify(NetworkSocket& socket) {
     SendToken(socket);
     WakeWatchers(socket);
   }
-  WakeOn(socket.node, socket.type == SOCK_STREAM ? kData | kRoom : kData);
+  WakeOn(socket.node, socket.type == SOCK_STREAM ? kData | kSpace : kData);
 }
 
 void SettleTokens(int fd, NetworkSocket& socket) {
@@ -204,13 +204,13 @@ long ChangeWatch(const Call& call) {
   return 0;
 }
 
-TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms) {
+TakenEvents TakeEvents(int epoll, epoll_event* events, int capacity, int really_ms) {
   // Asks again if a full answer was all dropped: epoll rotates its ready list, so more may follow.
   for (long dropped = 0;;) {
-    const long found = Syscall(SYS_epoll_wait, epoll, events, room, really_ms);
+    const long found = Syscall(SYS_epoll_wait, epoll, events, capacity, really_ms);
     if (found == 0 && dropped == 0) return {0, true, ReadyWatches()};
     if (found <= 0) return {found, false};
-    const auto lasting = found < room && dropped == 0
+    const auto lasting = found < capacity && dropped == 0
                              ? LastingOf({events, static_cast<size_t>(found)})
                              : std::nullopt;
     long kept = 0;
@@ -218,13 +218,15 @@ TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms) 
       if (CorrectEvent(epoll, events[i])) events[kept++] = events[i];
     }
     dropped += found - kept;
-    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return {kept, false, lasting};
+    if (kept > 0 || found < capacity || dropped > TheNetwork().watch_top)
+      return {kept, false, lasting};
   }
 }
 
-std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready, epoll_event* events, int room) {
+std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready, epoll_event* events,
+                                        int capacity) {
   const auto indices = std::span(ready.indices).first(ready.count);
-  if (ready.count > room || !std::ranges::all_of(indices, &StaysReady)) return std::nullopt;
+  if (ready.count > capacity || !std::ranges::all_of(indices, &StaysReady)) return std::nullopt;
   if (ready.count != 0 && events == nullptr) return std::nullopt;
   for (const uint16_t index : indices) {
     const SocketWatch& watch = UsedWatches()[index];

@@ -42,10 +42,10 @@ struct TakenEvents {
   // Set if Linux would repeat this answer for as long as no event comes and no token goes.
   std::optional<ReadyWatches> lasting = {};
 };
-[[nodiscard]] TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
-// Repeats a `lasting` answer without asking Linux. nullopt: a token has gone, or there is no room.
+[[nodiscard]] TakenEvents TakeEvents(int epoll, epoll_event* events, int capacity, int really_ms);
+// Repeats a `lasting` answer without asking Linux. nullopt: a token has gone, or there is no space.
 [[nodiscard]] std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready,
-                                                      epoll_event* events, int room);
+                                                      epoll_event* events, int capacity);
 
 }  // namespace kernel
 }  // namespace cmapsim

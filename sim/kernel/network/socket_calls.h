@@ -20,7 +20,7 @@ inline namespace kernel {
 // Reads an address of the program's. Returns 0 or -errno.
 [[nodiscard]] long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
                              SocketAddress& place);
-// Gives the program an address. `size` has the room, and gets the whole size.
+// Gives the program an address. `size` has the space, and gets the whole size.
 void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size);
 // Sets the peer for connect(2), and the local address and port if unset. Returns 0 or -errno.
 [[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);

@@ -41,13 +41,13 @@ bool GetsAnswers(const NetworkSocket& socket) {
   return Reaches(NodeOf(socket.peer.ip, socket.node), socket.local.ip);
 }
 
-size_t RoomToWrite(const NetworkSocket& socket) {
+size_t WritableBytes(const NetworkSocket& socket) {
   const size_t buffer = BufferOf<SO_SNDBUF>(socket);
   return buffer - std::min<size_t>(socket.unsent.size, buffer);
 }
 
 bool IsWritable(const NetworkSocket& socket) {
-  return RoomToWrite(socket) >= std::max(socket.unsent.size / 2, 1U);
+  return WritableBytes(socket) >= std::max(socket.unsent.size / 2, 1U);
 }
 
 Nanos UserTimeout(const NetworkSocket& socket) {
@@ -148,7 +148,7 @@ void HandOver(NetworkSocket& socket, NetworkSocket& other) {
   const size_t buffer = std::max(BufferOf<SO_RCVBUF>(other),
                                  static_cast<size_t>(ValueOf<SOL_SOCKET, SO_RCVLOWAT>(other)));
   const size_t window = buffer - std::min<size_t>(other.unread.size, buffer);
-  const size_t size = std::min<size_t>({socket.unsent.size, window, RoomForBytes()});
+  const size_t size = std::min<size_t>({socket.unsent.size, window, FreeBytes()});
   Append(other.unread, socket.unsent, size);
   Drop(socket.unsent, size);
   const bool ends = socket.write_shut && socket.unsent.size == 0 && !socket.tcp.sent_end;
@@ -327,7 +327,7 @@ void CloseStream(NetworkSocket& socket) {
 void WriteStream(NetworkSocket& socket, Parts& bytes) {
   while (socket.tcp.state == kOpen) {
     // Leaves half of the free memory, because HandOver copies the bytes before it drops them.
-    const size_t size = std::min({bytes.left(), RoomToWrite(socket), RoomForBytes() / 2});
+    const size_t size = std::min({bytes.left(), WritableBytes(socket), FreeBytes() / 2});
     if (size == 0) return;
     Append(socket.unsent, bytes, size);
     socket.tcp.written += size;

@@ -39,7 +39,7 @@ uint32_t ChargeOf(const NetworkSocket& socket, const DatagramHead& head) {
 bool Enqueue(NetworkSocket& socket, ByteQueue& queue, DatagramHead head, const ByteQueue& bytes) {
   const uint32_t charge = ChargeOf(socket, head);
   const bool is_full = socket.charged != 0 && socket.charged + charge > BufferOf<SO_RCVBUF>(socket);
-  if (is_full || sizeof head + head.size > RoomForBytes()) return false;
+  if (is_full || sizeof head + head.size > FreeBytes()) return false;
   socket.charged += charge;
   head.arrived = TheClock().now;
   Parts from(&head, sizeof head);
@@ -140,7 +140,7 @@ long SendDatagram(NetworkSocket& socket, const SocketAddress& from, const Socket
     result = -std::exchange(socket.error, 0);
   } else if (socket.write_shut) {
     result = -EPIPE;
-  } else if (bytes.left() > RoomForBytes()) {
+  } else if (bytes.left() > FreeBytes()) {
     result = -ENOBUFS;
   } else {
     Append(socket.unsent, bytes, bytes.left());
@@ -166,7 +166,7 @@ void Arrive(int node, DatagramHead head, ByteQueue& bytes) {
 }
 
 void Answer(NetworkSocket& socket, const void* bytes, size_t size) {
-  if (size > RoomForBytes()) return;
+  if (size > FreeBytes()) return;
   DatagramHead head = {};
   head.size = static_cast<uint32_t>(size);
   ByteQueue queue = {};

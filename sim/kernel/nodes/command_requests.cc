@@ -17,9 +17,9 @@ std::array<std::array<char, 96>, 16> request_rings;
 
 // Reads from a ring's file, and wraps around at its end. Returns false if the connection is gone.
 bool ReadRing(std::string_view ring, std::string_view part, uint32_t word, void* to, long size) {
-  Path room;
+  Path scratch;
   const long fd =
-      Syscall(SYS_open, FileName((Text<128>(ring) << part).c_str(), room), O_RDONLY | O_CLOEXEC);
+      Syscall(SYS_open, FileName((Text<128>(ring) << part).c_str(), scratch), O_RDONLY | O_CLOEXEC);
   if (fd < 0) return false;
   const long got = Syscall(SYS_pread64, fd, to, size, word * sizeof word);
   if (got >= 0 && got < size) Syscall(SYS_pread64, fd, static_cast<char*>(to) + got, size - got, 0);

@@ -15,39 +15,39 @@ constexpr std::string_view kProc = "/proc/";
 constexpr std::string_view kTask = "task/";
 
 // Changes the numbers of /proc/PID and of its task/TID.
-const char* Renumbered(std::string_view path, Path& room, int (*change)(int)) {
+const char* Renumbered(std::string_view path, Path& scratch, int (*change)(int)) {
   if (!path.starts_with(kProc)) return nullptr;
   std::string_view rest = path.substr(kProc.size());
-  room = Path(kProc);
+  scratch = Path(kProc);
   bool has_number = false;
   const auto copy_part = [&] {
     const std::string_view part = rest.substr(0, rest.find('/'));
     rest.remove_prefix(part.size());
     has_number = has_number || IsNumber(part);
-    IsNumber(part) ? room << static_cast<uint64_t>(change(NumberIn(part))) : room << part;
+    IsNumber(part) ? scratch << static_cast<uint64_t>(change(NumberIn(part))) : scratch << part;
   };
   copy_part();
   if (!rest.empty() && rest.substr(1).starts_with(kTask)) {
-    room << "/" << kTask;
+    scratch << "/" << kTask;
     rest.remove_prefix(1 + kTask.size());
     copy_part();
   }
-  room << rest;
-  return has_number ? room.c_str() : nullptr;
+  scratch << rest;
+  return has_number ? scratch.c_str() : nullptr;
 }
 
 }  // namespace
 
-const char* ProcFileName(std::string_view path, Path& room) {
+const char* ProcFileName(std::string_view path, Path& scratch) {
   // Linux may have given the number of a process that has ended to one outside the world.
-  return Renumbered(path, room, [](int number) {
+  return Renumbered(path, scratch, [](int number) {
     const int pid = PidFor(number);
     return IsOwn(Me()) || ProcessExists(pid) ? pid : 0;
   });
 }
 
-const char* ProgramsProcName(std::string_view path, Path& room) {
-  return Renumbered(path, room, [](int pid) { return IsProcessOne(pid) ? 1 : NumberOf(pid); });
+const char* ProgramsProcName(std::string_view path, Path& scratch) {
+  return Renumbered(path, scratch, [](int pid) { return IsProcessOne(pid) ? 1 : NumberOf(pid); });
 }
 
 long ReadProcLink(std::string_view path, Path& target) {

@@ -1,6 +1,6 @@
 // Names below /proc. Programs have the world's numbers of processes there, and Linux has its own.
 //
-//   ProcFileName("/proc/104/task/105/stat", room)   // "/proc/7/task/8/stat"
+//   ProcFileName("/proc/104/task/105/stat", scratch)   // "/proc/7/task/8/stat"
 //
 // Each `path` is absolute, and has no "." or "..". Null: it stays as it is.
 #pragma once
@@ -12,10 +12,10 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Linux's name of a program's path. `room` may hold it.
-[[nodiscard]] const char* ProcFileName(std::string_view path, Path& room);
+// Linux's name of a program's path. `scratch` may hold it.
+[[nodiscard]] const char* ProcFileName(std::string_view path, Path& scratch);
 // The inverse of ProcFileName. The result can be longer than `path`.
-[[nodiscard]] const char* ProgramsProcName(std::string_view path, Path& room);
+[[nodiscard]] const char* ProgramsProcName(std::string_view path, Path& scratch);
 
 // Reads a link to a process or its program, by Linux's name. Returns the size of `target`, -errno,
 // or 0 for any other name.

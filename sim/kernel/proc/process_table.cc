@@ -59,7 +59,7 @@ bool Exists(ProcessName& name) {
   return false;
 }
 
-// The offset of this name in ProcessTable::programs, where it is added if new. 0: no room.
+// The offset of this name in ProcessTable::programs, where it is added if new. 0: no space.
 uint32_t PlaceOfProgram(std::string_view file) {
   ProcessTable& table = TheProcesses();
   for (uint32_t at = 1; at <= table.programs_size;) {

@@ -21,7 +21,7 @@ struct AdoptedProcess {
   std::atomic<bool> leaves;      // the process is returning to the real machine
   bool ended;
   int ran_last;  // the program's thread that had the turn last: an index
-  int backlog;   // the service's thread, if it must poll for room after each program call; or 0
+  int backlog;   // the service's thread, if it must poll for space after each program call; or 0
 
   // Written by the adopted process when it ends.
   std::array<char, 64> ending;  // as in a trace; empty: its wait status gives the ending

@@ -207,10 +207,10 @@ struct WorldMemory {
 // After WorldMemory, its file has the trace (a SharedState), the faults and the encoded plan.
 inline constexpr size_t kTraceAt = (sizeof(WorldMemory) + 4095) & ~size_t{4095};
 inline constexpr size_t kFaultsAt = kTraceAt + kTraceFileSize;
-inline constexpr size_t kFaultsRoom = size_t{16} << 20;
-inline constexpr size_t kPlanAt = kFaultsAt + kFaultsRoom;
-inline constexpr size_t kPlanRoom = size_t{64} << 20;
-inline constexpr size_t kWorldSize = kPlanAt + kPlanRoom;
+inline constexpr size_t kFaultsCapacity = size_t{16} << 20;
+inline constexpr size_t kPlanAt = kFaultsAt + kFaultsCapacity;
+inline constexpr size_t kPlanCapacity = size_t{64} << 20;
+inline constexpr size_t kWorldSize = kPlanAt + kPlanCapacity;
 
 // Each process of the world maps that file at this address.
 inline constexpr uint64_t kWorldAddress = 0x7e8100000000;

@@ -79,7 +79,7 @@ struct FileChange {
   Nanos at;       // negative: the program has set its times
 };
 
-inline constexpr size_t kNotesRoom = size_t{16} << 20;
+inline constexpr size_t kNotesCapacity = size_t{16} << 20;
 
 struct ProgramState {
   // Set by the command.
@@ -133,7 +133,7 @@ struct ProgramState {
   //   tracks 7 app.level                         a tracker that only the service has seen
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
-  std::array<char, kNotesRoom> notes;
+  std::array<char, kNotesCapacity> notes;
 
   // Returns whether to note the call stack: only a few times, as a fault may hit every call.
   [[nodiscard]] bool NoteInjection() {
@@ -142,14 +142,15 @@ struct ProgramState {
     points_at_injection = points;
     return injections++ < kInjectionsNoted;
   }
-  // Room for a note that the caller writes. Null: there is none.
-  [[nodiscard]] char* TakeRoom(size_t size) {
+  // Space for a note that the caller writes. Null: there is none.
+  [[nodiscard]] char* ReserveNote(size_t size) {
     if (size > notes.size() - notes_size) return nullptr;
     notes_size += size;
     return notes.data() + notes_size - size;
   }
   void Note(std::string_view lines) {
-    if (char* const room = TakeRoom(lines.size())) std::copy(lines.begin(), lines.end(), room);
+    if (char* const scratch = ReserveNote(lines.size()))
+      std::copy(lines.begin(), lines.end(), scratch);
   }
 };
 

@@ -21,7 +21,7 @@ const char* MemoryAt(const WorldMemory& world, size_t offset) {
 }  // namespace
 
 ErrorOr<void> PutScenario(std::string_view bytes, uint64_t seed, WorldMemory& world) {
-  if (bytes.size() > kPlanRoom) return Error(kTooLarge);
+  if (bytes.size() > kPlanCapacity) return Error(kTooLarge);
   world.scenario.seed = seed;
   world.scenario.plan_size = bytes.copy(MemoryAt(world, kPlanAt), bytes.size());
   return {};
@@ -51,7 +51,7 @@ ErrorOr<void> PutFaults(const Plan& plan, WorldMemory& world) {
   of_host.schedule = plan.schedule;
   std::string bytes;
   EncodePlan(of_host, bytes);
-  if (bytes.size() > kFaultsRoom) return Error(kTooLarge);
+  if (bytes.size() > kFaultsCapacity) return Error(kTooLarge);
   world.scenario.faults_size = bytes.copy(MemoryAt(world, kFaultsAt), bytes.size());
   return {};
 }
@@ -61,7 +61,7 @@ Plan FaultsOf(const WorldMemory& world) {
 }
 
 void PutKeys(std::string_view bytes, WorldMemory& world) {
-  if (bytes.size() > kPlanRoom - world.scenario.plan_size) return;
+  if (bytes.size() > kPlanCapacity - world.scenario.plan_size) return;
   world.init.keys_size =
       bytes.copy(MemoryAt(world, kPlanAt + world.scenario.plan_size), bytes.size());
 }

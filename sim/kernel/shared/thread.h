@@ -55,7 +55,7 @@ class CheckedState {
 enum Awaited : uint32_t {
   kNothing = 0,
   kData = 1,   // in a descriptor
-  kRoom = 2,   // in a descriptor
+  kSpace = 2,  // in a descriptor
   kChild = 4,  // a process that ends or stops
   kFutex = 8,
   kSignal = 16,   // nothing but a signal, or the deadline

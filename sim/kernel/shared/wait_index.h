@@ -31,7 +31,7 @@ class WaitIndex {
     group.earliest = std::min(group.earliest, deadline);
   }
   void Remove(int thread) { GroupOf(thread).waiting &= ~BitOf(thread); }
-  // The thread waits for data or room on this node.
+  // The thread waits for data or space on this node.
   void NoteNode(int thread, int node) {
     GroupOf(thread).of_node[static_cast<size_t>(node)] |= BitOf(thread);
   }

@@ -138,14 +138,14 @@ Obstacle SavedPages::Save() {
   const long fd = OpenToRead("/proc/self/maps");
   if (fd < 0) return Obstacle::kRefused;
   // The end of `pages_` serves as the buffer for the text.
-  constexpr size_t kRoom = 256 * kPage;
-  char* const text = reinterpret_cast<char*>(pages_.end()) - kRoom;
+  constexpr size_t kCapacity = 256 * kPage;
+  char* const text = reinterpret_cast<char*>(pages_.end()) - kCapacity;
   size_t size = 0;
-  for (long more = 0; (more = Syscall(SYS_read, fd, text + size, kRoom - size)) > 0;) {
+  for (long more = 0; (more = Syscall(SYS_read, fd, text + size, kCapacity - size)) > 0;) {
     size += static_cast<size_t>(more);
   }
   Syscall(SYS_close, fd);
-  if (size == kRoom) return Obstacle::kMemory;
+  if (size == kCapacity) return Obstacle::kMemory;
   std::string_view last_source;
   for (std::string_view rest(text, size); !rest.empty();) {
     const size_t end = rest.find('\n');

@@ -230,8 +230,8 @@ void Options() {
   Print("no such protocol", socket(AF_INET, SOCK_STREAM, IPPROTO_UDP));
 }
 
-// Which address a datagram was sent to, as knet asks. `room` is that for control messages.
-void Destination(int family, const char* ip, size_t room) {
+// Which address a datagram was sent to, as knet asks. `capacity` is that for control messages.
+void Destination(int family, const char* ip, size_t capacity) {
   const int fd = socket(family, SOCK_DGRAM, 0);
   const int on = 1;
   const int level = family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6;
@@ -245,7 +245,7 @@ void Destination(int family, const char* ip, size_t room) {
   alignas(cmsghdr) std::array<unsigned char, 64> control = {};
   msghdr message = {};
   message.msg_control = control.data();
-  message.msg_controllen = room;
+  message.msg_controllen = capacity;
   Print("recvmsg", recvmsg(fd, &message, 0));
   Print("it was cut off", message.msg_flags & MSG_CTRUNC);
   for (size_t i = 0; i < message.msg_controllen; ++i) std::printf("%02x", control[i]);
@@ -350,9 +350,9 @@ int main() {
   Datagrams(AF_INET, "0.0.0.0", "127.0.0.1");
   Datagrams(AF_INET6, "::1", "::1");
   Options();
-  for (const size_t room : {64, 20, 8}) {
-    Destination(AF_INET, "127.0.0.2", room);
-    Destination(AF_INET6, "::1", room);
+  for (const size_t capacity : {64, 20, 8}) {
+    Destination(AF_INET, "127.0.0.2", capacity);
+    Destination(AF_INET6, "::1", capacity);
   }
   Destination(AF_INET6, "::ffff:127.0.0.1", 64);
   BothFamilies();

@@ -89,8 +89,8 @@ def receive_buffer():
         for _ in range(100):
             one.sendto(bytes(size), one.getsockname())
         # Versions of Linux differ in whether the last one may go beyond the limit.
-        room = one.getsockopt(SOL_SOCKET, socket.SO_RCVBUF)
-        yield room, room / 4 < len(drain(one)) * size <= room + size
+        space = one.getsockopt(SOL_SOCKET, socket.SO_RCVBUF)
+        yield space, space / 4 < len(drain(one)) * size <= space + size
 
 
 def datagrams():

@@ -59,12 +59,12 @@ ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan&
   return World::Start(ChildHost::WithKeeper(worker.files), spec, std::cref(of_service));
 }
 
-// The ending always has room.
+// The ending always has space.
 void GiveTrace(std::string_view trace, char* mapping) {
   const size_t ending = trace.rfind('\n', trace.size() - 2) + 1;
   const std::string_view last = trace.substr(ending);
-  const size_t room = kTraceTextCapacity - last.size();
-  size_t size = ending <= room ? ending : trace.rfind('\n', room - 1) + 1;
+  const size_t capacity = kTraceTextCapacity - last.size();
+  size_t size = ending <= capacity ? ending : trace.rfind('\n', capacity - 1) + 1;
   trace.copy(mapping + kTraceTextOffset, size);
   size += last.copy(mapping + kTraceTextOffset + size, last.size());
   reinterpret_cast<SharedState*>(mapping)->trace_size.store(size, std::memory_order_release);

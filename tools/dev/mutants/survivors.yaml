@@ -41,7 +41,7 @@ equivalent:
   cmap.cmap_context_get.deletion.63a04a77: A place for the context that is NULL crashes libcmap 3.1.7, too.
   # Mutants of the service that only cost memory or time.
   stats_map.Connected.deletion.4c210056: The names of a connection's keys are made anew, and are the same.
-  key_tree.Reserve.constant.0f3fc7e0: There is room for one more node.
+  key_tree.Reserve.constant.0f3fc7e0: There is space for one more node.
   key_tree.Edit.deletion.0449adf1: A node is put back more than once.
   key_tree.Release.operator.fb0cfc34: The place of one node is not used again.
   tracker.Remove.deletion.8ccec6ff: The places of trackers are not used again.
@@ -58,7 +58,7 @@ equivalent:
   ring_transport.WaitForEvent.operator.0e513f8b.pages: Whoever waits was told before that no event and no byte is left.
   connection.Open.deletion.81a8792c.pages: In glibc a semaphore of zeros has the count 0 already.
   socket_transport.NextEvent.operator.375d8420.pages: No event is empty.
-  ring.Write.operator.c398eed7.pages: The ring holds one request at a time, and has room for the largest.
+  ring.Write.operator.c398eed7.pages: The ring holds one request at a time, and has space for the largest.
   connection.Ask.deletion.bbb803d0.pages: A datagram is sent whole, or not at all.
   ring.Peek.operator.b245fa5e.pages: No chunk is as large as its ring.
   ring.Peek.constant.03f6559b.pages: No chunk is as large as its ring.

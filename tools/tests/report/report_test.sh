@@ -53,7 +53,7 @@ for results in good.json bad.json many.json; do
   report "$results" --format=markdown >list.md
   (($(wc -l <list.md) <= 60)) || fail "$results: a checklist of $(wc -l <list.md) lines"
 done
-(($(wc -l <list.md) == 60)) || fail "a long checklist has $(wc -l <list.md) lines, and room for 60"
+(($(wc -l <list.md) == 60)) || fail "a long checklist has $(wc -l <list.md) lines, and space for 60"
 # shellcheck disable=SC2016 # Markdown's, not the shell's
 grep -qF -- '- [ ] `c0`' list.md || fail 'no cause in the checklist' "$(<list.md)"
 grep -q '^- and [0-9]* more$' list.md || fail 'the checklist does not say what it left out'

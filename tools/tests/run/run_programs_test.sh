@@ -99,7 +99,7 @@ fi
 # about to wait for it, and a little later.
 ends 0 python3 -c 'import os, socket, subprocess, sys, time
 script = """import os, select, socket, sys, threading
-data, room, stream, ask = map(int, sys.argv[1:5])
+data, space, stream, ask = map(int, sys.argv[1:5])
 def wait(what, call):
     os.write(ask, what.encode().ljust(8))
     print(what, call())
@@ -110,7 +110,7 @@ def epoll():
 wait("read", lambda: os.read(data, 9))
 wait("read", lambda: (len(select.select([data], [], [])[0]), os.read(data, 9)))
 wait("read", epoll)
-wait("write", lambda: os.write(room, bytes(200000)))
+wait("write", lambda: os.write(space, bytes(200000)))
 idle = threading.Thread(target=select.select, args=([data], [], []), daemon=True)
 idle.start()
 wait("recv", lambda: socket.socket(fileno=stream).recv(9))
@@ -118,13 +118,13 @@ wait("to", lambda: open(sys.argv[5]).read())
 wait("from", lambda: open(sys.argv[5] + "2", "w").write("x"))"""
 fifo = sys.argv[2]
 os.mkfifo(fifo), os.mkfifo(fifo + "2")
-data, room, asked, (ours, theirs) = os.pipe(), os.pipe(), os.pipe(), socket.socketpair()
-given = [data[0], room[1], theirs.fileno(), asked[1]]
+data, space, asked, (ours, theirs) = os.pipe(), os.pipe(), os.pipe(), socket.socketpair()
+given = [data[0], space[1], theirs.fileno(), asked[1]]
 run = subprocess.Popen([sys.argv[1], "run", "--real-limit=60s", "--", "python3", "-c", script,
                         *map(str, given), fifo], pass_fds=given)
-os.close(room[1]), os.close(asked[1])
+os.close(space[1]), os.close(asked[1])
 answers = {"read": lambda: os.write(data[1], b"a"), "recv": lambda: ours.send(b"b"),
-           "write": lambda: os.fdopen(room[0], "rb", closefd=False).read(200000),
+           "write": lambda: os.fdopen(space[0], "rb", closefd=False).read(200000),
            "to": lambda: open(fifo, "w").write("c"), "from": lambda: open(fifo + "2").read()}
 while what := os.read(asked[0], 8):
     time.sleep(0.03)

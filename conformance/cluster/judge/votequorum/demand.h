@@ -1,4 +1,4 @@
-// Whether votequorum(5) lets one membership be quorate. Where the page leaves room, there is no
+// Whether votequorum(5) lets one membership be quorate. Where the page leaves space, there is no
 // demand.
 //
 //   DemandOn(voting, {.members = 3, .least = 3, .most = 3})->quorate     // two of three nodes

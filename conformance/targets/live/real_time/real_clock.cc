@@ -204,7 +204,7 @@ class RealClock final : public CaseClock {
     if (!case_.daemon.running() || case_.daemon.stopped()) return true;
     const auto daemon = ReadSleepingCall(case_.daemon.proc_id());
     if (!daemon || !daemon->polls) return false;
-    // corosync tries every 50 ms to send the events for which it had no room.
+    // corosync tries every 50 ms to send the events for which it had no space.
     if (daemon->timeout_ms >= 0 && daemon->timeout_ms <= patience_.grace.count()) return false;
     // The daemon may have sent such events since the last look at the client, so look again.
     const ProcessState now = ReadProcess(case_.state.proc_id);
