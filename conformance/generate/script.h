@@ -38,7 +38,8 @@ inline constexpr size_t kLongestValue = 16 * 1024;  // the map takes no more
 // More milliseconds than 32 bits can count.
 inline constexpr Nanos kLongestDelay = 50 * kDay;
 
-// A fault that is to be injected into one of the first task's steps, or in the callbacks of that step.
+// A fault that is to be injected into one of the first task's steps, or in the callbacks of that
+// step.
 struct Aim {
   DispatchRow kind = DispatchRow::kSignal;  // kDelay, kSignal, kError or kDeath
   // The fault, without its occurrence. Without a call, an errno goes to one that waits or receives;

@@ -160,8 +160,8 @@ std::string FormatDepartures(const Expectations& expectations, const ReadPlanTex
       "plans.\n"
       "`cmapsim replay` runs a plan again, and `cmapsim explain` explains a clause.\n\n## Where it "
       "departs\n\n" +
-      std::to_string(count) + " departures from clauses, in " + std::to_string(groups.size()) +
-      " situations.\n\n";
+      Count(count, "departure") + " from clauses, in " + Count(groups.size(), "situation") +
+      ".\n\n";
   for (const auto& [cause, group] : groups) out += Section(expectations, group, read);
   out +=
       AfterFailedCalls(expectations) + "## Where the pages are silent\n\n" + Silences(expectations);

@@ -68,7 +68,7 @@ std::string ClassName(std::string_view target) {
 std::string DescribeCause(const CheckCause& cause) {
   std::string text = cause.clause;
   if (cause.of > 0) {
-    text += fmt::format(": first to go wrong in {} of {} cases", cause.cases, cause.of);
+    text += fmt::format(": first to go wrong in {} of {}", cause.cases, Count(cause.of, "case"));
   }
   if (cause.also.empty()) return text;
   return text + fmt::format("; {} more failed by the same cases: {}", cause.also.size(),

@@ -98,7 +98,7 @@ std::string HowLittle(const CheckScope& scope) {
 std::string CasesLeftOut(Reports reports) {
   int64_t cases = 0;
   for (const TargetReport& report : reports) cases += report.cases_left_out;
-  return cases == 0 ? "" : fmt::format("; {} cases {}", cases, kLeftOut);
+  return cases == 0 ? "" : fmt::format("; {} {}", Count(cases, "case"), kLeftOut);
 }
 
 // The functions that a library or a driver lacks.

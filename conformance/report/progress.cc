@@ -74,7 +74,7 @@ void Progress::End() {
 }
 
 std::string ProgressLine(const ProgressState& state) {
-  std::string line = std::to_string(state.done) + " of " + std::to_string(state.total) + " cases";
+  std::string line = std::to_string(state.done) + " of " + Count(state.total, "case");
   const double seconds = static_cast<double>(state.passed.count()) / 1000;
   if (state.done > 0 && seconds > 0) {
     const double rate = static_cast<double>(state.done) / seconds;

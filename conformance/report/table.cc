@@ -132,15 +132,15 @@ class Table {
     out_ += fmt::format("  library {}, version {}\n", target.library,
                         target.version.empty() ? "unknown" : target.version);
     out_ += fmt::format("  sha256 {}\n", target.library_sha256);
-    out_ += fmt::format("  service {}, seed {}, {} cases in {:.1f} s\n", target.service,
-                        report_.seed, report_.cases, seconds);
+    out_ += fmt::format("  service {}, seed {}, {} in {:.1f} s\n", target.service, report_.seed,
+                        Count(report_.cases, "case"), seconds);
     if (report_.cases_enumerated > 0) {
-      out_ += fmt::format("  {} enumerated cases, which are the same at every seed\n",
-                          report_.cases_enumerated);
+      out_ += fmt::format("  {}, the same at every seed\n",
+                          Count(report_.cases_enumerated, "enumerated case"));
     }
     if (report_.cases_steered > 0) {
-      out_ += fmt::format("  {} more cases, for clauses that had too little evidence\n",
-                          report_.cases_steered);
+      out_ += fmt::format("  {}, for clauses that had too little evidence\n",
+                          Count(report_.cases_steered, "more case"));
     }
     if (report_.cases_injected > 0) {
       out_ += fmt::format("  a signal or an error was injected in {}\n",
@@ -148,7 +148,7 @@ class Table {
     }
     if (const std::string waits = ShorterWaits(report_); !waits.empty()) out_ += "  " + waits;
     if (report_.cases_left_out > 0) {
-      out_ += fmt::format("  {} more cases were {}\n", report_.cases_left_out, kLeftOut);
+      out_ += fmt::format("  {} {}\n", Count(report_.cases_left_out, "more case"), kLeftOut);
     }
     out_ += "\n";
   }
@@ -258,8 +258,8 @@ class Table {
 
   void WriteNotOffered() {
     if (not_offered_.empty()) return;
-    out_ += fmt::format("  {}: {} clauses of functions that are not offered: {}\n",
-                        Coloured(Verdict::kNotReached), not_offered_.size(),
+    out_ += fmt::format("  {}: {} of functions that are not offered: {}\n",
+                        Coloured(Verdict::kNotReached), Count(not_offered_.size(), "clause"),
                         fmt::join(report_.target.not_offered(), ", "));
   }
 

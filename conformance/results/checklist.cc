@@ -98,8 +98,8 @@ std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
     for (const RecordedTarget& target : file.targets) {
       const size_t count = target.lacking.size();
       if (count == 0) continue;
-      lines.push_back(Box(/*done=*/false) + std::to_string(count) + " clauses in " +
-                      Name(file, target) + ".");
+      lines.push_back(Box(/*done=*/false) + Count(count, "clause") + " in " + Name(file, target) +
+                      ".");
     }
   }
   return lines;
@@ -153,7 +153,7 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
   }
   const size_t all = targets.lines.size();
   const std::string title =
-      "# cmapsim: " + std::to_string(bad) + " of " + std::to_string(all) + " targets to look at";
+      "# cmapsim: " + std::to_string(bad) + " of " + Count(all, "target") + " to look at";
   return Fit(title, {std::move(targets),
                      std::move(to_mend),
                      {"Known departures that no longer show",

@@ -318,7 +318,7 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
           fmt::format("    {:{}} {} {}\n", Cut(before), width, before == now ? ' ' : '|', Cut(now));
     }
   }
-  if (left_out > 0) text += fmt::format("  and {} more plans\n", left_out);
+  if (left_out > 0) text += fmt::format("  and {}\n", Count(left_out, "more plan"));
   return text;
 }
 
@@ -468,7 +468,7 @@ std::string FormatComparison(const Comparison& comparison) {
     AddListed(counts, fmt::format("{} {}", count, title));
   }
   if (!comparison.traces.empty()) {
-    counts += fmt::format(", {} changed traces", comparison.traces.size());
+    counts += ", " + Count(comparison.traces.size(), "changed trace");
   }
   if (!comparison.problem.empty()) counts = comparison.problem + "; " + counts;
   return text + (text.empty() ? "" : "\n") + counts + "\n";

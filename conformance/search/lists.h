@@ -1,6 +1,5 @@
 // Short lists, and their words in reports.
 //
-//   Count(1, "clause")                  // "1 clause"
 //   Few({"a", "b", "c"}, 2)             // "a, b and 1 more"
 //   AddListed(text, "a");               // behind a comma, unless it is the first
 #pragma once
@@ -16,12 +15,6 @@
 
 namespace cmapsim {
 inline namespace search {
-
-[[nodiscard]] std::string Count(auto number, std::string_view what) {
-  std::string text = (std::to_string(number) + " ").append(what);
-  if (number == 1) return text;
-  return what.ends_with("ty") ? text.replace(text.size() - 1, 1, "ies") : text + "s";
-}
 
 inline void AddListed(std::string& list, std::string_view item, std::string_view between = ", ") {
   list.append(list.empty() ? "" : between).append(item);

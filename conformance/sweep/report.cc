@@ -59,17 +59,16 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
 }  // namespace
 
 std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts, bool is_sample) {
-  std::string text = fmt::format(
-      "{}: {} points, {} of them taken; {} faults, {} runs, {} with all faults injected", what,
-      counts.points, counts.points_taken, counts.faults, counts.runs, counts.taken);
-  const std::pair<int64_t, const char*> remarks[] = {
-      {counts.left_out, "; {} left out because of hangs"},
-      {counts.repeated, "; {} more points repeat these and are left out (--every-point)"},
-      {counts.ended_early, "; after {} first faults nothing came any more"},
-      {counts.of_one, "; {} findings that one makes alone"}};
-  for (const auto& [count, remark] : remarks) {
-    if (count > 0) text += fmt::format(fmt::runtime(remark), count);
-  }
+  std::string text =
+      fmt::format("{}: {}, {} of them taken; {}, {}, {} with all faults injected", what,
+                  Count(counts.points, "point"), counts.points_taken, Count(counts.faults, "fault"),
+                  Count(counts.runs, "run"), counts.taken);
+  if (counts.left_out > 0) text += fmt::format("; {} left out because of hangs", counts.left_out);
+  if (counts.repeated > 0)
+    text += "; " + Count(counts.repeated, "repeated point") + " left out (--every-point)";
+  if (counts.ended_early > 0)
+    text += "; the program made no further call after " + Count(counts.ended_early, "first fault");
+  if (counts.of_one > 0) text += "; one fault alone causes " + Count(counts.of_one, "finding");
   if (!counts.Complete()) return text + ": NOT COMPLETE\n";
   return text + (is_sample ? ": a sample\n" : ": complete\n");
 }

@@ -143,8 +143,8 @@ class TraceWriter {
     *at++ = mark;
     cursor_ = at;
   }
-  // Most lines have the same time as the line before, so its text is kept. There is always space for
-  // a whole line, so a fixed number of bytes is copied, without a call of memcpy.
+  // Most lines have the same time as the line before, so its text is kept. There is always space
+  // for a whole line, so a fixed number of bytes is copied, without a call of memcpy.
   [[nodiscard]] char* Now(char* at, Nanos now_ns) {
     if (now_ns != now_ns_) {
       now_ns_ = now_ns;

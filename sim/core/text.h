@@ -19,6 +19,14 @@
 namespace cmapsim {
 inline namespace core {
 
+// A count with its noun, which is given in the singular: "1 more run", "2 properties".
+[[nodiscard]] std::string Count(auto number, std::string_view noun) {
+  std::string text = (std::to_string(number) + " ").append(noun);
+  if (number == 1) return text;
+  if (noun.ends_with("ty")) return text.replace(text.size() - 1, 1, "ies");
+  return text + (noun.ends_with('s') ? "es" : "s");
+}
+
 // The whole of `text` as a number. Returns nothing if it is not a number or does not fit.
 template <typename T>
 [[nodiscard]] std::optional<T> ParseNumber(std::string_view text, int base = 10) {

@@ -12,8 +12,8 @@
 namespace cmapsim::server {
 namespace {
 
-// The longest time between two attempts to send to clients without space. There is no wait while any
-// client reads; otherwise the time doubles.
+// The longest time between two attempts to send to clients without space. There is no wait while
+// any client reads; otherwise the time doubles.
 constexpr int kLastRetryMs = 32;
 
 }  // namespace

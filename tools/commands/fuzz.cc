@@ -16,6 +16,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/sha256.h"
+#include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -111,8 +112,8 @@ class CorpusDirectory {
 std::string StateLine(const FuzzState& state, double seconds) {
   const auto rate =
       static_cast<int64_t>(static_cast<double>(state.runs) / std::max(seconds, 0.001));
-  return std::to_string(state.runs) + " runs, " + std::to_string(rate) + " a second, " +
-         std::to_string(state.corpus) + " cases that did something new, the last in run " +
+  return Count(state.runs, "run") + ", " + std::to_string(rate) + " a second, " +
+         Count(state.corpus, "case") + " that did something new, the last in run " +
          std::to_string(state.last_new);
 }
 
@@ -127,8 +128,8 @@ class Watch : public FuzzWatch {
     screen_.Update({.runs = state.runs,
                     .total = runs_,
                     .for_ns = runs_ > 0 ? 0 : limits_.duration,
-                    .reached = std::to_string(state.features) + " sequences of outcomes, in " +
-                               std::to_string(state.corpus) + " cases",
+                    .reached = Count(state.features, "sequence") + " of outcomes, in " +
+                               Count(state.corpus, "case"),
                     .findings = state.findings,
                     .last_new = state.last_new});
     return limits_.Stops();
@@ -173,7 +174,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   const size_t of_corpus = std::min(static_cast<size_t>(state.runs), fuzz.corpus.size());
   if (of_corpus < corpus.size()) {
     Inform("cmapsim: --corpus: only " + std::to_string(of_corpus) + " of its " +
-           std::to_string(corpus.size()) + " cases ran; give more with --runs or --for");
+           Count(corpus.size(), "case") + " ran; give more with --runs or --for");
   }
   std::string problem = report->problem.empty() ? "" : "it ended early: " + report->problem;
   if (problem.empty() && !corpus.problem().empty()) problem = "--corpus: " + corpus.problem();

@@ -17,6 +17,7 @@
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/plan_findings.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
@@ -132,8 +133,8 @@ class ShrinkRun {
     const auto findings = judge_.Judge(small.plan);
     if (!findings) return Error(findings.error());
     const PlanFinding* still = Find(*findings, name_);
-    std::fprintf(stderr, "cmapsim: from %zu steps to %zu, by trying %lld plans%s\n", steps,
-                 CountSteps(small.plan), static_cast<long long>(small.tried),
+    std::fprintf(stderr, "cmapsim: from %s to %zu, by trying %s%s\n", Count(steps, "step").c_str(),
+                 CountSteps(small.plan), Count(small.tried, "plan").c_str(),
                  small.complete ? "" : "; stopped by --seconds");
     std::string head = "# shows: " + name_ + "\n# on: " + target_.info().name + "\n";
     if (still == nullptr) {

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests that tools/dev/dependencies finds a dependency that points the wrong way, and accepts right ones.
+# Tests that tools/dev/dependencies finds a dependency that points the wrong way, and accepts right
+# ones.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

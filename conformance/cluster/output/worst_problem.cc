@@ -47,8 +47,8 @@ std::set<size_t> HarmsOf(const FailureRow& row) {
   return harms;
 }
 
-// A problem that the user can end comes before a defect of corosync or pacemaker. Null: all rows are
-// ok, allowed or not judged.
+// A problem that the user can end comes before a defect of corosync or pacemaker. Null: all rows
+// are ok, allowed or not judged.
 const FailureRow* WorstRowOf(const FailureTable& table) {
   const auto rank = [](const FailureRow& row) {
     const std::set<size_t> harms = HarmsOf(row);

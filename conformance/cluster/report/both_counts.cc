@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/report/cluster_results.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -33,8 +34,8 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
   bool differ = false;
   const auto add = [&](std::string_view name, const RepeatedRuns& own, const RepeatedRuns& other) {
     differ = differ || own.Exceed(other) || other.Exceed(own);
-    text += fmt::format("{}: in {} of {} runs, and in {} of {} on the reference: {} (p = {:.2g})\n",
-                        name, own.showing, own.runs, other.showing, other.runs,
+    text += fmt::format("{}: in {} of {}, and in {} of {} on the reference: {} (p = {:.2g})\n",
+                        name, own.showing, Count(own.runs, "run"), other.showing, other.runs,
                         own.Exceed(other)   ? "more often"
                         : other.Exceed(own) ? "less often"
                                             : "chance may explain it",
@@ -48,8 +49,8 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
     add(fmt::format("all of {}", clause), {own.judged, own.failing}, {other.judged, other.failing});
   }
   if (clauses.empty()) {
-    text = fmt::format("findings: in 0 of {} runs, and in 0 of {} on the reference\n", build.cases,
-                       reference.cases);
+    text = fmt::format("findings: in 0 of {}, and in 0 of {} on the reference\n",
+                       Count(build.cases, "run"), reference.cases);
   }
   if (differ) return text + "the builds differ\n";
   return text + fmt::format("these runs show no difference, which needs p < {}\n", kSignificance);

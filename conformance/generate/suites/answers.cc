@@ -57,8 +57,8 @@ Aim WorthARetry(Script& s) {
                                   : "CS_ERR_TRY_AGAIN"));
 }
 
-// Calls `request` up to five times, and gives it a function that injects a fault into the step it has added
-// last. The plan's seed is the number of the case, and selects the faults.
+// Calls `request` up to five times, and gives it a function that injects a fault into the step it
+// has added last. The plan's seed is the number of the case, and selects the faults.
 void MeetAnswers(Script& s,
                  const std::function<void(const std::function<void()>& inject)>& request) {
   s.Connect();

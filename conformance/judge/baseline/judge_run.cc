@@ -9,6 +9,7 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/history.h"
 #include "conformance/judge/model/service_model.h"
+#include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 #include "sim/plan/operations.h"
@@ -282,7 +283,7 @@ class RunJudging {
              fault.number == ESRCH;
     });
     if (run_.Left("damaged") == 0 || told_dead) return;
-    Add("damages files", injected_in_, std::to_string(run_.Left("damaged")) + " times");
+    Add("damages files", injected_in_, Count(run_.Left("damaged"), "time"));
   }
 
   // Returns how many files may be left because calls of the clean-up failed. If the directory

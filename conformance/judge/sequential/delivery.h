@@ -5,8 +5,8 @@
 //   delivery.CountDue(connection, now_ns)           // events that must be dispatched by now
 //   delivery.Dispatched(connection, event, call);   // its callback ran
 //
-// A *stale event* is an event of a tracker that was deleted meanwhile. It may still lie in the queue of
-// its connection.
+// A *stale event* is an event of a tracker that was deleted meanwhile. It may still lie in the
+// queue of its connection.
 #pragma once
 
 #include <algorithm>
@@ -151,8 +151,8 @@ class Delivery {
   }
 
   void Dispatched(Connection& c, Index<Event> event, int32_t serial);
-  // Drops stale events that are older than this change. The dispatch that reached the change must have
-  // met them, unless they were held back, or were not due at `now_ns`.
+  // Drops stale events that are older than this change. The dispatch that reached the change must
+  // have met them, unless they were held back, or were not due at `now_ns`.
   void DropStaleEventsBefore(Connection& c, Index<MapChange> change, Nanos now_ns = kNever);
   void DropStaleEvents(Connection& c, Nanos now_ns) {
     DropStaleEventsBefore(c, changes_.next(), now_ns);

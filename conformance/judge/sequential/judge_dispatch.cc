@@ -28,8 +28,8 @@ void Conforms(const Call& call, std::string_view clause_id,
   call.Conforms(clause_id, DispatchOutcome(call.result, call.callbacks), situation);
 }
 
-// Returns the situation of a dispatch that kept its clause. Only stale events that had surely arrived
-// count.
+// Returns the situation of a dispatch that kept its clause. Only stale events that had surely
+// arrived count.
 SituationId MetSituation(const Call& call) {
   return call.at_begin.sure_stale_events == 0 ? SituationId::kUsual
                                               : StaleEventSituation(call.at_begin);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "conformance/judge/sequential/rules.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -14,7 +15,7 @@ namespace {
 // Libraries may keep this many blocks for their tables of handles.
 constexpr int64_t kBlocksKept = 16;
 
-int64_t Count(std::string_view line, std::string_view name) {
+int64_t NumberLeft(std::string_view line, std::string_view name) {
   return NumberIn(line, name).value_or(0);
 }
 
@@ -54,11 +55,12 @@ std::string Left(const RunState& state, std::string_view line) {
   std::string left;
   for (const std::string_view name : {"fds", "maps", "files", "connections"}) {
     const bool ours = name == "fds" || name == "maps";
-    if (Count(line, name) == 0 || (only_ours && !ours)) continue;
+    if (NumberLeft(line, name) == 0 || (only_ours && !ours)) continue;
     left += (left.empty() ? "" : ", ") + std::string(name);
   }
   // An empty directory is named only if nothing else is left.
-  if (!only_ours && left.empty() && Count(line, "empty_folders") != 0) left = "an empty folder";
+  if (!only_ours && left.empty() && NumberLeft(line, "empty_folders") != 0)
+    left = "an empty folder";
   return left;
 }
 
@@ -88,11 +90,11 @@ void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::stri
                       bool failed_before) {
   if (!IsHostWhole(state.plan)) return;
   last.Records("undocumented.shared_files_kept",
-               Count(line, "damaged") > 0 ? "damaged" : "as they were");
+               NumberLeft(line, "damaged") > 0 ? "damaged" : "as they were");
   if (state.service.epoch() == 0 || failed_before || IsEverStopped(state)) return;
-  const char* const outcome = Count(line, "files") > 0           ? "files"
-                              : Count(line, "empty_folders") > 0 ? "an empty folder"
-                                                                 : "nothing";
+  const char* const outcome = NumberLeft(line, "files") > 0           ? "files"
+                              : NumberLeft(line, "empty_folders") > 0 ? "an empty folder"
+                                                                      : "nothing";
   last.Records("undocumented.shared_files_left", outcome);
 }
 
@@ -109,11 +111,11 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
     return last.Records("undocumented.unknown_map", left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
-  const int64_t blocks = Count(line, "heap_blocks");
+  const int64_t blocks = NumberLeft(line, "heap_blocks");
   if (left.empty() && blocks > state.options.blocks_without_faults.value_or(blocks)) {
     last.Departs("cmap_finalize.closes", "left: memory",
-                 fmt::format("{} blocks of memory are left, and {} without the faults", blocks,
-                             *state.options.blocks_without_faults),
+                 fmt::format("it leaves {} of memory, and {} without the faults",
+                             Count(blocks, "block"), *state.options.blocks_without_faults),
                  LeftSituation(state));
   } else if (left.empty()) {
     last.Conforms("cmap_finalize.closes", "nothing is left");

@@ -5,6 +5,7 @@
 
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/spec/part_words.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -65,8 +66,9 @@ void JudgeDueChange(const Call& call, const MapModel::Entry& entry) {
   if (effect == OpEffect::kSets && IsAtLimitOfLength(*step.key)) {
     if (call.Ok()) call.Conforms("cmap_set.key_limits", call.result);
     if (failed) {
-      call.Departs("cmap_set.key_limits", call.result,
-                   fmt::format("expected CS_OK for a name of {} characters", step.key->size()));
+      call.Departs(
+          "cmap_set.key_limits", call.result,
+          fmt::format("expected CS_OK for a name of {}", Count(step.key->size(), "character")));
     }
   } else if (effect == OpEffect::kCounts && failed && entry.value) {
     call.Expects(TypeClause(step.op, entry.value->type), "CS_OK", call.result);
@@ -165,7 +167,7 @@ void JudgeWritten(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
     call.DepartsWith("cmap_get.length_checked", "writes behind the value",
-                     fmt::format("{} bytes", beyond),
+                     Count(ParseNumber<int64_t>(beyond).value_or(0), "byte"),
                      call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
   } else if (call.step->buffer_size) {
     call.Conforms("cmap_get.length_checked", "nothing behind the value");

@@ -313,7 +313,7 @@ class OutcomeJudge {
       const int64_t times = output_[line];
       if (times <= count || !baseline_.statements.DependsOnMap(line)) continue;
       return WrongAnswer("it reports no error, but prints " + QuotedLine(line) + " " +
-                             std::to_string(times) + " times, not " + std::to_string(count),
+                             Count(times, "time") + ", not " + std::to_string(count),
                          {}, line);
     }
     return {};

@@ -224,7 +224,8 @@ bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
   return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
 }
 
-// Tells whether the run did what the control run did. What comes again and again may come less often.
+// Tells whether the run did what the control run did. What comes again and again may come less
+// often.
 bool DidAs(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
   LineCounts owed = control.Done(control.run);

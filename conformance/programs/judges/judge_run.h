@@ -5,9 +5,9 @@
 //
 // A disturbance can change the order of events without any mistake of the program: a delay moves it
 // past a change of a key, and a restarted service has lost earlier changes. Before it blames the
-// program, the judge therefore runs it in the same order without a disturbance: a *control run*. In a
-// control run each change comes while the program waits, so that a program that loses a change between
-// two calls still differs from it.
+// program, the judge therefore runs it in the same order without a disturbance: a *control run*. In
+// a control run each change comes while the program waits, so that a program that loses a change
+// between two calls still differs from it.
 #pragma once
 
 #include <map>

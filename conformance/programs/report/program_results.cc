@@ -66,7 +66,7 @@ CauseTexts TextsOfCause(const ProgramCause& cause, const ProgramCommand& command
 std::string Failure(const ProgramCause& finding) {
   std::string evidence;
   for (const auto& [fault, runs] : finding.faults) {
-    evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
+    evidence += "fault: " + fault + ", in " + Count(runs, "run") + "\n";
   }
   const std::pair<const char*, std::string> facts[] = {{"call", finding.site.function},
                                                        {"injected in", finding.texts.injected_in},

@@ -54,8 +54,8 @@ ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan&
 
 ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
                                             bool reproduced) const {
-  FindingFacts facts = {{"shrunk", std::to_string(shrunk.accepted) + " times, by trying " +
-                                       std::to_string(shrunk.tried) + " plans" +
+  FindingFacts facts = {{"shrunk", Count(shrunk.accepted, "time") + ", by trying " +
+                                       Count(shrunk.tried, "plan") +
                                        (shrunk.complete ? "" : ", then the time was up")}};
   if (!reproduced)
     facts.emplace_back("note", "it did not fail in this way when it was run once more");

@@ -46,7 +46,8 @@ class LiveCase {
   // Tells whether the last Run failed at the plan's first keys.
   [[nodiscard]] bool is_unprepared() const { return is_unprepared_; }
   [[nodiscard]] ErrorOr<void> CleanUp();
-  // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as a lost daemon.
+  // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as a lost
+  // daemon.
   [[nodiscard]] bool HasLostDaemon();
   // Returns the daemons that were lost since the last call, outside of the clients' runs.
   [[nodiscard]] LostDaemons TakeLostDaemons() { return std::exchange(lost_daemons_, {}); }

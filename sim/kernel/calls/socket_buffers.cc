@@ -24,7 +24,8 @@ inline namespace kernel {
 namespace {
 
 constexpr unsigned kStockLimit = 212'992;
-// Exceeds the first pause that the scheduler imposes on a busy reader, so the reader can make space.
+// Exceeds the first pause that the scheduler imposes on a busy reader, so the reader can make
+// space.
 constexpr Nanos kLongestWaitForSpace = 10 * kMillisecond;
 
 bool IsForcing(int option) { return option == SO_RCVBUFFORCE || option == SO_SNDBUFFORCE; }

@@ -28,7 +28,8 @@ struct AdoptedProcess {
   std::array<char, 192> left;   // the fields of the trace's line `left`
 };
 
-// The abstract name of the socket on which the service takes its requests (sim/server/planned_service.h).
+// The abstract name of the socket on which the service takes its requests
+// (sim/server/planned_service.h).
 inline constexpr char kRequestSocket[] = "\0cmapsim-orders";
 
 // An adopted process calls the kernel's entry point as a VisitFunction, which returns 0 or -errno.

@@ -2,8 +2,8 @@
 //
 // Sockets, pipes and epoll instances stay Linux's same objects: they are empty at the
 // snapshot, and are emptied after each run. A file or pipe that a run closes is opened again by the
-// name that the forked copy has for it. The forked copy holds no end of a pipe or socket, so the other side sees
-// a close as it would without a snapshot.
+// name that the forked copy has for it. The forked copy holds no end of a pipe or socket, so the
+// other side sees a close as it would without a snapshot.
 #pragma once
 
 #include <poll.h>

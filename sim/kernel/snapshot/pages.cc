@@ -80,7 +80,8 @@ const SavedPages::Page* SavedPages::PageOf(uint64_t address, bool shared) {
   return &pages_[slot->page];
 }
 
-// Visits the resident pages of a shared region. These need a copy: the forked copy sees later writes.
+// Visits the resident pages of a shared region. These need a copy: the forked copy sees later
+// writes.
 template <typename Visit>
 bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
   auto* const there = reinterpret_cast<unsigned char*>(entries_.data());

@@ -1,9 +1,9 @@
 // The memory of a saved process (snapshot.h).
 //
 // The process shares its pages with its forked copy until it writes to them. Linux's page map says
-// which pages are no longer shared: only those are compared, and get the forked copy's bytes. They stay
-// the process's own, so later runs pay no page fault for them. So a process that has had no fault
-// need not read the map again.
+// which pages are no longer shared: only those are compared, and get the forked copy's bytes. They
+// stay the process's own, so later runs pay no page fault for them. So a process that has had no
+// fault need not read the map again.
 #pragma once
 
 #include <sys/mman.h>

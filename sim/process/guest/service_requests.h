@@ -12,7 +12,8 @@
 namespace cmapsim {
 inline namespace process {
 
-// Has the service carry out a step of others, and returns its answer (sim/server/planned_service.h).
+// Has the service carry out a step of others, and returns its answer
+// (sim/server/planned_service.h).
 std::string RequestStep(const Step& step);
 // Adds a fault to the world's plan. A fault of the service counts from now on. `at_once`: the
 // simulated service does not wait for a request.

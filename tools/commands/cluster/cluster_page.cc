@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/cluster/report/cluster_results.h"
+#include "sim/core/text.h"
 #include "tools/commands/cluster/table_page.h"
 
 namespace cmapsim {
@@ -27,8 +28,9 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
       }
       for (const ClusterFinding& finding : report.clusters.findings) {
         if (!finding.numbers.empty() && rows.empty()) {
-          remarks.push_back(fmt::format("{}: in {} of {} runs, first in run {}", finding.id,
-                                        finding.runs, report.cases, finding.numbers.front()));
+          remarks.push_back(fmt::format("{}: in {} of {}, first in run {}", finding.id,
+                                        finding.runs, Count(report.cases, "run"),
+                                        finding.numbers.front()));
         }
         if (!finding.fixed_plan.empty() && finding.counts())
           remarks.push_back(finding.id + ": " + PromiseOf(finding));

@@ -56,8 +56,8 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
                (advice.empty() ? "is of an unknown type" + std::string(kExpectedFiles) : advice));
 }
 
-// A plan for the files of a real cluster, each of which is known by what it has. A plan has no field
-// for the output of `sbd dump`, so its path goes into `source`.
+// A plan for the files of a real cluster, each of which is known by what it has. A plan has no
+// field for the output of `sbd dump`, so its path goes into `source`.
 ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSource& source) {
   std::map<ClusterFileKind, std::string> given;
   std::map<ClusterFileKind, std::string> members;  // a file of its own takes their place

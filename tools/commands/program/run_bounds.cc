@@ -184,7 +184,7 @@ std::string FormatSize(uint64_t bytes) {
     if (bytes == 0 || bytes % (uint64_t{1} << bits) != 0) continue;
     return std::to_string(bytes >> bits) + " " + std::string(unit);
   }
-  return std::to_string(bytes) + " bytes";
+  return Count(bytes, "byte");
 }
 
 }  // namespace tools

@@ -14,6 +14,7 @@
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/search/plan_directory.h"
@@ -117,7 +118,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   const auto go_on = [&](const SweepState& state) {
     screen.Update({.runs = state.done,
                    .total = state.total,
-                   .reached = std::to_string(state.injected) + " faults injected",
+                   .reached = Count(state.injected, "fault") + " injected",
                    .findings = state.findings,
                    .last_new = state.last_new});
     return !common.limits.Stops();
@@ -134,9 +135,9 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   head += FormatSweepCounts("one at a time", counts, is_sample);
   if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs, is_sample);
   for (const std::string& one : counts.not_taken) head += "not taken: " + one + "\n";
-  const std::string stopped =
-      fmt::format("{} (after {} of {} runs)", SearchLimits::WhyStopped(),
-                  counts.runs + report->pairs.runs, counts.faults + report->pairs.faults);
+  const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
+                                          counts.runs + report->pairs.runs,
+                                          Count(counts.faults + report->pairs.faults, "run"));
   return TellFindings(
       common, *search,
       {.head = head,

@@ -9,7 +9,8 @@ clients=fixtures/programs/wrong
 
 sweep() { search "$1" '' sweep "${@:2}"; }
 
-# wrong_and_right OPTION...: in each row, the wrong client has one finding, and the right one has none.
+# wrong_and_right OPTION...: in each row, the wrong client has one finding, and the right one has
+# none.
 wrong_and_right() {
   local client faults finding words
   while IFS='|' read -r client faults finding words; do

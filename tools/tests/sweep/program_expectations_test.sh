@@ -87,7 +87,7 @@ done
 
 # --- --again injects only the fault of a finding
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
-faults='*' sweep 1 '1 faults, 1 runs' --again="$work/again" -- $wrong
+faults='*' sweep 1 '1 fault, 1 run,' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
 faults='*' sweep 2 'cmapsim-findings/PROGRAM' --again="$work/findings" -- $wrong
 one=$(echo "$work"/again/lost-change-*)

@@ -191,8 +191,8 @@ class ResourceJudge : public EventJudge {
       if (cluster_[ends.first].lacks_storage) continue;  // this node was fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
-                     fmt::format("still has to fence {}, after {} failed attempt{}: {}", target,
-                                 failures.count, failures.count == 1 ? "" : "s", failures.why),
+                     fmt::format("still has to fence {}, after {}: {}", target,
+                                 Count(failures.count, "failed attempt"), failures.why),
                      Only(ends.second));
     }
     return fails;

@@ -28,10 +28,9 @@ struct TrialRun {
                                                const ClusterTrace& trace, bool must_serve,
                                                const std::set<std::string>& subjects = {});
 
-// The remedy with its outcome. It counts as not tried if it is no setting, if the limits stop it, or
-// if a run is not judged while none fails.
-// If the runs then show another cause, it gets that change too. If it does not help, it loses its
-// commands.
+// The remedy with its outcome. It counts as not tried if it is no setting, if the limits stop it,
+// or if a run is not judged while none fails. If the runs then show another cause, it gets that
+// change too. If it does not help, it loses its commands.
 [[nodiscard]] Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs,
                                const Builds& builds, SearchLimits limits);
 

@@ -509,7 +509,8 @@ class TableRun {
         rules.kind = RowRules::kHarsh;
       return rules;
     };
-    // A row whose findings count anyway makes the status 1, so others then need no trial of their own.
+    // A row whose findings count anyway makes the status 1, so others then need no trial of their
+    // own.
     const bool fails_anyway =
         std::ranges::any_of(results_.clusters.table.rows, [&](const FailureRow& one) {
           return one.always_fails() && !rows_[static_cast<size_t>(one.number)].needs_trial();

@@ -26,8 +26,9 @@ void SetCoordinator(int node, bool is_it) {
   Note(node, ev::Coordinator{is_it});
 }
 
-// `empty_transitions`: how often in a row the DC has become idle without having changed anything. It
-// does so after each cluster-recheck-interval, which must not keep the cluster from coming to rest.
+// `empty_transitions`: how often in a row the DC has become idle without having changed anything.
+// It does so after each cluster-recheck-interval, which must not keep the cluster from coming to
+// rest.
 void FollowController(int node, const ControllerState& state, int& empty_transitions) {
   constexpr int kMostEmptyTransitions = 4;
   if (!state.is_in_transition) empty_transitions = 0;

@@ -37,7 +37,8 @@
 
 namespace cmapsim {
 
-// Gives the signal a handler that does nothing, unless it has one. Only then does it interrupt calls.
+// Gives the signal a handler that does nothing, unless it has one. Only then does it interrupt
+// calls.
 inline void CatchSignal(int signal, int flags) {
   struct sigaction action = {};
   if (sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) return;
@@ -189,8 +190,8 @@ inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
   return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
-// Lets all these faults pass, and starts the service if one has killed it. `reconnect`: how long the
-// client may need to connect again. A function of your own with this name takes precedence.
+// Lets all these faults pass, and starts the service if one has killed it. `reconnect`: how long
+// the client may need to connect again. A function of your own with this name takes precedence.
 template <typename Faults>
 void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::chrono::seconds(10)) {
   std::chrono::nanoseconds quiet = std::chrono::minutes(1);
