@@ -88,10 +88,9 @@ TEST(Summary, SaysHowManyCasesWereLeftOut) {
   TargetReport report = Named("t, live, shm");
   EXPECT_FALSE(Has(SummaryOf({report}), "left out"));
   report.cases_left_out = 900;
-  EXPECT_TRUE(
-      Has(SummaryOf({report}),
-          "\n              900 more cases were left out, after others that crashed, hung, or "
-          "cost a new daemon\n"));
+  EXPECT_TRUE(Has(SummaryOf({report}),
+                  "\n              900 more cases left out, after others that crashed, hung, or "
+                  "cost a new daemon\n"));
 }
 
 TEST(Summary, NamesFunctionsThatAreNotOffered) {

@@ -48,14 +48,14 @@ struct Cost {
 
   // Adds one case. `recorded`: an expectation says that the library ends like this. Such deaths do
   // not count, because each of these cases is evidence.
-  void Add(std::string_view trace, const LostDaemons& lost_daemons, const GenerateOptions& where,
+  void Add(std::string_view trace, const LostDaemons& losses, const GenerateOptions& where,
            bool recorded = false) {
-    if (const int64_t lost = lost_daemons.daemons_ended + lost_daemons.daemons_stuck; lost > 0) {
-      ms += kDaemon + lost_daemons.daemons_stuck * kStall;
+    if (const int64_t lost = losses.daemons_ended + losses.daemons_stuck; lost > 0) {
+      ms += kDaemon + losses.daemons_stuck * kStall;
       lost_daemons += lost;
       ++costly;
     }
-    ms += lost_daemons.daemons_refusing * kDaemon;
+    ms += losses.daemons_refusing * kDaemon;
     const auto ending = EndingOf(trace);
     if (!ending) return;
     const auto is = [&ending](EndingKind kind) { return ending->kind == kind; };

@@ -7,6 +7,13 @@ namespace cmapsim {
 inline namespace core {
 namespace {
 
+TEST(Text, CountsHaveTheirNoun) {
+  EXPECT_EQ(Count(1, "point"), "1 point");
+  EXPECT_EQ(Count(0, "point"), "0 points");
+  EXPECT_EQ(Count(2, "property"), "2 properties");
+  EXPECT_EQ(Count(2, "process"), "2 processes");
+}
+
 TEST(Text, NumbersAreReadWholeOrNotAtAll) {
   EXPECT_EQ(ParseNumber<int32_t>("-7"), -7);
   EXPECT_EQ(ParseNumber<uint8_t>("255"), 255);

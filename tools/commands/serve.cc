@@ -72,7 +72,7 @@ ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
   return {};
 }
 
-ErrorOr<server::PlannedServiceOptions> LeaderOf(const ServeOptions& options) {
+ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& options) {
   server::PlannedServiceOptions service;
   if (!options.plan.empty()) {
     auto plan = ReadPlan(options.plan);
@@ -201,7 +201,7 @@ int Tell(const ServeOptions& options) {
 
 int Run(const ServeOptions& options) {
   if (!options.tell.empty()) return Tell(options);
-  auto service = LeaderOf(options);
+  auto service = ServiceOptionsOf(options);
   if (!service) return FailWith(service.error());
   return options.command.empty() ? ServeHere(*service)
                                  : ServeCommand(std::move(*service), options.command);

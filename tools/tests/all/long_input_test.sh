@@ -49,7 +49,7 @@ ends_on 0 '^10 runs' fuzz --runs=10 --corpus=corpus -- true
 # --- a sweep of a plan that is twice as long has hardly more runs
 runs_of() {
   { begin && steps "$1" 'op: set, key: t.a, value: uint32:&'; } >sets.yaml
-  ends_on 0 'more points repeat these.*: complete' sweep --transport=socket --documented-only sets.yaml
+  ends_on 0 'repeated points left out.*: complete' sweep --transport=socket --documented-only sets.yaml
   runs=$(sed -n 's/.* faults, \([0-9]*\) runs.*/\1/p' out)
 }
 runs_of 110 && fewer=$runs && runs_of 220
