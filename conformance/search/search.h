@@ -1,6 +1,6 @@
 // Runs all cases on several threads, and sums up the observations in the order of the cases.
 //
-//   auto done = RunSearch(jobs, targets, options, observation_judge, on_finding);   // a thread a target
+//   auto done = RunSearch(jobs, targets, options, judge, on_finding);   // a thread for each target
 //
 // Threads take short runs of cases. Their tallies are merged in the order of the cases, so the
 // result does not depend on timing.

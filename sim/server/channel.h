@@ -4,7 +4,7 @@
 //   auto channel = OpenSocketChannel({.directory = directory, .service = "cmap", ...}, names);
 //   std::string request;
 //   if ((*channel)->Receive(request) == Received::kMessage) (*channel)->Reply(reply);
-//   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no space now: try again later
+//   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no space now: retry later
 //
 // The client is not trusted. So Receive returns a copy.
 #pragma once

@@ -1,7 +1,7 @@
 // What is around a service that serves a program under cmapsim's eyes: a trace that notes what the
 // service does, and the program, which some steps of others reach.
 //
-//   PlannedService leader({.plan = plan, .surroundings = &trace});
+//   PlannedService service({.plan = plan, .surroundings = &trace});
 //
 // All but Reach are called in the service's own process, too, so only shared memory can keep
 // what they note.

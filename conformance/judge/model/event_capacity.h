@@ -2,7 +2,7 @@
 //
 //   EventCapacity capacity;
 //   for (const KeyChange& change : pending) capacity.Take(change);
-//   if (capacity.MayBeFull()) ...      // the daemon may hold back the next event, and all later ones
+//   if (capacity.MayBeFull()) ...      // the daemon may hold back all further events
 //
 // Over shared memory there is space for 278 events, each of which is a byte on a socket, and for
 // 1 MiB (observed with 3.1.7). A socket takes events until its buffer is full, which comes first

@@ -4,8 +4,8 @@
 //   Statements statements(CountLines(usual, ignored));
 //   statements.Compare(CountLines(with_other_values, ignored));
 //   statements.Compare(CountLines(without_keys, ignored));
-//   statements.DependsOnMap("limit 0")           // true: the number is another one with another map
-//   statements.DependsOnMap("corosync_up 0")     // false: no map changes this line
+//   statements.DependsOnMap("limit 0")         // true: another map gives another number
+//   statements.DependsOnMap("corosync_up 0")   // false: no map changes this line
 //
 // A wrong line about the map is a wrong answer. Any other new line reports the disturbance.
 #pragma once

@@ -8,7 +8,7 @@
 //   endless_iteration        never says that an iteration is over
 //   no_delete_of_statistic   never tells a tracker that a statistic went
 //   counts_twice             doubles each number of 8 bytes that cmap_get returns
-//   drops_queue              drops the events that had no capacity in the ring
+//   drops_queue              drops the events that had no space in the ring
 //   any_handle_of_slot       takes an old handle for the one that has its slot now
 //   event_for_slot           addresses an event to the tracker that has the slot now
 //   untrack_drops_queue      empties a connection's queue when one of its trackers is deleted

@@ -37,7 +37,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   ServiceTrace trace(plan, input);
   const bool adopts = TheAdopted().expected;
   RunningThread().unconnected = !adopts;  // only an adopted process sends requests
-  server::PlannedService leader(
+  server::PlannedService service(
       {.plan = plan,
        .control = std::string(kRequestSocket, adopts ? sizeof kRequestSocket : 0),
        .alone = true,

@@ -3,7 +3,7 @@
 //
 //   ServiceTrace trace(plan, input);         // `input`: the writing end of the program's standard
 //                                            // input, or -1
-//   server::PlannedService leader({.plan = plan, .surroundings = &trace});
+//   server::PlannedService service({.plan = plan, .surroundings = &trace});
 #pragma once
 
 #include <cstdint>

@@ -13,8 +13,7 @@ inline namespace kernel {
 struct AdoptedProcess {
   // Set by the outside.
   bool expected;
-  bool
-      is_plan_client;  // it makes a plan's calls (`has_plan_client` in sim/server/planned_service.h)
+  bool is_plan_client;  // as in PlannedServiceOptions
 
   std::atomic<uint32_t> thread;  // the index of the Thread reserved for it, plus 1; a futex
   std::atomic<int> pid;          // Linux's pid; 0: the process has not entered yet
