@@ -1,5 +1,5 @@
-// The C library's own functions, behind our definitions of the same names. This includes the
-// headers of all that a table of calls names.
+// Finds the C library's own functions, which cmapsim's definitions of the same names hide. This
+// header also includes the declarations of all functions in the tables of interposed calls.
 //
 //   decltype(&::read) real = NextFunction{"read"};
 #pragma once
@@ -68,7 +68,7 @@ inline namespace calls {
   return *reinterpret_cast<int32_t*>(semaphore);
 }
 
-// Converts to a pointer to the function of that name.
+// Converts implicitly to a pointer to the C library's own function of this name.
 struct NextFunction {
   const char* name;
   template <typename Function>
@@ -81,6 +81,7 @@ struct NextFunction {
 template <typename Calls>
 [[gnu::visibility("hidden")]] inline constinit std::atomic<const Calls*> g_real_calls = nullptr;
 
+// The slow path of RealOf: looks the functions up once, and stores them in g_real_calls.
 template <typename Calls>
 [[nodiscard, gnu::noinline, gnu::visibility("hidden")]] const Calls& LookUpRealCalls() {
   static const Calls real;
@@ -88,6 +89,7 @@ template <typename Calls>
   return real;
 }
 
+// Returns the struct `Calls` of pointers to the C library's functions, looked up at the first use.
 template <typename Calls>
 [[nodiscard]] const Calls& RealOf() {
   const Calls* const calls = g_real_calls<Calls>.load(std::memory_order_acquire);

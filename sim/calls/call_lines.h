@@ -1,5 +1,6 @@
-// The lines of the host level for calls whose result is more than a number. Without a line these
-// functions do nothing.
+// Completes the trace lines of interposed calls whose result is more than a number. Each function
+// adds arguments and result to a `line` that the caller has begun, and ends it. If `line` is null,
+// it does nothing.
 #pragma once
 
 #include <poll.h>
@@ -29,7 +30,7 @@ inline void TraceEpoll(TraceWriter* line, int fd, const epoll_event* events, Nan
   line->Field("timeout", timeout_ns).Field("result", count).End();
 }
 
-// No line may contain an address.
+// For mmap(2). It writes only whether the call failed, because no line may contain an address.
 inline void TraceMapping(TraceWriter* line, int fd, size_t size, bool failed) {
   if (line == nullptr) return;
   line->Int(fd).Field("size", static_cast<int64_t>(size)).Word(failed ? "failed" : "mapped").End();

@@ -11,6 +11,7 @@
 namespace cmapsim {
 inline namespace calls {
 
+// Whose code a thread runs: cmapsim's own (the harness), or the code under test (the client).
 enum class Caller : uint8_t { kHarness, kClient };
 
 // It is in the initial thread-local storage, because malloc reads it too, and so reading it must

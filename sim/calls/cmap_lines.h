@@ -1,4 +1,5 @@
-// The fields of a program's calls of libcmap in a trace: see cmap_calls.inc.
+// Formats the arguments and outputs of a program's calls of libcmap for the trace (cmap_calls.inc).
+// The functions named ...Text return the trace's text of a key or a value, which may be null.
 #pragma once
 
 #include <corosync/cmap.h>
@@ -31,11 +32,13 @@ inline std::string StringText(const char* value) {
   return ValueText(value, value == nullptr ? 0 : std::strlen(value), CMAP_VALUETYPE_STRING);
 }
 
+// The old or new value that a tracker's callback got, or "unset" if there is none.
 inline std::string NotifiedText(const cmap_notify_value& value) {
   const bool unset = static_cast<uint32_t>(value.type) == 0 && value.len == 0;
   return unset ? "unset" : ValueText(value.data, value.len, value.type);
 }
 
+// Adds the arguments of a tracker's callback to the line.
 inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
                             const cmap_notify_value& new_value,
                             const cmap_notify_value& old_value) {
@@ -47,13 +50,14 @@ inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
       .Field("old", NotifiedText(old_value));
 }
 
-// These write the outputs of cmap_get and cmap_iter_next that the program has asked for.
+// Adds to the line those outputs of cmap_get that the program has asked for.
 inline void AddGotten(TraceWriter& line, const void* value, const size_t* size,
                       const cmap_value_types_t* type) {
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
   if (value == nullptr || size == nullptr || type == nullptr) return;
   line.Field("value", ValueText(value, *size, *type));
 }
+// Adds to the line those outputs of cmap_iter_next that the program has asked for.
 inline void AddNext(TraceWriter& line, const char* key, const size_t* size) {
   line.Field("key", KeyText(key));
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));

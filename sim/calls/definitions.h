@@ -17,16 +17,18 @@
 namespace cmapsim {
 inline namespace calls {
 
+// The result type and the parameter types of a function.
 template <typename R, typename... P>
 struct Signature {
   using Result = R;
   template <size_t index>
   using Parameter = std::tuple_element_t<index, std::tuple<P...>>;
 };
+// Deduces the Signature of a function. It is only used in decltype.
 template <typename R, typename... P>
-Signature<R, P...> SignatureOf(R (*)(P...));  // only for its type
+Signature<R, P...> SignatureOf(R (*)(P...));
 
-// For a function that returns its error and leaves errno alone.
+// Runs `call`, which fails with -1 and errno. Returns that errno or 0, and restores errno.
 template <typename Call>
 int AsError(Call call) {
   const int before = errno;

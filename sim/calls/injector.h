@@ -62,6 +62,7 @@ struct InjectedFaults {
   [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
 };
 
+// Counts calls and requests, and decides into which of them a plan's faults are injected.
 class Injector {
  public:
   explicit Injector(TraceWriter& trace) : trace_(trace) {}

@@ -6,6 +6,7 @@
 namespace cmapsim {
 inline namespace calls {
 
+// Whether this action ignores the signal: by SIG_IGN, or because that is the signal's default.
 [[nodiscard]] inline bool IgnoresSignal(const struct sigaction& action, int signal) {
   if (action.sa_handler == SIG_IGN) return true;
   return action.sa_handler == SIG_DFL &&

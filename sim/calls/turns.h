@@ -1,4 +1,4 @@
-// Says which task gets the turn, if the plan's schedule decides it.
+// Decides before which interposed calls a plan's schedule switches threads, and to which task.
 //
 //   Turns turns;
 //   turns.Begin(plan);

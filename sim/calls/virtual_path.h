@@ -15,7 +15,7 @@
 namespace cmapsim {
 inline namespace calls {
 
-// An absolute path. It allocates nothing, because it is made while client code runs.
+// A normalised absolute path. It allocates nothing, because it is made while client code runs.
 struct VirtualPath {
   VirtualPath() { text[0] = '\0'; }  // clears only one byte: this runs at each call on a path
 
@@ -34,7 +34,7 @@ struct VirtualPath {
   }
 };
 
-// With AT_EMPTY_PATH such a path stands for the descriptor itself.
+// Whether the path is null or "". With AT_EMPTY_PATH such a path stands for the descriptor itself.
 [[nodiscard]] bool IsEmptyPath(const char* path);
 
 }  // namespace calls

@@ -15,7 +15,7 @@ inline namespace client {
 // The result of Call if the library lacks the function.
 inline constexpr int64_t kNotOffered = -1;
 
-// Marks the time in which the library runs.
+// While this object exists, the thread runs client code, whose C library calls are interposed.
 class InLibrary {
  public:
   explicit InLibrary(ClientEnvironment& world) : world_(world) { world_.EnterClient(); }
@@ -43,6 +43,7 @@ __attribute__((always_inline)) inline void ForgetBelowHere() {
       : "rdi", "rcx", "memory", "cc");
 }
 
+// Calls the library's function `fn` as client code. Returns its result, or kNotOffered.
 template <typename Fn, typename... Args>
 int64_t Call(ClientEnvironment& world, Fn fn, Args... args) {
   if (fn == nullptr) return kNotOffered;

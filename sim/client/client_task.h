@@ -33,14 +33,14 @@ inline namespace client {
 // How long library and service get to come to rest, in virtual time.
 inline constexpr Nanos kVirtualRest = 100 * kMillisecond;
 
-// A thread of the library, or a service, may still be at work when a call has returned. The client
-// then pauses before it looks for events.
+// The pause that the client makes before it looks for events, because a thread of the library, or
+// the service, may still be at work when a call has returned.
 struct RestPeriod {
   Nanos duration_ns = 0;   // 0: no pause is needed
   Nanos recovered_ns = 0;  // it counts from this time at the earliest, because of a fault
 };
 
-// What a client task needs from the world around the library.
+// What a ClientTask needs from the machine that it runs on: time, waits, threads and other actors.
 class ClientEnvironment {
  public:
   virtual ~ClientEnvironment() = default;
@@ -72,6 +72,7 @@ class ClientEnvironment {
   [[nodiscard]] virtual RestPeriod RestNeeded() { return {}; }
 };
 
+// The client of a plan: it makes the steps' calls of libcmap, and traces calls and callbacks.
 class ClientTask {
  public:
   ClientTask(const CmapApi& api, ClientEnvironment& world, TraceWriter& trace);

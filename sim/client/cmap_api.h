@@ -59,6 +59,7 @@ inline namespace client {
   X(cmap_track_delete,    true)
 // clang-format on
 
+// A pointer to each function of libcmap that a plan can call.
 struct CmapApi {
 #define CMAPSIM_X(name, needed) decltype(&::name) name = nullptr;
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)

@@ -1,4 +1,5 @@
-// Places for the outputs of a library's call. They show whether the call wrote to them.
+// Buffers ("places") for the arguments and outputs of a call into the library. They show whether
+// the call wrote to them.
 //
 //   Outputs outputs;
 //   OutputBytes value(outputs, 16);
@@ -26,7 +27,7 @@ inline namespace client {
 // The bytes of a buffer that the client has taken back.
 inline constexpr unsigned char kOverwritten = 0xa5;
 
-// The memory of the places, which later calls use again.
+// A pool of guarded memory for the buffers of calls. Later calls use it again.
 class Outputs {
  public:
   struct Memory {
@@ -41,7 +42,7 @@ class Outputs {
   std::deque<Memory> memory_;
 };
 
-// `size` bytes, untouched at first. For a size of 0, this is a page and not NULL.
+// An output buffer of `size` bytes, filled with kUntouched. For a size of 0, it is a page.
 class OutputBytes {
  public:
   OutputBytes(Outputs& outputs, size_t size)
@@ -65,7 +66,7 @@ class OutputBytes {
   size_t overwritten_;  // at its end
 };
 
-// A copy of a text for one call. It keeps its terminating zero when it is overwritten.
+// A copy of a string argument for one call. Afterwards it is overwritten, except for its final NUL.
 class InputText {
  public:
   // Without a text, the call gets NULL.
@@ -79,7 +80,7 @@ class InputText {
   std::optional<OutputBytes> bytes_;
 };
 
-// One number or pointer. At first it is untouched or has a given value.
+// An output parameter of one number or pointer. At first it holds kUntouched or a given value.
 template <typename T>
 class Output {
  public:

@@ -43,12 +43,14 @@ inline constexpr size_t kServiceConnections = 1024;
 
 inline constexpr size_t kCrashCapacity = 3072;
 
+// How far a program under test has got towards its end.
 enum class ProgramPhase : uint32_t {
   kRuns = 0,
   kExits = 1,  // in its exit handlers and destructors
   kEnded = 2,  // the trace has its ending
 };
 
+// The progress of a run, in memory that the command shares with the process under test.
 struct SharedState {
   std::atomic<uint64_t> trace_size;  // bytes of text so far; whole lines only
   std::atomic<uint64_t> calls;  // interposed calls of this run so far: the watchdog's sign of life
@@ -72,6 +74,7 @@ static_assert(sizeof(SharedState) <= kTraceTextOffset);
   return "";
 }
 
+// The header of the message that tells a worker to run a plan. The encoded plan follows it.
 struct RunRequest {
   uint32_t level;  // TraceLevel
   // How often to run the plan, 1 or more. Only the last run's trace stays. For benchmarks.

@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace driver {
 
+// The interface of a connection to a driver, over which lines of JSON go back and forth.
 class Exchange {
  public:
   virtual ~Exchange() = default;

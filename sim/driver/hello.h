@@ -22,7 +22,7 @@ struct Hello {
   std::vector<std::string> lacks;
 };
 
-// The error says what the line has and what was expected.
+// Parses a driver's first line. The error says what the line has and what was expected.
 [[nodiscard]] tl::expected<Hello, std::string> ReadHello(std::string_view line);
 
 }  // namespace driver

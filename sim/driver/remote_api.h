@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace driver {
 
-// `lacks` names functions that the driver does not offer. They are null in the result.
+// Returns functions that forward libcmap's calls to the driver. Those named in `lacks` are null.
 [[nodiscard]] CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks);
 
 }  // namespace driver

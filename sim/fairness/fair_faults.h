@@ -1,5 +1,5 @@
-// Tells which faults a correct kernel and a correct service can cause. Sweeps of programs inject
-// these, and the generator of cmapsim/rapidcheck.hpp draws from them.
+// Tells which faults are "fair": those that a correct kernel and a correct service can cause.
+// Sweeps of programs inject these, and the generator of cmapsim/rapidcheck.hpp draws from them.
 //
 //   IsFair(fault)      // host.malloc.errno ENOMEM: yes; host.recv.errno EBADF: no
 //
@@ -18,12 +18,12 @@ inline namespace fairness {
 
 [[nodiscard]] bool IsFair(const Fault& fault);
 
-// The kinds among which users choose, with the numbers of cmapsim_fault_kind.
+// The groups of faults that users can switch on, with the values of cmapsim_fault_kind.
 enum class FaultGroup : uint8_t { kDelays = 1, kSignals = 2, kErrors = 4 };
 [[nodiscard]] FaultGroup GroupOf(const FaultRow& row);
 
-// Returns the fair errors of a kind that has an errno or an error code, apart from those that only
-// a sweep can judge.
+// Returns the fair faults of `kind`, one for each call and errno or error code, that unit tests may
+// inject. It omits those that would fail a test whatever the client does.
 [[nodiscard]] std::vector<Fault> FairErrorsOfTests(FaultKind kind);
 
 }  // namespace fairness

@@ -1,4 +1,5 @@
-// Tells whose leak a descriptor is, for sweeps of programs and for users' unit tests.
+// Finds leaked descriptors in a trace, and tells whether the client or its library is to blame.
+// Sweeps of programs and users' unit tests use this.
 //
 //   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) ...
 //   open.concerns_library      // libqb has not closed it, although cmap_initialize has failed
@@ -14,7 +15,7 @@
 namespace cmapsim {
 inline namespace fairness {
 
-// The views point into the trace.
+// A descriptor that is still open at the end of a trace. The views point into the trace.
 struct OpenDescriptor {
   std::string_view call;         // that opened it
   std::string_view handle = {};  // of its connection, if the client has not finalized that

@@ -1,4 +1,4 @@
-// The real signals of a fuzz target's process, and the fuzzer's other ways into client code.
+// Hooks into the crash handling of the fuzzer and the sanitizer in a fuzz target's process.
 //
 // The handlers of the fuzzer and of the sanitizer interrupt client code. They must run as the
 // harness, or the virtual host would take their calls for the client's, and no crash file would be
@@ -10,13 +10,12 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Call this when the fuzzer has set its handlers. It also starts the timer that detects a client
-// which spins without any call.
+// Wraps the signal handlers, so call it when the fuzzer has set them. It also starts the timer that
+// detects a client which spins without any call.
 void WatchCrashSignals();
 
-// libFuzzer reports too large an allocation from inside the client's malloc. This makes it a
-// finding before that, at the limit that the program's arguments give libFuzzer. It needs a
-// sanitizer.
+// Reports a finding when the client allocates more than the limit in libFuzzer's `arguments`,
+// before libFuzzer would report it from inside the client's malloc. It needs a sanitizer.
 void WatchAllocations(std::span<char*> arguments);
 
 }  // namespace fuzz

@@ -14,7 +14,8 @@ inline namespace fuzz {
 [[nodiscard]] std::string FindingText(std::string_view finding, std::string_view trace,
                                       const Plan& plan);
 
-// "the connection h1, descriptor 65 of eventfd". What libcmap or libqb leak themselves is left out.
+// Lists what the client has left open: "the connection h1, descriptor 65 of eventfd". What libcmap
+// or libqb leak themselves is left out.
 [[nodiscard]] std::string LeftOpen(const Descriptors& descriptors, std::string_view trace);
 
 }  // namespace fuzz

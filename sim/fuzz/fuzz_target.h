@@ -1,4 +1,4 @@
-// What a user's `struct cmapsim_fuzz_target` says, checked.
+// The validated form of the `struct cmapsim_fuzz_target` with which a user describes a client.
 //
 //   const auto target = ReadTarget(given);    // keys[1], "app.b=1", has no type; expected ...
 #pragma once
@@ -14,6 +14,7 @@ inline namespace fuzz {
 
 inline constexpr size_t kMostGivenKeys = 248;  // one byte chooses among them and the new keys
 
+// A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
 struct FuzzTarget {
   std::vector<FirstKey> keys;
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
@@ -22,6 +23,7 @@ struct FuzzTarget {
   void (*settled)() = nullptr;
 };
 
+// Validates and converts the user's struct. The error names what is wrong.
 [[nodiscard]] ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given);
 
 }  // namespace fuzz

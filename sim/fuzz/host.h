@@ -9,11 +9,13 @@
 extern "C" {
 #endif
 
+/* Runs the client once, with the plan that this input of the fuzzer encodes. */
 void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
-/* A sanitizer is about to end the process. From now on this thread's calls are real. */
+/* Prints the finding, the trace and the plan before a sanitizer ends the process. From now on this
+ * thread's calls bypass the virtual host. */
 void cmapsim_fuzz_report_1(const char* finding);
-/* Calls a function of a sanitizer, whose own calls are real. */
+/* Calls `function(a, b, c)` of a sanitizer so that its C library calls bypass the virtual host. */
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c);
 
 #ifdef __cplusplus

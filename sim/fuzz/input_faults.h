@@ -1,4 +1,4 @@
-// The faults that an input can name, by their positions in three lists.
+// The faults that a fuzzer's input can select, by their positions in three lists.
 //
 // Users store inputs, so these lists never change: another length or order would give each stored
 // input another meaning. That is why they are not made from sim/fairness; a test compares them.
@@ -22,14 +22,19 @@ namespace listed {
 using enum FaultKind;
 using C = LibcCall;
 
+// A fault of the service. `number` is its errno or error code, if it takes one.
 constexpr Fault Of(FaultKind kind, int number = 0) { return {.kind = kind, .number = number}; }
+// A fault that makes `call` fail with this errno.
 constexpr Fault Fails(C call, int error) {
   return {.kind = kHostErrno, .call = call, .number = error};
 }
+// A fault that delays `call`.
 constexpr Fault Late(C call) { return {.kind = kHostDelay, .call = call}; }
+// A fault that raises a signal during `call`, whose handler has no SA_RESTART.
 constexpr Fault Interrupts(C call) {
   return {.kind = kHostSignal, .call = call, .number = kInterruptingSignal};
 }
+// A fault that raises a signal during `call`, whose handler has SA_RESTART.
 constexpr Fault Restarts(C call) {
   return {.kind = kHostSignal, .call = call, .number = kRestartingSignal};
 }

@@ -10,13 +10,13 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Call this when the program is loaded.
+// Redirects the imports of these files to the wrappers. Call this when the program is loaded.
 void WrapLibraryCalls(const std::vector<LoadedFile>& files);
-// Whether libcmap was among these files.
+// Whether WrapLibraryCalls has found libcmap among the loaded files.
 [[nodiscard]] bool WrapsLibcmap();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
 [[nodiscard]] bool HasOpenMainContext();
-// Numbers handles from 1 again, and calls from `first_call`.
+// Resets the wrappers for a new input: the trace numbers handles from 1, calls from `first_call`.
 void BeginLibraryCalls(int64_t first_call);
 
 }  // namespace fuzz

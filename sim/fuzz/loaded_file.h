@@ -19,11 +19,13 @@ inline namespace fuzz {
 
 using Functions = std::map<std::string_view, void*>;  // by name
 
+// Casts a pointer to a function to void*.
 template <typename Function>
 [[nodiscard]] void* Address(Function* function) {
   return reinterpret_cast<void*>(function);
 }
 
+// One ELF file that is loaded into this process: the program or a shared library.
 class LoadedFile {
  public:
   [[nodiscard]] static std::vector<LoadedFile> All();

@@ -6,8 +6,9 @@
 namespace cmapsim {
 inline namespace fuzz {
 
+// Prints "cmapsim: <text>" on standard error.
 void Say(const std::string& text);
-// Ends the search, and the process with the status 2, for which a fuzzer writes no crash file.
+// Prints the problem and ends the fuzzing: exits with the status 2, which leaves no crash file.
 [[noreturn]] void Refuse(const std::string& problem);
 
 }  // namespace fuzz

@@ -1,10 +1,11 @@
-// Functions of libcmap that were found after the program's start.
+// Finds the real functions behind the preloaded library's wrappers of libcmap, even if the program
+// loads libcmap later, by dlopen.
 #pragma once
 
 namespace cmapsim {
 inline namespace process {
 
-// From now on this library's own function `name` calls `function`.
+// Records libcmap's real `function`, which the program has found by dlsym, for the wrapper `name`.
 void RememberFunction(const char* name, void* function);
 // Finds the function of libcmap or libqb that a definition of this library hides. Null: none.
 [[nodiscard]] void* FindFunction(const char* name, void* caller);

@@ -23,11 +23,12 @@ inline namespace process {
 
 using EndFunction = void (*)(int status);
 
-// Sets the function that is called at the end. For quick_exit its status is 0, because the C
-// library does not pass it.
+// Sets the function that is called after all exit handlers and destructors. For quick_exit its
+// status is 0, because the C library does not pass it.
 void AtTrueEnd(EndFunction end);
 
-// Takes the finaliser that the C library would run last, or null. Returns the one to run instead.
+// Wraps the dynamic linker's finaliser, which may be null. The result runs it, and then the
+// function given to AtTrueEnd.
 [[nodiscard]] void (*EndLast(void (*finaliser)()))();
 
 }  // namespace process

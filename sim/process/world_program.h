@@ -1,5 +1,5 @@
-// The calls of a program in a world, for plans with faults of its host, and for
-// traces: counts them, injects faults, and notes them. Then they are real.
+// Switches on the counting and tracing of a program's C library calls in a world, and the injection
+// of faults into them. Only runs with faults of the host or with a trace need it.
 //
 //   if (IsCountedInWorld()) CountCalls();   // before its main
 #pragma once
@@ -7,9 +7,10 @@
 namespace cmapsim {
 inline namespace process {
 
+// Whether this process was started in a world that wants its calls counted.
 [[nodiscard]] bool IsCountedInWorld();
 
-// From now on this thread runs the program.
+// Sets up the counting for this process. From now on this thread's calls are those of client code.
 void CountCalls();
 
 }  // namespace process

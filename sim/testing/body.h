@@ -1,4 +1,5 @@
-// The body of one test, as the guest of a world (sim/kernel/shared/adopted_process.h).
+// Runs the body of a user's test, its function, in a process that has joined a world
+// (sim/kernel/shared/adopted_process.h).
 //
 //   Body body(reports, plan, nullptr);      // in the body's process, which has joined the world
 //   body.Run(function, context);            // returns when the function has returned
@@ -21,12 +22,13 @@
 namespace cmapsim {
 inline namespace testing {
 
-// What cmapsim_use_plan and cmapsim_load_plan were given.
+// The plan that a test has passed to cmapsim_use_plan or cmapsim_load_plan, as text and parsed.
 struct BodyPlan {
   std::string text;  // empty: there is none
   Plan plan;
 };
 
+// A running test body. It implements the functions of cmapsim/test.h.
 class Body {
  public:
   // `again` lets the body begin again with the plan in `reports`, and does not return. Null: this

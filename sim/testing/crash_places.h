@@ -1,4 +1,4 @@
-// The places where a body crashed, for people.
+// Turns the recorded stack of a crashed test into readable source locations.
 //
 //   CrashPlaces(*memory.shared());   // "Read at /src/sampler.c:39 (sampler+0x24ab)"
 //
@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace testing {
 
+// Returns the source locations of the crash's frames, the innermost first.
 [[nodiscard]] std::vector<std::string> CrashPlaces(const SharedState& shared);
 
 }  // namespace testing

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace testing {
 
+// The outcome of a test's body: how it ended, its trace, and all that it reported.
 struct BodyEnd {
   RunEnding ending;
   std::string trace;  // with its ending

@@ -1,5 +1,5 @@
-// The faults from which cmapsim/rapidcheck.hpp draws: the fair ones (sim/fairness/fair_faults.h),
-// each with its text and its share.
+// The faults from which cmapsim/rapidcheck.hpp draws: those that a correct kernel and service can
+// cause (sim/fairness/fair_faults.h), each with its text and its weight.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@ inline namespace testing {
          row.meaning == FaultMeaning::kCuts;
 }
 
-// As cmapsim_fair_fault.
+// Returns the fault with this index, or null past the last. It implements cmapsim_fair_fault.
 [[nodiscard]] const cmapsim_fault_row* GeneratedFault(size_t index);
 
 }  // namespace testing

@@ -32,6 +32,7 @@ inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize + kTopics
 
 using Notes = std::array<std::string, kTopics>;  // by cmapsim_topic
 
+// One message of a test's body, such as a failure or a skip, with its source location.
 struct Report {
   cmapsim_kind kind = CMAPSIM_FAILED;
   std::string file;
@@ -39,6 +40,7 @@ struct Report {
   std::string message;
 };
 
+// A view of the shared memory, to which a test's body writes and which the test program reads.
 class Reports {
  public:
   explicit Reports(void* memory) : head_(static_cast<Head*>(memory)) {}

@@ -1,5 +1,6 @@
-// What a counted call does before and after the C library's function. Most calls are a row of
-// counted.inc, and need none of this by hand.
+// Wrappers for interposed calls that go on to Linux. A wrapper counts a call of client code,
+// injects the plan's faults, runs `real` unless a fault replaces it, and traces the result in a
+// world. Most calls are a row of counted.inc, and do not use these wrappers directly.
 //
 //   extern "C" ssize_t write(int fd, const void* bytes, size_t size) {
 //     return OnDescriptor(LibcCall::write, fd, [&](Faults injected) {
@@ -23,8 +24,8 @@ inline namespace calls {
 
 using Faults = const InjectedFaults&;
 
-// `argument` is for the trace: a number or a path. Null: it shows none. `real` gets the faults that
-// are left to it: short and ready.
+// The general wrapper. `argument` is a number or a path for the trace, or null. `real` gets the
+// faults that it must apply itself: a short transfer, or a false report of readiness.
 template <typename RealCall, typename Argument = int64_t>
 auto Counted(LibcCall id, RealCall real, const Argument* argument = nullptr) {
   if (!InClient()) return real({});
@@ -43,11 +44,13 @@ auto Counted(LibcCall id, RealCall real, const Argument* argument = nullptr) {
   return result;
 }
 
+// Wraps a call that is counted whatever its arguments are. The trace shows `argument`.
 template <typename RealCall>
 auto Always(LibcCall id, int64_t argument, RealCall real) {
   return Counted(id, real, &argument);
 }
 
+// Wraps a call on a descriptor. In a world, it is counted only if IsCounted(fd).
 template <typename RealCall>
 auto OnDescriptor(LibcCall id, int fd, RealCall real) {
   return InWorld() && !IsCounted(fd) ? real({}) : Always(id, fd, real);
@@ -62,16 +65,17 @@ ssize_t WriteAtMost(Faults injected, size_t size, RealCall real) {
   return result;
 }
 
-// Whether client code runs and the path is virtual. `at` gets its plain form.
+// Whether client code runs and calls on this path count (virtual_path.h). `at` gets it normalised.
 [[nodiscard]] bool IsCountedPath(int directory, const char* path, VirtualPath& at);
 
+// Wraps a call on a path, which is counted only if IsCountedPath.
 template <typename RealCall>
 int OnPath(LibcCall id, int directory, const char* path, RealCall real) {
   VirtualPath at;
   return IsCountedPath(directory, path, at) ? Counted(id, real, at.text) : real({});
 }
 
-// A call that returns its error and leaves errno alone, as the functions of pthreads do.
+// Wraps a call that returns its error and leaves errno alone, as the functions of pthreads do.
 template <typename RealCall>
 int OnThreads(LibcCall id, RealCall real) {
   if (!InClient()) return real();

@@ -1,5 +1,5 @@
-// A client beside a real service. Its calls are counted and subject to faults, and then they are
-// real (counted.inc).
+// Counts the C library calls of a client that talks to a real daemon, and injects faults into them.
+// The calls then go to Linux (counted.inc).
 //
 //   SetRealClient({.injector = &injector, .now = &Now});      // once in a process
 //   EnterRealClient();
@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace calls {
 
+// The settings and the state of this process's client.
 struct RealClient {
   Injector* injector = nullptr;
   Nanos (*now)() = nullptr;  // for the trace's lines
@@ -35,29 +36,32 @@ inline RealClient g_real_client;
 // a callback.
 inline constexpr int64_t kRealCallsMax = 100'000;
 
-// A process has one such client.
+// Sets g_real_client. A process has one such client.
 void SetRealClient(const RealClient& client);
-// Client code begins, or goes on after a callback.
+// Marks this thread as running client code: at a call into the library, or after a callback.
 void EnterRealClient();
-// Counts a call of such a client, or of one in a world, and returns what hits it. Delays, jumps
-// of the clock and signals have already happened when this returns. With `waits`, the caller raises
-// the signal itself during its wait.
+// Counts a call of such a client, or of one in a world, and returns the faults injected into it.
+// Delays, jumps of the clock and signals have already happened when this returns. With `waits`, the
+// caller raises the signal itself during its wait.
 [[nodiscard]] InjectedFaults CountRealCall(LibcCall call, bool waits = false);
-// After a call that HasCut. Leaves errno alone.
+// Records that a fault has cut a read or write short (InjectedFaults::HasCut). Leaves errno alone.
 void NoteRealCut(const InjectedFaults& injected);
-// These two make the first receive after a request wait a while for the reply, as on the virtual
-// host. Otherwise the speed of the processors would decide how often the client polls, and so which
-// call is the nth. They act only if the plan has faults.
+// Records that the client has sent a request, so that the next AwaitReplyToRequest waits.
 void NoteRealRequest();
+// Makes the first receive after a request wait a while for the reply, as on the virtual host.
+// Otherwise the speed of the processors would decide how often the client polls, and so which call
+// is the nth. It waits only if the plan has faults.
 void AwaitReplyToRequest(int fd);
-// Does this for the answer to a connection's set-up. A client may poll for the answer first.
+// Waits up to 50 ms for the answer to a connection's set-up, if the plan has faults. A client may
+// poll for that answer, and the number of its calls must not depend on timing.
 void AwaitReplyToSetup(int fd);
 
-// The harness may know that a client waits in vain, for example because the service has died. This
-// signal then ends a wait that has a timeout, as if the time were up. Otherwise it does nothing.
+// The signal with which the harness ends a client's wait that has a timeout, as if the time were
+// up, when the wait is in vain, for example because the service has died. It has no other effect.
 [[nodiscard]] int EndOfWaitSignal();
-void AllowEndOfWaits();  // once, in the client's process
-// Lets the signal come, or not. Returns whether the signal has come since the last call.
+// Installs the handler of EndOfWaitSignal, and blocks it. Call this once, in the client's process.
+void AllowEndOfWaits();
+// Unblocks (`hear`) or blocks EndOfWaitSignal. Returns whether it has come; blocking resets that.
 bool HearEndOfWait(bool hear);
 
 // Sleeps for the whole time, whatever signals come.

@@ -1,6 +1,6 @@
 // The C library's own functions for the rows of counted.inc.
 //
-//   Real().read(fd, out, size);     // the kernel's read, whoever calls
+//   Real().read(fd, out, size);     // Linux's read, whoever calls
 #pragma once
 
 #include "sim/calls/c_library.h"
@@ -8,13 +8,14 @@
 namespace cmapsim {
 inline namespace calls {
 
+// A pointer to the C library's own function for each interposed call.
 struct RealCalls {
 #define COUNTED(how, name, ...) decltype(&::name) name = NextFunction{#name};
 #include "sim/calls/counted/counted.inc"
 #undef COUNTED
 };
 
-// A driver's process puts others in their place (g_real_calls).
+// The functions that bypass counting and faults. A driver's process replaces them (g_real_calls).
 [[nodiscard]] inline const RealCalls& Real() { return RealOf<RealCalls>(); }
 
 }  // namespace calls

@@ -14,7 +14,7 @@
 namespace cmapsim {
 inline namespace calls {
 
-// Whether a read of this descriptor discards the rest of a message.
+// Whether the descriptor carries messages, so that a short read discards the rest of one.
 [[nodiscard]] bool HasMessages(int fd);
 // Waits for a message as recv(2) does, and leaves it there. Returns its size, or -1 with errno.
 [[nodiscard]] ssize_t SizeOfNextMessage(int fd, int flags);
@@ -22,7 +22,8 @@ inline namespace calls {
 // waited. Leaves errno alone.
 [[nodiscard]] bool HasLeftBytes(int fd, int flags, size_t got);
 
-// `real` gets the number of bytes that it may read. `flags` are those of recv(2).
+// Reads by calling `real` with the number of bytes that the faults allow, and records the fault if
+// it has cut the read short. `flags` are those of recv(2).
 template <typename RealCall>
 ssize_t ReadAtMost(const InjectedFaults& injected, int fd, size_t size, int flags, RealCall real) {
   const size_t most = injected.Most(size);

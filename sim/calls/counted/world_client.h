@@ -1,6 +1,5 @@
-// A program in a world. Like those of a client beside a real service, its calls
-// are counted and subject to faults, and then they are real. But the same calls count as on
-// the virtual host, and the trace shows them.
+// Counts and traces the C library calls of a program in a world, and injects faults into them. The
+// calls are then made for real. The same calls count as on the virtual host.
 //
 //   g_world_client = new WorldClient{...};      // once in a process
 //   if (InWorld()) ...                          // this thread runs such a program
@@ -30,11 +29,13 @@ extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
 namespace cmapsim {
 inline namespace calls {
 
+// A memory mapping of client code, recorded so that it can be reported as a leak.
 struct GuestMapping {
   size_t size;
   bool has_file;  // in some part of it; otherwise it is only memory
 };
 
+// The state for counting, tracing and injecting faults in one process of a world.
 struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
@@ -58,13 +59,14 @@ struct WorldClient {
 // Null: this process is in no world, or nothing of it is counted.
 [[gnu::visibility("hidden")]] inline constinit WorldClient* g_world_client = nullptr;
 
+// Whether this thread runs client code in a world that counts its calls.
 [[nodiscard]] inline bool InWorld() { return InClient() && g_world_client != nullptr; }
 
 // The number of blocks that client code has allocated and not freed. Only the thread that has the
 // turn changes it.
 inline int64_t g_program_blocks = 0;
 
-// Whether this is the process that the command has started.
+// Whether this is the process of the program under test itself, and not one of its children.
 [[nodiscard]] bool IsFirstProcess();
 
 // While it exists, system calls take no time, and the thread keeps its turn. For what cmapsim does
@@ -82,7 +84,7 @@ class UntimedCalls {
   bool keeps_turn_ = false;
 };
 
-// The program's exit handlers and destructors are about to run.
+// Records that the program's exit handlers and destructors are about to run.
 inline void NoteExit() {
   if (InWorld() && IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kExits;
 }
@@ -92,43 +94,47 @@ inline void NoteExit() {
   const auto& counted = g_world_client->counted_fds;
   return fd >= 0 && static_cast<size_t>(fd) < counted.size() && counted[static_cast<size_t>(fd)];
 }
+// Sets whether calls on this descriptor are counted, when it is opened or closed.
 void SetCounted(int fd, bool counted);
 
-// Begins a line. The caller ends it.
+// Begins a line of the trace with the current time and `mark`. The caller ends it.
 [[nodiscard]] TraceWriter& WorldLine(char mark);
-// Ends a call, and begins its line of the host level. Null where it is not wanted.
+// Ends an interposed call, and begins its line in the trace. Null if the trace leaves it out.
 [[nodiscard]] TraceWriter* WorldLine(LibcCall call);
 // The number of the running thread: in the first process 0, 1 and so on, in the order in which
 // threads began. In others it is what gettid(2) returns.
 [[nodiscard]] int32_t WorldTask();
 
-// A thread sleeps until another one releases the spin lock. So one that nobody releases is a
-// deadlock, as on the virtual host.
+// Sleeps until another thread releases the spin lock. So one that nobody releases is a deadlock, as
+// on the virtual host.
 void AwaitUnlock(pthread_spinlock_t* lock);
+// Wakes the threads that wait for this spin lock in AwaitUnlock.
 void NoteUnlock(pthread_spinlock_t* lock);
 
-// A call that no fault counts. It takes time too, and may end the turn (sim/kernel/work.h).
+// Charges virtual time for a call that is not counted. This may end the turn (sim/kernel/work.h).
 void WorkInWorld();
-// Before a call: counts it, and returns what hits it. Delays, jumps of the clock and signals are
-// taken care of.
+// Counts a call before it is made, and returns the faults injected into it. The caller need not
+// apply delays, jumps of the clock or signals.
 [[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
-// Before an injector writes a line: catches up with the trace, and returns the line's time.
+// Moves this process's trace writer past the lines of others, and returns the time for a new line.
 [[nodiscard]] Nanos FollowWorld();
-// Counts a point of a fault of the service that only the client sees. Tells whether it is injected.
+// Counts a fault point of the service that is simulated in the client's process, such as a refused
+// multicast. Returns whether the plan injects the fault here.
 [[nodiscard]] bool InjectsInClient(FaultKind kind);
 
 inline constexpr const int64_t* kNoArgument = nullptr;
 
 // After a call: writes its line, and remembers a descriptor that it has opened. Leaves errno alone.
 void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result);
+// The same for a call on a path: writes its line, and remembers a descriptor that it has opened.
 void NoteRealCall(LibcCall call, const char* path, int64_t result);
-// The same for calls that store two descriptors in `fds`.
+// Marks the two descriptors of a new pipe or pair of sockets as counted.
 void NotePair(const int* fds);
-// After mmap(2) and munmap(2).
+// Records a mapping after mmap(2) (`is_there`), or forgets it after munmap(2), to detect leaks.
 void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
-// After epoll_ctl(2).
+// Records after epoll_ctl(2) which descriptors an epoll watches, for PretendWatched.
 void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event);
-// What a fault makes of a wait in an epoll: all descriptors are ready for `revents`.
+// For a fault: reports `revents` for up to `most` descriptors of the epoll. Returns their number.
 int PretendWatched(int epoll, struct epoll_event* events, int most, short revents);
 // From now on the plan decides before which calls another thread gets the turn.
 void ScheduleTurns(const Plan& plan);

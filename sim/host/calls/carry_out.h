@@ -1,5 +1,6 @@
-// What the rows of interposed.inc call. Each function returns its call's result, or -errno. Those
-// of threads return an errno.
+// The virtual host's implementations of the C library's functions, which the rows of interposed.inc
+// call for client code. Each returns its call's result, or -errno. Those of pthreads return an
+// errno. A timeout of -1 has no end, and a `mask` is the signal mask during the wait.
 #pragma once
 
 #include <span>
@@ -15,26 +16,37 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol);
 int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
                   socklen_t size);
 int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size);
+// getsockname(2).
 int GetName(ServiceSocket& socket, sockaddr* address, socklen_t* size);
 int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, void* value,
               socklen_t* size);
 int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size);
 
 // messages.cc
+// send(2) and write(2).
 ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags);
+// writev(2) and sendmsg(2): sends the parts as one message.
 ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags);
+// recv(2) and read(2).
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags);
+// recvmsg(2), with the sender's credentials if SO_PASSCRED is set.
 ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, int flags);
 
 // event_calls.cc
 int OpenPipe(VirtualHost& host, int* fds, int flags);
+// eventfd(2).
 int OpenEventFile(VirtualHost& host, unsigned count, int flags);
+// signalfd(2).
 int OpenSignalFile(VirtualHost& host, int fd, const sigset_t& signals, int flags);
+// timerfd_create(2).
 int OpenTimer(VirtualHost& host, clockid_t clock, int flags);
+// timerfd_gettime(2).
 int GetTimer(VirtualFile& file, itimerspec* out);
+// timerfd_settime(2).
 int SetTimer(VirtualHost& host, VirtualFile& file, int flags, itimerspec value, itimerspec* old);
 
 // polls.cc
+// The three sets of descriptors of select(2). Each may be null.
 struct SelectSets {
   fd_set *read, *write, *except;
 };
@@ -47,21 +59,25 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
                 const sigset_t* mask);
 
 // files.cc, mappings.cc
-// A stream of a virtual directory is its descriptor. Client code has no other streams.
+// Returns the descriptor of a directory stream. Client code's DIR* is that number, cast.
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
+// fopen(3) of a real file. A mode that writes needs a world. Returns null on failure.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
+// fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
+// ftruncate(2), or posix_fallocate(3) if `only_grows`.
 int Resize(VirtualFile& file, off_t size, bool only_grows);
 int Unmap(VirtualHost& host, void* address, size_t size);
 
-// threads.cc, locks.cc. Without a time, a wait has no end.
+// threads.cc, locks.cc
+// The absolute time at which a wait times out. Without a time, the wait has no end.
 struct Deadline {
   const timespec* time = nullptr;
   clockid_t clock = CLOCK_REALTIME;
 
-  // In virtual time. One that does not exist needs a world.
+  // Converts it to virtual time. An invalid time or clock needs a world.
   [[nodiscard]] Nanos On(VirtualHost& host) const;
 };
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
@@ -69,14 +85,19 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until = {});
 int DetachThread(VirtualHost& host, pthread_t thread);
 int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)());
+// sched_yield(2).
 int YieldTurn(VirtualHost& host);
+// sem_wait(3), sem_trywait(3) or a timed wait, as `call` says. It fails with -errno.
 int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until = {});
 int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until = {});
+// Takes the lock for reading or for writing, as `call` says.
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until = {});
 int Lock(VirtualHost& host, pthread_spinlock_t* lock);
+// pthread_cond_wait(3) and its timed variants.
 int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline until = {});
-// The C library keeps these in its objects, on x86-64.
+// The value of an unlocked pthread_spinlock_t in glibc on x86-64.
 inline constexpr int kSpinIsFree = 1;
+// The clock of the condition's timed waits, read from glibc's own fields.
 [[nodiscard]] inline clockid_t ClockOf(const pthread_cond_t* condition) {
   return (condition->__data.__wrefs & 2) != 0 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
 }
@@ -87,26 +108,37 @@ inline int Unlocked(VirtualHost& host, const volatile void* lock, int error) {
 }
 
 // signal_calls.cc
+// sigaction(2).
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action, struct sigaction* old);
+// signal(2). Returns the old handler, or SIG_ERR.
 sighandler_t SetHandler(int signal, sighandler_t handler);
+// sigprocmask(2), for the running task.
 int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
+// pthread_kill(3), but it fails with -errno.
 int SignalThread(VirtualHost& host, pthread_t thread, int signal);
+// kill(2). Client code can signal only its own process.
 int SignalProcess(VirtualHost& host, pid_t process, int signal);
 
 // clocks.cc, process.cc
+// Returns what the clock shows. The reading takes virtual time if the plan says so.
 Nanos ReadClock(VirtualHost& host, clockid_t clock);
-// A sanitizer's allocator reads the clock whenever it likes, and while it holds a lock. After this
-// call, only what the sanitizer passes on from its clock_gettime counts as a call of the client.
+// Finds a sanitizer's wrapper of clock_gettime. From then on only the calls that come through it
+// count as the client's, because the sanitizer's allocator reads the clock too, under a lock.
 void FindClockInterceptor();
-int GetTime(clockid_t clock, timespec* out);  // as client code, with the result of clock_gettime
+// The whole interposed clock_gettime(2): counts the call, and fails with -1 and errno.
+int GetTime(clockid_t clock, timespec* out);
+// time(2).
 time_t ReadSeconds(VirtualHost& host, time_t* out);
+// clock_getres(2).
 int GetResolution(clockid_t clock, timespec* out);
-// Times and clocks that do not exist need a world: Linux then answers.
+// Converts a timeout to nanoseconds; null gives -1. An invalid one has the plan run in a world.
 [[nodiscard]] inline Nanos Checked(VirtualHost& host, const timespec* timeout) {
   return IsTimeout(timeout) ? TimeoutOf(timeout) : host.NeedWorld("a wait with an invalid time");
 }
+// How long clock_nanosleep(2) with these arguments sleeps.
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
+// getrandom(2), from a deterministic generator.
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size);
 
 }  // namespace host

@@ -1,5 +1,6 @@
-// What an interposed call of client code does before and after the host does its part. Most calls
-// are a row of interposed.inc, and need none of this by hand.
+// Wrappers for the interposed calls that the virtual host carries out. They count a call of client
+// code, inject the plan's faults, and trace the result. Most calls are a row of interposed.inc, and
+// do not use these wrappers directly.
 //
 //   HostCall call(LibcCall::close);                 // counts it; from here on the harness runs
 //   return call.Return(fd, call.UnlessInjected([&] { return call.host.descriptors().Close(fd); }));
@@ -22,6 +23,7 @@
 namespace cmapsim {
 inline namespace host {
 
+// One interposed call in progress, with the faults injected into it.
 struct HostCall {
   VirtualHost& host = *g_host;
   const LibcCall id;
@@ -52,9 +54,10 @@ struct HostCall {
   }
 };
 
+// Whether client code runs and the descriptor is one that the virtual host handles.
 [[nodiscard]] inline bool OnVirtual(int fd) { return InClient() && Descriptors::IsVirtual(fd); }
 
-// `body` takes the call and the file.
+// Wraps a call on a virtual descriptor: runs `body(call, file)`, or fails with EBADF or a fault.
 template <typename Body>
 int64_t OnFile(LibcCall id, int fd, Body body) {
   HostCall call(id);
@@ -64,6 +67,7 @@ int64_t OnFile(LibcCall id, int fd, Body body) {
   }));
 }
 
+// Like OnFile, but runs `body(call, socket)`, and fails with ENOTSOCK for other files.
 template <typename Body>
 int64_t OnSocket(LibcCall id, int fd, Body body) {
   return OnFile(id, fd, [&](HostCall& call, VirtualFile& file) -> int64_t {
@@ -71,16 +75,18 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
   });
 }
 
-// Whether client code runs and the path is virtual. `at` gets its plain form.
+// Whether client code runs and the virtual host handles this path. `at` gets it normalised.
 [[nodiscard]] bool IsVirtual(int directory, const char* path, VirtualPath& at);
-// The same before a change. If the machine has that file, the run ends, and a world makes it again.
+// IsVirtual for a call that changes the file. If the path names a real file, the run ends, and the
+// plan is run again in a world.
 [[nodiscard]] bool IsVirtualToChange(int directory, const char* path, VirtualPath& at);
+// Whether client code runs and the virtual host handles this path.
 [[nodiscard]] inline bool IsVirtual(int directory, const char* path) {
   VirtualPath at;
   return IsVirtual(directory, path, at);
 }
 
-// `body` takes the call and what the path names, if that exists.
+// Wraps a call on a virtual path: runs `body(call, entry)` if the path exists and no fault hits.
 template <typename Body>
 int OnPath(LibcCall id, const VirtualPath& at, Body body) {
   HostCall call(id);

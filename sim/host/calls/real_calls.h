@@ -1,6 +1,6 @@
 // The C library's own functions for the rows of interposed.inc.
 //
-//   Real().read(fd, out, size);     // the kernel's read, whoever calls
+//   Real().read(fd, out, size);     // Linux's read, whoever calls
 #pragma once
 
 #include <sys/inotify.h>
@@ -16,12 +16,14 @@ int __vdprintf_chk(int fd, int flag, const char* format, va_list arguments);
 namespace cmapsim {
 inline namespace host {
 
+// A pointer to the C library's own function for each interposed call.
 struct LibraryCalls {
 #define INTERPOSED(how, name, ...) decltype(&::name) name = NextFunction{#name};
 #include "sim/host/calls/interposed.inc"
 #undef INTERPOSED
 };
 
+// The functions that bypass the virtual host.
 [[nodiscard]] inline const LibraryCalls& Real() { return RealOf<LibraryCalls>(); }
 
 }  // namespace host

@@ -1,4 +1,5 @@
-// The numbers of virtual files. Each number has one file: a library that wants more needs a world.
+// The virtual host's table of file descriptors. Each virtual file has exactly one number: a library
+// that duplicates a descriptor needs a world.
 //
 //   const int fd = descriptors.Open(std::make_unique<Epoll>());
 //   VirtualFile* const file = descriptors.Find(fd);

@@ -1,4 +1,4 @@
-// The files that event loops wait for: eventfd(2), timerfd_create(2) and signalfd(2).
+// The virtual host's versions of eventfd(2), timerfd_create(2) and signalfd(2).
 //
 //   descriptors.Open(std::make_unique<EventFile>(0, /*is_semaphore=*/false));
 #pragma once
@@ -58,7 +58,7 @@ class TimerFile final : public VirtualFile {
   Nanos interval_ns_ = 0;
 };
 
-// It has the signals of the process, and those of the task that asks.
+// A signalfd. It reads the pending signals of the process, and those of the task that asks.
 class SignalFile final : public VirtualFile {
  public:
   static constexpr Kind kKind = Kind::kSignals;

@@ -23,10 +23,12 @@ inline namespace host {
 struct VirtualConnection;
 class VirtualService;
 
-// The kind of a file: a ring's header or data, or the socket transport's control file.
+// The files of a connection: a ring's header or data, or the socket transport's control file. The
+// number of a ring's file is its kind plus the RingIndex.
 enum class FileKind : int { kHeader = 0, kData = 3, kControl = 6 };  // + ring
 inline constexpr int kFileKinds = 7;
 
+// A file or directory in the virtual /dev/shm, looked up by its path.
 class ShmEntry {
  public:
   ShmEntry(VirtualService& service, const VirtualPath& path);
@@ -56,7 +58,7 @@ class ShmEntry {
   bool ends_in_dot_;
 };
 
-// A descriptor of a directory: the begin of other paths, or a stream of its entries.
+// An open directory of the virtual /dev/shm, for openat(2) and the like, or for readdir(3).
 class OpenDirectory final : public VirtualFile {
  public:
   static constexpr Kind kKind = Kind::kDirectory;

@@ -1,4 +1,5 @@
-// Writes the host level of a trace, if the run wants it.
+// Writes the trace's lines about interposed calls and thread switches (its "host level"), if the
+// run asks for them.
 //
 //   if (TraceWriter* const line = lines.Line("task")) line->Int(number).End();   // 0 | task 1
 //   lines.Result(LibcCall::close, fd, 0);                            // 0 | close 64 result=0

@@ -1,4 +1,4 @@
-// Virtual time, the events that are pending in it, and whether a run still gets on.
+// Virtual time, the events that are scheduled in it, and the detection of stalls and livelocks.
 //
 //   time.At(time.Now() + kSecond, Due::kAccept, connection);
 //   time.AdvanceTo(time.NextEvent());      // all tasks wait: waits.h decides that
@@ -41,7 +41,7 @@ enum class Due : uint32_t {
   kCallback,         // see VirtualHost::CallAt
 };
 
-// What the parts of the virtual host need of the whole.
+// The interface by which the parts of the virtual host carry out an event, or end the run.
 class HostRun {
  public:
   virtual ~HostRun() = default;
@@ -51,6 +51,7 @@ class HostRun {
   [[noreturn]] virtual void End(EndingKind kind, std::string_view detail) = 0;
 };
 
+// The virtual clock of a run, with its queue of pending events and its timers.
 class Timeline {
  public:
   Timeline(HostRun& run, SharedState& shared) : run_(run), shared_(shared) {}

@@ -96,8 +96,8 @@ class StackMemory {
 
 // Clears the nearest 24 KiB below the caller.
 void ForgetNearStack();
-// Does the same if the first task's stack is watched. Call this before a call of the C library that
-// blocks all signals, because no page can be noted during such a call.
+// Calls ForgetNearStack if the first task has a StackMemory, which makes those pages writable. Call
+// this before a C library call that blocks all signals, because SIGSEGV cannot be handled in it.
 void NoteNearStack();
 
 }  // namespace host

@@ -21,7 +21,7 @@
 namespace cmapsim {
 inline namespace host {
 
-// The thread_local variables of the target, as the calling thread has them.
+// A saved copy of the calling thread's thread_local variables of the target, to restore them.
 class TargetLocals {
  public:
   // Saves the variables. There are none before a target is watched.
@@ -37,6 +37,7 @@ class TargetLocals {
   std::vector<Block> blocks_;
 };
 
+// The target's global variables and heap, which Restore resets to their state after loading.
 class TargetMemory {
  public:
   TargetMemory();

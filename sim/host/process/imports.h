@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace host {
 
+// What an ELF file imports and exports, according to its dynamic symbol table.
 struct DynamicSymbols {
   std::vector<std::string> imports;  // undefined functions and data, in the file's order
   std::vector<std::string> exports;
@@ -30,8 +31,10 @@ struct DynamicSymbols {
 
 // Reads an ELF file's bytes (64 bits, x86-64). The error says what is wrong with the bytes.
 [[nodiscard]] tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view bytes);
+// Reads the ELF file at `path`, and returns its imports and exports.
 [[nodiscard]] tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& path);
 
+// How the virtual host treats a function that a library imports.
 enum class ImportClass {
   kInterposed,  // a row of interposed.inc
   kPasses,      // a row of passing.inc: it reaches the real host on purpose
@@ -40,12 +43,13 @@ enum class ImportClass {
 };
 [[nodiscard]] ImportClass ClassifyImport(std::string_view symbol);
 
+// An import of `file` that is neither interposed nor known to be harmless.
 struct Missing {
   std::string file;
   std::string symbol;
 };
 
-// Takes a library and the libraries that it needs. The error names the file.
+// Returns the unknown imports of a library and of those that it needs. An error names the file.
 [[nodiscard]] tl::expected<std::vector<Missing>, std::string> MissingCalls(
     const std::vector<std::string>& files);
 

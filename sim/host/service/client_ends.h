@@ -27,8 +27,8 @@ class VirtualService;
 // The abstract name at which the service listens.
 inline constexpr std::string_view kServiceName = "cmap";
 
-// Keeps the memory of objects of one class for the next ones. A connection opens and closes seven
-// files, and the C library's malloc would take a fiftieth of a short run for them.
+// A base class whose operators new and delete reuse the memory of deleted objects. A connection
+// opens and closes seven files, and malloc would take a fiftieth of a short run for them.
 template <typename File>
 class Recycled {
  public:
@@ -53,6 +53,7 @@ struct SocketOptions {
   int64_t send_timeout_ns = -1;
 };
 
+// A client's unix socket on the virtual host. It can connect only to the service.
 class ServiceSocket : public VirtualFile {
  public:
   virtual int Shutdown(int how);
@@ -73,6 +74,7 @@ class ServiceSocket : public VirtualFile {
   int error_ = 0;
 };
 
+// The client's end of the stream socket over which it connects to the service.
 class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream> {
  public:
   static constexpr Kind kKind = Kind::kStream;
@@ -101,6 +103,7 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   bool ended_ = false;
 };
 
+// A client's datagram socket, for requests, replies or events of libqb's socket transport.
 class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceDatagrams> {
  public:
   static constexpr Kind kKind = Kind::kDatagrams;
@@ -136,7 +139,7 @@ class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceData
   std::list<std::string> incoming_;
 };
 
-// One of the service's files. It can only be mapped.
+// A file of a connection in /dev/shm that the client has opened. It can only be mapped.
 class ServiceFile final : public VirtualFile, public Recycled<ServiceFile> {
  public:
   static constexpr Kind kKind = Kind::kOfService;

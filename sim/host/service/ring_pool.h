@@ -27,10 +27,12 @@
 namespace cmapsim {
 inline namespace host {
 
+// Which of a connection's three ring buffers is meant.
 enum RingIndex : int { kRequestRing = 0, kResponseRing = 1, kEventRing = 2 };
 inline constexpr int kRingCount = 3;
 inline constexpr size_t kRingHeaderMapping = 12288;  // a header's 8252 bytes in whole pages
 
+// The shared memory of one connection's three rings, with the client's and the service's mapping.
 class RingBlock {
  public:
   class View {
@@ -82,6 +84,7 @@ class RingBlock {
   bool taken_ = false;
 };
 
+// Owns the RingBlocks, and reuses them for later connections and runs.
 class RingPool {
  public:
   [[nodiscard]] RingBlock* Acquire(size_t data_size);

@@ -1,5 +1,5 @@
-// What the datagrams that wait at a receiver take of their sender's buffer. Linux counts memory,
-// not bytes, and lets a sender go on until the buffer is full or more than full.
+// Accounts for the send buffer of a unix datagram socket, which unread datagrams fill. Linux counts
+// memory, not bytes, and lets a sender go on until the buffer is full or more than full.
 //
 //   SentDatagrams sent;
 //   if (!sent.HasSpace(send_buffer, waiting.size())) return EAGAIN;
@@ -22,7 +22,8 @@ inline constexpr size_t kUnconnectedQueue = 11;
 // The part of a message that the kernel keeps in one block, and not in pages.
 inline constexpr size_t kDatagramBlock = 16064;
 
-// SKB_TRUESIZE of a datagram on a unix socket (measured with SIOCOUTQ, Linux 6.18, x86-64).
+// How much of the send buffer a datagram of `size` bytes takes on a unix socket: its SKB_TRUESIZE
+// (measured with SIOCOUTQ, Linux 6.18, x86-64).
 [[nodiscard]] constexpr size_t MessageCost(size_t size) {
   constexpr size_t kPage = 4096, kOwn = 256, kShared = 320;
   constexpr size_t kMostPages = 17;

@@ -24,6 +24,7 @@
 namespace cmapsim {
 inline namespace host {
 
+// Builds a CMAP request of `size` bytes, with its header and key. The rest is zero.
 inline std::string Message(wire::Operation operation, size_t size, std::string_view key) {
   std::string bytes(size, '\0');
   wire::Store<int32_t>(bytes.data(), 0, static_cast<int32_t>(operation));
@@ -32,6 +33,7 @@ inline std::string Message(wire::Operation operation, size_t size, std::string_v
   wire::CopyBytes(bytes.data() + 24, key);
   return bytes;
 }
+// Builds the request of cmap_set for a binary value.
 inline std::string SetMessage(std::string_view key, std::string_view value) {
   std::string bytes = Message(wire::Operation::kSet, 296 + value.size(), key);
   wire::CopyBytes(bytes.data() + 296, value);
@@ -39,11 +41,13 @@ inline std::string SetMessage(std::string_view key, std::string_view value) {
   wire::Store<uint8_t>(bytes.data(), 288, static_cast<uint8_t>(ValueType::kBinary));
   return bytes;
 }
+// Builds the request of cmap_get for a buffer of `length` bytes.
 inline std::string GetMessage(std::string_view key, uint64_t length) {
   std::string bytes = Message(wire::Operation::kGet, 288, key);
   wire::Store<uint64_t>(bytes.data(), 280, length);
   return bytes;
 }
+// Builds the request of cmap_track_add for all changes of keys with the prefix `key`.
 inline std::string TrackMessage(std::string_view key, uint64_t instance) {
   std::string bytes = Message(wire::Operation::kTrackAdd, 296, key);
   wire::Store<int32_t>(bytes.data(), 280, kTrackAdd | kTrackModify | kTrackDelete | kTrackPrefix);
@@ -163,7 +167,7 @@ class TestClient {
 inline constexpr int kOk = static_cast<int>(cmap::CsError::kOk);
 inline constexpr int kNotExist = static_cast<int>(cmap::CsError::kNotExist);
 
-// The parameter is the transport.
+// A fixture that runs test clients against the virtual service. The parameter is the transport.
 class ServiceTest : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override { plan_.transport = GetParam(); }
@@ -217,6 +221,7 @@ class ServiceTest : public testing::TestWithParam<Transport> {
   Plan plan_;
 };
 
+// Names an instance of a ServiceTest after its transport.
 [[nodiscard]] inline std::string TransportOf(const testing::TestParamInfo<Transport>& info) {
   return info.param == Transport::kShm ? "Shm" : "Socket";
 }

@@ -23,12 +23,14 @@ inline constexpr int kSignalMax = 64;
 // The pid that client code sees for its own process.
 inline constexpr int kClientPid = 4242;
 
+// The signal's bit in a mask of 64 signals.
 [[nodiscard]] constexpr uint64_t SignalBit(int signal) { return uint64_t{1} << (signal - 1); }
 // Without a handler, these signals stop the process.
 inline constexpr uint64_t kStopSignals =
     SignalBit(SIGSTOP) | SignalBit(SIGTSTP) | SignalBit(SIGTTIN) | SignalBit(SIGTTOU);
-// The kernel's form of a set of signals: the first word of the C library's.
+// Converts a sigset_t to a mask of 64 signals, as Linux has it.
 [[nodiscard]] uint64_t MaskOf(const sigset_t& set);
+// Stores a mask of 64 signals in `set`: the reverse of MaskOf.
 void SetMask(uint64_t mask, sigset_t& set);
 
 class Signals {

@@ -62,6 +62,7 @@ struct LocalDestructor {
   void* object;
 };
 
+// One task: a thread of client code, with its wait, its signals and its thread-specific data.
 struct ClientThread {
   int number = 0;
   std::function<void()> body;
@@ -97,6 +98,7 @@ struct ClientThread {
   TaskThread* kept = nullptr;  // null: a thread of its own
 };
 
+// All tasks of a run. It creates and ends them, and passes the turn from one to another.
 class Tasks {
  public:
   Tasks();

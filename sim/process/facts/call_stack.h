@@ -1,4 +1,4 @@
-// The calls on client code's stack, from the innermost, without cmapsim's own.
+// Formats client code's call stack as one line, from the innermost frame, without cmapsim's own.
 //
 //   NoteCallStack("struck ", write);
 //   // "struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get corosync-cmapctl+0x31f0\n"
@@ -13,12 +13,11 @@
 namespace cmapsim {
 inline namespace process {
 
-// Of the frames above this one, which calls main, stacks then have only the program's entry. The
-// others are the C library's, and a search among its thousands of symbols takes long. Null: main
-// has returned.
+// Makes later stacks omit the frames above `frame`, the caller of main, except for the program's
+// entry. They are the C library's, whose many symbols are slow to search. Null: main has returned.
 void OmitCallersOf(const void* frame);
 
-// Calls `write` once, with the whole line.
+// Calls `write` once, with a line of `word` and the current call stack.
 void NoteCallStack(std::string_view word, void (*write)(std::string_view line));
 
 }  // namespace process

@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace process {
 
-// Writes the frames above the `context` that the handler got.
+// Writes the stack of the crash to `shared`. `context` is the third argument of the signal handler.
 void RecordFrames(SharedState& shared, const void* context);
 
 }  // namespace process

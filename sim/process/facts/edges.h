@@ -13,9 +13,10 @@
 namespace cmapsim {
 inline namespace process {
 
+// Locates the program's coverage counters, or sets them up if it has guards.
 void FindEdges();
-// Writes nothing if the program was not built for this. Allocates nothing, so a signal handler may
-// call it.
+// Passes the edges taken so far to `write`, or nothing if the program has no such instrumentation.
+// Allocates nothing, so a signal handler may call it.
 void WriteEdges(void (*write)(std::string_view text));
 
 }  // namespace process

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace process {
 
+// Sets a breakpoint that runs `hook` on each of the functions. Returns false if none exists.
 [[nodiscard]] bool HookEntry(const std::vector<std::string>& functions, void (*hook)());
 
 }  // namespace process

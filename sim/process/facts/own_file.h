@@ -35,7 +35,7 @@ class OwnFile {
   uint64_t base_ = 0;  // where it is loaded
 };
 
-// Changes code, although its pages are write-protected.
+// Overwrites the machine code at `at` with `bytes`, although its pages are write-protected.
 void WriteCode(char* at, std::string_view bytes);
 
 }  // namespace process

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace process {
 
-// Notes the call that was just counted, if it is the first of its function from its place.
+// Records the call site of the call that was just counted, unless `call` has come from it before.
 void NotePlace(LibcCall call);
 
 }  // namespace process

@@ -1,5 +1,6 @@
-// One plan in a new world, for a worker (sim/client/worker_protocol.h) whose client needs more than
-// the virtual host has: a driver, or a library with an event loop of its own.
+// Runs each plan in a new world, for a worker (sim/client/worker_protocol.h) whose client needs
+// more than the virtual host has: a driver, or a library with an event loop of its own. The "guest"
+// is the forked copy of the worker that joins the world.
 //
 //   const Plan plan = ServeCases(...);   // returns in a copy of the worker, which is the guest
 //   GuestCase(plan).Run(api, true);      // does not return
@@ -30,6 +31,7 @@ inline namespace process {
 [[nodiscard]] Plan ServeCases(const std::string& own_file, const std::string& preload,
                               const std::string& information);
 
+// Runs one plan in the guest, and gives its ClientTask the time and the threads of the world.
 class GuestCase : public ClientEnvironment {
  public:
   // The plan's time begins now.

@@ -1,5 +1,5 @@
-// What the harness does in the guest of a world (sim/kernel/shared/adopted_process.h), whose calls
-// are counted (world_program.h).
+// What the harness does in a "guest": a process that was started outside and has joined a world
+// (sim/kernel/shared/adopted_process.h). Its calls are counted (world_program.h).
 //
 //   SleepInWorld(kHour);
 //   NoteLeft(blocks);           // at the end
@@ -14,10 +14,10 @@
 namespace cmapsim {
 inline namespace process {
 
-// Sleeps for the whole time, whatever signals come. That is no stall.
+// Sleeps for this much virtual time, whatever signals come. The sleep does not count as a stall.
 void SleepInWorld(Nanos duration_ns);
 
-// How often it has happened so far what the `nth` of this fault of the host counts.
+// The number of calls so far that count towards the `nth` of this fault of the host.
 [[nodiscard]] int64_t OccurredInWorld(const Fault& fault);
 
 // Notes what the guest has left open, for the trace's line `left`. Without `heap_blocks`, memory
