@@ -25,6 +25,7 @@ namespace cmapsim::cmap {
 
 class Map;
 
+// The service's state for one client connection.
 struct Connection {
   ConnectionId id = 0;
   Transport transport = Transport::kShm;

@@ -19,7 +19,7 @@
 
 namespace cmapsim::cmap {
 
-// Numbers of 31 bits, never 0. They repeat only after 2^31 - 1 numbers.
+// Generates the check numbers of handles: 31 bits, never 0, repeating only after 2^31 - 1 numbers.
 class CheckSequence {
  public:
   [[nodiscard]] uint32_t Next() {

@@ -21,6 +21,7 @@ namespace cmapsim::cmap {
 
 using IteratorId = int32_t;
 
+// The position of one iteration (cmap_iter_init) in the tree of keys.
 struct Iterator {
   std::string prefix;
   bool has_prefix = false;
@@ -28,6 +29,7 @@ struct Iterator {
   NodeId root = kRootNode;  // of the subtree that it walks
 };
 
+// All iterators of one map.
 class IteratorTable {
  public:
   struct Step {

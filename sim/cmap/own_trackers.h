@@ -1,4 +1,4 @@
-// The trackers that the daemon has itself. It reacts to some changes by changing other keys
+// The daemon's internal trackers, by which it reacts to some changes by changing other keys
 // (observed, 3.1.7).
 //
 //   Reaction reaction = OwnTrackers::ReactionTo(change.key);

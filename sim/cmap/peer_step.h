@@ -15,12 +15,12 @@
 
 namespace cmapsim::cmap {
 
-// `first_peer` is already connected. The connections of the other peers are numbered downwards from
-// it.
+// Applies the step to the service, and returns its result. `first_peer` is already connected. The
+// connections of the other peers are numbered downwards from it.
 [[nodiscard]] CsError CarryOut(Service& service, ConnectionId first_peer, const Step& step);
 
-// Sets the statistics among a plan's first keys. FirstKeysOf (store.h) has the keys of the ordinary
-// map.
+// Sets those of a plan's initial keys that belong to the statistics map. FirstKeysOf (store.h)
+// returns those of the ordinary map.
 void SetFirstStatistics(Service& service, const Plan& plan);
 
 }  // namespace cmapsim::cmap

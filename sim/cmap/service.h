@@ -11,7 +11,7 @@
 // The service behaves like corosync: as its manual pages say and, where they say nothing, as the
 // daemon was observed to behave. The .cc names each such observation. They are of 3.1.7, and hold
 // for later versions unless release() says otherwise. Errors are the numbers of cs_error_t. Not
-// thread-safe. Reset() goes back to the first keys and keeps the memory, so that a service can be
+// thread-safe. Reset() goes back to the initial keys and keeps the memory, so that a service can be
 // reused.
 #pragma once
 
@@ -45,7 +45,7 @@ class Service {
   // key was deleted. `fn` must not change the service.
   using WatchFn = std::function<void(std::string_view key, const ValueView* value)>;
   void SetWatch(WatchFn fn);
-  // Returns to the state after construction with these first keys.
+  // Returns to the state after construction with these initial keys.
   void Reset(const KeyTable& first_keys);
   // Restarts the service: clears all state; handles are never reused.
   void Restart(const KeyTable& first_keys);
@@ -93,7 +93,7 @@ class Service {
   // The value of a key in the ordinary map, valid until the next change.
   [[nodiscard]] std::optional<ValueView> Peek(std::string_view key) const;
 
-  // The version that the first keys belong to.
+  // The version that the initial keys belong to.
   [[nodiscard]] const ReleaseRow& release() const;
   // The file that a reload reads again (cluster/cluster.h).
   [[nodiscard]] Configuration& configuration();

@@ -1,7 +1,7 @@
 // The keys and values of a map.
 //
-// A KeyTable is an immutable set of first keys, which all runs share. A Store is a KeyTable
-// with changes on top. So the cost of starting a run does not depend on the number of first keys.
+// A KeyTable is an immutable set of initial keys, which all runs share. A Store is a KeyTable
+// with changes on top. So the cost of starting a run does not depend on the number of initial keys.
 //
 //   Store store(FreshCorosyncKeys());
 //   Change change = store.Set("test.a", ValueType::kUInt8, "\x07");   // change.event == kTrackAdd
@@ -59,11 +59,11 @@ class KeyTable {
   std::shared_ptr<const Content> content_;
 };
 
-// The first keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with
+// The initial keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with
 // its read-only keys.
 [[nodiscard]] const KeyTable& FreshCorosyncKeys(CorosyncRelease release = kUsualRelease);
 
-// The first keys that a plan gives to the ordinary map. If the plan gives none, those of a fresh
+// The initial keys that a plan gives to the ordinary map. If the plan gives none, those of a fresh
 // corosync.
 [[nodiscard]] KeyTable FirstKeysOf(const Plan& plan);
 
@@ -77,6 +77,7 @@ struct Change {
   int32_t old_item = kNoItem;
 };
 
+// The current keys and values of one map: the initial keys with all changes since.
 class Store {
  public:
   explicit Store(const KeyTable& first_keys);
@@ -112,7 +113,7 @@ class Store {
 
   std::shared_ptr<const KeyTable::Content> first_;
   KeyTree tree_;
-  // Items below the number of first keys are first keys; the others are in items_. Free items stay
+  // Items below the number of initial keys are those keys; the others are in items_. Free ones stay
   // in it, to reuse their memory.
   // Growing moves none, so views of them stay valid.
   std::deque<Item> items_;

@@ -24,6 +24,7 @@ namespace cmapsim::cmap {
 
 using TrackerId = int32_t;
 
+// One subscription (cmap_track_add), linked to the others at the same node of the key tree.
 struct Tracker {
   ConnectionId connection = 0;
   int32_t mask = 0;
@@ -33,6 +34,7 @@ struct Tracker {
   TrackerId next = kNoTracker;
 };
 
+// All trackers of one map.
 class TrackerTable {
  public:
   void Clear();

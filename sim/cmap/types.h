@@ -39,6 +39,7 @@ struct ClientProcess {
 inline constexpr ClientProcess kVirtualPeer = {4241, "peer"};
 inline constexpr ClientProcess kVirtualClient = {4242, "client"};
 
+// A CMAP value that does not own its bytes.
 struct ValueView {
   ValueType type = ValueType::kUnset;
   std::string_view bytes;  // as the map stores it: a string ends with its NUL

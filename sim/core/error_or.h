@@ -21,11 +21,12 @@ inline namespace core {
 template <typename T>
 using ErrorOr = tl::expected<T, std::string>;
 
+// The failed result of a function that returns ErrorOr.
 [[nodiscard]] inline tl::unexpected<std::string> Error(std::string text) {
   return tl::unexpected<std::string>(std::move(text));
 }
 
-// `what` could not be done, for the reason that errno has.
+// An error with the text "WHAT: " and the description of the current errno.
 [[nodiscard]] inline tl::unexpected<std::string> SystemError(const std::string& what) {
   return Error(what + ": " + std::strerror(errno));
 }

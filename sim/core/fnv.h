@@ -17,6 +17,7 @@ inline constexpr uint64_t kFnvBasis = 0xcbf29ce484222325;
   return (hash ^ value) * 0x100000001b3;
 }
 
+// Hashes `bytes`. Pass an earlier result as `hash` to continue it.
 [[nodiscard]] constexpr uint64_t Fnv(std::string_view bytes, uint64_t hash = kFnvBasis) {
   for (const char c : bytes) hash = FnvStep(hash, static_cast<unsigned char>(c));
   return hash;

@@ -11,22 +11,22 @@
 namespace cmapsim {
 inline namespace core {
 
-// Asks the C library: a process of a world gets the world's time.
+// Reads a clock with clock_gettime. A process in a world gets the world's virtual time.
 [[nodiscard]] inline Nanos RealNow(clockid_t clock = CLOCK_MONOTONIC) {
   timespec now = {};
   clock_gettime(clock, &now);
   return now.tv_sec * kSecond + now.tv_nsec;
 }
 
-// Sleeps by a system call, on whichever clock the process has.
+// Sleeps with nanosleep, and resumes after signals. In a world the time is virtual.
 inline void SleepReally(Nanos duration_ns) {
   timespec left = {duration_ns / kSecond, duration_ns % kSecond};
   while (nanosleep(&left, &left) != 0 && errno == EINTR) {
   }
 }
 
-// The nth of the processors that this thread may use, counted round. -1: `job` is negative, or the
-// kernel does not say.
+// Chooses a CPU for the parallel job with this index, round-robin among those that this thread may
+// use. Returns -1 if `job` is negative or the affinity cannot be read.
 [[nodiscard]] inline int ProcessorOf(int job) {
   cpu_set_t allowed;
   if (job < 0 || sched_getaffinity(0, sizeof allowed, &allowed) != 0) return -1;

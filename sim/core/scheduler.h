@@ -1,5 +1,5 @@
-// Pending entries, ordered by (instant, sequence). Entries of one instant are due in the order in
-// which they were scheduled, so a run has only one possible order.
+// A priority queue of timed entries, the earliest first. Entries of one instant are due in the
+// order in which they were scheduled, so a run has only one possible order.
 //
 //   Scheduler scheduler;
 //   scheduler.At(5 * kSecond, kReplyDue, connection, request);

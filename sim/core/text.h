@@ -44,18 +44,20 @@ void AppendNumber(T number, std::string& out) {
   out.append(digits, end);
 }
 
-// Two lower-case digits a byte. ParseHex takes upper case too.
+// Appends two lower-case hexadecimal digits for each byte. ParseHex takes upper case too.
 void AppendHex(std::string_view bytes, std::string& out);
 [[nodiscard]] std::optional<std::string> ParseHex(std::string_view text);
 
-// Printable ASCII except space \ " , [ ] { } # ? stands for itself, every other byte is \xNN.
+// Appends `bytes` with escapes: printable ASCII except space \ " , [ ] { } # ? stands for itself,
+// and every other byte is \xNN.
 void AppendEscaped(std::string_view bytes, std::string& out);
 
 // Undoes AppendEscaped; any other byte stands for itself. Returns nothing if a backslash does not
 // begin \xNN.
 [[nodiscard]] std::optional<std::string> Unescape(std::string_view text);
 
-// What stands before the first of `separators`, or all of it. Both are then gone from `text`.
+// Returns the text before the first of `separators`, or all of it if there is none. Removes that
+// part and the separator from `text`.
 constexpr std::string_view TakeTo(std::string_view& text, std::string_view separators) {
   const size_t end = std::min(text.find_first_of(separators), text.size());
   const std::string_view taken = text.substr(0, end);

@@ -12,25 +12,26 @@
 namespace cmapsim {
 inline namespace core {
 
-// yes, true and on, or no, false and off, in any case.
+// Parses a boolean: yes, true and on, or no, false and off, in upper or lower case.
 [[nodiscard]] std::optional<bool> ParseTruth(std::string_view text);
 
-// Why ParseValue refuses `text`. A message has it behind the quoted text.
+// Says why ParseValue rejects `text`, in words that follow the quoted text in a message.
 [[nodiscard]] std::string ValueProblem(std::string_view text);
 
+// The position and description of a typing mistake in YAML text.
 struct Mistyped {
   int line;    // from 1
   int column;  // from 1, in bytes
   std::string message;
 };
 
-// Looks for the cause of a mistake that a reader of YAML met in `line`: a tab, a value that lacks
-// quotes, text of corosync-cmapctl or corosync.conf. A parser notices these late, so the lines just
-// before are looked at too. Returns nothing if there is no such cause.
+// Looks for the cause of an error that the YAML parser reported in `line`: a tab, a value that
+// lacks quotes, text of corosync-cmapctl or corosync.conf. A parser notices these late, so the
+// lines just before are looked at too. Returns nothing if there is no such cause.
 [[nodiscard]] std::optional<Mistyped> MistypedLine(std::string_view text, int line);
 
-// Names the character with which `text` begins, if it looks like a blank or like nothing, and YAML
-// takes it for a letter. Web pages and chats put such characters into text. Empty: it is none.
+// Names the first character of `text` if it looks blank or is invisible, but YAML takes it for a
+// letter; otherwise returns "". Web pages and chats put such characters into text.
 [[nodiscard]] std::string_view HiddenCharacter(std::string_view text);
 
 }  // namespace core

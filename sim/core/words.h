@@ -25,6 +25,7 @@ inline namespace core {
 [[nodiscard]] std::optional<std::string_view> NearestWord(std::string_view word,
                                                           std::span<const std::string_view> known);
 
+// A hint for an error message: the nearest known word or, if none is similar, a list of them.
 [[nodiscard]] std::string Suggestion(std::string_view word,
                                      std::span<const std::string_view> known);
 

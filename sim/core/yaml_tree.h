@@ -27,8 +27,8 @@ struct YamlNode {
   std::vector<YamlNode> children;  // of a list; of a map: key, value, key, value, ...
 };
 
-// Lists and maps may nest up to `max_depth` deep. The project's own lists of records need four
-// levels. An error is one line: file:line:column: what.
+// Parses `text` and returns its root. Lists and maps may nest up to `max_depth` deep. The project's
+// own lists of records need four levels. An error is one line: file:line:column: what.
 [[nodiscard]] tl::expected<YamlNode, std::string> ReadYaml(std::string_view text,
                                                            std::string_view file_name,
                                                            size_t max_depth = 4);

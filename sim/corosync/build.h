@@ -1,4 +1,5 @@
-// A build of corosync: the machine's, a program, or the tree in which it was built.
+// Finds the build of corosync that a user has named: the one installed on the machine, the path of
+// a daemon, or the directory in which it was built.
 //
 //   const auto build = FindCorosyncBuild("/home/me/corosync");
 //   build->daemon == "/home/me/corosync/exec/.libs/corosync";
@@ -16,6 +17,7 @@ inline namespace corosync {
 // What --corosync alone means.
 inline constexpr char kMachinesCorosync[] = "machine";
 
+// The path of a corosync daemon, and what is needed to run it.
 struct CorosyncBuild {
   std::string daemon;
   std::string libraries = {};  // for LD_LIBRARY_PATH; empty: the machine's
@@ -25,15 +27,16 @@ struct CorosyncBuild {
   std::vector<std::string> tools = {};  // BuildTree::tools
 };
 
-// `name`: a program, a directory, or kMachinesCorosync. The error begins with `option`.
+// Finds the build that `name` stands for: a program, a directory, or kMachinesCorosync. The error
+// begins with `option`.
 [[nodiscard]] ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name,
                                                        const std::string& option = "--corosync");
 
-// Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.
+// The path of the installed daemon. Searches PATH, and also /usr/sbin and /usr/local/sbin.
 [[nodiscard]] std::optional<std::string> FindCorosync();
 
-// Sets the environment for a program that must use these libraries and no others. Empty: the
-// system's.
+// Sets LD_LIBRARY_PATH and clears LD_PRELOAD in this process, so that a program that it executes
+// uses these libraries and no others. An empty `library_dir` means the system's.
 void UseLibraries(const std::string& library_dir);
 
 // Returns the version that `corosync -v` prints, such as "3.1.7". The error says what to do.

@@ -24,6 +24,7 @@ inline constexpr std::array<std::string_view, 6> kCorosyncLibraries = {
     "libcfg.so.7", "libcmap.so.4",   "libcorosync_common.so.4",
     "libcpg.so.4", "libquorum.so.5", "libvotequorum.so.8"};
 
+// The paths of the parts of corosync that LookIntoTree has found.
 struct BuildTree {
   std::string daemon;
   std::string library;
@@ -33,7 +34,7 @@ struct BuildTree {
 
 [[nodiscard]] bool IsDirectory(const std::string& path);
 
-// Loads nothing and runs nothing.
+// Searches `directory` for the daemon, libraries and tools. It loads nothing and runs nothing.
 [[nodiscard]] BuildTree LookIntoTree(const std::string& directory);
 
 // The places that LookIntoTree searches, for messages.

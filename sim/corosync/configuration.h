@@ -21,26 +21,29 @@ inline constexpr std::string_view kWithoutEncryption =
 inline constexpr std::string_view kWithEncryption =
     "  crypto_cipher: aes256\n  crypto_hash: sha256\n";
 
+// A node to be written into the nodelist.
 struct ConfiguredNode {
   std::string name;
   std::vector<std::string> addresses;  // by ring
 };
 
-// The sections `totem` and `nodelist`. `encryption`: lines for `totem`; empty: there is none.
+// Returns the sections `totem` and `nodelist`. `encryption` has lines for `totem`; if it is empty,
+// encryption is off.
 [[nodiscard]] std::string ConfigurationOf(const std::vector<ConfiguredNode>& nodes,
                                           std::string_view encryption);
-// The same with votequorum, for nodes with the addresses 10.0.RING.NODE.
+// Like ConfigurationOf, but with votequorum, and for nodes with the addresses 10.0.RING.NODE.
 [[nodiscard]] std::string ClusterConfigurationOf(const std::vector<std::string>& names, int rings,
                                                  std::string_view encryption);
 
-// The daemon logs to standard error and keeps its state in this directory. It gets no cgroup, and
-// above all no watchdog, which it would start by itself. `system`: more lines for that section.
+// Returns sections that keep the daemon from affecting the machine. It logs to standard error and
+// keeps its state in this directory. It gets no cgroup, and above all no watchdog, which it would
+// start by itself. `system`: more lines for that section.
 [[nodiscard]] std::string ContainmentSections(std::string_view state_directory,
                                               std::string_view system = {});
 // The line of the section `system` that chooses how clients talk to the daemon.
 [[nodiscard]] std::string TransportLine(Transport transport);
 
-// Any key is good enough for a network that nobody else can reach.
+// The fixed content of the file `authkey`. Any key will do on a network that nobody else can reach.
 [[nodiscard]] std::string AuthKey();
 
 }  // namespace corosync

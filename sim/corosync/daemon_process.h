@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace corosync {
 
-// In the foreground. Returns only if that fails, with errno.
+// Replaces this process with `corosync -f -c CONFIGURATION`. Returns only on failure, with errno.
 void ExecuteDaemon(const std::string& program, const std::string& configuration,
                    char* const* variables);
 

@@ -19,8 +19,8 @@ enum class HandshakeResult : uint8_t {
   kAccepted,
 };
 
-// `service` is the abstract name: "cmap". If the service accepts, `transport` gets the transport
-// that it uses.
+// Tries one connection to the service with this abstract socket name, such as "cmap". If the
+// service accepts, `transport` gets the transport that it uses.
 [[nodiscard]] HandshakeResult Handshake(std::string_view service, int timeout_ms = 100'000,
                                         Transport* transport = nullptr);
 

@@ -17,24 +17,28 @@ struct NodeAddress {
   std::string name = {};            // if the file has a name in place of the address
 };
 
+// One `node` section of the nodelist.
 struct ListedNode {
   std::string name = {};
   uint32_t id = 0;
   std::vector<NodeAddress> addresses = {};  // by ring
 };
 
-// Whether the names in the file stand for addresses of IPv6.
+// Whether the host names in this corosync.conf stand for IPv6 addresses.
 [[nodiscard]] bool UsesIpv6(std::string_view configuration);
-// A name gets the address 10.0.RING.NUMBER, or fd00:0:0:RING::NUMBER.
+// Converts the value of a ringX_addr to an address. An IP address stays as it is; a host name gets
+// 10.0.RING.NUMBER, or fd00:0:0:RING::NUMBER.
 [[nodiscard]] NodeAddress AddressOf(const std::string& text, size_t ring, size_t number,
                                     bool is_ipv6 = false);
 
-// At least one. Nodes without a name or an id get the one that corosync gives them.
+// Parses the nodelist; without one, returns a single default node. Nodes without a name or an id
+// get the one that corosync gives them.
 [[nodiscard]] std::vector<ListedNode> NodesOf(std::string_view configuration);
 [[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
 
-// Makes comments of the sections of the nodes whose positions are bits of `unlisted`, in each
-// nodelist, and takes that back for the others. All lines keep their numbers.
+// Returns the configuration with some nodes commented out: in each nodelist, those whose positions
+// are bits of `unlisted`. Other nodes that it commented out before are restored. All lines keep
+// their numbers.
 [[nodiscard]] std::string WithUnlisted(std::string_view configuration, uint64_t unlisted);
 
 }  // namespace corosync

@@ -1,4 +1,4 @@
-// When a daemon that was started is ready for what comes next.
+// Decides when a daemon has finished starting.
 //
 //   IsReady({.accepts_clients = true}, kAlone);
 //   IsReady({.accepts_clients = true, .quorate = true, .members = 2}, /*wanted=*/3) == false;
@@ -7,7 +7,7 @@
 namespace cmapsim {
 inline namespace corosync {
 
-// What a client has found out.
+// The state of a daemon, as a client sees it.
 struct DaemonStatus {
   bool accepts_clients = false;
   bool quorate = false;
@@ -17,7 +17,8 @@ struct DaemonStatus {
 // For a daemon without votequorum, or another service in its place.
 inline constexpr int kAlone = 0;
 
-// `wanted`: the daemons that were started together with it, and itself.
+// Whether the daemon accepts clients and, unless `wanted` is kAlone, is quorate with at least
+// `wanted` members. `wanted` counts the daemons that were started together, this one included.
 [[nodiscard]] constexpr bool IsReady(const DaemonStatus& status, int wanted) {
   return status.accepts_clients &&
          (wanted == kAlone || (status.quorate && status.members >= wanted));

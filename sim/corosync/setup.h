@@ -1,4 +1,4 @@
-// The real corosync of a world: a build, and a node for each one in the nodelist.
+// What a world needs to run a real corosync: the build, its configuration, and the nodes.
 //
 //   const auto setup = SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, 1, ""));
 //   setup->FileOf(0);
@@ -36,15 +36,17 @@ struct CorosyncSetup {
   void UseTransport(Transport transport);
 };
 
+// Makes the setup from a build and the text of a corosync.conf. It starts nothing.
 [[nodiscard]] ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build,
                                                    const std::string& configuration);
 
-// Why the real corosync cannot take the steps of this plan. `file` is the plan's, for the message.
+// Fails if a real corosync cannot run this plan. `file` is the plan's, for the message.
 [[nodiscard]] ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan,
                                          const std::string& file);
 
-// A test program starts its worlds itself, and gets the setup in its environment.
+// Encodes the setup as environment variables, for a test program that starts its worlds itself.
 [[nodiscard]] std::vector<std::string> VariablesOf(const CorosyncSetup& setup);
+// Decodes the variables of VariablesOf. Returns nothing if one of them is not set.
 [[nodiscard]] std::optional<CorosyncSetup> SetupFromEnvironment();
 
 }  // namespace corosync

@@ -33,6 +33,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// One enumerator for each row of fault_table.inc.
 enum class FaultKind : uint8_t {
 #define CMAPSIM_FAULT(enumerator, ...) enumerator,
 #include "sim/plan/fault_table.inc"
@@ -60,6 +61,7 @@ inline constexpr size_t kFaultKindCount = 0
   X(kFor,      "for")
 // clang-format on
 
+// A parameter of a fault in a plan's text, such as `errno` or `delay`.
 enum class FaultField : uint8_t {
 #define CMAPSIM_X(enumerator, name) enumerator,
   CMAPSIM_FAULT_FIELDS(CMAPSIM_X)
@@ -68,10 +70,12 @@ enum class FaultField : uint8_t {
 [[nodiscard]] std::span<const std::string_view> FaultFieldNames();
 
 using FaultFieldSet = uint16_t;
+// The set that contains only this field.
 [[nodiscard]] constexpr FaultFieldSet Bit(FaultField field) {
   return static_cast<FaultFieldSet>(1U << static_cast<unsigned>(field));
 }
 
+// Whether a fault that takes this field may leave it out.
 [[nodiscard]] constexpr bool IsOptional(FaultField field) {
   return field == FaultField::kCall || field == FaultField::kFor;
 }
@@ -80,7 +84,7 @@ using FaultFieldSet = uint16_t;
 // otherwise make millions.
 inline constexpr int64_t kMostRefusals = 1000;
 
-// What a fault means to a judge.
+// The effect of a fault, as the code that judges a run must allow for it.
 enum class FaultMeaning : uint8_t {
   kFails,         // a call of the client fails or does less: several outcomes are right
   kDelays,        // only takes time
@@ -94,7 +98,7 @@ enum class FaultMeaning : uint8_t {
   kLies,          // no correct service does this: no rule for the rest of the run
 };
 
-// What `nth` counts.
+// The kind of occurrence that a fault's `nth` counts. kReadings are readings of a clock.
 enum class FaultCounts : uint8_t {
   kCalls,
   kReadings,
@@ -105,6 +109,7 @@ enum class FaultCounts : uint8_t {
   kMulticasts
 };
 
+// The description of one kind of fault: a row of fault_table.inc.
 struct FaultRow {
   FaultKind kind;
   std::string_view name;  // with "*" for the name of a call
@@ -133,11 +138,13 @@ struct FaultRow {
 // The name of a program's file, without its directory, and zeros after it. It is no string, because
 // faults also stand in memory that processes share.
 using ProgramName = std::array<char, 32>;
+// Whether a ProgramName may contain this character.
 [[nodiscard]] constexpr bool FitsProgramName(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
          std::string_view("._+-").find(c) != std::string_view::npos;
 }
 
+// One fault of a plan: its kind, when it is injected, and its parameters.
 struct Fault {
   FaultKind kind = FaultKind::kServiceReplyDelay;
   // The call, for rows that are OfCall, and for host.signal with `call`.
@@ -165,12 +172,12 @@ struct Fault {
   return fault.nth == 0 || fault.nth == occurrence;
 }
 
-// "host.poll.errno".
+// The fault's name in plans, such as "host.poll.errno".
 [[nodiscard]] std::string FaultName(const Fault& fault);
-// Sets kind and call. Returns false if no fault has this name, or if the call cannot be broken in
-// this way.
+// Sets the kind and call of `fault` from its name. Returns false if no fault has this name, or if
+// the call cannot be broken in this way.
 [[nodiscard]] bool ParseFaultName(std::string_view name, Fault& fault);
-// All names. A row with "*" has one name for each call that it can break.
+// The names of all faults. A row with "*" has one name for each call that it can break.
 [[nodiscard]] std::span<const std::string_view> FaultNames();
 // The row of a name such as "host.*.errno" or "host.poll.errno"; null if there is none.
 [[nodiscard]] const FaultRow* FindFaultRow(std::string_view name);

@@ -16,12 +16,13 @@
 namespace cmapsim {
 inline namespace plan {
 
-// Strings have no NUL at their end, as in plans. The two functions below say which keys are
-// read-only.
+// The keys and values with which this version starts. Strings have no NUL at their end, as in
+// plans. The two functions below say which keys are read-only.
 [[nodiscard]] std::vector<FirstKey> FreshFirstKeys(CorosyncRelease release);
 
-// Read-only keys and prefixes. Some of these keys do not exist at first.
+// The prefixes below which clients cannot change keys.
 [[nodiscard]] std::vector<std::string> FreshReadOnlyPrefixes();
+// The single keys that clients cannot change. Some of them do not exist at first.
 [[nodiscard]] std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release);
 
 }  // namespace plan

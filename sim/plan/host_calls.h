@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// A function of the C library into which a fault can be injected.
 enum class LibcCall : uint8_t {
 #define CMAPSIM_CALL(name, effects, errnos) name,
 #include "sim/plan/host_calls.inc"
@@ -41,7 +42,7 @@ enum CallEffects : uint8_t {
 [[nodiscard]] std::span<const std::string_view> LibcCallNames();
 [[nodiscard]] CallEffects EffectsOf(LibcCall call);
 
-// Empty for a call that cannot fail.
+// The errnos that the call's manual page names. Empty for a call that cannot fail.
 [[nodiscard]] std::span<const int> DocumentedErrnos(LibcCall call);
 [[nodiscard]] std::span<const int> RobustnessErrnos(LibcCall call);
 
@@ -58,7 +59,7 @@ enum CallEffects : uint8_t {
 // Tells whether a process gets this signal for a defect of its own, as SIGSEGV and SIGABRT.
 [[nodiscard]] bool IsSignalOfDefect(int signal);
 
-// A failed allocation always sets ENOMEM, whatever errno a plan names.
+// Whether the call allocates heap memory. Its failure sets ENOMEM, whatever errno a plan names.
 [[nodiscard]] constexpr bool Allocates(LibcCall call) {
   return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
          call == LibcCall::posix_memalign;

@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// How often a run has made each call, and has reached a fault point of each kind.
 struct Occurrences {
   std::array<int64_t, kLibcCallCount> calls{};
   std::array<int64_t, kFaultKindCount> kinds{};
@@ -37,7 +38,7 @@ struct Occurrences {
   return fault.kind == FaultKind::kHostErrno ? kSecond : 0;
 }
 
-// Reads fields such as "poll=3 service.reply.delay=2".
+// Parses counts of a trace's summary, such as "poll=3 service.reply.delay=2", into `out`.
 void ReadOccurrences(std::string_view fields, Occurrences& out);
 
 }  // namespace plan

@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// The operation of a plan's step: a function of libcmap, or another action such as `sleep`.
 enum class Op : uint8_t {
 #define CMAPSIM_OPERATION(enumerator, ...) enumerator,
 #define CMAPSIM_TYPED_OPERATION(enumerator, ...) enumerator,
@@ -28,8 +29,7 @@ enum class Op : uint8_t {
 #undef CMAPSIM_OPERATION
 };
 
-// The pages of the manual. Typed functions have no page of their own: set_uint8 is on the page of
-// `set`.
+// An operation with its typed variants, which share a manual page: set_uint8 belongs to kSet.
 enum class Page : uint8_t {
 #define CMAPSIM_OPERATION(enumerator, ...) enumerator,
 #define CMAPSIM_TYPED_OPERATION(...)
@@ -62,7 +62,7 @@ enum class OpEffect : uint8_t {
   kOfProcess,  // what the client's process does beside its use of the library
 };
 
-// What a call waits for.
+// What an operation waits for from the service.
 enum class OpService : uint8_t {
   kNothing,
   kAccept,  // the service accepts its connection
@@ -77,6 +77,7 @@ inline constexpr uint8_t kOnConnection = 2;  // takes the handle of a connection
 inline constexpr uint8_t kByPeerToo = 4;     // another client of the service may take the step
 }  // namespace op_trait
 
+// The description of one operation: a row of operations.inc.
 struct OperationRow {
   std::string_view name;  // in plans and traces
   Page page;
@@ -115,10 +116,11 @@ inline constexpr auto kOperations = [] {
 [[nodiscard]] constexpr Page PageOf(Op op) { return RowOf(op).page; }
 [[nodiscard]] constexpr OpEffect EffectOf(Op op) { return RowOf(op).effect; }
 
-// The type of a typed function such as set_uint8 or get_string; nothing for all other operations.
+// The type that a typed setter such as set_uint8 writes; nothing for all other operations.
 [[nodiscard]] std::optional<ValueType> TypeSetBy(Op op);
+// The type that a typed getter such as get_string reads; nothing for all other operations.
 [[nodiscard]] std::optional<ValueType> TypeGotBy(Op op);
-// The inverse: set_uint8 for Page::kSet and uint8. Requires a type that has such a function.
+// The typed variant of an operation: set_uint8 for Page::kSet and uint8. It must exist.
 [[nodiscard]] Op TypedOp(Page page, ValueType type);
 
 [[nodiscard]] constexpr bool IsLibraryCall(Op op) {

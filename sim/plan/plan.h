@@ -53,6 +53,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// How libqb carries messages: in shared memory or over sockets.
 enum class Transport : uint8_t { kShm = 0, kSocket = 1 };
 [[nodiscard]] std::string_view TransportName(Transport transport);
 
@@ -72,7 +73,9 @@ inline constexpr int32_t kTrackModify = 2;
 inline constexpr int32_t kTrackAdd = 4;
 inline constexpr int32_t kTrackPrefix = 8;
 
+// Who takes a step (`by`): the client under test, another client, or the service itself.
 enum class Actor : uint8_t { kClient = 0, kPeer = 1, kService = 2 };
+// What a `service` step does to the service's process.
 enum class ServiceAction : uint8_t { kKill = 0, kStop = 1, kContinue = 2, kStart = 3 };
 [[nodiscard]] std::string_view ServiceActionName(ServiceAction action);
 [[nodiscard]] std::span<const std::string_view> ServiceActionNames();
@@ -105,6 +108,7 @@ inline constexpr int kFirstFreeDescriptor = 1500;
 
 struct Step;
 
+// An initial key, which the service has when it starts, or a key that a reload sets.
 struct FirstKey {
   std::string key;
   Value value;
@@ -122,6 +126,7 @@ struct Reaction {
   bool operator==(const Reaction&) const;
 };
 
+// One step of a plan: an operation, who takes it, and its arguments.
 struct Step {
   Op op = Op::kSleep;
   Actor by = Actor::kClient;
@@ -180,7 +185,7 @@ struct Step {
   bool operator==(const Step&) const;
 };
 
-// Another task of the client, beside the first.
+// A further thread of the client, with its steps.
 struct Task {
   int32_t task = 1;  // its number, from 1; unique in the plan
   std::vector<Step> steps;
@@ -213,10 +218,10 @@ struct Plan {
   Transport transport = Transport::kShm;
   // What the simulated service is like. A real daemon stays what it is.
   CorosyncRelease corosync = kUsualRelease;
-  // The first keys. Nothing = those of a fresh single-node corosync. Statistics in this list are
+  // The initial keys. Nothing = those of a fresh single-node corosync. Statistics in this list are
   // added to the fresh statistics.
   std::optional<std::vector<FirstKey>> keys;
-  // Keys that are added to the fresh first keys, or replace some of them. Only without `keys`.
+  // Keys that are added to the fresh initial keys, or replace some of them. Only without `keys`.
   std::vector<FirstKey> added_keys;
   std::vector<Fault> faults;
   std::vector<Step> steps;
@@ -238,8 +243,8 @@ struct Plan {
 // input.
 [[nodiscard]] bool IsOtherStep(const Step& step);
 
-// Whether only the simulated service can run the plan. No client can take some steps on a real
-// daemon, such as `by: service`. Others the judges do not follow, such as peers that come and go.
+// Whether only the simulated service can run the plan. Some steps are impossible on a real daemon,
+// such as `by: service`. Others cannot be judged there, such as peers that come and go.
 [[nodiscard]] bool IsOnlySimulated(const Plan& plan);
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
 

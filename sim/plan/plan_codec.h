@@ -17,10 +17,10 @@ namespace cmapsim {
 inline namespace plan {
 
 void EncodePlan(const Plan& plan, std::string& out);  // appended
-// Nothing if EncodePlan did not write these bytes.
+// The inverse of EncodePlan. Returns nothing if EncodePlan did not write these bytes.
 [[nodiscard]] std::optional<Plan> DecodePlan(std::string_view bytes);
 
-// The same for the keys of a map.
+// Serialises the keys of a map, as EncodePlan does a plan.
 [[nodiscard]] std::string EncodeKeys(std::vector<FirstKey> keys);
 [[nodiscard]] std::optional<std::vector<FirstKey>> DecodeKeys(std::string_view bytes);
 

@@ -26,10 +26,10 @@ inline namespace plan {
 // Any type and any bytes. Bytes of the type's size, and one byte repeated, are more likely.
 [[nodiscard]] rc::Gen<Value> GenValue();
 
-// With reactions up to `depth` deep.
+// Generates any step, with reactions (steps in callbacks) nested up to `depth` deep.
 [[nodiscard]] rc::Gen<Step> GenStep(int depth);
 
-// The steps have their ids.
+// Generates any plan. Its steps are already numbered.
 [[nodiscard]] rc::Gen<Plan> GenPlan();
 
 // A failed test prints the plan as its text.

@@ -23,15 +23,16 @@ inline namespace sandbox {
 // corosync's services to which clients connect.
 [[nodiscard]] std::span<const std::string_view> CorosyncServices();
 
-// `name`: an abstract address without its leading NUL. libqb's padding is ignored. libqb derives
-// names of datagram sockets from a service's name; they count too.
+// The corosync service to which an abstract socket belongs, if any. `name` is without its leading
+// NUL; libqb's padding is ignored. The datagram sockets that libqb names after a service count too.
 [[nodiscard]] std::optional<std::string> ServiceOfAbstractName(std::string_view name);
 
-// `path`: without symbolic links. The directory does not matter: it is chosen when libqb is built.
+// The corosync service to which a socket file belongs, if any. `path` must have no symbolic links.
+// The directory does not matter: it is chosen when libqb is built.
 [[nodiscard]] std::optional<std::string> ServiceOfSocketPath(std::string_view path);
 
-// `path`: without symbolic links. `shm`: the path of /dev/shm, without symbolic links. If libqb
-// cannot use that directory, it uses its directory of sockets, /run or /var/run.
+// Whether `path` names one of libqb's shared files. `shm` is the path of /dev/shm; neither may have
+// symbolic links. If libqb cannot use /dev/shm, it uses its directory of sockets, /run or /var/run.
 [[nodiscard]] bool IsLibqbFile(std::string_view path, std::string_view shm);
 
 // The server's process by the name of a libqb file, or 0 if the name has none: 7 for

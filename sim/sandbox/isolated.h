@@ -9,6 +9,7 @@
 namespace cmapsim {
 inline namespace sandbox {
 
+// The command line, environment and descriptors of a program to start in the sandbox.
 struct IsolatedStart {
   std::string program;                 // a path
   std::vector<std::string> arguments;  // argv[0] is the first
@@ -18,6 +19,7 @@ struct IsolatedStart {
   std::vector<std::pair<int, int>> descriptors = {};
 };
 
+// How a program in the sandbox has ended, and what the sandbox has refused it.
 struct IsolatedEnd {
   int status = 0;           // as from wait
   int execution_error = 0;  // the errno if the program could not be executed

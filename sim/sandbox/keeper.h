@@ -1,4 +1,5 @@
-// Makes a sandbox: a process in namespaces of its own (namespaces.h), below a keeper.
+// Makes a sandbox: a process in namespaces of its own (namespaces.h), and its parent, the *keeper*,
+// which cleans up after it.
 //
 //   const auto sandbox = ForkIntoSandbox(SandboxPurpose::kProgram);
 //   if (!sandbox) return Error(sandbox.error());       // "clone: Operation not permitted"
@@ -20,6 +21,7 @@
 namespace cmapsim {
 inline namespace sandbox {
 
+// The result of ForkIntoSandbox, both in the caller and in the process inside.
 struct Sandbox {
   NamespaceKind namespaces = NamespaceKind::kNone;
   std::string no_namespaces = {};  // why there are none; empty if there are
@@ -29,8 +31,8 @@ struct Sandbox {
   [[nodiscard]] bool inside() const { return keeper == 0; }
 };
 
-// Returns twice, like fork(2). The caller must have one thread. `or_without`: if the machine
-// refuses namespaces, there is only the keeper.
+// Forks a process into a new sandbox, and returns twice, like fork(2). The caller must have one
+// thread. With `or_without` it goes on with only the keeper if the machine refuses namespaces.
 [[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose tenant, bool or_without = false);
 
 // Waits until all processes are gone. Returns the status of the one inside, as from wait.

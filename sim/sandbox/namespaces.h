@@ -27,6 +27,7 @@ enum class SandboxPurpose {
   kCluster,
 };
 
+// Which namespaces a sandbox has. "ButProcesses" means that it has no PID namespace.
 enum class NamespaceKind {
   kAll,              // without a user namespace: needs CAP_SYS_ADMIN
   kAllButProcesses,  // like kAll, if /proc cannot be mounted
@@ -35,17 +36,20 @@ enum class NamespaceKind {
   kNone,
 };
 
-// The best comes first. kNone is not among them.
+// The kinds to try for this purpose, the best first. kNone is not among them.
 [[nodiscard]] std::vector<NamespaceKind> KindsFor(SandboxPurpose tenant);
 
 [[nodiscard]] int NamespaceFlags(NamespaceKind kind);  // of clone(2)
+// Whether this kind includes a user namespace.
 [[nodiscard]] bool HasOwnUsers(NamespaceKind kind);
+// Whether this kind includes a PID namespace.
 [[nodiscard]] bool HasOwnProcesses(NamespaceKind kind);
 
-// Call this outside, for the process in a new user namespace. `proc_id` is its directory in /proc.
+// Writes uid_map and gid_map of a process in a new user namespace. Call this outside of it.
+// `proc_id` is the process's directory in /proc.
 [[nodiscard]] ErrorOr<void> MapUsers(SandboxPurpose tenant, pid_t proc_id);
 
-// Call this in the new process, when its users are mapped.
+// Makes the sandbox's mounts and brings up lo. Call this in the new process, after MapUsers.
 [[nodiscard]] ErrorOr<void> SetUpNamespaces(SandboxPurpose tenant, NamespaceKind kind);
 
 }  // namespace sandbox

@@ -22,8 +22,10 @@ inline namespace sandbox {
 // The name of a process's directory in /proc; 0: there is none. If /proc belongs to an outer
 // namespace, only the first thread of a process is found.
 [[nodiscard]] pid_t ProcIdOf(pid_t process);
+// The name of this process's directory in /proc, which may differ from getpid().
 [[nodiscard]] pid_t OwnProcId();
 
+// The result of reading another process's memory.
 enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 
 // Reads `size` bytes at `address` of the process.

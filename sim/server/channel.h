@@ -24,6 +24,7 @@
 
 namespace cmapsim::server {
 
+// The result of Channel::Receive. kNonsense: the client has sent invalid data.
 enum class Received : uint8_t { kNothing, kMessage, kNonsense };
 
 class Channel {
@@ -58,16 +59,18 @@ struct ChannelOptions {
   std::function<bool()> corrupts_chunk;  // asked for each chunk in a ring (endpoint.h)
 };
 
-// The names of the channel's files or sockets, for the response to the client. OpenRingChannel and
-// OpenSocketChannel fill them in. Errors are errnos.
+// The names of a channel's files or sockets, for the set-up response to the client. OpenRingChannel
+// and OpenSocketChannel fill them in.
 struct ChannelNames {
   std::string request, response, event;
 };
+// The error is an errno.
 using OpenedChannel = tl::expected<std::unique_ptr<Channel>, int>;
 // Header and data of each ring: for requests, responses and events.
 using RingFiles = std::array<std::shared_ptr<SharedFile>, 6>;
+// Creates and maps the files of a shared-memory channel. The error is an errno.
 [[nodiscard]] tl::expected<RingFiles, int> CreateRingFiles(const ChannelOptions& options);
-// `files` are in the directory of `options`, and no channel has used them.
+// Opens a channel over shared memory. `files` must be unused, and in the directory of `options`.
 [[nodiscard]] std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options,
                                                        const RingFiles& files, ChannelNames& names);
 [[nodiscard]] OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names);

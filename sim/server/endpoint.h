@@ -1,5 +1,6 @@
-// The CMAP service as its clients feel it: faults, delays, queues, and the end of its process, in
-// one order for every server. It knows neither sockets nor a clock: the server is Below.
+// The layer of the CMAP service that injects faults, and delays and queues messages. All servers
+// share it, so they behave alike. It has neither sockets nor a clock: each server provides them by
+// implementing Endpoint::Below.
 //
 //   Endpoint endpoint(below, inject, counts);
 //   const auto delay = endpoint.Accept(client);        // answer its set-up that much later
@@ -32,8 +33,8 @@ namespace cmapsim::server {
 
 using Parts = std::initializer_list<std::string_view>;
 
-// In an order that arms a fault, in place of a step's number: the service then acts as if its
-// oldest client had sent a request.
+// Replaces the step's number in an order (planned_service.h) that arms a fault. The service then
+// acts as if its oldest client had sent a request.
 inline constexpr int64_t kAtOnce = -1;
 
 class Endpoint {

@@ -5,10 +5,11 @@
 //   (*server)->Run();                                 // until SIGTERM, SIGINT, or the leader's end
 //
 // The server has one thread and one epoll, and it never waits for a client. A client that sends
-// invalid data, does not complete its set-up or never reads loses only its own connection.
-// The state machine is that of the virtual host (sim/cmap), and so are the messages (sim/wire). A
-// leader (service_process.h) sends commands over `control`. It is a process of its own, because
-// clients look at the service's process, which is therefore really killed and stopped.
+// invalid data, does not complete its set-up or never reads loses only its own connection. The
+// state machine is that of the virtual host (sim/cmap), and so are the messages (sim/wire). The
+// *leader*, the process that has started the server (service_process.h), sends commands over
+// `control`. The two are separate because clients look at the service's process, which is therefore
+// really killed and stopped.
 //
 // This is not libqb's server (qb_ipcs), because one client can stop that for all others. After it
 // has read a request from a ring, it waits for the request's byte without a limit. A shared file
@@ -186,14 +187,14 @@ class Server : private Endpoint::Below {
   std::string commands_;  // received from the leader, not carried out yet
 };
 
-// The leader and its server exchange messages of this form: a length of 4 bytes, then the bytes.
+// Prefixes `bytes` with their length in 4 bytes. The leader sends these commands in such frames:
 //   'P' + the first step's number, 8 bytes + EncodePlan: carry out its steps and arm its faults;
 //       see also kAtOnce
 //   'D': return all keys
 //   'L': give all keys to the surroundings
 // The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for.
 [[nodiscard]] std::string Framed(std::string_view bytes);
-// Takes the first whole message off `buffer`.
+// Takes the first frame off `buffer` and returns its content. Nothing if it is still incomplete.
 [[nodiscard]] std::optional<std::string> TakeFrame(std::string& buffer);
 
 }  // namespace cmapsim::server

@@ -24,7 +24,8 @@ namespace cmapsim::server {
 
 inline constexpr size_t kMostFaults = 4096;
 
-// All zeros at first. Only one process at a time writes it.
+// Counters in shared memory that survive a restart of the service's process. All are zero at first.
+// Only one process at a time writes them.
 struct LastingState {
   Endpoint::Counts counts;
   // When to restart or continue a process that a fault has killed or stopped; 0: never.
@@ -36,6 +37,7 @@ struct LastingState {
   std::array<int64_t, kMostFaults> chances{};     // by fault, of those with `one_in`
 };
 
+// A fault that is ready for injection. Its occurrences count from the moment when it was armed.
 struct ArmedFault {
   Fault fault;
   int64_t counted_before = 0;  // occurrences before the fault was armed

@@ -4,7 +4,7 @@
 //   ServiceProcess service({.name = "cmap"});
 //   if (auto started = service.Start(); !started) return FailWith(started.error());
 //   service.Ask("D");                 // a command (server.h); its answer comes over fd()
-//   service.Kill(); service.Start();  // with its first keys
+//   service.Kill(); service.Start();  // with its initial keys
 //
 // The process that uses this class must have one thread only. When it ends, the service ends too.
 #pragma once

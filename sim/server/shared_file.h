@@ -19,13 +19,14 @@
 
 namespace cmapsim::server {
 
+// The user and group of a client, who gets the files of its connection.
 struct Owner {
   uid_t uid = 0;
   gid_t gid = 0;
 };
 
-// Gives a file to the client, if this process may do that. `path` is relative to `directory`; if it
-// is empty, the file is `directory` itself.
+// Changes a file's owner to the client, if this process may do that. `path` is relative to
+// `directory`; if it is empty, the file is `directory` itself.
 void GiveTo(const Owner& owner, int directory, const char* path);
 
 class SharedFile {

@@ -13,7 +13,7 @@
 
 namespace cmapsim::server {
 
-// Returns the exit status. With faults it is a faulty daemon, for tests.
+// The stand-in's main function; returns the exit status. Tests pass `faults` for a faulty daemon.
 [[nodiscard]] int RunStandIn(int argc, char** argv, const std::vector<Fault>& faults = {});
 
 }  // namespace cmapsim::server

@@ -1,5 +1,5 @@
-// What is around a service that serves a program under cmapsim's eyes: a trace that notes what the
-// service does, and the program, which some steps of others reach.
+// Callbacks from a service to the code that runs a program under test. They record in the trace
+// what the service does, and deliver a plan's signals and input to the program.
 //
 //   PlannedService service({.plan = plan, .surroundings = &trace});
 //

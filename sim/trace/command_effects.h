@@ -12,7 +12,8 @@
 namespace cmapsim {
 inline namespace trace {
 
-// The list of the plan that an index is about. A node's own programs follow those of all nodes.
+// What a command in a cluster comes from. An index beside it is a position in that list, such as
+// the plan's steps. A node's own programs follow those of all nodes.
 enum class Source : uint8_t { kStep, kProgram, kOracle, kKey, kService };
 
 // What a command, a call or an initial key of the plan has done to a node.
@@ -37,12 +38,12 @@ enum class CommandEffect : uint8_t {
   return std::ranges::any_of(kPrefixes, [&](auto prefix) { return key.starts_with(prefix); });
 }
 
-// At SIGUSR2, corosync only writes its state to the log.
+// Whether this signal can disturb corosync. At SIGUSR2 it only writes its state to the log.
 [[nodiscard]] constexpr bool DisturbsDaemon(int signal) {
   return signal != SIGCONT && signal != SIGUSR2;
 }
 
-// Of opening the file for writing, or of creating, renaming or removing it.
+// The effect, if any, of opening this file for writing, or of creating, renaming or removing it.
 [[nodiscard]] constexpr std::optional<CommandEffect> EffectOfFile(Source source,
                                                                   std::string_view path) {
   if (path.ends_with("/run/corosync.pid")) return CommandEffect::kStartsDaemon;
@@ -55,6 +56,7 @@ enum class CommandEffect : uint8_t {
   return std::nullopt;
 }
 
+// A kind of IPC request that changes the daemon's state, and the effect that is recorded for it.
 struct ChangingRequest {
   std::string_view ring;  // as the names of its files end, before "header" and "data"
   uint32_t id;            // from corosync's ipc_*.h

@@ -35,7 +35,7 @@ enum class EndingKind : uint8_t {
 // In a live run, these words separate the ending of the run from the ending of its daemon.
 inline constexpr std::string_view kServiceEnded = " service-ended ";
 
-// Views into the trace.
+// The parsed last line of a trace. Its texts are views into the trace.
 struct TraceEnding {
   Nanos at_ns = 0;  // 0 if the trace has no times
   EndingKind kind = EndingKind::kFinished;
@@ -43,11 +43,12 @@ struct TraceEnding {
   std::string_view detail;         // "SIGSEGV"
   std::string_view service_ended;  // "signal SIGABRT", "exit 1"; empty if no daemon ended
 };
-// Returns nothing if the last line is not an ending.
+// Parses the last line of the trace. Returns nothing if it is not an ending.
 [[nodiscard]] std::optional<TraceEnding> EndingOf(std::string_view trace);
 
 // The lines before the ending, or the whole text if the last line is not an ending.
 [[nodiscard]] std::string_view WithoutEnding(std::string_view trace);
+// Formats the last line of a trace: "TIME = WORDS\n".
 [[nodiscard]] std::string EndingLine(Nanos at_ns, std::string_view words);
 
 }  // namespace trace

@@ -16,12 +16,13 @@
 namespace cmapsim {
 inline namespace trace {
 
+// One word of a line, split as name=value.
 struct TraceField {
   std::string_view name;  // empty if the word has no "="
   std::string_view value;
 };
 
-// All members are views into the trace.
+// One line, split into time, mark and rest. All texts are views into the trace.
 struct TraceLine {
   std::string_view text;  // the whole line, without its end
   std::string_view time;  // the text before the first space, not checked
@@ -38,10 +39,11 @@ struct TraceLine {
 
 // Takes the first word and the space after it off a line's rest.
 std::string_view TakeWord(std::string_view& rest);
+// Takes the first word off `rest`, and splits it at its first "=".
 [[nodiscard]] TraceField TakeField(std::string_view& rest);
 // The value of the first field of that name; empty if there is none.
 [[nodiscard]] std::string_view FieldIn(std::string_view rest, std::string_view name);
-// Returns nothing if there is no such field, or if its value is not a number.
+// The value of the first field of that name as a number. Nothing if it is missing or no number.
 [[nodiscard]] std::optional<int64_t> NumberIn(std::string_view rest, std::string_view name);
 
 // The fields of one line (counts, reached, struck-at or left) of the summary that ends a simulated

@@ -51,6 +51,7 @@
 namespace cmapsim {
 inline namespace trace {
 
+// How much a trace records: only the API level, or the host level (lines marked |) too.
 enum class TraceLevel : uint8_t { kApi, kHost };
 
 // One line, taken apart. Views point into the text that was parsed.
@@ -89,7 +90,7 @@ struct TraceEvent {
 // pointer; the key "NULL" becomes \x4eULL.
 inline constexpr std::string_view kTraceNull = "NULL";
 void AppendTraceKey(std::string_view key, std::string& out);
-// Returns nothing for NULL and for text that AppendTraceKey does not write.
+// Undoes AppendTraceKey. Returns nothing for NULL and for text that it does not write.
 [[nodiscard]] std::optional<std::string> ParseTraceKey(std::string_view text);
 
 // CS_OK and so on (corosync/corotypes.h); the decimal number if the error has no name.

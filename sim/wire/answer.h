@@ -16,7 +16,8 @@
 
 namespace cmapsim::wire {
 
-// `largest_reply` is what the connection can carry, in bytes.
+// Carries out `r` and writes its reply; returns false if it gets none. `largest_reply` is what the
+// connection can carry, in bytes.
 [[nodiscard]] bool Answer(cmap::Service& service, cmap::ConnectionId connection, const Request& r,
                           size_t largest_reply, std::string& reply);
 

@@ -18,9 +18,11 @@
 
 namespace cmapsim::wire {
 
-// The request in the oldest chunk of a ring.
+// Returns the request in the ring's oldest chunk as the daemon reads it: a chunk that is too short
+// is extended by the memory behind it.
 [[nodiscard]] std::string_view ReadChunk(const Ring& ring, std::string_view chunk);
 
+// The receive buffer of one connection over sockets, which keeps the bytes of earlier requests.
 class Inbox {
  public:
   explicit Inbox(uint32_t max_message = 0) : max_message_(max_message) {}

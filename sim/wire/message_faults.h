@@ -26,9 +26,11 @@ using Changes = std::function<bool(const Fault&)>;
 using InjectFn =
     std::function<const Fault*(FaultKind kind, int64_t occurrence, const Changes& changes)>;
 
-// Return how often to send the message. A length is changed only if the reply holds a value.
+// Applies the faults that hit the reply to request number `request`. Returns how often to send it.
+// A length is changed only if the reply holds a value.
 [[nodiscard]] int BreakReply(const InjectFn& inject, uint64_t seed, int64_t request,
                              std::string& bytes);
+// Applies the faults that hit event number `event`. Returns how often to send it.
 [[nodiscard]] int BreakEvent(const InjectFn& inject, uint64_t seed, int64_t event,
                              std::string& bytes);
 

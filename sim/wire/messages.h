@@ -17,6 +17,7 @@
 
 namespace cmapsim::wire {
 
+// The id in the header of a CMAP request.
 enum class Operation : int32_t {
   kSet = 0,
   kDelete = 1,
@@ -32,6 +33,7 @@ enum class Operation : int32_t {
 inline constexpr int32_t kOperationCount = 10;
 [[nodiscard]] std::string_view OperationName(int32_t id);
 
+// A parsed request of any operation.
 struct Request {
   int32_t id = -1;          // an Operation, or any other number
   int32_t size = 0;         // as the header claims
@@ -53,22 +55,23 @@ inline constexpr size_t kRequestHead = 16;
 // Whether the daemon refuses the request for the size in its header alone.
 [[nodiscard]] bool IsSizeRefused(int32_t size);
 
-// These functions replace `out` with a reply.
+// Replaces `out` with a reply that has only a header. The encoders below replace `out` too.
 void EncodeReply(int32_t id, cmap::CsError error, std::string& out);  // 24 bytes
+// Encodes a reply with a 64-bit handle: that to iter_init, track_add or track_delete.
 void EncodeHandleReply(int32_t id, cmap::CsError error, uint64_t handle,
                        std::string& out);  // 32 bytes
-// The reply has the size that the client's buffer asked for, whatever the length of the value.
+// Encodes the reply to `get`. Its size follows from the client's buffer, not from the value.
 void EncodeGetReply(cmap::CsError error, const cmap::ValueView& value, uint64_t requested,
                     std::string& out);
 void EncodeIterNextReply(cmap::CsError error, std::string_view key, const cmap::ValueView& value,
                          std::string& out);
 inline constexpr int32_t kSetCurrentMapReply = 10;
-// The reply has the size that the operation's reply has after an error.
+// Encodes the reply of a failed request, in the size that this operation's reply has then.
 void EncodeErrorReply(int32_t operation, cmap::CsError error, std::string& out);
 // The offset of the value's length in a reply, or nothing if the reply holds no value.
 [[nodiscard]] std::optional<size_t> ReplyLengthOffset(std::string_view reply);
 
-// Encodes the fixed part of 336 bytes. Its size field includes the values that follow.
+// Encodes the fixed 336 bytes of a tracker's event. The size field includes the values that follow.
 void EncodeNotification(const cmap::Notification& n, std::string& out);
 inline constexpr size_t kNotificationHead = 336;
 inline constexpr size_t kNotificationLengthOffset = 320;  // of the new value's length

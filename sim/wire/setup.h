@@ -23,6 +23,7 @@ inline constexpr size_t kControlFlowOffset = 4;
 // corosync sets this while its members synchronise. libqb's client refuses to send at 1 only.
 inline constexpr int32_t kReadsNoRequests = 2;
 
+// Reads a T at `offset` bytes from `base`, at any alignment.
 template <typename T>
 [[nodiscard]] inline T Load(const void* base, size_t offset) {
   T value;
@@ -30,6 +31,7 @@ template <typename T>
   return value;
 }
 
+// Writes a T at `offset` bytes from `base`, at any alignment.
 template <typename T>
 inline void Store(void* base, size_t offset, T value) {
   std::memcpy(static_cast<char*>(base) + offset, &value, sizeof value);
@@ -56,9 +58,9 @@ struct SetupResponse {
   // Over shm, the names of the rings. Over sockets, the control file, the base name, and nothing.
   std::string_view request = {}, response = {}, event = {};
 };
-// `bytes` has space for kSetupResponseSize bytes. It must be all zeros or contain an earlier
-// response: only the first kNameMax bytes of each name are cleared, which is the most that a name
-// takes.
+// Encodes the response into `bytes`, which has space for kSetupResponseSize bytes. It must be all
+// zeros or contain an earlier response: only the first kNameMax bytes of each name are cleared,
+// which is the most that a name takes.
 inline void WriteSetupResponse(const SetupResponse& r, void* bytes) {
   constexpr size_t kNameMax = 160;
   std::memset(bytes, 0, 40 + kNameMax);

@@ -18,18 +18,19 @@
 
 namespace cmapsim::cmap {
 
-// `keys` are new in corosync.conf or have a new value there. `deleted` were removed from it; a name
-// that ends with a dot means all keys below it. What clients changed in its sections is lost. Keys
-// below `runtime.config.totem.` follow from `totem.` if the map has them.
+// Changes the map as a reload of an edited corosync.conf does. `keys` are new in the file or have a
+// new value there. `deleted` were removed from it; a name that ends with a dot means all keys below
+// it. What clients changed in its sections is lost. Keys below `runtime.config.totem.` follow from
+// `totem.` if the map has them.
 void Reload(Service& service, const std::vector<FirstKey>& keys,
             const std::vector<std::string>& deleted);
 
-// For a service that has just started again with its first keys: gives it the keys of the
-// corosync.conf that these reloads left.
+// Gives a service that has just restarted with its initial keys the keys of corosync.conf, as these
+// earlier `reload` steps have edited it.
 void StartAfter(Service& service, const std::vector<Step>& reloads);
 
-// `address` is used only when the node joins for the first time. If it is empty, the node gets
-// 127.0.0.NODE.
+// Updates the keys and statistics for a node that joins or leaves the cluster. `address` is used
+// only when the node joins for the first time. If it is empty, the node gets 127.0.0.NODE.
 void ChangeMember(Service& service, uint32_t node, bool joined, std::string_view address);
 
 }  // namespace cmapsim::cmap

@@ -5,8 +5,8 @@
 //   file.Edit({{"totem.token", Value::Integer(ValueType::kUInt32, 5000)}}, /*deleted=*/{});
 //   for (const auto& [key, value] : file.keys()) ...    // what a reload brings back
 //
-// A plan does not say which first keys come from the file. Those of its sections do, except the
-// keys that the daemon adds there.
+// A plan does not say which initial keys come from the file. Keys in the file's sections count as
+// such, except those that the daemon adds there.
 #pragma once
 
 #include <cstdint>
@@ -49,10 +49,10 @@ class Configuration {
   std::string local_address_;
 };
 
-// The value as plans write it: without the final NUL of a string.
+// Copies a stored value into the form that plans use: a string loses its final NUL.
 [[nodiscard]] Value OfMap(const ValueView& view);
 
-// The number behind "nodelist.node." in a key, and what follows it: {1, "ring0_addr"}.
+// The parts of a key of the nodelist: {1, "ring0_addr"} for "nodelist.node.1.ring0_addr".
 struct NodeKey {
   uint32_t place = 0;
   std::string_view field;

@@ -1,5 +1,5 @@
-// What the ring of corosync 3.1.7 runs with: the keys below runtime.config.totem., which follow
-// from those below totem. and from the number of nodes (corosync.conf(5)).
+// The effective totem settings of corosync 3.1.7: the keys below runtime.config.totem., which
+// follow from those below totem. and from the number of nodes (corosync.conf(5)).
 //
 //   const auto find = [&](std::string_view key) { return service.Peek(key); };
 //   for (const TotemSetting& setting : TotemSettings(find, /*nodes=*/1)) ...
@@ -24,14 +24,14 @@ struct TotemSetting {
 
 using FindKeyFn = std::function<std::optional<ValueView>(std::string_view key)>;
 
-// In the order in which the daemon sets them. In a cluster of more than two nodes it sets the token
-// timeout twice.
+// Computes the settings from the keys that `find` returns, in the order in which the daemon sets
+// them. In a cluster of more than two nodes it sets the token timeout twice.
 [[nodiscard]] std::vector<TotemSetting> TotemSettings(const FindKeyFn& find, uint32_t nodes);
 
-// Whether the daemon makes its settings again when this key changes.
+// Whether the daemon recomputes its settings when this key changes.
 [[nodiscard]] bool ChangesTotemSettings(std::string_view key);
 
-// Whether a reload accepts them: timeouts have a least value.
+// Whether a reload accepts these settings. For example, each timeout has a minimum.
 [[nodiscard]] bool AreAccepted(const std::vector<TotemSetting>& settings);
 
 }  // namespace cmapsim::cmap

@@ -1,5 +1,5 @@
-// How slow this machine is. Bounds of CPU time are multiplied by it, so that they are pieces of
-// work, not times.
+// How slow this machine is. Limits of CPU time are multiplied by this factor, so that they allow
+// the same amount of work on every machine.
 //
 //   const int64_t bound_ms = 1000 * MachineSlowness();   // 1 s where the factor is 1
 //

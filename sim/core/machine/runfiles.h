@@ -21,9 +21,11 @@ inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
 inline constexpr std::string_view kLiveWorker = "conformance/targets/live_worker";
 inline constexpr std::string_view kServedCorosync = "sim/server/corosync";
 
-// `argv0` is that of main. In a test it leads to the test's runfiles, which are another root.
+// Stores main's argv[0], from which the functions below find the root. In a test it leads to the
+// test's runfiles, which are another root.
 void RememberCommand(const char* argv0);
 
+// Returns the path of the executable that is at `place` below the root.
 [[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
 
 // Finds a file of the repository that is installed with the command, such as "fixtures/plans/...".
@@ -36,6 +38,7 @@ inline constexpr std::string_view kProgramHost = "sim/process/libcmapsim_preload
 inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";
 // The library for drivers.
 inline constexpr std::string_view kDriverHost = "sim/driver/libcmapsim_driver.so";
+// Returns the absolute path of the library at `place` below the root, in a form fit for LD_PRELOAD.
 [[nodiscard]] ErrorOr<std::string> FindPreload(std::string_view place = kProgramHost);
 
 }  // namespace core

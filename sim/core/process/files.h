@@ -19,16 +19,16 @@ inline namespace core {
 // Reads up to the end. Fails after more than `most` bytes, which the error gives in MiB.
 [[nodiscard]] ErrorOr<std::string> ReadAll(int fd, size_t most = SIZE_MAX);
 [[nodiscard]] ErrorOr<std::string> ReadWhole(const std::string& path);
-// Without its line end. Empty if the file cannot be read.
+// The first line of a file, without its line end. Empty if the file cannot be read.
 [[nodiscard]] std::string FirstLineOf(const std::string& path);
 [[nodiscard]] bool WriteAll(int fd, std::string_view bytes);
-// The same for a socket. It raises no SIGPIPE.
+// Sends all bytes on a socket, without raising SIGPIPE. Returns false on an error.
 bool SendAll(int fd, std::string_view bytes);
 
 // Whether this is a regular file, which may be used in this `mode` of access(2).
 [[nodiscard]] bool IsFile(const std::string& path, int mode = F_OK);
 
-// An abstract name, padded with zeros to the full length. The zeros are part of the name.
+// The address of an abstract Unix socket, padded with zeros. The zeros are part of the name.
 [[nodiscard]] sockaddr_un AbstractAddress(std::string_view name);
 
 // For a forked process: closes all descriptors except the standard streams and `kept`, and returns

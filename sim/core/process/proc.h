@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace core {
 
 [[nodiscard]] inline std::string ProcOf(pid_t pid) { return "/proc/" + std::to_string(pid); }
-// The directory of each thread.
+// The /proc directory of each thread of the process.
 [[nodiscard]] std::vector<std::string> ThreadsOf(pid_t pid);
 
 // The rest of the file's first line that begins with `name`, without the blanks before it.
@@ -28,18 +28,19 @@ inline namespace core {
 // The numbers with which the text begins.
 [[nodiscard]] std::vector<int64_t> NumbersIn(const std::string& text);
 
+// Selected fields of /proc/PID/stat.
 struct ProcStat {
   char state = '?';
   int64_t page_faults = 0;
   Nanos user_ns = 0;
   Nanos system_ns = 0;
 };
-// `directory` is that of a process or of a thread.
+// Reads the file `stat` in the /proc directory of a process or thread.
 [[nodiscard]] ProcStat StatOf(const std::string& directory);
-// Whether a debugger is attached to it.
+// Whether a debugger is attached to the process or thread with this /proc directory.
 [[nodiscard]] bool IsTraced(const std::string& directory);
 
-// Asks the process's clock, which is finer than StatOf. `pid` is of the caller's namespace.
+// Reads the process's CPU clock, which is finer than StatOf. `pid` is of the caller's namespace.
 [[nodiscard]] Nanos ProcessCpuTime(pid_t pid);
 
 }  // namespace core

@@ -24,11 +24,12 @@ inline namespace core {
 // The words as exec(3) takes them, with a null pointer at the end. Valid as long as `words` is.
 [[nodiscard]] std::vector<char*> Pointers(const std::vector<std::string>& words);
 
-// The caller's own variables. Each "NAME=value" of `changes` is added, or replaces one.
+// A copy of this process's environment. Each "NAME=value" of `changes` is added, or replaces one.
 [[nodiscard]] std::vector<std::string> OwnVariables(std::vector<std::string> changes = {});
 
 inline constexpr int kDevNull = -1;
 
+// The command line, environment and descriptors with which Spawn starts a program.
 struct ProcessStart {
   std::vector<std::string> words;  // a first word without a slash is looked for in PATH
   std::vector<std::string> variables = OwnVariables();
@@ -36,23 +37,23 @@ struct ProcessStart {
   std::vector<std::pair<int, int>> descriptors = {};
   bool own_group = false;  // it leads a new process group
 };
-// The error is the text of the errno.
+// Starts a program as a child, without waiting for it. The error is the text of the errno.
 [[nodiscard]] ErrorOr<pid_t> Spawn(const ProcessStart& start);
 
 // Waits for the end of a child, and returns its status as waitpid(2) does.
 int AwaitEnd(pid_t child);
-// The exit status, or 128 and the number of the signal.
+// Converts a status of wait(2) as a shell does: the exit status, or 128 plus the signal's number.
 [[nodiscard]] int ShellStatus(int wait_status);
 
 struct EndedProcess {
   int status = 0;  // as ShellStatus
   std::string output;
 };
-// Collects the program's standard output. Its input and standard error are /dev/null.
-// `changes` are those of OwnVariables. Nothing if it cannot be started.
+// Runs a program until it ends, and collects its standard output. Its input and standard error are
+// /dev/null. `changes` are those of OwnVariables. Returns nothing if it cannot be started.
 [[nodiscard]] std::optional<EndedProcess> RunToEnd(std::vector<std::string> command,
                                                    std::vector<std::string> changes = {});
-// The same for a program that must succeed.
+// Like RunToEnd, but returns only the output, and nothing unless the program succeeds.
 [[nodiscard]] std::optional<std::string> OutputOf(std::vector<std::string> command,
                                                   std::vector<std::string> changes = {});
 

@@ -6,7 +6,7 @@
 //   if (auto started = daemon.Start(); !started) return started.error(); // with its last log lines
 //   ...                       // clients connect
 //   daemon.Kill();            // they see it gone
-//   daemon.Start();           // it is back, with its first keys
+//   daemon.Start();           // it is back, with its initial keys
 //
 // If a build refuses to run without encryption, it gets a key and a cipher. The first start in a
 // process finds this out. The lock file is in a private directory, whatever the daemon's prefix

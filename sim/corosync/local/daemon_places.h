@@ -26,7 +26,7 @@ inline namespace corosync {
 [[nodiscard]] ErrorOr<void> MakeOwnDirectory(const std::string& directory,
                                              const std::string& scratch);
 
-// The message for users if that has failed.
+// The message for users if MakeOwnDirectory has failed.
 [[nodiscard]] inline std::string NoLockDirectory(const std::string& directory,
                                                  const std::string& why) {
   return "cannot give corosync a private directory for its lock file, " + directory + ": " + why +

@@ -18,7 +18,7 @@ inline namespace corosync {
 
 inline constexpr char kTransportVariable[] = "CMAPSIM_TRANSPORT";
 
-// Replaces the calling process. Returns only if there is no shell; errno says why.
+// Replaces this process with a shell that runs `command`. Returns only on failure, with errno.
 void ExecuteServiceCommand(const std::string& command, Transport transport);
 
 // Returns the process that listens as `cmap`. It can be a child of the command. -1: there is none.

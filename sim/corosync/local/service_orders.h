@@ -1,5 +1,6 @@
-// Memory that a live worker shares with the shim in its daemon (service_shim.h). The worker writes
-// the plan's faults of the service into it; the shim writes down which faults were injected.
+// Memory that a live worker shares with the shim, a library that is preloaded into its daemon to
+// inject faults (service_shim.h). The worker writes the plan's faults of the service into it; the
+// shim writes down which faults were injected.
 //
 //   ServiceOrders& orders = *daemon.orders();
 //   orders.Give(plan);                       // before the client starts

@@ -23,19 +23,23 @@
 namespace cmapsim {
 inline namespace plan {
 
+// One `name: value` line of corosync.conf.
 struct Setting {
   std::string key;  // its sections and its name: "totem.interface.linknumber"
   std::string value;
   int line = 0;  // from 1
 };
+// "linknumber" for "totem.interface.linknumber".
 [[nodiscard]] inline std::string_view NameOfSetting(std::string_view key) {
   return key.substr(key.rfind('.') + 1);
 }
+// "totem.interface" for "totem.interface.linknumber".
 [[nodiscard]] inline std::string_view SectionOfSetting(std::string_view key) {
   const size_t dot = key.rfind('.');
   return key.substr(0, dot == key.npos ? 0 : dot);
 }
 
+// One line of corosync.conf, classified and split into name and value.
 struct ConfigurationLine {
   explicit ConfigurationLine(std::string_view line);
 
@@ -89,15 +93,16 @@ class ConfigurationFile {
 
 // In the sections of a step, this value removes its setting or section from the file.
 inline constexpr char kRemovedValue[] = "null";
-// The file with the sections at its end. The lines of a removed setting become empty, so all others
-// keep their numbers.
+// Returns the text `file` with `sections` appended. The lines of a setting that they remove
+// (kRemovedValue) become empty, so all others keep their numbers.
 [[nodiscard]] std::string WithSections(std::string_view file, std::string_view sections);
 
+// The effective token and consensus timeouts of a cluster.
 struct TokenTimeouts {
   Nanos token = 0;
   Nanos consensus = 0;
 };
-// The settings of `totem` that decide them, with the defaults of corosync.conf(5).
+// The settings of `totem` that decide the TokenTimeouts, with the defaults of corosync.conf(5).
 struct TokenSettings {
   int64_t token_ms = 3000;
   int64_t coefficient_ms = 650;
@@ -106,7 +111,8 @@ struct TokenSettings {
   [[nodiscard]] TokenTimeouts TimeoutsFor(int nodes) const;
 };
 
-// The value as the file has it. Nothing: it is neither an integer nor a string of one line.
+// Formats a value for corosync.conf. Returns nothing unless it is an integer, or a string of one
+// line without braces.
 [[nodiscard]] std::optional<std::string> SettingOf(const Value& value);
 
 }  // namespace plan

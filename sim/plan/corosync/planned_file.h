@@ -1,4 +1,4 @@
-// A file that a node has from the beginning.
+// A file that a plan puts on a node before the run begins.
 #pragma once
 
 #include <cstdint>

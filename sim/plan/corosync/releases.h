@@ -1,4 +1,4 @@
-// The versions of corosync that the simulated service can be, and all in which they differ.
+// The versions of corosync that the simulated service can be, and how they differ.
 //
 //   const auto release = FindRelease("3.1.9-2");           // nothing if it is not simulated
 //   if (RowOf(*release).counts_each_sent_token) ...
@@ -16,12 +16,13 @@
 namespace cmapsim {
 inline namespace plan {
 
-// k3_1_10_24 is commit 65235a81, the 24th after 3.1.10. That is how it calls itself.
+// A simulated version. k3_1_10_24 is commit 65235a81, the 24th after 3.1.10.
 enum class CorosyncRelease : uint8_t { k3_1_7, k3_1_8, k3_1_9, k3_1_10, k3_1_10_24 };
 
 // That of a plan which names none, on every machine. The recordings are of this one.
 inline constexpr CorosyncRelease kUsualRelease = CorosyncRelease::k3_1_7;
 
+// The number of one version of corosync, and the behaviour in which it differs from the others.
 struct ReleaseRow {
   struct Key {
     std::string_view key;
@@ -29,7 +30,7 @@ struct ReleaseRow {
   };
 
   std::string_view version;
-  // First keys that 3.1.7 does not have.
+  // Initial keys that 3.1.7 does not have.
   std::span<const Key> new_keys = {};
   // Clients cannot change this key, and a reload leaves it alone. All other such keys are the same
   // in each version.
@@ -42,11 +43,12 @@ struct ReleaseRow {
   bool pings_follow_at_once = false;
 };
 
-// In the order of the enumerators.
+// The rows of all simulated versions, in the order of the enumerators.
 [[nodiscard]] std::span<const ReleaseRow> ReleaseTable();
 [[nodiscard]] const ReleaseRow& RowOf(CorosyncRelease release);
 
-// `version` may have "v" before it, and the suffix of a package or of git behind it.
+// Parses a version, which may have "v" before it and the suffix of a package or of git behind it.
+// Returns nothing if that version is not simulated.
 [[nodiscard]] std::optional<CorosyncRelease> FindRelease(std::string_view version);
 
 }  // namespace plan

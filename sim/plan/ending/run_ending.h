@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// The resource limit that has ended a run.
 enum class RunLimit : uint8_t { kTrace, kOutput, kProcesses, kCpuTime, kRealTime, kOther };
 
 struct RunEnding {
@@ -28,7 +29,7 @@ struct RunEnding {
   bool operator==(const RunEnding&) const = default;
 };
 
-// Returns the text of the ending for a status of wait(2).
+// Returns the ending for a status of wait(2) as a trace has it: "exit 3" or "crash SIGSEGV".
 [[nodiscard]] std::string EndingOfStatus(int status);
 
 }  // namespace plan

@@ -1,10 +1,11 @@
-// How the value of a field stands in a plan's text. Each form reads a node and writes a text.
+// The syntax of the values in a plan's text. Each struct here is a *form*, the syntax of one kind
+// of value: its Read parses a YAML node, and its Text formats the value.
 //
 //   form::Timeout().Read(node) == -1        form::Timeout().Text(-1) == "forever"
 //   VisitField(StepField::kKey, step, [&](auto& member, const auto& form) { ... });
 //
-// Reader, writer and generators (plan_generators.cc) visit a field, so none of them lists the
-// fields. Read throws a Mistake (plan_nodes.h).
+// The reader, the writer and the generators (plan_generators.cc) get a field's member and form from
+// VisitField, so none of them lists the fields. Read throws a Mistake (plan_nodes.h).
 #pragma once
 
 #include <cstdint>
@@ -21,9 +22,11 @@ namespace cmapsim {
 inline namespace plan {
 namespace form {
 
-// A value or a list. Reader, writer and generators each have a function for the member's type.
+// Marks a field without a form, such as a CMAP value or a list. The reader, the writer and the
+// generators each have an overload for the member's type.
 struct Own {};
 
+// An integer from `least` to `greatest`.
 template <typename T>
 struct Number {
   Number() = default;
@@ -35,7 +38,7 @@ struct Number {
   T greatest = std::numeric_limits<T>::max();
 };
 
-// Written in hexadecimal.
+// A raw handle, written in hexadecimal.
 struct Handle : Number<uint64_t> {
   static std::string Text(uint64_t handle);
 };
@@ -65,11 +68,14 @@ struct Word {
 inline constexpr std::string_view kActors[] = {"client", "peer", "service"};
 inline constexpr std::string_view kMaps[] = {"ICMAP", "STATS"};
 inline constexpr Word kKnownMap("map", kMaps);
+// The form of a signal's name.
 inline Word Signal() {
   return {"signal", SignalNames(), 1, "the name of a signal, such as SIGUSR1"};
 }
+// The form of the name of a function of the C library.
 inline Word Call() { return {"call", LibcCallNames(), 0, "the name of a call, such as poll"}; }
 
+// A boolean.
 struct Truth {
   static bool Read(const YamlNode& node) { return ReadBool(node); }
   static std::string Text(bool truth) { return truth ? "true" : "false"; }
@@ -100,18 +106,19 @@ struct Timeout {
   }
 };
 
-// A duration, with or without a minus before it.
+// How far a clock jumps: a duration, with or without a minus before it.
 struct Jump {
   static Nanos Read(const YamlNode& node);
   static std::string Text(Nanos jump_ns);
 };
 
+// The name of a CMAP key, with \xNN for special bytes.
 struct Key {
   static std::string Read(const YamlNode& node) { return ReadKey(node); }
   static std::string Text(std::string_view key);
 };
 
-// Text without zero bytes.
+// Text of at most `longest` bytes, none of them zero.
 struct Name {
   std::string Read(const YamlNode& node) const;
   static std::string Text(std::string_view name) { return Key::Text(name); }
@@ -119,7 +126,7 @@ struct Name {
   size_t longest;
 };
 
-// A list of events, or any number.
+// The mask of cmap_track_add: a list such as [add, prefix], or any number.
 struct TrackMask {
   static int32_t Read(const YamlNode& node);
   static std::string Text(int32_t mask);
@@ -142,7 +149,7 @@ struct ErrorCode {
   static std::string Text(int32_t error);
 };
 
-// Reads `null` as nothing.
+// A form that also accepts `null`, and reads it as std::nullopt.
 template <typename Form>
 struct OrNull : Form {
   explicit OrNull(Form form) : Form(form) {}
@@ -151,7 +158,8 @@ struct OrNull : Form {
   }
 };
 
-// Calls `visit(member, form)`. S is Step, const or not.
+// Calls `visit` with the member of `step` that holds this field, and with the field's form. S is
+// Step, const or not.
 template <typename S, typename Visit>
 void VisitField(StepField field, S& step, Visit visit) {
   switch (field) {
@@ -163,7 +171,7 @@ void VisitField(StepField field, S& step, Visit visit) {
   }
 }
 
-// The same for a Fault.
+// Calls `visit` with the member of `fault` that holds this field, and with the field's form.
 template <typename F, typename Visit>
 void VisitField(FaultField field, F& fault, Visit visit) {
   switch (field) {

@@ -3,9 +3,9 @@
 //   const Fields fields(node, {"nth", "steps"}, "a reaction");
 //   if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
 //
-// The first node that has something else throws a Mistake. The readers of a plan are nested too
-// deep to return errors through all of them. ParsePlan catches the Mistake; it never leaves the
-// library.
+// Each function throws a Mistake if its node is not what it expects. The readers of a plan are
+// nested too deep to return errors through all of them. ParsePlan catches the Mistake; it never
+// leaves the library.
 #pragma once
 
 #include <cstddef>
@@ -25,17 +25,19 @@
 namespace cmapsim {
 inline namespace plan {
 
+// The exception for an error in a plan's text.
 struct Mistake {
   int line;
   int column;
   std::string message;
 };
 
+// Throws a Mistake at the node's position.
 [[noreturn]] void Fail(const YamlNode& node, std::string message);
-// The node's word is not one of `known`. The message suggests the nearest of them.
+// Throws a Mistake: the node's word is not one of `known`. The message suggests the nearest one.
 [[noreturn]] void FailUnknown(const YamlNode& node, std::string_view what, std::string_view word,
                               std::span<const std::string_view> known);
-// The node is not what `expected` describes.
+// Throws a Mistake: the node is not what `expected` describes.
 [[noreturn]] void FailExpected(const YamlNode& node, std::string_view expected);
 
 [[nodiscard]] inline bool IsNull(const YamlNode& node) {
@@ -48,12 +50,14 @@ struct Mistake {
 
 [[nodiscard]] bool ReadBool(const YamlNode& node);
 [[nodiscard]] Nanos ReadDuration(const YamlNode& node);
+// Reads the name of a CMAP key, and resolves its \xNN escapes.
 [[nodiscard]] std::string ReadKey(const YamlNode& node);
-// A first key is in the service's map, so it must be one that corosync can hold.
+// Reads the name of an initial key. Unlike ReadKey, it accepts only names that corosync can hold.
 [[nodiscard]] std::string ReadFirstKeyName(const YamlNode& node, size_t shortest = 3);
+// Throws a Mistake at `node` if corosync cannot hold this value of an initial key.
 void CheckFirstValue(const YamlNode& node, const Value& value);
 
-// Decimal, or hexadecimal behind 0x.
+// Parses a decimal number, or a hexadecimal one behind 0x.
 template <typename T>
 [[nodiscard]] std::optional<T> ParseAnyNumber(std::string_view text) {
   if (!text.starts_with("0x")) return ParseNumber<T>(text);
@@ -74,8 +78,8 @@ template <typename T>
   return *number;
 }
 
-// A map whose fields are named in `names`, each at most once. `names` must outlive this object. The
-// functions take a field's index in `names`.
+// Looks up the fields of a YAML map. The map may have only those of `names`, each at most once.
+// `names` must outlive this object. The functions take a field's index in `names`.
 class Fields {
  public:
   Fields(const YamlNode& map, std::span<const std::string_view> names, std::string_view what);

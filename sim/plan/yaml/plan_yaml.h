@@ -21,8 +21,8 @@ inline namespace plan {
 // Returns the version of the machine's corosync, or why there is none.
 using InstalledVersion = ErrorOr<std::string> (*)();
 
-// Only `corosync: installed` calls `installed`, and is a mistake without it. The plan has the
-// version that was found, so its text means the same on other machines.
+// Parses a plan. `installed` is called only for `corosync: installed`, which is an error without
+// it. The plan gets the version that was found, so its text means the same on other machines.
 [[nodiscard]] ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
                                       InstalledVersion installed = nullptr);
 

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace plan {
 
-// Throws a Mistake (plan_nodes.h).
+// Parses one entry of `faults`. Throws a Mistake (plan_nodes.h) if it is invalid.
 [[nodiscard]] Fault ReadFault(const YamlNode& node);
 void AppendFault(const Fault& fault, std::string& out);
 

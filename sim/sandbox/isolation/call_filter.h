@@ -33,8 +33,9 @@ using CallFilter = std::vector<sock_filter>;
 
 [[nodiscard]] ErrorOr<CallFilter> MakeCallFilter(const CallFilterOptions& options);
 
-// Async-signal-safe. EBUSY: another supervisor's filter is above this process. EINVAL, ENOSYS,
-// EPERM: the kernel (before Linux 5.5) or the container does not offer it.
+// Installs the filter in the calling process. Returns seccomp's listener descriptor, or -1 with
+// errno. EBUSY: another supervisor's filter is above this process. EINVAL, ENOSYS, EPERM: Linux
+// (before 5.5) or the container does not offer it. Async-signal-safe.
 [[nodiscard]] int InstallCallFilter(const CallFilter& filter);
 
 }  // namespace sandbox

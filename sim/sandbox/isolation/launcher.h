@@ -1,6 +1,6 @@
 // The launcher is the process in a sandbox (sim/sandbox/keeper.h) that starts the command's
-// programs. It answers for their calls (supervisor.h), and adopts their orphans. When a program has
-// ended, it kills all that is left of it.
+// programs. It allows or refuses their filtered system calls (supervisor.h), and adopts their
+// orphans. When a program has ended, it kills all that is left of it.
 //
 //   LaunchPrograms(control, {.call_filter = *filter, .filter_needed = true});
 //
@@ -58,6 +58,7 @@ struct LauncherReply {
   uint64_t refused;
 };
 
+// The launcher's main loop: carries out the requests that arrive on the socket `control`.
 [[noreturn]] void LaunchPrograms(int control, const LauncherOptions& options);
 
 }  // namespace sandbox

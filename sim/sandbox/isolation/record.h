@@ -1,4 +1,4 @@
-// Which calls of a program and its children were refused.
+// Records which system calls of a program and its children the sandbox has refused.
 //
 //   IsolationRecord record;
 //   record.Refuse(Refused::kConnection, "cmap", "/usr/sbin/corosync-cmapctl");
@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace sandbox {
 
+// What a refused system call has tried to do.
 enum class Refused {
   kConnection,  // to a corosync service; `what`: which
   kFile,        // one of libqb's; `what`: its path
