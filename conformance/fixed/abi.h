@@ -21,7 +21,7 @@ inline constexpr char kFunctionsClause[] = "undocumented.abi.functions";
 // are skipped. `known`: the functions that the library is known to lack.
 [[nodiscard]] std::vector<FixedCase> CheckAbi(const TargetInfo& target,
                                               const std::vector<std::string>& known);
-// Judges the symbols that were read from a file.
+// Does the same for the soname and symbols that were already read from the library's file.
 [[nodiscard]] std::vector<FixedCase> CompareAbi(const DynamicSymbols& symbols,
                                                 const std::vector<std::string>& missing_functions,
                                                 const std::vector<std::string>& known = {});

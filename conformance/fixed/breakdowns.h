@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace fixed {
 
+// Counts crashes, hangs and livelocks, and tells when there were too many to go on.
 class BreakdownCounter {
  public:
   // `outcome`: a result, or an ending with its detail.

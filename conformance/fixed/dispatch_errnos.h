@@ -20,10 +20,11 @@ inline namespace fixed {
 
 inline constexpr char kDispatchErrnoClause[] = "undocumented.dispatch_errno";
 
+// Compares each cell of the errno matrix with corosync's. Returns one case for each failed call.
 [[nodiscard]] std::vector<FixedCase> CompareDispatchCells(const std::vector<DispatchCell>& cells);
 
 // Formats the cells for people. For each call it groups errnos with equal outcomes, and shows the
-// outcome in each mode. It marks differences from the record.
+// outcome in each mode. It marks differences from corosync 3.1.7.
 [[nodiscard]] std::string FormatDispatchTable(const std::vector<DispatchCell>& cells);
 
 // Groups items for which `name` returns the same text. The groups keep the order of their first

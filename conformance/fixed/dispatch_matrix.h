@@ -28,7 +28,7 @@
 namespace cmapsim {
 inline namespace fixed {
 
-// The last four columns of a row.
+// What a dispatch did after an injected errno: the last four columns of a row of the CSV file.
 struct CellOutcome {
   // What the dispatch returned, or how the run ended in it: "waits" (for ever), "loops" (calls
   // without end), or "crash SIGSEGV". "not injected": the call was not made.
@@ -45,6 +45,7 @@ struct CellOutcome {
   [[nodiscard]] std::string Sentence() const;
 };
 
+// One entry of the matrix: an errno injected into one call of a dispatch, and the outcome.
 struct DispatchCell {
   LibcCall call = LibcCall::poll;  // that fails
   int32_t occurrence = 1;          // in the dispatch, from 1
@@ -61,9 +62,10 @@ struct DispatchCell {
   [[nodiscard]] Plan MakePlan() const;
 };
 
-// An error means that the target could not be run. Its traces must have the host level. The matrix
-// ends early if many cells crash or hang.
+// Runs all cells on the target, whose traces must have the host level. It stops early if many cells
+// crash or hang. An error means that the target could not be run.
 [[nodiscard]] ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target);
+// Runs the plan of one cell on the target, and returns what the dispatch did.
 [[nodiscard]] ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell);
 
 }  // namespace fixed

@@ -31,6 +31,7 @@ struct ErrorWitness {
   [[nodiscard]] bool IsOf(Transport transport) const;
 };
 
+// A function and an error code of its manual page, with the plans that make it return the code.
 struct ErrorPair {
   const Clause* clause = nullptr;
   std::string function;  // "cmap_set"
@@ -39,7 +40,7 @@ struct ErrorPair {
   std::string reason = {};  // if there are no witnesses: why
 };
 
-// In the register's order.
+// Returns all pairs of a function and a code, in the order of the clause register.
 [[nodiscard]] const std::vector<ErrorPair>& ErrorPairs();
 
 // Tells whether the clause is like "cmap_set.errors.CS_ERR_TRY_AGAIN".

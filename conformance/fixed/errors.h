@@ -21,10 +21,11 @@
 namespace cmapsim {
 inline namespace fixed {
 
+// Runs and judges the plans of the error codes whose clauses match the options' glob.
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target,
                                                             const FixedCaseOptions& options);
 
-// Judges the trace of one plan.
+// Judges whether the trace of the witness's plan shows the pair's function returning its code.
 [[nodiscard]] FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
                                           std::string_view trace);
 

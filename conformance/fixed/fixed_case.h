@@ -26,6 +26,7 @@ inline namespace fixed {
 inline constexpr char kLeftOut[] =
     "left out, after others that crashed, hung, or cost a new daemon";
 
+// The result of one fixed case for one clause.
 struct FixedCase {
   std::string clause = {};
   std::string property = {};  // "errors/cmap_set/CS_ERR_TRY_AGAIN"
@@ -63,6 +64,7 @@ struct PlanTrace {
 };
 inline constexpr size_t kMostTraceLines = 200;
 
+// Everything that the fixed cases of one target have produced.
 struct FixedCases {
   std::vector<FixedCase> cases;
   std::vector<std::string> tables;  // for people; shown for every verdict
@@ -70,6 +72,7 @@ struct FixedCases {
   std::vector<DispatchCell> dispatch_cells = {};  // of the errno matrix, if it was run
 };
 
+// Which fixed cases to run, and how.
 struct FixedCaseOptions {
   std::string clause_glob = "*";
   bool live = false;
@@ -85,7 +88,7 @@ struct FixedCaseOptions {
                    std::vector<FixedCase>& cases) const;
 };
 
-// An error means that the target could not be run.
+// Runs the fixed cases on a target. An error means that the target could not be run.
 using FixedCasesFn =
     std::function<ErrorOr<FixedCases>(Target& target, const FixedCaseOptions& options)>;
 

@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace fixed {
 
+// A file of fixtures/plans that is compiled in.
 struct ProjectPlan {
   std::string path;  // "fixtures/plans/expectations/one-deleted-tracker.yaml"
   std::string_view text;
@@ -28,6 +29,7 @@ struct ProjectPlan {
 [[nodiscard]] const std::vector<ProjectPlan>& ProjectPlans();
 
 using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
+// Returns each file with its parsed plan. Aborts if a file is not a valid plan.
 [[nodiscard]] ParsedPlans ParseAll(const std::vector<ProjectPlan>& files);
 
 // Returns null if no plan has this path.

@@ -26,8 +26,8 @@ inline namespace fixed {
 
 inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
-// A live target runs only the plans that it can. The plans run in the order of their names, so a
-// later one also shows what an earlier one left behind.
+// Runs each recorded plan that the target can run, and compares its trace with the recording. The
+// plans run in the order of their names, so a later one also shows what an earlier one left behind.
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(
     Target& target, const FixedCaseOptions& options = {});
 

@@ -16,7 +16,8 @@
 namespace cmapsim {
 inline namespace generate {
 
-// Does nothing if the script's options have no rehearsal.
+// Adds the faults that the script has aimed, or else random ones if `anywhere` is set. Does nothing
+// if the script's options have no rehearsal.
 void AddFaults(suite::Script& script, Plan& plan, bool anywhere);
 
 }  // namespace generate

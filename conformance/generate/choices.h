@@ -26,6 +26,7 @@ inline namespace generate {
 
 using Numbers = std::vector<uint32_t>;
 
+// The source of a case's choices: it generates or replays numbers, and records them for shrinking.
 class Choices {
  public:
   // Generates random numbers. `size` is RapidCheck's size: lists grow with it.

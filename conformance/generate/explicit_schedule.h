@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace generate {
 
+// Returns the plan with the thread switches of `trace` in place of its random schedule.
 [[nodiscard]] Plan ExplicitSchedule(Plan plan, std::string_view trace);
 
 }  // namespace generate

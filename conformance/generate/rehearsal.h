@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace generate {
 
+// What a rehearsal has counted: the fault points, the virtual time and the size of the trace.
 struct Rehearsal {
   Occurrences counts;
   Nanos end_ns = 0;
@@ -34,8 +35,8 @@ using RehearseFn = std::function<std::optional<Rehearsal>(const Plan&)>;
 // Reads a trace of the host level. Nothing: the run crashed, hung or looped.
 [[nodiscard]] std::optional<Rehearsal> ReadRehearsal(std::string_view trace);
 
-// A library may wake again and again while it waits. That is right, but a wait of days would fill
-// the trace.
+// The longest waits that plans may ask of a library. A library may wake again and again while it
+// waits. That is right, but a wait of days would fill the trace.
 struct WaitLimits {
   static constexpr Nanos kNone = INT64_MAX;
   Nanos dispatch_ns = kNone;  // for an event
@@ -44,7 +45,8 @@ struct WaitLimits {
   void Shorten(Plan& plan) const;
 };
 
-// Returns no limit where the longest generated wait fits.
+// Finds by rehearsals how long the library can wait without making too many calls. Sets no limit
+// where the longest generated wait fits.
 [[nodiscard]] WaitLimits MeasureWaits(const RehearseFn& rehearse);
 
 }  // namespace generate

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace generate {
 
+// A named plan into which a sweep injects faults.
 struct Scenario {
   std::string name;
   Plan plan;

@@ -50,13 +50,16 @@ struct Aim {
   size_t step = 0;        // its place in the plan
 };
 
+// Returns the type of value that a generated number selects.
 [[nodiscard]] ValueType TypeOf(uint32_t choice);
-// `number` makes values differ. Choice of size: for integers, the number itself or a limit of the
-// type; for strings and binaries, the number of bytes.
+// Makes a value from generated numbers. `type` is as for TypeOf, and `number` makes values differ.
+// `size` selects the length of a string or binary, or whether a number is at a limit of its type.
 [[nodiscard]] Value MakeValue(uint32_t type, uint32_t size, uint32_t number);
+// Returns the number as a uint8 value.
 [[nodiscard]] inline Value Small(uint32_t number) {
   return Value::Integer(ValueType::kUInt8, number);
 }
+// Returns the step as one of another client if `peer` is set, and else unchanged.
 [[nodiscard]] inline Step ByPeerIf(bool peer, Step step) {
   return peer ? ByPeer(std::move(step)) : std::move(step);
 }
@@ -78,6 +81,7 @@ struct ChangeBounds {
   std::optional<Actor> by = std::nullopt;  // nothing: another client, or the task itself
 };
 
+// The builder of one plan, through which a property generates arguments and adds steps.
 class Script : public Choices {
  public:
   // `mode`: that of the dispatches which the property tests, if it tests one.

@@ -1,4 +1,6 @@
-// Makes steps in a few words, for plans that are written in code.
+// Functions that each return one step of a plan, for plans that are written in code. Most are named
+// after the libcmap function that the step calls. `connection`, `tracker` and `iterator` are the
+// numbers of the slots in which the test client keeps its handles.
 //
 //   plan.steps = {Initialize(), TrackAdd(0, "test.", kTrackAdd | kTrackPrefix),
 //                 ByPeer(Set("test.a", Value::Integer(ValueType::kUInt8, 1)), 24 * kHour),
@@ -22,6 +24,7 @@ inline constexpr int32_t kDispatchModes[] = {kDispatchOne, kDispatchAll, kDispat
 // The mask that asks for all events.
 inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
 
+// Returns a step that does `op` on the connection, without further arguments.
 [[nodiscard]] inline Step On(Op op, int32_t connection) {
   Step step;
   step.op = op;
@@ -41,6 +44,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
+// Returns a step that does `op` on a key.
 [[nodiscard]] inline Step OnKey(Op op, std::string key, int32_t connection = 0) {
   Step step = On(op, connection);
   step.key = std::move(key);
@@ -55,13 +59,14 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
-// `buffer_size`: the buffer's size in bytes. Nothing: NULL in place of a buffer.
+// A cmap_get into a buffer of `buffer_size` bytes. Without a size, the call passes NULL.
 [[nodiscard]] inline Step Get(std::string key, std::optional<uint32_t> buffer_size,
                               int32_t connection = 0) {
   Step step = OnKey(Op::kGet, std::move(key), connection);
   step.buffer_size = buffer_size;
   return step;
 }
+// A call of the getter for this type, such as cmap_get_uint8.
 [[nodiscard]] inline Step GetTyped(ValueType type, std::string key, int32_t connection = 0) {
   return OnKey(TypedOp(Page::kGet, type), std::move(key), connection);
 }
@@ -76,7 +81,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
-// Without a prefix, the call passes NULL.
+// A cmap_iter_init. Without a prefix, the call passes NULL.
 [[nodiscard]] inline Step IterInit(int32_t iterator, std::optional<std::string> prefix,
                                    int32_t connection = 0) {
   Step step = On(Op::kIterInit, connection);
@@ -130,6 +135,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
+// A step that acts on the service, for example kills it: at once, or after this time.
 [[nodiscard]] inline Step OfService(ServiceAction action,
                                     std::optional<Nanos> after_ns = std::nullopt) {
   Step step = On(Op::kService, 0);
@@ -146,6 +152,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
 // The signal whose handler does nothing.
 inline constexpr int32_t kEmptySignal = 12;  // SIGUSR2
 
+// A step that installs a handler for kEmptySignal that does nothing. `restart`: with SA_RESTART.
 [[nodiscard]] inline Step EmptyHandler(bool restart) {
   Step step = On(Op::kSigaction, 0);
   step.signal = kEmptySignal;
@@ -153,6 +160,7 @@ inline constexpr int32_t kEmptySignal = 12;  // SIGUSR2
   return step;
 }
 
+// A step that sends kEmptySignal to the client: at once, or after this time.
 [[nodiscard]] inline Step EmptySignal(std::optional<Nanos> after_ns = std::nullopt) {
   Step step = On(Op::kSignal, 0);
   step.signal = kEmptySignal;

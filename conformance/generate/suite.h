@@ -1,4 +1,4 @@
-// Properties write plans. There is one for every situation in which a target must keep a clause.
+// Declares properties: generators of plans, one for each situation in which a clause must be kept.
 //
 //   for (const Property& property : AllProperties())
 //     Plan plan = GenerateCase(property, {.live = false}, seed, index, count);   // cases.h
@@ -25,6 +25,7 @@ class Script;
 }  // namespace suite
 struct SmallPlan;
 
+// What the target of the generated plans can do, and so what these plans may contain.
 struct GenerateOptions {
   Transport transport = Transport::kShm;
   bool live = false;      // beside a real daemon: few kills, small backlogs, most delays short
@@ -36,6 +37,7 @@ struct GenerateOptions {
   WaitLimits waits = {};
 };
 
+// A named generator of plans, with the clauses that they must exercise.
 struct Property {
   std::string name;                  // "dispatch/one/nothing-pending"
   std::vector<std::string> clauses;  // ids it must exercise

@@ -33,17 +33,18 @@ inline namespace judge {
 
 inline constexpr std::string_view kCrashInCall = "crash in the call";
 
-// Restates the departures that `known` or corosync's expectations accept in this way. Others keep
-// their clause, and their detail names the failed call.
+// Restates a departure as an effect of an earlier failed system call, if `known` or corosync's
+// expectations accept it as that. Others keep their clause, and their detail names the failed call.
 void AttributeToFailedCalls(const History& history, const Expectations& known,
                             std::vector<Observation>& observations);
 
-// No page allows a signal handler to call libcmap. So from such a call on, a departure is unknown,
-// unless `known` lists it.
+// Turns departures into kUnknown from the first call of libcmap in a signal handler on, because no
+// manual page allows such a call. Departures that `known` lists stay.
 void LeaveHandlersOpen(const History& history, const Expectations& known,
                        std::vector<Observation>& observations);
 
-// Sets `injected`, `mode`, `rows` and `is_forged`.
+// Notes in each observation which kinds of faults its call had, and for a dispatch where it counts
+// in the report's table of cmap_dispatch. Sets `injected`, `mode`, `rows` and `is_forged`.
 void MarkDispatchRows(const History& history, std::vector<Observation>& observations);
 
 }  // namespace judge

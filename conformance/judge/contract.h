@@ -1,5 +1,5 @@
-// What a fault allows the call that it hits. Both judges hold a library to this; the table is in
-// docs/reference/check.md.
+// The *contract*: which results a library may give for a call into which a fault was injected. The
+// sequential and the concurrent judge both apply it. The table is in docs/reference/check.md.
 //
 //   Hits hits;
 //   hits.Add(fault, line);                                   // host.poll.errno ENOMEM
@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// One fault that was injected into a call, and the line of the trace that reports it.
 struct Hit {
   const Fault* fault = nullptr;
   int32_t line = 0;  // of the API level
@@ -56,28 +57,31 @@ struct Hits {
 // Tells whether the contract covers the fault. It does not cover a service that lies, nor a kernel
 // that cuts a message, or reports an end or a readiness that there is not.
 [[nodiscard]] bool IsInContract(const Fault& fault);
+// Tells whether the fault makes a call of the C library fail with an errno.
 [[nodiscard]] inline bool FailsCall(const Fault& fault) {
   return fault.kind == FaultKind::kHostErrno;
 }
 
-// Tells whether it fails a system call, and not an allocation.
+// Tells whether the fault fails a system call, and not an allocation.
 [[nodiscard]] inline bool IsErrno(const Fault& fault) {
   return FailsCall(fault) && !Allocates(fault.call);
 }
 
-// Settles `hits.slow` for a call that has returned. Only a request can time out, and only if it has
-// waited.
+// Sets `hits.slow` for a call that has returned: whether it may have timed out. Only a request can
+// time out, and only if it has waited.
 void NoteWait(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits);
 
 inline constexpr std::string_view kRetriesForEver =
     "the fault comes again and again, and a library may retry";
 
+// Whether an injected fault explains a call's error, and what the call may then have done.
 enum class Excuse : uint8_t {
   kNone,
   kNoEffect,    // the fault explains the error, and the call has had no effect
   kOpenEffect,  // the fault explains the error, and the call has had its effect once, or not at all
   kOpenCode,    // the same after an errno that has no code and that the call cannot have
 };
+// Tells whether and how the faults that were injected into a call explain its result.
 [[nodiscard]] Excuse ExcuseFor(const Hits& hits, std::string_view result);
 
 }  // namespace judge

@@ -13,7 +13,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// `seen` departs from its clause, or differs from what corosync does.
+// Tells whether only a timeout shows the failure. `seen` must depart from its clause, or differ
+// from what corosync does.
 [[nodiscard]] bool RestsOnTime(const Observation& seen);
 
 }  // namespace judge

@@ -1,4 +1,5 @@
-// What the pages promise of each function, and the words for what it did. Both judges use them.
+// Finds the clauses that apply to each libcmap function, and formats the outcomes of its calls. The
+// sequential and the concurrent judge both use this.
 //
 //   FunctionClauses(Op::kSet).returns             == "cmap_set.returns"
 //   TypeClause(Op::kInc, ValueType::kUInt8)       == "cmap_inc.types.uint8"
@@ -20,7 +21,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// An id is empty if the page has no such clause, or if the clause is judged as another.
+// The ids of the clauses that most functions have, for one function. An id is empty if the manual
+// page has no such clause, or if the clause is judged as another.
 struct FunctionRow {
   std::string function;      // the page's name
   std::string_view returns;  // the clause of its RETURN VALUE section
@@ -32,14 +34,14 @@ struct FunctionRow {
   std::string_view read_only;
 };
 
-// Typed shortcuts share the row of cmap_set or cmap_get. The row is empty for operations that are
-// not functions of the library (poll, sleep, service).
+// Returns the clauses of the operation's function. Typed shortcuts share those of cmap_set or
+// cmap_get. The row is empty for operations that are no library function (poll, sleep, service).
 [[nodiscard]] const FunctionRow& FunctionClauses(Op op);
 // Returns the situation that names the function.
 [[nodiscard]] Situation InFunction(Op op);
 // Returns "cmap_set.shortcuts.uint8" for set_uint8.
 [[nodiscard]] std::string_view ShortcutClause(Op op);
-// Returns the clause of the function's page about a type that has a name.
+// Returns the function's clause about values of this type, which must be a valid one.
 [[nodiscard]] std::string_view TypeClause(Op op, ValueType type);
 // Returns the clause that promises callbacks for this kind of change.
 [[nodiscard]] std::string_view EventClause(int32_t event);
@@ -48,16 +50,17 @@ struct FunctionRow {
 // is the clause of the dispatch type.
 [[nodiscard]] std::string_view ClauseOf(const Step& step);
 
-// Judges an error that a fault explains.
+// Adds the observation for a call whose error an injected fault explains.
 void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse);
 
-// Returns how late an event can be that has so many before it, by the plan's faults and by the time
-// that library and service need to come to rest.
+// Returns the longest time that an event with `events_before` ahead of it may take to arrive. That
+// depends on the plan's faults, and on the time `rest_ns` that library and service need to settle.
 [[nodiscard]] Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live,
                                    Nanos rest_ns);
 
-// The four types of cmap_dispatch(3), on a connection that lasts.
+// Tells whether `mode` is one of the four types of cmap_dispatch(3).
 [[nodiscard]] bool IsDispatchType(int32_t mode);
+// Tells whether a dispatch on an intact connection may return `result` after so many callbacks.
 [[nodiscard]] bool MayReturn(int32_t mode, std::string_view result, int32_t callbacks);
 // Tells whether a dispatch that has run these callbacks may wait while nothing is pending.
 [[nodiscard]] bool MayWait(int32_t mode, int32_t callbacks);

@@ -1,5 +1,5 @@
-// Reads a run once for all who judge it. Its *history* has an operation for each call, with its
-// task, its first and last line, its result and its callbacks, and tells what each line means.
+// Turns a run's trace into the *history* that all judges read. It has an operation for each call,
+// with its task, its first and last line, its result and its callbacks, and says what each line is.
 //
 //   const History history = ReadHistory(PlanSteps(plan), plan.faults, events);
 //   const Operation& set = history.operations[moment.operation];
@@ -32,9 +32,10 @@ inline constexpr int32_t kNotReturned = std::numeric_limits<int32_t>::max();
 // The result of a call that was never made, because the library lacks the function.
 inline constexpr std::string_view kNotOfferedResult = "NOT_OFFERED";
 
-// Tells whether the error is a reply to the request. Others mean that the call failed on the way.
+// Tells whether the error is one that the service replies, and not a failure of the communication.
 [[nodiscard]] bool IsAnswer(std::string_view result);
 
+// One call of the client, or one action of the peer or the service, with its result.
 struct Operation {
   Index<Operation> index;
   const Step* step = nullptr;
@@ -70,7 +71,7 @@ struct Operation {
   [[nodiscard]] bool MayBeConfused() const { return confused != SituationId::kUsual; }
 };
 
-// What a line of the API level means.
+// One line of the trace's API level, with its meaning: a call, a return, a callback, a fault, ...
 struct Moment {
   enum class Kind { kCall, kReturn, kCallback, kHandler, kBack, kOther, kFault, kEnding, kMisfit };
   // kMisfit: the line does not follow from the plan and the lines before it.
@@ -108,7 +109,7 @@ struct History {
   bool signalled = false;  // a handler ran
 };
 
-// The plan, `faults` and `events` must outlive the history.
+// Builds the history from a trace's lines. The plan, `faults` and `events` must outlive it.
 [[nodiscard]] History ReadHistory(const PlanSteps& steps, std::span<const Fault> faults,
                                   std::span<const TraceEvent> events);
 

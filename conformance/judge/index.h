@@ -33,6 +33,7 @@ class Index {
   int32_t number_ = -1;
 };
 
+// A vector that only grows, and whose rows are addressed by Index<T>.
 template <typename T>
 class Table {
  public:

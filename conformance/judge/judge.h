@@ -9,7 +9,7 @@
 // only records what they leave open. Each step that a clause judges gives an observation, whether
 // it conforms or not. So the counts show what was exercised.
 //
-// That walk follows signals, and all faults of the host and of a correct service (contract.h). With
+// This walk follows signals, and all faults of the host and of a correct service (contract.h). With
 // several tasks, or signal handlers that take steps, the judge searches for an order that explains
 // the trace (concurrent/judge_history.h). Where it cannot do that either, it looks only for a
 // crash, which is never correct.
@@ -32,6 +32,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Whether an observed outcome keeps its clause.
 enum class Conformity {
   kConforms,      // as the clause says
   kDeparts,       // not as the clause says
@@ -42,6 +43,7 @@ enum class Conformity {
 // What an observation is about.
 enum class Aspect : uint8_t { kResult, kCallback, kMissingEvent, kLeftovers };
 
+// The judgement of one step by one clause: the situation, the outcome, and whether that conforms.
 struct Observation {
   std::string_view clause;  // an id of the register (static storage)
   Situation situation;
@@ -62,6 +64,7 @@ struct Observation {
   bool is_forged = false;     // the call returned the code of an errno that no kernel gives there
 };
 
+// What the judge must know about a run besides its plan and its trace.
 struct JudgeOptions {
   // The trace is from a live run. There, steps with `after` take effect at some time after the
   // client reached them, and before their "@" line.
@@ -75,9 +78,9 @@ struct JudgeOptions {
   std::optional<int64_t> blocks_without_faults = {};
 };
 
-// `trace` may end early, by a crash or a hang. Then the judge judges its lines and its ending. A
-// trace that cannot be parsed, or that does not fit the plan, gives one observation of
-// "harness.trace": a defect of cmapsim.
+// Returns all observations of the run. A trace that ends early, by a crash or a hang, is judged
+// with its ending. A trace that cannot be parsed, or that does not fit the plan, gives one
+// observation of "harness.trace": a defect of cmapsim.
 [[nodiscard]] std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
                                              const JudgeOptions& options);
 

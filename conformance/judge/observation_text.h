@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-// The text has no line break at its end.
+// Returns the line, without a line break at its end.
 [[nodiscard]] std::string ObservationText(const Observation& seen, const Judgement& judgement);
 
 }  // namespace judge

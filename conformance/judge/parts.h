@@ -24,7 +24,8 @@ inline namespace judge {
 // has no parts.
 [[nodiscard]] const std::vector<std::string>& PartsOf(std::string_view clause);
 
-// `step`: the step of the observation, or null. Adds each index only once.
+// Adds to `shown` the indices into PartsOf of the parts that the observation is evidence for, each
+// only once. `step`: the step of the observation, or null.
 void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t>& shown);
 
 }  // namespace judge

@@ -39,7 +39,9 @@ class PlanSteps {
 // Returns the fault that the line reports, or null.
 [[nodiscard]] const Fault* FaultOf(std::span<const Fault> faults, const TraceEvent& event);
 
+// Returns the key as traces write it, with escapes.
 [[nodiscard]] std::string KeyText(std::string_view key);
+// Returns the value as traces write it.
 [[nodiscard]] std::string ValueText(ValueType type, std::string_view bytes);
 // Returns "ADD", "MODIFY" or "DELETE", and "?" for any other number.
 [[nodiscard]] std::string_view EventWord(int32_t event);

@@ -42,6 +42,7 @@ struct Judgement {
   Verdict documented;
   Verdict compatible;
 };
+// Returns both verdicts of an observation, given the known departures and the target's version.
 [[nodiscard]] Judgement JudgementOf(const Observation& observation,
                                     const Expectations& expectations, const TestedVersions& build);
 

@@ -24,7 +24,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// What some cases cost beyond normal ones.
+// The time that some cases have lost by hangs, crashes and restarts of the daemon.
 struct Cost {
   // A process that hangs computes for a second before it is killed.
   static constexpr int64_t kHang = 1000;
@@ -80,7 +80,7 @@ struct Cost {
   [[nodiscard]] bool EndsRun() const { return hangs > 0 || deaths >= kDeathsPerRun; }
 };
 
-// The budget of all cases together.
+// Adds up the costs of all cases, and tells when the remaining cases of a job must be left out.
 class Budget {
  public:
   explicit Budget(bool live) : limits_all_(!live) {}

@@ -13,9 +13,9 @@
 namespace cmapsim {
 inline namespace search {
 
-// `results` has the results of all exercised clauses, even if the user did not ask for them.
-// Afterwards it has those that were asked for, in the order of the register. A clause that has a
-// result gets no second one. Only the first shard adds "not reached" for clauses without any case.
+// Adds the derived results. Before, `results` has those of all exercised clauses; afterwards it has
+// those that the user asked for, in the order of the clause register. A clause that has a result
+// gets no second one. Only the first shard adds "not reached" for clauses without any case.
 void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool first_shard,
                      std::vector<Result>& results);
 

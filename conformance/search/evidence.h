@@ -34,9 +34,9 @@ inline namespace search {
 inline constexpr int64_t kCasesWanted = 3;  // cases that tell something about the clause
 inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 
-// Checks the clauses that the user asked for, and those that they are judged as, in the register's
-// order. `live`: the target runs beside a real daemon. `hopes`: also what seems to need a function
-// that the target lacks.
+// Returns the clauses with too little evidence, in the register's order. It looks at those that the
+// user asked for, and those that they are judged as. `live`: the target runs beside a real daemon.
+// `hopes`: also return what seems to need a function that the target lacks.
 [[nodiscard]] std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs,
                                                const ClauseFilter& asked, const TargetInfo& target,
                                                bool live, const std::vector<FixedCase>& fixed = {},
@@ -46,8 +46,8 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // Adds their tallies to those of `jobs`, and returns the number of cases that ran.
 //
 // For each clause or part that lacks evidence, a round generates `batch` cases of the property that
-// met it most often. If no property met it, the properties that are meant to meet it take turns.
-// The clause or part that was met least comes first. A round depends only on the seed, the target
+// showed it most often. If none has, the properties that are meant to exercise it take turns.
+// The clause or part that was shown least comes first. A round depends only on the seed, the target
 // and all earlier cases, never on threads or on time.
 [[nodiscard]] ErrorOr<int64_t> Steer(
     std::vector<SearchJob>& jobs, int64_t most, int64_t batch,

@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace search {
 
+// The trace of one case, and the judge's observations of it.
 struct JudgedCase {
   std::string_view trace;  // valid until the target's next run; empty: the case did not run
   std::vector<Observation> observations;
@@ -20,14 +21,15 @@ struct JudgedCase {
   std::string unprepared;  // why the case did not run; empty: it did
 };
 
+// Returns the options with which the judge must judge the cases of this search.
 [[nodiscard]] JudgeOptions JudgeOptionsOf(const CaseOptions& options,
                                           const ObservationJudge& observation_judge);
 
-// Returns the blocks of memory that the plan leaves on a simulated target without its faults.
-// Nothing: no allocation fails in the plan, or it does not finish.
+// Runs the plan on a simulated target without its faults, and returns how many heap blocks it
+// leaves. Nothing: no allocation fails in the plan, or it does not finish.
 [[nodiscard]] std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan);
 
-// An error means that the target cannot run cases any more.
+// Runs the plan and judges its trace. An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                                           const CaseOptions& options,
                                           const ObservationJudge& observation_judge);

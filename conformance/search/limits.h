@@ -15,8 +15,8 @@
 namespace cmapsim {
 inline namespace search {
 
-// The runs of a search are numbered, and the shards take them in turns. All shards together have
-// each run once.
+// One share of a search's numbered runs. The shards take the runs in turns, so all shards together
+// have each run once.
 struct Shard {
   int64_t index = 0;
   int64_t total = 1;
@@ -41,6 +41,7 @@ struct Shard {
   }
 };
 
+// How many runs a search makes at once, which shard it runs, and how long it may take.
 struct SearchLimits {
   int jobs = 2;
   Shard shard = {};

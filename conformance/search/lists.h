@@ -1,4 +1,4 @@
-// Short lists, and their words in reports.
+// Helpers for short lists: searching them, adding to them, and formatting them for reports.
 //
 //   Few({"a", "b", "c"}, 2)             // "a, b and 1 more"
 //   AddListed(text, "a");               // behind a comma, unless it is the first
@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace search {
 
+// Appends the item to the text, with `between` before it unless the text is empty.
 inline void AddListed(std::string& list, std::string_view item, std::string_view between = ", ") {
   list.append(list.empty() ? "" : between).append(item);
 }

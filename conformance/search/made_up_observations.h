@@ -12,11 +12,13 @@
 namespace cmapsim {
 inline namespace search {
 
+// Makes an observation of step 0 with these fields.
 inline Observation Seen(std::string_view clause, Conformity conformity, std::string outcome,
                         Situation situation = {}) {
   return {clause, std::move(situation), std::move(outcome), conformity, /*step=*/0, /*detail=*/{}};
 }
 
+// Makes an expectation that accepts these outcomes of the clause.
 inline Expectation Accepting(std::string_view clause, std::vector<std::string> outcomes,
                              Situation situation = {}) {
   return {.clause = std::string(clause),

@@ -18,7 +18,8 @@
 namespace cmapsim {
 inline namespace search {
 
-// Uses the target's transport, not the plan's. Returns nothing if the target cannot run the plan.
+// Runs the plan in this file over the target's transport, and returns the judge's observations.
+// Returns none if the target cannot run the plan.
 inline std::vector<Observation> ObserveEvidence(const std::string& path, Target& target,
                                                 const JudgeOptions& options) {
   Plan plan = ReadPlan(path);
@@ -39,17 +40,20 @@ inline std::vector<Observation> ObserveEvidence(const std::string& path, Target&
   return seen;
 }
 
+// Tells whether an observation has the expectation's clause, its situation and an accepted outcome.
 inline bool Shows(const Expectation& e, const std::vector<Observation>& seen) {
   return std::any_of(seen.begin(), seen.end(), [&](const Observation& o) {
     return e.Covers(o.clause, o.situation) && e.Accepts(o.outcome);
   });
 }
 
+// Tells whether the expectation is about a broken promise, and not about undocumented behaviour.
 inline bool IsDeparture(const Expectation& e) {
   return !e.calls.empty() ||
          ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
 }
 
+// Returns "clause [situation] in evidence", for the messages of tests.
 inline std::string Describe(const Expectation& e) {
   return e.clause + " [" + e.situation.Id() + "] in " + e.evidence;
 }

@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace search {
 
+// A thread-safe pool of simulated targets that runs rehearsals.
 class Rehearsals {
  public:
   using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;

@@ -39,8 +39,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// If the check is interrupted, its report has what was found so far, and its problem is
-// kInterrupted.
+// The settings of a check of one target: how to open it, what to run, and where the output goes.
 struct RunnerOptions : CaseOptions {
   using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;
   Open open;  // called once for each thread
@@ -78,7 +77,8 @@ struct RunnerOptions : CaseOptions {
   std::function<void(const std::string& text)> show = [](const std::string&) {};
 };
 
-// An error means that a target could not be opened.
+// Runs all phases of a check. An error means that a target could not be opened. If the check is
+// interrupted, its report has what was found so far, and its problem is kInterrupted.
 [[nodiscard]] ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
                                                 const RunnerOptions& options);
 

@@ -24,7 +24,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// The cases of one property.
+// The cases of one property that a search must run, and their results.
 struct SearchJob {
   const Property* property = nullptr;
   int64_t first = 0;  // the number of its first case, counted over all jobs
@@ -40,9 +40,11 @@ struct SearchJob {
   std::shared_ptr<const Enumeration> enumeration = {};  // null: the cases are generated
 };
 
+// Judges a plan's trace, as Judge does.
 using JudgeFn =
     std::function<std::vector<Observation>(const Plan&, std::string_view, const JudgeOptions&)>;
 
+// How a search generates, selects and judges its cases.
 struct CaseOptions {
   uint64_t seed = 1;
   Shard shard;  // of the cases of all jobs, numbered in order
@@ -60,8 +62,8 @@ struct CaseOptions {
 // Called when a clause fails for the first time in a job, in the order of the cases, one at a time.
 using FindingFn = std::function<void(const SearchJob& job, std::string_view clause)>;
 
-// Fills the tallies of `jobs`. An error means that a target could not be run. The tallies then have
-// the findings until that point.
+// Runs the cases of `jobs`, and fills their tallies. An error means that a target could not be run.
+// The tallies then have the findings until that point.
 [[nodiscard]] ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
                                       const std::vector<std::unique_ptr<Target>>& targets,
                                       const CaseOptions& options,

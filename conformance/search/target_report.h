@@ -4,7 +4,7 @@
 //   if (IsBad(report)) ...
 //   for (const ClauseResults& clause : ClausesOf(report)) if (IsBad(report, clause.sum)) ...
 //
-// Clauses and situations stand as their ids, because files of other versions have other ones.
+// Clauses and situations are stored as ids, because files of other versions may have other ones.
 #pragma once
 
 #include <chrono>
@@ -103,7 +103,7 @@ struct Lacking {
   std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
 };
 
-// A cell of the table of cmap_dispatch: what one mode did in one row.
+// The verdicts and counts of one dispatch mode for one kind of fault or one error code.
 struct DispatchCellMet {
   std::string row;                         // "signal", "CS_ERR_ACCESS"
   Verdict verdict = Verdict::kNotReached;  // documented
@@ -165,9 +165,11 @@ struct TargetReport {
 
 // In these functions `judged` is a Result or a SituationMet.
 
+// Returns the worse of the two verdicts. Here and below, `judged` is a Result or a SituationMet.
 [[nodiscard]] Verdict WorstOf(const auto& judged) {
   return Worse(judged.verdict, judged.compatible);
 }
+// Tells whether both verdicts of a Result or a SituationMet are passes.
 [[nodiscard]] bool Passes(const auto& judged) {
   return judged.verdict == Verdict::kPass && judged.compatible == Verdict::kPass;
 }
@@ -175,7 +177,7 @@ struct TargetReport {
 [[nodiscard]] Verdict VerdictFor(const TargetReport& report, const auto& judged) {
   return report.claims_compatibility ? WorstOf(judged) : judged.verdict;
 }
-// Tells whether this alone makes the report bad.
+// Tells whether this Result or SituationMet alone means that the target does not conform.
 [[nodiscard]] bool IsBad(const TargetReport& report, const auto& judged) {
   return IsFinding(VerdictFor(report, judged));
 }
@@ -183,16 +185,19 @@ struct TargetReport {
 // Tells whether the target does not conform: a clause fails or passes unexpectedly.
 [[nodiscard]] bool IsBad(const TargetReport& report);
 
+// Tells whether `a` is strictly worse than `b`.
 [[nodiscard]] inline bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }
 
 // Adds a result to a sum of results. The sum has the worst verdicts and all cases, and the words
 // and the plan of the first of the gravest results.
 void AddResult(const Result& result, Result& sum);
 
+// The results of all properties for one clause, and their sum.
 struct ClauseResults {
   Result sum;
   std::span<const Result> all;  // in the report
 };
+// Groups the report's results by clause.
 [[nodiscard]] std::vector<ClauseResults> ClausesOf(const TargetReport& report);
 
 // The cause of a flaky finding, for messages.

@@ -32,6 +32,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// How firmly the manual page promises a clause.
 enum class ClauseLevel {
   kMust,          // the page promises it
   kShould,        // the page recommends it, or promises it vaguely
@@ -39,6 +40,7 @@ enum class ClauseLevel {
 };
 [[nodiscard]] std::string_view ClauseLevelName(ClauseLevel level);
 
+// One promise about libcmap, with its place in the manual pages.
 struct Clause {
   std::string id;
   std::string page;   // "cmap_dispatch(3)"; "corosync/cmap.h"; empty for undocumented
@@ -53,6 +55,7 @@ struct Clause {
   std::string not_judged;              // the reason
 };
 
+// The list of all clauses.
 class ClauseRegister {
  public:
   [[nodiscard]] static const ClauseRegister& Get();

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// Selects clauses by a glob of their ids.
 class ClauseFilter {
  public:
   explicit ClauseFilter(std::string_view glob);

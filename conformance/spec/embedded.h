@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// A file that is compiled into the program.
 struct EmbeddedText {
   std::string_view name;  // of the file, without its directory
   std::string_view text;
@@ -26,8 +27,7 @@ using EmbeddedTexts = std::span<const EmbeddedText>;
   return text.substr(2, text.find('\n') - 2);
 }
 
-// Returns the result of reading such a text. An error in it is a defect of cmapsim, and ends the
-// program.
+// Unwraps the result of parsing a compiled-in text. An error is a defect of cmapsim, and aborts.
 template <typename T>
 [[nodiscard]] T Embedded(ErrorOr<T> read) {
   if (read) return std::move(*read);

@@ -1,4 +1,5 @@
-// The error codes that stand for errnos. The table is in docs/reference/check.md.
+// Which CS_ERR codes a library may return after a call of the C library has failed with an errno.
+// Such a code *stands for* the errno. The table is in docs/reference/check.md.
 //
 //   StandsFor("CS_ERR_ACCESS", EPERM)    // true
 #pragma once
@@ -10,6 +11,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// An errno, and one code that stands for it.
 struct CodeOfErrno {
   int number;
   std::string_view code;
@@ -43,6 +45,7 @@ inline constexpr int kCausesOfDispatchErrors[] = {EINVAL,  EACCES, ENOMEM, ENOSY
   });
 }
 
+// Tells whether any code stands for the errno.
 [[nodiscard]] inline bool HasCode(int number) {
   return std::ranges::count(kCodesOfErrnos, number, &CodeOfErrno::number) > 0;
 }

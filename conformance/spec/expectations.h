@@ -67,6 +67,7 @@ struct TestedVersions {
 // What `after` may name besides functions.
 inline constexpr std::string_view kWrongResult = "wrong result";
 
+// One entry of the file: outcomes that are accepted for a clause in a situation, and why.
 struct Expectation {
   std::string clause;
   Situation situation;
@@ -100,6 +101,7 @@ struct Expectation {
   [[nodiscard]] bool IsMendedIn(const TestedVersions& build) const;
 };
 
+// A whole file of expectations: the entries, and what it says about the target.
 struct Expectations {
   std::string target;
   bool compatible = true;
@@ -131,11 +133,12 @@ struct Expectations {
   std::unordered_map<size_t, std::vector<size_t>> by_clause_;  // by its hash: indexes into list_
 };
 
-// An error names the file, line and column. Clauses must exist in the register.
+// Parses a file. An error names the file, line and column. Clauses must exist in the register.
 [[nodiscard]] ErrorOr<Expectations> LoadExpectations(std::string_view text,
                                                      std::string_view file_name);
 // The known behaviour of corosync 3.1 (fixtures/expectations/corosync.yaml, compiled in).
 [[nodiscard]] const Expectations& CorosyncExpectations();
+// The text of fixtures/expectations/corosync.yaml, as it is compiled in.
 [[nodiscard]] std::string_view CorosyncExpectationsText();
 
 }  // namespace spec

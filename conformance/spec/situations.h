@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// A constant for each situation of situations.inc.
 enum class SituationId : uint8_t {
 #define CMAPSIM_SITUATION(constant, id, parameter, clauses, sentence) constant,
 #define CMAPSIM_DEPARTURE CMAPSIM_SITUATION
@@ -44,6 +45,7 @@ enum class SituationParameter : uint8_t {
   kFailedCall,
 };
 
+// The definition of one situation in situations.inc.
 struct SituationRow {
   SituationId situation;
   std::string_view id;
@@ -60,14 +62,15 @@ struct SituationRow {
   }
 };
 
-// "FUNCTION", "MODE", ...; empty: none.
+// Returns the placeholder for this kind of parameter in messages: "FUNCTION", "MODE"; or nothing.
 [[nodiscard]] std::string_view ParameterForm(SituationParameter parameter);
 
-// The rows keep the order of the table.
+// Returns all rows of situations.inc, in its order.
 [[nodiscard]] std::span<const SituationRow> SituationTable();
 // Null if no situation has this id.
 [[nodiscard]] const SituationRow* FindSituationRow(std::string_view id);
 
+// A situation's id, with its parameter if it has one.
 class Situation {
  public:
   // NOLINTNEXTLINE(google-explicit-constructor): the constants are situations.

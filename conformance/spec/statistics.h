@@ -14,7 +14,7 @@
 namespace cmapsim {
 inline namespace spec {
 
-// The page's list that has the statistic.
+// The list of cmap_keys(7) that has a statistic.
 enum class StatisticGroup : uint8_t {
   kTotem,        // stats.srp.NAME
   kLink,         // stats.knet.nodeX.linkY.NAME
@@ -22,6 +22,7 @@ enum class StatisticGroup : uint8_t {
   kConnection,   // stats.ipcs.ID.NAME
 };
 
+// One statistic: its list, the last part of its key, and the type of its value.
 struct Statistic {
   StatisticGroup group;
   std::string_view name;
@@ -30,7 +31,7 @@ struct Statistic {
 
 // Returns all statistics that the page lists and a client can ask for.
 [[nodiscard]] std::span<const Statistic> Statistics();
-// Null: the page does not list the key.
+// Returns the statistic that a whole key names. Null: the manual page does not list it.
 [[nodiscard]] const Statistic* FindStatistic(std::string_view key);
 
 // Returns the text with which the keys of a list begin.

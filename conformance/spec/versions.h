@@ -22,7 +22,8 @@ inline namespace spec {
 [[nodiscard]] std::string_view BareVersion(std::string_view version);
 // Tells whether the text is one version, or a range whose first end is not later than its last.
 [[nodiscard]] bool AreVersions(std::string_view text);
-// `build` may have a suffix: "3.1.7-1+deb12u2" is a build of 3.1.7, and 3.1.70 is not.
+// Tells whether `build` is one of the versions, or lies in one of the ranges. It may have a suffix:
+// "3.1.7-1+deb12u2" is a build of 3.1.7, and 3.1.70 is not.
 [[nodiscard]] bool IncludesVersion(const std::vector<std::string>& versions,
                                    std::string_view build);
 // Tells whether `build` is `version` or a later one. False for an unknown (empty) build.

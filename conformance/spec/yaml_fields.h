@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace spec {
 
+// Reads the fields of one YAML map, and remembers the first mistake.
 class FieldReader {
  public:
   FieldReader(const YamlNode& map, std::string_view file_name);

@@ -1,5 +1,5 @@
-// Enumerates the cases of a small plan: one for each fault of the contract at each place of one
-// step. No random number is used, so every seed has the same cases.
+// Enumerates the cases of small plans: one for each fault that the judge covers (contract.h), at
+// each fault point of one step. No random number is used, so every seed has the same cases.
 //
 //   const Enumeration cases(property.small_plans(options), options);
 //   cases.size()          // 412
@@ -27,12 +27,14 @@ enum class Coverage : uint8_t {
   kAll,       // each place gets each errno and each error code
 };
 
+// A short plan, and the step of it into which faults are injected systematically.
 struct SmallPlan {
   Plan plan;
   size_t step = 0;  // the place of the step into which faults are injected
   Coverage coverage = Coverage::kAll;
 };
 
+// The numbered list of all cases that some small plans give.
 class Enumeration {
  public:
   // The options must have a rehearsal.

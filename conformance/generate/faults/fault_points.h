@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace generate {
 namespace suite {
 
-// The rehearsals of the plan up to the step, and with it.
+// The fault points of one step, given by two rehearsals: of the plan before the step, and with it.
 struct StepPoints {
   Rehearsal before;
   Rehearsal after;
@@ -29,16 +29,17 @@ struct StepPoints {
 [[nodiscard]] std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
                                                      const GenerateOptions& options);
 
-// Both are empty if the step has no point for such a fault.
+// The faults or the signal to inject into a step. Both are empty if it has no fitting fault point.
 struct ChosenFaults {
   std::vector<Fault> faults;
   std::optional<Nanos> signal_after_ns;  // from the step's beginning, so that it comes in a wait
 };
 
+// Generates faults of the kind that `aim` asks for, at fault points of the aim's step.
 [[nodiscard]] ChosenFaults ChooseFault(Script& script, const Plan& plan, const Aim& aim,
                                        const StepPoints& points);
 
-// Returns each error that the service can answer. Those of the pages' common list come first.
+// Returns each error that the service can answer. Those common to the manual pages come first.
 [[nodiscard]] const std::vector<int32_t>& AllAnswers();
 
 }  // namespace suite

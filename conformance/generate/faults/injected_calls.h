@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace generate {
 
+// What a call of the C library does. That decides which faults it gets.
 enum class CallKind : uint8_t {
   kWaits,
   kReceives,
@@ -28,6 +29,7 @@ enum class CallKind : uint8_t {
   kOther,
 };
 
+// A function of the C library into which faults are injected.
 struct InjectedCall {
   LibcCall call;
   CallKind kind;
@@ -35,16 +37,16 @@ struct InjectedCall {
   [[nodiscard]] bool MayWait() const { return kind <= CallKind::kSleeps; }
 };
 
-// The rows of one kind are adjacent.
+// Returns all functions into which faults are injected. Those of one kind are adjacent.
 [[nodiscard]] std::span<const InjectedCall> InjectedCalls();
 
 // Returns the errnos that the call's manual page names, and that it can have at any time.
 [[nodiscard]] std::vector<int> UsualErrnosOf(const InjectedCall& row,
                                              const GenerateOptions& options);
 
-// Also returns the page's errnos that stand for an error code, and those that seccomp and SELinux
-// can give any system call. A call that waits or receives gets a cause of each code of
-// cmap_dispatch(3).
+// Returns UsualErrnosOf, the errnos of the call's manual page that stand for a CS_ERR code, and
+// those that seccomp and SELinux can give any system call. A call that waits or receives also gets
+// an errno for each code of cmap_dispatch(3).
 [[nodiscard]] std::vector<int> EveryErrnoOf(const InjectedCall& row,
                                             const GenerateOptions& options);
 

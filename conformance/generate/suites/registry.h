@@ -1,4 +1,5 @@
-// Functions by which the files of the suite add their properties.
+// Functions that append properties (generators of plans, suite.h) to the list of AllProperties.
+// The comment on each says what its properties test.
 //
 //   void AddPendingSituations(std::vector<Property>& out) {
 //     AddForEachMode(out, "nothing-tracked", "sentence", {clauses}, &NothingTracked);
@@ -36,6 +37,7 @@ struct ModeClauses {
   Clauses in_all = {};  // also exercised in ALL
 };
 
+// Adds four properties "dispatch/MODE/name". `write` writes their plans, which exercise `in_each`.
 void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
                     const Clauses& in_each, void (*write)(Script&), const ModeClauses& modes = {});
 
@@ -65,34 +67,56 @@ class PropertyAdder {
   bool real_time_;
 };
 
-// The files of the suite define these functions. AllProperties calls them.
+// Each function with each parameter at its limits.
 void AddBoundaryProperties(std::vector<Property>& out);
+// Dispatches with no, one or many events pending, and with events that come later.
 void AddPendingSituations(std::vector<Property>& out);
+// Dispatches with deleted trackers, several trackers, and several connections.
 void AddTrackerSituations(std::vector<Property>& out);
+// Dispatches whose callbacks call libcmap.
 void AddCallbackSituations(std::vector<Property>& out);
+// Dispatches while the service is killed, stopped or restarted.
 void AddServiceSituations(std::vector<Property>& out);
+// Dispatches with delayed replies, events and connections.
 void AddDelaySituations(std::vector<Property>& out);
+// Dispatches into which errnos, signals and other faults are injected.
 void AddErrorSituations(std::vector<Property>& out);
+// Dispatches with very many or very large events pending.
 void AddBacklogSituations(std::vector<Property>& out);
+// Dispatches with an invalid type or handle.
 void AddInvalidSituations(std::vector<Property>& out);
+// cmap_initialize, cmap_finalize and cmap_fd_get.
 void AddLifecycleProperties(std::vector<Property>& out);
+// Each function with finalized handles, and with handles that were never issued.
 void AddHandleProperties(std::vector<Property>& out);
+// New handles that take an old handle's place in a table, while something of the old is pending.
 void AddReusedSlotProperties(std::vector<Property>& out);
+// More pending events than a connection's ring buffer or socket holds.
 void AddFullRingProperties(std::vector<Property>& out);
 void AddTrackingProperties(std::vector<Property>& out);
 void AddValueProperties(std::vector<Property>& out);
+// Plans that each test all parts of a clause (judge/parts.h), such as each pair of types.
 void AddPartProperties(std::vector<Property>& out);
+// The typed functions, such as cmap_set_uint8 and cmap_get_string.
 void AddTypedProperties(std::vector<Property>& out);
 void AddIterationProperties(std::vector<Property>& out);
+// cmap_initialize_map with each map, and with unknown maps.
 void AddMapProperties(std::vector<Property>& out);
 void AddStatisticsProperties(std::vector<Property>& out);
+// Many connections, which must not affect each other.
 void AddConnectionProperties(std::vector<Property>& out);
+// Random sequences of any operations on any number of connections.
 void AddAnythingProperties(std::vector<Property>& out);
 void AddThreadProperties(std::vector<Property>& out);
+// Each request with each error reply of the service, and with delays, signals and errnos.
 void AddAnswerProperties(std::vector<Property>& out);
+// Calls of one or several threads with faults in between, whose effects only later results show.
 void AddFaultProperties(std::vector<Property>& out);
+// Operations that are repeated until counters wrap and tables fill up.
 void AddLongProperties(std::vector<Property>& out);
+// Legal but unusual clients, such as those that fork or have high descriptor numbers.
 void AddRudeProperties(std::vector<Property>& out);
+// Clients that make no call for minutes or days.
 void AddQuietProperties(std::vector<Property>& out);
 
 // Returns a request of each kind, on a connection to the ordinary map. They change no key that

@@ -27,13 +27,14 @@
 namespace cmapsim {
 inline namespace judge {
 
+// An event that a tracker missed, got twice, or got out of order.
 struct WrongDelivery {
   std::string kind;  // "event lost", "event doubled", "events disordered"
   std::string detail;
 };
 
-// `waiting`: a connection on which a dispatch waits for ever. Events that it was not told of are
-// lost, although no later dispatch found the queue empty.
+// Returns the events that `run` delivered wrongly. `waiting`: a connection on which a dispatch
+// waits for ever. Its undelivered events are lost, although no later dispatch found it empty.
 [[nodiscard]] std::vector<WrongDelivery> CompareDeliveries(const PlanSteps& steps,
                                                            std::span<const Fault> faults,
                                                            const RunRecord& baseline,

@@ -39,6 +39,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// One wrong behaviour of the library in a run with faults.
 struct RunFinding {
   std::string kind;      // as above
   std::string function;  // "cmap_dispatch ONE": the call that showed it, or had the fault

@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// The parsed trace of one run.
 struct RunRecord {
   std::vector<TraceEvent> events;  // events of the API level; the last one is the ending
   EndingKind ending = EndingKind::kFinished;
@@ -35,7 +36,7 @@ struct RunRecord {
   }
 };
 
-// Returns nothing if the text is not a complete trace.
+// Parses a trace. Returns nothing if the text is not a complete trace.
 [[nodiscard]] std::optional<RunRecord> ReadRun(std::string_view trace);
 
 }  // namespace judge

@@ -28,8 +28,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// The history must have an ending, and no misfits. Lines before `from` are followed, but give no
-// observations.
+// Checks the history for linearizability, and adds the observations of its lines from `from` on.
+// The history must have an ending, and each of its lines must fit the plan.
 void JudgeHistory(Observations& observations, History& history, int32_t from, bool live);
 
 }  // namespace judge

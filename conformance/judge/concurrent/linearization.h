@@ -1,5 +1,6 @@
-// A *world* is a state that a history may have led to: the service's map, the connections and
-// trackers, and the pending notifications. It has only what the pages promise.
+// The model of CMAP for the linearizability check. A *world* here is the state after one possible
+// order of a history's operations: the service's map, the connections and trackers, and the pending
+// notifications. It has only what the manual pages promise.
 //
 //   Linearization world(plan);
 //   if (!world.Apply(set)) ...        // this world cannot give the set's result
@@ -21,6 +22,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// One world: the state of CMAP after one possible order of the operations so far.
 class Linearization {
  public:
   explicit Linearization(const Plan& plan) : map_(plan, /*live=*/false) {}

@@ -32,6 +32,7 @@ inline namespace judge {
 
 inline constexpr int64_t kWorkLimit = 20'000;
 
+// Follows calls and returns, and keeps each state of `Model` that some order of them can explain.
 template <typename Model>
 class Linearizer {
  public:

@@ -15,7 +15,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// Completes a history that has its plan, and no misfits.
+// Fills in each operation's connection, tracker and excuse, and the other members that history.h
+// leaves to it. The history must have its plan, and each of its lines must fit that plan.
 void RelateOperations(History& history);
 
 // Tells whether the fault only delays calls, so that none fails.

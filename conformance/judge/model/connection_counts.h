@@ -1,4 +1,4 @@
-// How far the daemon's counts of connections must have moved since they were last read.
+// Checks the daemon's statistics of open and closed connections.
 //
 //   counts.Read(key, /*number=*/3, {.open = 1, .closed = 0});
 #pragma once
@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Remembers the last reading of each count, and tells how far it has moved and should have moved.
 class ConnectionCounts {
  public:
   // Of the plan's client.

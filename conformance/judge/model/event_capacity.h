@@ -17,6 +17,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Adds up the space that a connection's pending events take.
 class EventCapacity {
  public:
   // Linux charges a socket for the memory that a datagram takes. It rounds the first 16 KiB up to a

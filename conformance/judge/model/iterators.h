@@ -23,6 +23,7 @@ inline namespace judge {
 
 struct Connection;
 
+// What the judge knows of one iterator that cmap_iter_init has made.
 struct Iterator {
   int32_t slot = -1;
   const Connection* connection = nullptr;
@@ -40,6 +41,7 @@ struct Iterator {
   std::optional<std::string> on = {};  // the key that it returned last
 };
 
+// All iterators of a run.
 class Iterators {
  public:
   void Add(Iterator iterator) { list_.push_back(std::move(iterator)); }

@@ -46,9 +46,11 @@ struct HeldValue {
 
 // Limits of key names in cmap_set(3).
 inline constexpr size_t kLongestKey = 255;  // CMAP_KEYNAME_MAXLEN
+// Tells whether cmap_set(3) allows a key name of this length.
 [[nodiscard]] bool KeyLengthFits(std::string_view key);
 // Tells whether the name has the least or the greatest allowed length.
 [[nodiscard]] bool IsAtLimitOfLength(std::string_view key);
+// Tells whether the name has only characters that cmap_set(3) allows.
 [[nodiscard]] bool KeyCharactersFit(std::string_view key);
 
 // Returns the text that the trace must show in "value" after a successful cmap_get.
@@ -104,6 +106,7 @@ struct TrackedKeys {
   auto operator<=>(const TrackedKeys&) const = default;
 };
 
+// The keys and values that the map must have at one point of a run, as far as they are known.
 class MapModel {
  public:
   enum class Presence : uint8_t { kAbsent, kPresent, kUnknown };

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Follows a trace, and knows whether the service is running, stopped or dead.
 class ServiceModel {
  public:
   // A real daemon takes up to `slack_ns` longer to come back than a fault says.

@@ -1,6 +1,6 @@
-// What a walk assumes where a fault leaves something open: whether a failed change took effect, or
-// whether a delayed request came before a step of others. A run is right if some assumptions
-// explain it.
+// What the judge assumes in one walk through a trace, where a fault leaves something open: whether
+// a failed change took effect, or whether a delayed request came before a step of others. A run is
+// right if some assumptions explain it.
 //
 //   Assumptions assumed;
 //   do {
@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Enumerates all combinations of such assumptions by backtracking, one for each walk.
 class Assumptions {
  public:
   // Returns a number below `count`. In the first walk it is always 0.

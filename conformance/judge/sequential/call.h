@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// One call with the circumstances that the rules need. Its observations are made through it.
 struct Call : StepObserver {
   Call(Observations& observations, Operation& of, Nanos at_ns)
       : StepObserver(observations, of),

@@ -17,15 +17,18 @@
 namespace cmapsim {
 inline namespace judge {
 
+// The arguments of one call of a tracker's callback, as the trace shows them.
 struct Callback {
   int32_t slot = kNone;  // of the tracker that user_data names; kNone: none
   std::string_view handle, track, event, key, new_text, old_text;
 };
+// Reads the arguments from a callback's line of the trace.
 [[nodiscard]] Callback ReadCallback(const RunState& state, const TraceEvent& event);
 
 // Tells whether the callback's arguments fit this change exactly.
 [[nodiscard]] bool TellsOf(const Callback& cb, const KeyChange& change);
 
+// The explanation of a callback: the pending event that it reports, or another likely cause.
 struct Match {
   enum class Kind {
     kEvent,            // a pending event
@@ -50,6 +53,7 @@ struct Match {
 // Tells whether the callback repeats the connection's last one, and fits no pending event.
 [[nodiscard]] bool RepeatsLast(const RunState& state, const Connection& c, const Callback& cb);
 
+// Finds the best explanation of a callback that ran on this connection.
 [[nodiscard]] Match MatchCallback(RunState& state, const Connection& c, const Callback& cb,
                                   Nanos now_ns);
 

@@ -1,4 +1,5 @@
-// Knows which trackers must be told of a change, and which events are pending on each connection.
+// The judge's model of events: which trackers must get a callback for a change, and which events
+// are pending on each connection.
 //
 //   Delivery delivery(plan, live, service, trackers);
 //   delivery.Tell(change, now_ns, caused_in);       // an event for each tracker of the key
@@ -33,12 +34,14 @@ inline constexpr int32_t kNone = -1;
 
 struct Tracker;
 
+// One change of a key in a run, with the step that made it.
 struct MapChange : KeyChange {
   std::string name;  // the key
   int32_t step = kNone;
   bool ordered = true;  // false: its place among the other changes is uncertain
 };
 
+// The notification of one tracker about one change, and whether it was dispatched.
 struct Event {
   enum class State {
     kWaiting,
@@ -63,6 +66,7 @@ struct Event {
   }
 };
 
+// What the judge knows of one connection of the client, with its queue of events.
 struct Connection {
   int32_t slot = kNone;
   std::string_view name;  // h1; views point into the trace
@@ -89,6 +93,7 @@ struct Connection {
   bool flooded_ = false;  // so much is pending that the daemon may hold events back (live only)
 };
 
+// What the judge knows of one tracker that cmap_track_add has made.
 struct Tracker : TrackedKeys {
   enum class State {
     kLive,
@@ -117,6 +122,7 @@ struct Pending {
 // Returns the situation that stale events cause for a dispatch.
 [[nodiscard]] SituationId StaleEventSituation(const Pending& pending);
 
+// Holds all changes and events of a run, and keeps each connection's queue up to date.
 class Delivery {
  public:
   // All arguments must outlive this object.

@@ -23,6 +23,7 @@
 namespace cmapsim {
 inline namespace judge {
 
+// Collects the calls that skipped due events, and reports the broken clauses at the end of the run.
 class LostEvents {
  public:
   explicit LostEvents(const Delivery& delivery) : delivery_(delivery) {}

@@ -2,6 +2,9 @@
 //
 //   JudgeGet(state, call);               // the call has returned, and has left state.calls
 //   JudgeBlockedDispatch(state, call);   // the run ended in it, as a deadlock or a stall
+//
+// Each Judge function compares what happened with the judge's model in `state`, adds observations
+// that conform or depart, and updates the model.
 #pragma once
 
 #include <cstdint>
@@ -17,28 +20,32 @@ inline namespace judge {
 
 // judge_connection.cc: connections, their contexts and descriptors.
 void JudgeInitialize(RunState& state, const Call& call);
-// After a failed cmap_initialize or cmap_finalize it is unknown which handle the slot holds.
+// Marks the handle in a connection's slot as unknown, after a failed initialize or finalize.
 void ForgetSlot(RunState& state, int32_t slot);
 void JudgeFinalize(RunState& state, const Call& call);
 void JudgeFdGet(RunState& state, const Call& call);
+// Judges a cmap_context_set or cmap_context_get.
 void JudgeContext(RunState& state, const Call& call);
+// Judges whether a poll found the connection's descriptor ready when it had to be.
 void JudgePoll(RunState& state, const Call& call);
+// Judges a poll of the connection's descriptor that never returned.
 void JudgeBlockedPoll(RunState& state, const Call& call);
 
 // judge_dispatch.cc: how many callbacks each type runs, its result, and whether it may block.
 void JudgeDispatch(RunState& state, const Call& call);
+// Judges a dispatch that never returned.
 void JudgeBlockedDispatch(RunState& state, const Call& call);
 
 // judge_callback.cc: whether a callback may run at all, and each of its arguments.
 void JudgeCallback(RunState& state, Call& call, const TraceEvent& event);
-// The pages do not say whether trackers of NULL are told of changes. Returns the situation in which
-// the outcome is recorded.
+// Returns the situation under which it is recorded whether a tracker of the key NULL gets events.
+// The manual pages leave that open.
 [[nodiscard]] SituationId NullKeySituation(const Tracker& t);
 
 // judge_tracking.cc: cmap_track_add, cmap_track_delete.
 void JudgeTrackAdd(RunState& state, const Call& call);
 void JudgeTrackDelete(RunState& state, const Call& call);
-// The call has failed, but the service may have added or deleted the tracker.
+// Marks the tracker as uncertain: the call failed, but the service may have added or deleted it.
 void DoubtTracking(RunState& state, const Call& call);
 
 // judge_map.cc: cmap_set, cmap_delete, cmap_inc, cmap_dec, cmap_get.
@@ -51,18 +58,21 @@ void JudgeAbsentKey(const Call& call);
 void JudgeIterInit(RunState& state, const Call& call);
 void JudgeIterNext(RunState& state, const Call& call);
 void JudgeIterFinalize(RunState& state, const Call& call);
-// The call has failed, but the service may have moved or finalized the iterator.
+// Marks the iterator as uncertain: the call failed, but the service may have moved or finalized it.
 void DoubtIteration(RunState& state, const Call& call);
 
 // judge_other_map.cc: calls on the map of statistics.
 void JudgeOtherMap(RunState& state, const Call& call);
+// Judges a callback of a tracker of statistics.
 void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const TraceEvent& event);
+// Reports the callbacks for statistics that a successful dispatch ALL should have run and did not.
 void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call);
 
-// judge_ending.cc. Returns false if the ending does not fit the trace before it.
+// judge_ending.cc. Judges how the run ended, such as by a crash or in a call that never returned.
+// Returns false if the ending does not fit the trace before it.
 [[nodiscard]] bool JudgeEnding(RunState& state, const History& history, const Operation* last_call);
 
-// judge_leftovers.cc
+// judge_leftovers.cc. Judges the descriptors, files and memory left after all was finalized.
 void JudgeLeftovers(RunState& state, const History& history, std::string_view trace);
 
 // judge_faults.cc. Judges an error that a fault explains, and applies what the call may have done.
@@ -71,14 +81,14 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
 
 // --- asynchronous.cc: steps of the peer and the service that are in flight, in live runs
 
-// The client reached a step with `after`.
+// Notes that a step with `after` is in flight, because the client has reached it.
 void BeginUnderWay(RunState& state, const Step& step);
-// The step's "@" line came, so the step is complete. Returns whether its change had been committed
-// before.
+// Completes a step in flight at its "@" line, and applies its change of a key to the model. Returns
+// false if the caller must apply the step: it was not in flight, or it is one of the service.
 bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns);
-// If the callback reports the change of a step in flight, commits that change.
+// If the callback reports the change of a step in flight, applies it to the model and returns true.
 bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns);
-// `step` changes a key. If a step in flight changes the same key, the order of the two is unknown.
+// Marks the key that `step` changes as doubtful if a step in flight changes it too.
 void NoteRace(RunState& state, const Step& step);
 
 // --- judge_calls.cc: what several pages have in common
@@ -88,8 +98,8 @@ inline constexpr int32_t kStatistics = 1;
 
 // Returns the situation for the kind of invalid handle that the call got.
 [[nodiscard]] SituationId InvalidHandleSituation(const Call& call);
-// libqb 2.0.6 does not check a handle whose upper 32 bits are all ones. It uses the entry that the
-// lower 32 bits name.
+// Tells whether this is an invalid handle that libqb 2.0.6 does not check: one whose upper 32 bits
+// are all ones. libqb then uses the entry that the lower 32 bits name.
 [[nodiscard]] bool IsUnchecked(const std::optional<uint64_t>& raw);
 
 // Judges the result of a call whose handle belongs to no live connection.

@@ -40,6 +40,7 @@ struct PendingStep {
   bool committed = false;
 };
 
+// The judge's model of a run at the current line, and its observations so far.
 struct RunState {
   RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions& options,
            Assumptions& assumed);

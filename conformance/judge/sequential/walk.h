@@ -15,7 +15,8 @@
 namespace cmapsim {
 inline namespace judge {
 
-// The model knows neither input nor a cmap_get that misstates the size of its buffer.
+// Tells whether the judge's model covers the step. It covers all but input, and a cmap_get that
+// misstates the size of its buffer.
 [[nodiscard]] bool IsModelled(const Step& step);
 
 // Tells whether the plan has one task, or joins each other task as soon as it has started it.
@@ -24,6 +25,7 @@ inline namespace judge {
 // Tells whether the plan has one caller at a time, and only steps that the model follows.
 [[nodiscard]] bool WalkFollows(const Plan& plan);
 
+// The sequential judge: one pass over a history, line by line.
 class Walk {
  public:
   // It adds to the hits of the history what only its model knows, such as a dead service.

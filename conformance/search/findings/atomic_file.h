@@ -16,12 +16,13 @@ inline namespace search {
 
 [[nodiscard]] ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text);
 
-// The descriptor, 0 to 2, that has this file open, as for /dev/stdout. -1: none has.
+// Returns the descriptor, 0 to 2, that has this file open, as for /dev/stdout. -1: none has.
 [[nodiscard]] int StandardStreamAt(const std::string& path);
 
-// A command goes on after a failed write, to save what it can. These keep the first such error for
-// its exit status. NoteUnwritten returns `error`.
+// Remembers the first failed write of the process for its exit status, and returns `error`. A
+// command goes on after such a failure, to save what it can.
 std::string NoteUnwritten(const std::string& error);
+// Returns the first error that NoteUnwritten got. Empty: there was none.
 [[nodiscard]] std::string FirstUnwritten();
 
 }  // namespace search

@@ -18,9 +18,9 @@
 namespace cmapsim {
 inline namespace search {
 
-// The comment at the top of the program says what it shows: `shows`. The error says what the plan
-// needs that a program cannot do. `file` is where the program will be, for the command in the
-// comment that compiles it and links `library`, by default the machine's.
+// Returns the program's source, or an error that says what the plan needs and a program cannot do.
+// The program's top comment has the text `shows`, and a command that compiles it as `file` and
+// links `library`, by default the machine's.
 [[nodiscard]] ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
                                                   const std::string& file = "finding.c",
                                                   const std::string& library = {});

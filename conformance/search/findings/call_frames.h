@@ -21,6 +21,7 @@ inline constexpr size_t kFirstOfService = 2;
 inline constexpr std::array<std::string_view, 8> kSystemLibraries = {
     "libc.so",     "libpthread.so", "ld-linux",   "libstdc++.so",
     "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
+// Tells whether the file is part of the C or C++ runtime, or of a sanitizer (kSystemLibraries).
 [[nodiscard]] bool IsSystemLibrary(std::string_view file_name);
 
 // A function's name without its parameters, and without what depends on the build:
@@ -49,8 +50,8 @@ struct CallStack {
   [[nodiscard]] std::string Function() const;
 };
 
-// "print_key at client.c:19", "print_key (client+0x11a9)" or "client+0x11a9". Empty: the stack has
-// no own frame.
+// Formats the innermost frame of the program's own code: "print_key at client.c:19", "print_key
+// (client+0x11a9)" or "client+0x11a9". Empty: the stack has no such frame.
 [[nodiscard]] std::string PlaceOf(const CallStack& stack);
 // A line for each of the innermost frames, and one for the advice.
 [[nodiscard]] std::vector<std::string> LinesOf(const CallStack& stack);

@@ -1,5 +1,5 @@
-// What all searches tell of a defect: checks, sweeps of libraries, programs and clusters. Each adds
-// the run that shows it to a Finding, and chooses the layout of its files.
+// The record of a defect, and the files that describe it. All searches share it: checks, and sweeps
+// of libraries, programs and clusters. Each adds its own example run, and lays out its own files.
 //
 //   Finding& finding = found["crash: cmap_get"];
 //   if (finding.AddRuns(1, plan.steps.size())) finding.detail = "SIGSEGV";     // the smallest run
@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace search {
 
+// One defect that a search has found, in one run or in many.
 struct Finding {
   std::string id = {};      // the same defect has the same id on every machine
   std::string detail = {};  // what the example shows
@@ -34,6 +35,7 @@ struct Finding {
   bool AddRuns(int64_t more, size_t their_rank);
 };
 
+// An entry that says why findings with a matching id do not count.
 struct KnownFinding {
   Glob id;
   std::string reason;
@@ -49,7 +51,8 @@ struct KnownFindings {
   void AddId(std::string_view id, std::string reason);
 };
 
-// Keeps letters, digits, dots and underscores. Each run of other characters becomes one "-".
+// Makes a file name of the text. Keeps letters, digits, dots and underscores, and turns each run of
+// other characters into one "-".
 [[nodiscard]] std::string FileNameOf(std::string_view text);
 
 // Gives each text of a search a name of its own: that of FileNameOf, and a hash of the text if
@@ -62,10 +65,11 @@ class FileNames {
   std::map<std::string, std::string> texts_;  // by name
 };
 
-// Makes a comment of each line, for the head of a plan.
+// Turns each line into a "#" comment, for the head of a plan's file.
 [[nodiscard]] std::string Commented(std::string_view text);
-// Returns one comment "# label: text" for each fact that has a text, even of several lines.
+// Pairs of a label and a text that describe a finding.
 using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
+// Returns one comment "# label: text" for each fact that has a text, even of several lines.
 [[nodiscard]] std::string FindingHead(const FindingFacts& facts);
 
 // Leaves out lines in the middle of a text of more than `most` bytes, and says which.

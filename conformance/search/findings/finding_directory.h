@@ -26,7 +26,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// A clause that a property breaks. The clause is its id.
+// A finding of a check: a clause that a case of a property breaks. Its id is that of the clause.
 struct CaseFinding : Finding {
   CaseFinding(std::string by, Failing shown)
       : Finding{std::string(shown.seen.clause), Describe(shown.seen)},
@@ -37,6 +37,7 @@ struct CaseFinding : Finding {
   Failing failing;
 };
 
+// Writes the plans of one target's findings into the directory.
 class FindingDirectory {
  public:
   FindingDirectory(std::string directory, const TargetInfo& target, uint64_t seed)
@@ -60,8 +61,8 @@ class FindingDirectory {
 [[nodiscard]] ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,
                                         std::string_view text);
 
-// "cmapsim-findings/641b48ef71de-seed-1". The name has the library's hash and the seed, so that
-// checks of other builds keep their findings.
+// Returns a path like "cmapsim-findings/641b48ef71de-seed-1". It has the library's hash and the
+// seed, so that checks of other builds keep their findings.
 [[nodiscard]] std::string FindingDirectoryOf(const std::string& directory,
                                              const std::string& library_sha256, uint64_t seed);
 
@@ -69,7 +70,8 @@ class FindingDirectory {
 // directory without an index, because no check made that directory.
 [[nodiscard]] ErrorOr<void> ClearFindings(const std::string& directory);
 
-// `head`: what was checked; `lines`: one for each finding. Without a finding nothing is written.
+// Writes the directory's index: `head`, which says what was checked, and a line for each finding.
+// Without a finding nothing is written.
 [[nodiscard]] ErrorOr<void> WriteFindingIndex(const std::string& directory, const std::string& head,
                                               const std::vector<std::string>& lines);
 

@@ -17,6 +17,7 @@
 namespace cmapsim {
 inline namespace search {
 
+// The smallest failing plan that shrinking has found, and the effort that it took.
 struct ShrunkPlan {
   Plan plan;
   int64_t tried = 0;      // plans that were run
@@ -24,8 +25,8 @@ struct ShrunkPlan {
   bool complete = false;  // no smaller plan fails; false: the time was up
 };
 
-// `shows` runs a plan and tells whether it still fails; for `plan` itself it must return true. No
-// plan runs after `deadline`.
+// Shrinks the plan. `shows` runs a plan and tells whether it still fails; for `plan` itself it must
+// return true. No plan runs after `deadline`.
 [[nodiscard]] ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
                                          std::chrono::steady_clock::time_point deadline);
 

@@ -22,11 +22,13 @@ inline namespace search {
 // Tells whether both break the same clause in the same way.
 [[nodiscard]] bool FailsInTheSameWay(const Observation& a, const Observation& b);
 
+// A finding whose plan is to be shrunk: the failing case, and the job that ran it.
 struct ToShrink {
   const SearchJob* job;
   const Failing* failing;  // in the job's tally
 };
 
+// A finding with its plan after shrinking.
 struct ShrunkFinding {
   ToShrink finding;
   ShrunkPlan plan;
@@ -34,12 +36,14 @@ struct ShrunkFinding {
   std::chrono::steady_clock::time_point deadline;  // its share of the time ends there
 };
 
+// The callbacks by which ShrinkFindings generates a finding's plan again, runs plans, and stops.
 struct Shrinking {
   std::function<rc::Shrinkable<Plan>(const ToShrink& finding)> generate;
   std::function<bool(const Plan& plan, const Observation& seen)> fails;  // runs the plan
   std::function<bool()> interrupted;
 };
 
+// Shrinks the plan of each finding, and passes each result to `done`.
 void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shrinking,
                     std::chrono::steady_clock::time_point deadline,
                     const std::function<void(const ShrunkFinding& shrunk)>& done);

@@ -1,5 +1,5 @@
-// The shrinker of all that a search keeps as text: plans, trials of programs, and plans of
-// clusters. It tries changes of a value, and keeps each one after which the finding still shows.
+// A generic shrinker for plans, trials of programs, and plans of clusters. It tries changes of a
+// value, and keeps each one after which the finding still shows.
 //
 //   Shrinker<Plan> shrinker(plan, &Crashes, &IsLate);
 //   shrinker.Remove([](Plan& p) { return &p.steps; });

@@ -32,13 +32,13 @@ struct Rerun {
   std::vector<Observation> failing;  // those that no expectation accepts
   bool costly = false;               // it took seconds
 };
-// An error means that the case could not be run.
+// Runs one case of a job again. An error means that the case could not be run.
 using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_index)>;
 
-// Findings of clauses that the user did not ask for are not repeated.
+// Runs the failing cases of the clauses that the user asked for again, and updates the tallies.
 [[nodiscard]] ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
                                            const ClauseFilter& asked);
-// For a check that cannot run more cases. Calls each finding flaky that had to be seen again.
+// Marks each finding as flaky that still had to be repeated, for a check that can run no more.
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 
 // Repeats the failing fixed cases that rest on time, up to three times.

@@ -15,8 +15,9 @@
 namespace cmapsim {
 inline namespace search {
 
-// `failing` and `situations` are those of the report. A failing result without a case, which is
-// derived or comes from a fixed case, joins the cause of its clause or gets one of its own.
+// Returns the causes, the likeliest first. `failing` and `situations` are those of the report. A
+// failing result without a case, which is derived or comes from a fixed case, joins the cause of
+// its clause or gets one of its own.
 [[nodiscard]] std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                                const std::vector<const Result*>& failing,
                                                const std::vector<SituationMet>& situations);

@@ -14,7 +14,8 @@
 namespace cmapsim {
 inline namespace search {
 
-// Empty: the glob selects neither an error code of cmap_dispatch nor the errno matrix.
+// Returns the summary of each dispatch mode. Empty: the glob selects neither an error code of
+// cmap_dispatch nor the errno matrix.
 [[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(
     const std::vector<SearchJob>& jobs, const FixedCases& fixed, std::string_view clause_glob,
     const ObservationJudge& observation_judge);

@@ -17,8 +17,8 @@ inline namespace search {
 [[nodiscard]] Judgement JudgementOf(const FixedCase& fixed,
                                     const ObservationJudge& observation_judge);
 
-// Sorted by clause in the register's order, then by situation id. Fixed cases without an
-// observation are left out.
+// Returns a summary of each situation in which a clause was judged, sorted by clause in the
+// register's order, then by situation id. Fixed cases without an observation are left out.
 [[nodiscard]] std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
                                                       const std::vector<FixedCase>& fixed,
                                                       const ObservationJudge& observation_judge,

@@ -24,7 +24,7 @@
 namespace cmapsim {
 inline namespace search {
 
-// Judges observations for one target.
+// Gives observations their verdicts, by the expectations and the version of one target.
 class ObservationJudge {
  public:
   // `real_time`: the target runs on the machine's clock, where a finding may rest on time alone.
@@ -84,13 +84,14 @@ struct ToRepeat {
   bool settled = false;  // the cases were repeated, and the verdicts are updated
 };
 
+// How many cases had one outcome in a situation, and whether it was a finding.
 struct OutcomeTally {
   std::string outcome;
   CaseCount cases = {};
   Verdict finding = Verdict::kPass;  // the worst verdict of its findings; kPass: it was never one
 };
 
-// What becomes a SituationMet.
+// The counts, verdicts and outcomes of one clause in one situation.
 struct SituationTally {
   Situation situation;
   CaseCount cases = {};
@@ -108,7 +109,7 @@ struct SituationTally {
   // `later` has cases that come after these.
   void Merge(const SituationTally& later);
 };
-// Adds the situation if it is new. A clause has few situations, so a linear search is enough.
+// Returns the situation's tally, and adds one if it is new. A clause has few to search through.
 SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>& tallies);
 
 // The cases in which one clause, in one situation, went wrong first. One defect breaks many
@@ -121,9 +122,10 @@ struct CauseTally {
   // Clauses that failed in these cases, this one among them, with the number of cases.
   std::map<std::string_view, int64_t> clauses = {};
 };
-// Causes keep the order in which they first occurred.
+// Adds the counts to the cause with the same clause and situation, or appends a new cause.
 void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes);
 
+// The sum of all observations of one clause.
 struct ClauseTally {
   // Without its clause, its property and its plan.
   Result result = {.verdict = Verdict::kSkipped, .compatible = Verdict::kSkipped};
@@ -139,7 +141,8 @@ struct ClauseTally {
 // The cases in which a dispatch returned a listed error code, by mode and code.
 using DispatchErrorTally = std::map<std::pair<int32_t, std::string_view>, CaseCount>;
 
-// The table of cmap_dispatch (conformance/spec/dispatch_errors.h).
+// Counts cases and keeps the worst verdicts of cmap_dispatch, for each mode and each kind of fault
+// or error code (conformance/spec/dispatch_errors.h).
 class DispatchTable {
  public:
   void Add(int64_t case_index, const Observation& seen, const Judgement& judgement);
@@ -158,6 +161,7 @@ class DispatchTable {
   std::map<std::pair<int32_t, size_t>, Cell> cells_;  // by mode and row
 };
 
+// The sum of the observations of consecutive cases of one property.
 class Tally {
  public:
   // `step` is the judged step of the plan, or null. Returns true for a finding that counts at once,
@@ -191,7 +195,7 @@ class Tally {
   CaseCount injected_;
 };
 
-// What was seen, in words.
+// Describes the observation in words, for reports.
 [[nodiscard]] std::string Describe(const Observation& seen);
 
 }  // namespace search

@@ -16,8 +16,8 @@
 namespace cmapsim {
 inline namespace spec {
 
-// The clause is needed because several plans have one sentence. Two plans of one clause may have it
-// too: then both are returned. Empty: no situation has this sentence.
+// Returns the clause's situations that have this sentence, if any. The clause is needed because
+// several plans have one sentence. If two plans of the clause have it, both are returned.
 [[nodiscard]] std::vector<Situation> SituationsOf(std::string_view clause,
                                                   std::string_view sentence);
 
