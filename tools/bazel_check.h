@@ -11,8 +11,9 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Shrinking ends when three quarters of the time have passed since `begin`. The rest is for
-// reports. An empty `service` becomes "sim", or "both" if an option is about a daemon.
+// Copies Bazel's seed, shard, filter and output paths into `options`. Shrinking ends when three
+// quarters of the test's timeout have passed since `begin`; the rest is for reports. An empty
+// `service` becomes "sim", or "both" if an option is about a daemon.
 void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
              CheckOptions& options);
 

@@ -22,6 +22,7 @@ inline namespace tools {
 // Returns the value of an environment variable, or null if it is not set.
 using Variable = std::function<const char*(const char* name)>;
 
+// The settings that Bazel gives a test in its environment.
 struct BazelTest {
   std::optional<uint64_t> seed;   // TEST_RANDOM_SEED
   int32_t shard_index = 0;        // TEST_SHARD_INDEX
@@ -46,8 +47,8 @@ struct BazelTest {
 // Reads the variables of this process, and tells Bazel that it understands shards.
 [[nodiscard]] ErrorOr<BazelTest> BeginBazelTest();
 
-// For a test that has no use for --test_filter. It is no error, because Bazel gives one filter to
-// all tests of a command.
+// Prints a note if --test_filter is given to a test that has no use for it. It is no error, because
+// Bazel gives one filter to all tests of a command.
 void NoteUnusedFilter(const BazelTest& bazel);
 
 // Tells Bazel that the machine caused the test's failure, and why. Does nothing if Bazel names no

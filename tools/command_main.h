@@ -10,12 +10,12 @@
 namespace cmapsim {
 inline namespace tools {
 
-// As AddCommands of tools/commands/commands.h.
+// A function that adds the subcommands to `line`, like AddCommands in tools/commands/commands.h.
 using AddCommandsFn = std::vector<Command> (*)(CommandLine& line,
                                                const std::string& findings_directory,
                                                std::string_view word);
 
-// Returns the exit status.
+// Parses the arguments, runs the subcommand that they name, and returns the exit status.
 [[nodiscard]] int RunCommandLine(int argc, char** argv, AddCommandsFn add_commands);
 
 }  // namespace tools

@@ -17,6 +17,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// How long a worker may compute or sleep without an interposed call before it counts as hung.
 struct HangBounds {
   int64_t cpu_ms;
   int64_t asleep_looks;  // in a row
@@ -45,6 +46,7 @@ struct ProcessStatus {
   int64_t user_ms = 0;
   int64_t system_ms = 0;
 };
+// Reads the present status of a process from /proc.
 [[nodiscard]] ProcessStatus LookAt(pid_t pid);
 
 }  // namespace targets

@@ -16,7 +16,7 @@ inline constexpr std::string_view kInterrupted = "interrupted";
 inline std::atomic<bool> g_interrupted{false};
 static_assert(std::atomic<bool>::is_always_lock_free);
 
-// Returns true the first time.
+// Records that the user has interrupted the command. Returns true the first time.
 inline bool NoteInterruption() { return !g_interrupted.exchange(true); }
 [[nodiscard]] inline bool WasInterrupted() { return g_interrupted; }
 

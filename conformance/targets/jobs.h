@@ -39,6 +39,8 @@ inline void InThreads(size_t count, size_t jobs,
   for (std::thread& thread : threads) thread.join();
 }
 
+// Calls `work(job, index)` for each index below `count`, on `jobs` threads, and passes the results
+// to `take(index, value)` in the order of the indices.
 // `work` returns an ErrorOr. `take` gets its values, from one job at a time, until it returns
 // false. After an error or an exception no more work begins, but the values before it are taken.
 template <typename Work, typename Take>

@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// Runs the plan in the worker and returns its trace. Retries if a process is killed, as above.
 [[nodiscard]] ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker,
                                                         const TargetInfo& info, const Plan& plan,
                                                         TraceLevel level, uint32_t repeat);

@@ -38,7 +38,7 @@ inline namespace targets {
   return ShellWord(error ? path : whole.string());
 }
 
-// "--library=PATH", or "--driver=COMMAND".
+// The option that selects the target's client: "--library=PATH", or "--driver=COMMAND".
 [[nodiscard]] inline std::string OptionOf(const TargetInfo& target) {
   return target.is_driver ? "--driver=" + ShellWord(target.library)
                           : "--library=" + AbsoluteWord(target.library);
@@ -56,7 +56,8 @@ inline namespace targets {
   return command + " " + AbsoluteWord(plan);
 }
 
-// The same in gdb. Empty: that is not possible for this target. `place`: as for --gdb.
+// The command that replays the plan in gdb. Empty: this target does not allow that. `place`: the
+// value of --gdb.
 [[nodiscard]] inline std::string DebugCommand(const TargetInfo& target, const std::string& plan,
                                               const std::string& place) {
   return target.takes_gdb() ? ReplayCommand(target, plan, " " + ShellWord("--gdb=" + place)) : "";

@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// Describes a target: its client library, service and transport, and what they lack.
 struct TargetInfo {
   std::string name;     // "libcmap, simulated, shm"
   std::string library;  // path; with a driver its command, for a shell
@@ -65,7 +66,7 @@ struct LostDaemons {
   std::array<char, 32> ended_by = {};
 };
 
-// Begins the message about a case with Target::unprepared.
+// The prefix of the message about a case whose initial keys could not be set (Target::unprepared).
 inline constexpr char kUnprepared[] = "the case cannot be prepared: ";
 
 class Target {

@@ -32,6 +32,7 @@ inline constexpr char kSystemPath[] = "/usr/sbin:/usr/bin:/sbin:/bin";
 // The PATH of this process, for commands that the user has written.
 [[nodiscard]] std::string CallersPath();
 
+// How to start a worker process, and when it counts as hung.
 struct WorkerOptions {
   std::string executable;
   std::vector<std::string> arguments;       // besides the descriptors
@@ -47,7 +48,7 @@ struct WorkerOptions {
       180'000;  // without watching: longer than any case takes, with all its daemons
 };
 
-// Gets a worker before it runs a plan.
+// The interface by which a debugger attaches to a worker before the worker runs a plan.
 class WorkerDebugger {
  public:
   virtual ~WorkerDebugger() = default;

@@ -21,6 +21,7 @@ inline namespace init {
 // The pause before a call that the daemon has refused for now is tried again.
 inline constexpr Nanos kReconnect = 20 * kMillisecond;
 
+// A client library of corosync, such as libquorum, that is loaded with dlopen.
 class CorosyncLibrary {
  public:
   // Ends the process if there is no such library.

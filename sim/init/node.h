@@ -32,6 +32,7 @@ class OnNode {
   int before_;
 };
 
+// How to start corosync on a node: its executable, its library path, its log and its preloads.
 struct CorosyncStart {
   std::string daemon;
   std::string libraries;
@@ -82,9 +83,10 @@ class Node {
   DaemonProcess corosync_;
 };
 
-// One for each machine of the world. None runs anything yet.
+// Creates a Node for each machine of the world. None runs anything yet.
 [[nodiscard]] std::deque<Node> AllNodes();
-// Gives a child's wait status to the node whose corosync it is. Returns that node, or null.
+// If the child is the corosync of a node, records its wait status there and returns that node.
+// Otherwise returns null.
 Node* NodeOfCorosync(std::deque<Node>& nodes, pid_t child, int status);
 
 }  // namespace init

@@ -18,12 +18,14 @@
 namespace cmapsim {
 inline namespace init {
 
+// A process that runs on a node, with the name of its program.
 struct NodeProcess {
   pid_t pid;
   PlannedCommand command;  // the plan's command from which the process descends
   std::array<char, 16> program;
 };
 
+// The operations on processes, files and time that differ between simulated and real nodes.
 class NodeBackend {
  public:
   NodeBackend() = default;
@@ -73,6 +75,7 @@ class NodeBackend {
 
 // The simulated backend, unless UseBackend has chosen another.
 [[nodiscard]] NodeBackend& Backend();
+// Makes Backend() return `backend` from now on.
 void UseBackend(NodeBackend& backend);
 
 // The time since the world began.

@@ -7,6 +7,7 @@
 namespace cmapsim {
 inline namespace init {
 
+// The time on CLOCK_MONOTONIC.
 [[nodiscard]] inline Nanos Now() { return RealNow(); }
 
 inline void Sleep(Nanos duration) {

@@ -11,6 +11,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// Measures the calls, and prints a line for each.
 [[nodiscard]] ErrorOr<void> PrintCallCosts();
 
 }  // namespace tools

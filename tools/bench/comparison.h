@@ -32,11 +32,13 @@ inline bool brief_benchmark = false;
 // The error says what is missing.
 using Rate = ErrorOr<double>;
 
+// The two measurements of a comparison: with cmapsim, and with the alternative.
 struct Sides {
   std::function<Rate()> ours;
   std::function<Rate()> instead;
 };
 
+// A benchmark of cmapsim against an alternative. `figure` and `instead` label its line of output.
 struct Comparison {
   std::string figure;
   std::string instead;

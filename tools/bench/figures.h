@@ -1,4 +1,5 @@
-// The figures of //tools:bench, by what they are about.
+// The benchmarks of //tools:bench, by subject. The functions Register... and Compare... only
+// register benchmarks, which run later. A comparison measures two alternatives (comparison.h).
 #pragma once
 
 #include "sim/core/error_or.h"
@@ -8,28 +9,29 @@ inline namespace tools {
 
 // Registered, and measured with the others. ------------------------------------------------------
 
-// Whole commands: checks, sweeps, clusters, and clusters by their nodes.
+// Benchmarks of how long whole commands take: checks, sweeps, and clusters of several sizes.
 void RegisterWaits();
-// Calls of libcmap: whole scenarios, sets, pending events.
+// Compares calls of libcmap, simulated and with corosync: whole scenarios, sets, pending events.
 void CompareScenarios();
-// An errno, a failing allocation, an hour's wait.
+// Compares an errno, a failing allocation and an hour's wait with strace, libfiu and faketime.
 void CompareFaults();
-// Runs of a program: one by one, and in a sweep.
+// Compares single runs and a sweep of a program with the same under corosync and strace.
 void ComparePrograms();
-// Executions of fuzz targets.
+// Compares how many executions per second fuzz targets reach.
 void CompareFuzzing();
-// Requests to cmapsim's own service, and requests as steps of a live plan.
+// Compares requests to cmapsim's own service, and as steps of a live plan, with a bare loop of
+// requests to corosync.
 void CompareRequests();
-// Operations judged, and waits of a day.
+// Benchmarks of operations judged per second, and of plans that wait for a virtual day.
 void RegisterRates();
-// Cost by the number of steps, events, trackers, keys, connections and tasks.
+// Benchmarks of how run time grows with steps, events, trackers, keys, connections and tasks.
 void RegisterScaling();
 
 // Counted, the same on every machine. ------------------------------------------------------------
 
-// System calls and page faults of a whole scenario.
+// Prints the system calls and page faults of a whole scenario.
 [[nodiscard]] ErrorOr<void> PrintCaseCosts();
-// The memory of a worker, and of one more simulated connection.
+// Prints the memory use of a worker, and of one more simulated connection.
 [[nodiscard]] ErrorOr<void> PrintMemory();
 
 }  // namespace tools

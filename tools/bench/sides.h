@@ -1,5 +1,5 @@
-// The parts of comparisons: a client library on the virtual host, the same library beside a real
-// corosync, and programs in a sandbox.
+// What the benchmarks measure (comparison.h): a client library on the virtual host, the same
+// library beside a real corosync, and programs in a sandbox. A Rate is a number per second.
 #pragma once
 
 #include <functional>
@@ -20,7 +20,9 @@ inline constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 inline constexpr char kCorosync[] = "/usr/sbin/corosync";
 inline constexpr char kServedService[] = "sim/server/corosync";
 
+// Opens a target with the machine's libcmap on the virtual host.
 [[nodiscard]] ErrorOr<std::unique_ptr<SimulatedTarget>> OpenSimulated(Transport transport);
+// Opens a target with the machine's libcmap beside its corosync, in real time.
 [[nodiscard]] ErrorOr<std::unique_ptr<LiveTarget>> OpenLive(Transport transport);
 
 // Reads fixtures/plans/scenarios/NAME. Ends the process if this fails.
@@ -39,10 +41,11 @@ inline constexpr char kServedService[] = "sim/server/corosync";
 // run must end with status 0, unless `any_status`.
 [[nodiscard]] Rate CommandsBesideCorosync(const std::string& command, int times,
                                           bool any_status = false);
-// The same without a sandbox. Each run must end with status 0.
+// How many times per second a shell runs this command, without a sandbox or a daemon. Each run must
+// end with status 0.
 [[nodiscard]] Rate Commands(const std::string& command, int times);
 
-// Runs a second of `cmapsim sweep WORDS`, from its start to its last line.
+// How many runs per second `cmapsim sweep WORDS` makes, timed from its start to its last line.
 [[nodiscard]] Rate RunsOfSweep(const std::string& words);
 
 // Returns an error if a program that a comparison needs is not installed.

@@ -1,5 +1,5 @@
-// The subcommands: each adds itself to the command line and returns the function that carries it
-// out and gives the exit status.
+// The subcommands. AddCheck adds `cmapsim check` and its options to the command line, and so on.
+// Each returns a Command, whose function carries it out and gives the exit status.
 //
 //   CommandLine line(description, "cmapsim");
 //   std::vector<Command> commands = {AddReplay(line), AddRun(line), AddExplain(line)};
@@ -28,8 +28,8 @@ inline namespace tools {
 [[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_directory);
 [[nodiscard]] Command AddServe(CommandLine& line);
 
-// All commands, or only the one that `word` names: the options of all take longer to make than a
-// short run takes.
+// Adds all subcommands, or only the one that `word` names: the options of all take longer to make
+// than a short run takes.
 [[nodiscard]] std::vector<Command> AddCommands(CommandLine& line,
                                                const std::string& findings_directory,
                                                std::string_view word = {});

@@ -28,13 +28,13 @@ struct PlanOptions {
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options);
 
-// The error names the file and the place in it. "-" is standard input.
+// Reads a plan file; "-" is standard input. The error names the file and the place in it.
 [[nodiscard]] ErrorOr<Plan> ReadPlan(const std::string& path);
 
 // Reads a plan for a program. It may only have steps of others, because the program is the client.
 [[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path);
 
-// Prepares the service that --service names.
+// Finds and checks the library, and the service that --service names.
 [[nodiscard]] ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options);
 
 // Opens a simulated or live target, as --service says.
@@ -44,6 +44,7 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 // Says which parts of the plan in `file` had no effect in the run with this trace.
 void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
                   const PlanUse& use);
+// Describes how this target has run a plan, for SayPlanNotes.
 [[nodiscard]] PlanUse UseByLibrary(const TestSetup& setup, const Target& target, TraceLevel level);
 
 }  // namespace tools

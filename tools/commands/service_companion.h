@@ -1,4 +1,4 @@
-// The CMAP service of a plan as a companion of programs in a sandbox.
+// Runs cmapsim's CMAP service as a helper process (*companion*) beside the programs in a sandbox.
 //
 //   const auto isolation = Isolation::Enter({.companion = ServiceCompanion({.plan = plan})});
 #pragma once
@@ -11,7 +11,8 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Runs in a process of its own (isolation.h), until that gets SIGTERM.
+// Returns a function that starts the service, calls `ready`, and serves until SIGTERM. The sandbox
+// calls it in a process of its own (isolation.h).
 [[nodiscard]] inline auto ServiceCompanion(const server::PlannedServiceOptions& options) {
   return [options](const std::function<void(const std::string& problem)>& ready) {
     server::PlannedService service(options);

@@ -18,12 +18,14 @@
 namespace cmapsim {
 inline namespace targets {
 
+// The transports that a service accepts, the features that it lacks, and its version.
 struct ProbedService {
   std::vector<Transport> transports;
   std::vector<std::string> not_offered;  // service_offer.h
   std::string version;                   // as `COMMAND --version` prints it; empty: unknown
 };
 
+// Starts the service, tries its transports and features, and stops it.
 // The calling process must have one thread.
 [[nodiscard]] ErrorOr<ProbedService> ProbeService(const DaemonOptions& options);
 

@@ -23,7 +23,8 @@
 namespace cmapsim {
 inline namespace targets {
 
-// The case that runs. LiveCase changes it, and the clock looks at it.
+// The state of the live case in progress: its daemon, its client, and the pending steps of the peer
+// and the service. LiveCase changes it, and the clock reads it.
 struct RunningCase {
   static constexpr Nanos kNoTime = INT64_MAX;
 
@@ -52,6 +53,7 @@ struct RunningCase {
   [[nodiscard]] Nanos TimeUntilOthers() const;
 };
 
+// The interface by which a live case waits and detects a stuck client, in virtual or real time.
 class CaseClock {
  public:
   virtual ~CaseClock() = default;

@@ -84,10 +84,12 @@ class LiveEnvironment : public ClientEnvironment {
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
 };
 
-// Stops the client until the worker ends the case.
+// Called in the client after too many calls: marks it as livelocked, and sleeps until the worker
+// ends the case.
 [[noreturn]] void StopCalling(LiveState& state);
 
-// "<step> <operation> <result>", the rest of an "@" line.
+// Formats a finished step of the peer or the service for its "@" line in the trace: "<step>
+// <operation> <result>".
 [[nodiscard]] std::string OtherStepText(const Step& step, int32_t result);
 
 }  // namespace targets

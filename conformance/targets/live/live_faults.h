@@ -24,9 +24,11 @@ inline constexpr char kNoShim[] =
     "the daemon does not call libqb by a shim: link it with libqb.so, or run the plan simulated "
     "(--service=sim)";
 
+// Whether the plan has a fault that is injected in the service, and not in the client's host.
 [[nodiscard]] bool HasServiceFaults(const Plan& plan);
 
-// The error names the fault by its place, from 0 as in traces, and says what can be done instead.
+// Fails if a fault of the plan cannot be injected beside a real service. The error names the fault
+// by its index, from 0 as in traces, and says what can be done instead.
 [[nodiscard]] ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time);
 
 }  // namespace targets

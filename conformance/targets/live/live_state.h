@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// What the client's process is doing at the moment.
 enum class LiveActivity : int32_t {
   kBetweenCalls,    // in the harness's code
   kInCall,          // in the library
@@ -30,6 +31,7 @@ struct LiveOtherStep {
   uint64_t injections = 0;  // the size of ServiceOrders::lines before this step
 };
 
+// The layout of the memory that the worker and the client share.
 struct LiveState {
   static constexpr uint32_t kOtherStepsMax = 16384;
 
@@ -50,7 +52,7 @@ struct LiveState {
   std::atomic<int64_t> service_returns_ns = 0;
 };
 
-// CLOCK_BOOTTIME, as in the shim.
+// The time on CLOCK_BOOTTIME, which the worker, the client and the daemon's shim all use.
 [[nodiscard]] Nanos MonotonicNow();
 
 }  // namespace targets

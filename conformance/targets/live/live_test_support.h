@@ -41,6 +41,7 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
   return live;
 }
 
+// The seed that Bazel gives the test in TEST_RANDOM_SEED, or 1.
 inline uint64_t SeedOfTest() {
   const char* const text = std::getenv("TEST_RANDOM_SEED");
   return text != nullptr ? std::strtoull(text, nullptr, 10) : 1;

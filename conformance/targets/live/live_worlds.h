@@ -21,13 +21,15 @@
 namespace cmapsim {
 inline namespace targets {
 
-// With it the worker inside is told the descriptor for a WorldSequence.
+// The option that gives the worker in a world the descriptor for its WorldSequence.
 inline constexpr std::string_view kSuccessionArgument = "--succession-fd";
 
-// Returns the status of the last worker, as from wait. `spec` has an OwnInitEntry.
+// Runs one world after another, until a worker ends without asking for a new one. Returns that
+// worker's status, as from wait. `spec` has an OwnInitEntry. `can_copy`: checkpoints may be used.
 [[nodiscard]] ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spec,
                                          bool can_copy);
 
+// Passes an unanswered request from the worker of one world to the worker of the next.
 class WorldSequence {
  public:
   explicit WorldSequence(int fd) : fd_(fd) {}
@@ -42,7 +44,8 @@ class WorldSequence {
   int fd_;
 };
 
-// Statistics count all that a daemon has done since it began, so such a plan needs a new one.
+// Whether the plan may read the statistics map. Such a plan needs a new daemon, because statistics
+// count all that a daemon has done since it began.
 [[nodiscard]] bool ReadsStatistics(const Plan& plan);
 
 }  // namespace targets

@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// A pointer to the original of a function that the shim overrides, found with RTLD_NEXT.
 template <typename Function>
 struct Real {
   explicit Real(const char* name) : call(reinterpret_cast<Function*>(dlsym(RTLD_NEXT, name))) {}
@@ -19,6 +20,7 @@ struct Real {
 };
 using Post = int(sem_t*);
 
+// The originals of the functions that the shim overrides or calls.
 struct Libqb {
   Real<decltype(qb_loop_create)> loop_create{"qb_loop_create"};
   Real<decltype(qb_loop_timer_add)> timer_add{"qb_loop_timer_add"};
@@ -34,6 +36,7 @@ struct Libqb {
   Real<Post> post{"sem_post"};
 };
 
+// Returns the original functions, which are looked up at the first call.
 inline const Libqb& Qb() {
   static const Libqb libqb;
   return libqb;

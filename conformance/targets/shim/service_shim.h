@@ -32,10 +32,12 @@
 namespace cmapsim {
 inline namespace targets {
 
-// Maps the memory whose descriptor the environment names. Null: it names none.
+// Maps the shared memory in which the worker passes the plan's faults (the *orders*) to the shim.
+// The environment names its descriptor. Null: it names none.
 [[nodiscard]] ServiceOrders* MapServiceOrders();
 
-// The daemon calls libqb on one thread.
+// Intercepts the daemon's connections, requests, replies and events, and injects faults into them.
+// It needs no locks, because the daemon calls libqb on one thread.
 class ServiceShim : protected server::Endpoint::Below {
  public:
   // `counts`: for a shim without orders.
@@ -111,7 +113,8 @@ class ServiceShim : protected server::Endpoint::Below {
   size_t corrupt_begin_ = 0;        // of that chunk
 };
 
-// For the daemon that serves the program of a world (world_shim.cc). Null in any other.
+// Creates the shim for a daemon that serves a user's program in a world (world_shim.cc). Returns
+// null in any other daemon.
 [[nodiscard]] ServiceShim* NewWorldShim();
 // The one shim of the daemon's process.
 ServiceShim& TheShim();

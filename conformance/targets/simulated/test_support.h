@@ -28,6 +28,7 @@ inline constexpr char kLibraryForTest[] = "../system/lib/x86_64-linux-gnu/libcma
     }                                                                               \
   } while (false)
 
+// Opens a simulated target. After an error it fails the test and returns null.
 inline std::unique_ptr<SimulatedTarget> OpenForTest(Transport transport,
                                                     const std::string& library = kLibraryForTest) {
   auto target = SimulatedTarget::Open({.worker = kWorkerForTest,
@@ -42,13 +43,13 @@ inline std::unique_ptr<SimulatedTarget> OpenForTest(Transport transport,
   return std::move(*target);
 }
 
-// For INSTANTIATE_TEST_SUITE_P.
+// The parameters shm and socket, for INSTANTIATE_TEST_SUITE_P.
 inline auto BothTransports() { return testing::Values(Transport::kShm, Transport::kSocket); }
 inline std::string NameOfTransport(const testing::TestParamInfo<Transport>& info) {
   return info.param == Transport::kShm ? "Shm" : "Socket";
 }
 
-// Has the machine's libcmap on the virtual host.
+// A fixture whose target is the machine's libcmap on the virtual host, once for each transport.
 class SimulatedTest : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override {
@@ -60,26 +61,28 @@ class SimulatedTest : public testing::TestWithParam<Transport> {
   std::unique_ptr<SimulatedTarget> target_;
 };
 
-// An error fails the test, here and in the functions below.
+// Reads and parses a plan file. An error fails the test, here and in the functions below.
 inline Plan ReadPlan(const std::string& path) {
   const auto plan = ParsePlan(ReadWhole(path).value_or(""), path);
   EXPECT_TRUE(plan) << plan.error();
   return plan.value_or(Plan());
 }
 
-// `text` lacks the line with the format's version.
+// Parses a plan from YAML text that lacks the line with the format's version.
 inline Plan PlanOf(std::string_view text) {
   const auto plan = ParsePlan("cmapsim: 1\n" + std::string(text), "test");
   EXPECT_TRUE(plan) << plan.error();
   return plan.value_or(Plan());
 }
 
+// Runs the plan on the target, and returns its trace.
 inline std::string TraceOf(Target& target, const Plan& plan, TraceLevel level = TraceLevel::kApi) {
   const auto trace = target.Run(plan, level);
   EXPECT_TRUE(trace) << trace.error();
   return std::string(trace.value_or(""));
 }
 
+// Runs the plan, and returns the detailed trace, which also has the interposed calls.
 inline std::string HostTraceOf(Target& target, const Plan& plan) {
   return TraceOf(target, plan, TraceLevel::kHost);
 }

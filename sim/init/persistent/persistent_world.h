@@ -16,8 +16,9 @@
 namespace cmapsim {
 inline namespace init {
 
-// While this lives and `free` is true, only waits take time. Then the times of a case do not depend
-// on what the service's own timers do meanwhile. Outside of a world it does nothing.
+// While this lives and `free` is true, system calls cost no virtual time, and only waits do. Then
+// the times of a case do not depend on what the service's own timers do meanwhile. Outside of a
+// world it does nothing.
 class ZeroCostCalls {
  public:
   explicit ZeroCostCalls(bool free);
@@ -29,9 +30,9 @@ class ZeroCostCalls {
   bool before_ = false;
 };
 
-// Each write makes all threads that wait for data poll again, at the cost of a switch. While this
-// lives, the thread waits only for what others write under an Aside, and wakes only those. Outside
-// of a world it does nothing.
+// While this lives, the calling thread is woken only by the writes of threads that also have an
+// Aside, and its writes wake only those. That saves thread switches: usually each write makes all
+// threads that wait for data poll again. Outside of a world it does nothing.
 class Aside {
  public:
   explicit Aside(bool aside = true);
@@ -43,6 +44,7 @@ class Aside {
   bool before_ = false;
 };
 
+// Whether the calling process runs in a world, under cmapsim's kernel.
 [[nodiscard]] bool IsInWorld();
 
 // While this lives, the other threads of this process stand still.
@@ -57,13 +59,15 @@ class OtherThreadsPaused {
 // Returns when no other process has anything to do at this instant.
 void LetOthersFinish();
 
-// Gives the thread that began last the number of a task.
+// Marks the most recently created thread as the plan's task (client thread) with this number.
 void NameNewTask(int task);
+// The task number of the calling thread, as given by NameNewTask.
 [[nodiscard]] int OwnTask();
-// Gives the turn to this task if it can run. -1: `random_number` chooses one of those that can.
+// Switches to the thread of this task if it can run. With -1, `random_number` chooses one of the
+// tasks that can.
 void GiveTurnToTask(int task, uint64_t random_number);
 
-// Reads the kernel's table of threads, and so needs no system call.
+// Whether the process has no thread left in the kernel's table. This needs no system call.
 [[nodiscard]] bool HasEnded(pid_t process);
 
 // What a process group waits for.
@@ -73,9 +77,10 @@ struct GroupWaitState {
   bool stopped = false;  // the group's leader is stopped, by a signal or for computing too long
   int stop_signal = 0;   // the signal, if it was one
 };
+// Returns whether the threads of a process group are busy, stopped or waiting, and for how long.
 [[nodiscard]] GroupWaitState LookAtGroup(pid_t group);
 
-// Moves time at once, for all processes. A timer that was due meanwhile fires once.
+// Advances virtual time at once, for all processes. A timer that was due meanwhile fires once.
 void JumpTime(Nanos duration_ns);
 // Like JumpTime, but for the process `suspended` it is as if its machine had slept meanwhile: only
 // CLOCK_BOOTTIME and the date show it.
@@ -85,11 +90,12 @@ void HideTime(Nanos duration_ns, pid_t suspended);
 
 // Reseeds the scheduler, advances the clock to a whole millisecond, and lets the others finish.
 void BeginAnew(uint64_t seed);
-// Saves the world if the outside wants a checkpoint, and returns in each world that is restored.
+// Saves the world if the command that started it wants a checkpoint. The call then returns again in
+// each world that is restored from it.
 void OfferCheckpoint();
-// A client is about to enter its library, where a debugger may want to stop the world.
+// Lets a debugger stop the world here, if it wants to. Called before a client calls its library.
 void OfferStopAtCall();
-// The name that WorldFiles::preload has in each process of the world, and in its debugger.
+// The path of the preloaded library (WorldFiles::preload) in the world's processes and debugger.
 [[nodiscard]] std::string NameOfPreload();
 // Whether the world has used so much time, or so many processes, that it should be replaced.
 [[nodiscard]] bool IsWorn();

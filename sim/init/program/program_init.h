@@ -14,7 +14,7 @@ inline namespace init {
 // With this argv[0], the executable of the first process runs ServeCorosync.
 inline constexpr char kCorosyncRole[] = "cmapsim-corosync";
 
-// Takes the arguments of main, and returns its exit status.
+// The main function of the first process. Returns its exit status.
 [[nodiscard]] int RunFirstProcess(int argc, char** argv);
 
 }  // namespace init

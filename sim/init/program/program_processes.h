@@ -13,8 +13,8 @@ inline namespace init {
 // Writes a trace line of the host level that lists the program's living processes.
 void TraceProcesses();
 
-// Who gets the plan's signals: the program's first process, or after its end the oldest one. 0:
-// none is left.
+// The process that gets the plan's signals: the program's first process, or after its end the
+// oldest one. 0: none is left.
 [[nodiscard]] pid_t Receiver();
 
 // Called when the program's first process has ended. If the plan sends a signal, waits for the

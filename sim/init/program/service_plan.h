@@ -12,13 +12,15 @@
 namespace cmapsim {
 inline namespace init {
 
+// The byte by which the service tells the first process that it accepts clients.
 inline constexpr char kServiceReady = '!';
 
-// Writes kServiceReady to `ready`, which starts the program. Returns the plan once that is at main.
+// Writes kServiceReady to the descriptor `ready`, which starts the program. Waits until the program
+// has reached main, and returns the plan.
 [[nodiscard]] Plan AwaitPlan(int ready);
 // Writes a line of cmapsim to standard error.
 void Say(const std::string& line);
-// Says why, and ends the world.
+// Prints why the service cannot run, kills the program, and so ends the world.
 [[noreturn]] void GiveUp(const std::string& why);
 
 }  // namespace init

@@ -16,7 +16,7 @@ inline namespace init {
 // In a daemon's environment: its shim serves the program of the world.
 inline constexpr char kServesWorld[] = "CMAPSIM_SERVES_WORLD";
 
-// All zeros at first.
+// The shared state of the real corosync that serves a program. It is all zeros at first.
 struct CorosyncState {
   // Set by the outside.
   FixedPath daemon;     // empty: the service is the simulated one
@@ -37,9 +37,11 @@ struct CorosyncState {
 };
 static_assert(sizeof(CorosyncState) <= sizeof(WorldMemory::service));
 
+// The CorosyncState within the world's shared memory.
 [[nodiscard]] inline CorosyncState& CorosyncStateOf(WorldMemory& world) {
   return *reinterpret_cast<CorosyncState*>(world.service.data());
 }
+// Whether the world's service is the real corosync, and not the simulated one.
 [[nodiscard]] inline bool HasCorosync(const WorldMemory& world = TheMemory()) {
   return !reinterpret_cast<const CorosyncState*>(world.service.data())->daemon.empty();
 }

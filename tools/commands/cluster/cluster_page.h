@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The page for the results of searches of clusters, and for traces.
+// Returns the HTML page that shows these results of cluster searches and these traces.
 [[nodiscard]] ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
                                                   std::vector<RunOnPage> traces);
 

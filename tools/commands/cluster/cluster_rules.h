@@ -11,13 +11,13 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The facts of the rules.
+// Conditions that the rules name beside options (CommandFact in core/command_line.h).
 inline constexpr std::string_view kTableOfFailures = "the table of failures";
 inline constexpr std::string_view kSeveralRuns = "several runs";
 inline constexpr std::string_view kSeveralRealRuns = "several runs in real time";
 inline constexpr std::string_view kOtherBuildInPlan = "`build: other` in the plan";
 
-// Adds the rules of those forms that the line has.
+// Declares which options need or exclude each other, for the cluster forms of this subcommand.
 void AddClusterRules(CommandLine& line);
 
 }  // namespace tools

@@ -1,4 +1,4 @@
-// A cluster's plan as the user gave it.
+// Reads a cluster's plan from the user's files, and warns about parts that will have no effect.
 //
 //   const auto file = ReadClusterPlan({"a.yaml"}, builds);
 //   SayNotes(*file, builds, ClusterPlanUse::kAsWritten);
@@ -16,14 +16,16 @@
 namespace cmapsim {
 inline namespace tools {
 
+// A cluster's plan, with the files and lines that it came from.
 struct ClusterPlanFile {
   ClusterPlan plan;
   PlanSource source;
   bool lacks_plan = false;              // the user has given no plan
   std::vector<std::string> notes = {};  // on the CIB
 };
-// One plan, or the files of a real cluster: its corosync.conf, and perhaps its CIB and the settings
-// of its sbd. A plan that seems to start its own quorum device runs once, to see whether it does.
+// Reads one plan, or makes one from the files of a real cluster: its corosync.conf, and perhaps its
+// CIB and the settings of its sbd. A plan that seems to start its own quorum device runs once, to
+// see whether it does.
 [[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
                                                        const ErrorOr<Builds>& builds);
 
@@ -32,16 +34,17 @@ struct ClusterPlanFile {
 [[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
                                          std::vector<std::string>& paths);
 
+// Whether a node or a step has `build: other`, the second build of corosync (--other).
 [[nodiscard]] bool NeedsOtherBuild(const ClusterPlan& plan);
 
 // Fails if the glob of --clause can match no finding of the plan.
 [[nodiscard]] ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan);
 
-// Returns whether there are any.
+// Prints each note on standard error, and returns whether there are any.
 bool SayNotes(const std::vector<std::string>& notes);
 
-// What runs: the plan, the plan with further steps, or the rows of a table. A brief table has no
-// list of replaced agents.
+// How a command runs the plan: as written, with generated steps added, or as the base of the table
+// of failures (each_failure.h). A brief table has no list of replaced agents.
 enum class ClusterPlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable };
 // Prints a note for each part of the plan that will not have its likely intended effect. Returns
 // whether one has no effect at all, for which --strict gives the status 2.

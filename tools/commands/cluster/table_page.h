@@ -1,4 +1,4 @@
-// The page of a table of failures, to hand in: one file without a script.
+// Formats the table of failures (each_failure.h) as one self-contained HTML page without a script.
 #pragma once
 
 #include <string>

@@ -14,14 +14,15 @@ inline namespace tools {
 // behind the results, and not on standard error.
 using CompareCheck = std::function<ErrorOr<int>(const CheckOutcome& outcome, bool to_results)>;
 
-// What `check` does with --cluster and with --baseline. Both need more than the core, because old
-// results may be of any kind.
+// The functions that implement --cluster and --baseline for `check`. The caller supplies them,
+// because they need code outside of this directory.
 struct CheckExtensions {
   void (*add_cluster_rules)(CommandLine& line);
   ErrorOr<int> (*check_clusters)(SearchOptions& options, const std::string& corosync);
   ErrorOr<CompareCheck> (*read_baseline)(const SearchOptions& options);
 };
 
+// Adds the subcommand `check` and its options to the command line.
 [[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_directory,
                                const CheckExtensions& extensions);
 

@@ -24,6 +24,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The options of `cmapsim check`.
 struct CheckOptions {
   TargetOptions target;
   std::string service = "both";
@@ -38,9 +39,10 @@ struct CheckOptions {
       std::chrono::steady_clock::time_point::max();
 };
 
-// The command must have its forms.
+// Adds the options of a check to the subcommand. Call CommandLine::SetForms first.
 void AddCheckOptions(CommandLine& command, CheckOptions& options);
 
+// The results of a check, and why it stopped early, if it did.
 struct CheckOutcome : CheckResults {
   // Why the check is not complete. Empty if it is. The reports have the results until then.
   std::string problem;
@@ -50,15 +52,15 @@ struct CheckOutcome : CheckResults {
   [[nodiscard]] int status() const;
 };
 
-// Fails after wrong use, or if something is missing before the first result. Afterwards `options`
-// name the files that were found.
+// Runs the check on the targets that the options select. Fails after wrong use, or if something is
+// missing before the first result. Afterwards `options` name the files that were found.
 [[nodiscard]] ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress);
 
-// Reads the plans of the findings from their files.
+// Converts the results to records for JSON and JUnit XML, with the text of each finding's plan.
 [[nodiscard]] std::vector<RecordedCheck> RecordsWithPlans(const CheckOutcome& outcome);
 
-// Its text is one screen. A user who asks for some clauses, or for all details, gets the table.
-// The report refers to `outcome`.
+// Makes the report of a check, which keeps a reference to `outcome`. Its text is a summary of one
+// screen, or the table of clauses if the user asks for some clauses or for all details.
 [[nodiscard]] SearchReport ReportOfCheck(const CheckOutcome& outcome, TextOptions text);
 
 }  // namespace tools

@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// `run` carries the command out, and returns its exit status.
+// A subcommand: its options, and the function that carries it out and returns its exit status.
 struct Command {
   CommandLine* line = nullptr;
   std::function<int()> run;
@@ -18,9 +18,10 @@ struct Command {
 
 // The program's name, with which its messages begin. Other programs than the command set it first.
 inline constinit const char* g_speaker = "cmapsim";
-// Prints the message on standard error and returns the exit status.
+// Prints the message on standard error, and returns the exit status 2 (kProblem).
 int FailWith(const std::string& message);
 
+// Returns the exit status, or prints the error and returns 2.
 inline int StatusOrFail(const ErrorOr<int>& status) {
   return status ? *status : FailWith(status.error());
 }

@@ -33,7 +33,8 @@ class Option;
 namespace cmapsim {
 inline namespace tools {
 
-// A command can have several forms, each with its own options. Each form is one bit.
+// The ways to call a subcommand (*forms*), each with its own options: plain, with `-- PROGRAM`, and
+// with --cluster. Each form is one bit (search/search_options.h); 0: there is no such form.
 struct CommandForms {
   unsigned usual = ~0U;
   unsigned with_program = 0;     // behind `--`
@@ -43,7 +44,7 @@ struct CommandForms {
   [[nodiscard]] unsigned all() const { return usual | with_program | with_cluster; }
 };
 
-// What the value of an option is.
+// The type of an option's value: its name in the help, and whether it is a path that must exist.
 struct OptionType {
   enum Kind : uint8_t { kText, kPath, kShellCommand };
   // Parse refuses a path that the command reads, if it does not exist.
@@ -86,7 +87,8 @@ struct GivenOption {
   OptionType::Kind kind = OptionType::kText;  // a path that does not exist counts as text
 };
 
-// Each of `options` needs one of `others`, or excludes all of them. A term is one of these:
+// A rule about which options go together: each of `options` needs one of `others`, or excludes all
+// of them. A term is one of these:
 //
 //   "--trace", "-v", "plan"   an option or an argument, with another value than its default
 //   "--service=sim"           an option with this value; among `others` also by default
@@ -106,9 +108,11 @@ struct OptionRule {
   // may be meant.
   void OnlyNote() { is_note = true; }
 };
+// The term of an OptionRule for a program after `--`.
 inline constexpr std::string_view kWithProgram = "-- PROGRAM";
 
-// What a command learns only from its files, or from several options together.
+// A condition that an OptionRule names, and whether it holds. A command learns that only from its
+// files, or from several options together.
 struct CommandFact {
   std::string_view term;
   bool holds = false;
@@ -141,6 +145,7 @@ class CommandOption {
   std::vector<std::string> parsed_;  // the values before the command changes them
 };
 
+// The parser of a command or of one subcommand, with its options and their rules.
 class CommandLine {
  public:
   CommandLine(const std::string& description, const std::string& name);

@@ -7,12 +7,13 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The tools of corosync and pacemaker are in directories that an ordinary user's PATH lacks. Call
-// this at the start, for all that the command starts.
+// Adds the directories of corosync's and pacemaker's tools, which an ordinary user's PATH lacks.
+// Call this at the start, so that all child processes inherit it.
 void AddSystemDirectoriesToPath();
 
-// The manual names its examples as fixtures/..., which an installation has below its root. Returns
-// the command's arguments with their paths, in the words of a program, a driver and a service.
+// Returns the arguments with paths such as fixtures/... replaced by those of the installed
+// examples, so that the manual's commands work in any directory. It changes only the words after
+// `--` and the values of --driver and --service-command.
 [[nodiscard]] std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments);
 
 }  // namespace tools

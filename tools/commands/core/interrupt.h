@@ -8,10 +8,11 @@
 namespace cmapsim {
 inline namespace tools {
 
-// From now on the first of these signals is only noted.
+// Installs handlers for SIGINT and SIGTERM. From now on the first signal only sets Interrupted().
 void TakeInterrupt();
 [[nodiscard]] bool Interrupted();
-// For main. After SIGTERM it ends the process by that signal, as its sender expects.
+// Returns `status` for main to return. After SIGTERM it ends the process by that signal instead, as
+// its sender expects.
 [[nodiscard]] int ExitStatusOf(int status);
 
 }  // namespace tools

@@ -20,17 +20,18 @@ inline namespace tools {
 [[nodiscard]] ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
                                         const std::vector<std::string>& inputs = {});
 
-// From now on, if the reader closes the pipe, write fails but the command does not end.
+// Keeps SIGPIPE from ending the command: from now on, a write to a closed pipe only fails.
 void TakeSigpipe();
 
-// It is no error if the reader has closed the pipe, because it did not want the rest.
+// Writes the text to the file, or to standard output if `path` is empty. It is no error if the
+// reader has closed the pipe, because it did not want the rest.
 [[nodiscard]] ErrorOr<void> WriteOutput(const std::string& path, std::string_view text);
 
 // Writes text for people to standard output. On a terminal its lines are wrapped between words.
 [[nodiscard]] ErrorOr<void> WriteText(const std::string& text);
 
-// The exit status of a command that ends with `status`: 2 if a file or standard output could not be
-// written. It then says so, unless the status shows that the command has.
+// Flushes standard output and returns `status`. If that is 0 or 1 although a file or standard
+// output could not be written, prints an error and returns 2.
 [[nodiscard]] int StatusAfterOutput(int status);
 
 // The columns of the terminal on standard output. 0: it is no terminal.

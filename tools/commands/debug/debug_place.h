@@ -13,9 +13,11 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The value of --gdb without one.
+// The value of a plain --gdb: stop where the run goes wrong.
 inline constexpr char kWhereItGoesWrong[] = "auto";
 
+// The place at which to stop a run, and the process to debug there. kWrong: where it crashes, hangs
+// or breaks a clause.
 struct DebugStop {
   enum Kind : uint8_t { kWrong, kCrash, kFault, kEnd, kTime, kLine };
   Kind kind = kWrong;
@@ -27,9 +29,9 @@ struct DebugStop {
   std::string clause = {};   // with kWrong: the one that a library's plan breaks
 };
 
-// Negative times and lines are for the caller to interpret.
+// Parses the value of --gdb or of `rewind`. The caller interprets negative times and lines.
 [[nodiscard]] ErrorOr<DebugStop> ParseDebugPlace(std::string_view text);
-// "it does not crash"
+// The message for a run that never reaches the place, such as "the program does not crash".
 [[nodiscard]] std::string WhyNotReached(const DebugStop& place);
 
 }  // namespace tools

@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The values of --gdb and --core. Empty: not given.
 struct DebugOptions {
   std::string place;
   std::string core;
@@ -30,7 +31,7 @@ struct DebugOptions {
 };
 void AddDebugOptions(CommandLine& line, DebugOptions& options);
 
-// What a run without gdb has shown of a cluster.
+// What the debugger must know about a cluster's run, taken from a first run without gdb.
 struct DebuggedCluster {
   std::string daemon;  // the name of its program
   Nanos formed = 0;    // the times that people see count from here
@@ -39,6 +40,7 @@ struct DebuggedCluster {
   CrashLog crashes = {};
 };
 
+// Watches a world, and stops it at the chosen place to attach gdb or to take a core dump.
 class Debugger : public WorldWatcher {
  public:
   explicit Debugger(DebugOptions options);

@@ -1,4 +1,4 @@
-// The gdb that the user sees. It stays through all runs, and so keeps its breakpoints.
+// Controls the user's interactive gdb. It stays through all runs, and so keeps its breakpoints.
 //
 // gdb reads scripts from files in memory. Its command `rewind` writes a line to a socket, and waits
 // for the answer.
@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The process that gdb is to attach to, and what gdb needs to show the right thread and frame.
 struct GdbTarget {
   pid_t pid = 0;
   std::string program;

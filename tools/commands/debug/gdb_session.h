@@ -14,6 +14,8 @@
 namespace cmapsim {
 inline namespace tools {
 
+// One use of --gdb. It opens gdb when a run reaches the chosen place, and repeats the run when the
+// user asks for another place with the gdb command `rewind`.
 class GdbSession {
  public:
   // Turns a place into one at which this kind of run can stop.

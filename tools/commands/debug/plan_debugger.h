@@ -8,7 +8,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Returns the trace of the last run. `place`: the value of --gdb.
+// Runs the plan and opens gdb at `place`, the value of --gdb. Returns the trace of the last run.
 [[nodiscard]] ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel level,
                                                 const std::string& place);
 

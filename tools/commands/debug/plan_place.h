@@ -13,12 +13,12 @@
 namespace cmapsim {
 inline namespace tools {
 
-// From 1. Fails if the run does not come there.
+// The number, from 1, of the trace line for `place`. Fails if the run does not come there.
 [[nodiscard]] ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& trace,
                                       const std::vector<Observation>& observations);
-// "cmap_get". Empty: no call of the library begins in this line.
+// The library function whose call begins in this line, such as "cmap_get". Empty: none.
 [[nodiscard]] std::string FunctionCalledIn(const TraceLine& line);
-// Whether it is the ending of a run in which the client has crashed, or a signal ended the service.
+// Whether the line ends a run in which the client crashed or a signal ended the service.
 [[nodiscard]] bool ShowsCrash(const TraceLine& line);
 
 }  // namespace tools

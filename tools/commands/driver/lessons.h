@@ -17,14 +17,17 @@
 namespace cmapsim {
 inline namespace tools {
 
+// One such test: a short plan that calls some functions, and the answers that it must get.
 struct Lesson {
   std::string functions;  // "cmap_set, cmap_get"
   std::string steps;      // of the plan, in YAML
   std::string answers;    // the trace's returns and callbacks, one on each line
 };
 
+// All tests of `cmapsim driver-test`.
 [[nodiscard]] const std::vector<Lesson>& DriverLessons();
 
+// The result of one Lesson, with the first answer that differs from the expected one.
 struct Tried {
   enum Outcome { kAsExpected, kNotOffered, kOtherwise };
   Outcome outcome = kAsExpected;
@@ -32,7 +35,7 @@ struct Tried {
   std::string expected;  // the expected answer
   std::string got;
 };
-// Fails if the target cannot be run.
+// Runs the lesson's plan on the target and compares the answers. Fails if the target cannot be run.
 [[nodiscard]] ErrorOr<Tried> Try(const Lesson& lesson, Target& target);
 
 }  // namespace tools

@@ -21,8 +21,8 @@ struct RealCorosyncOptions {
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options);
 
-// Nothing: the service is the simulated one. Fails if there is no such build, or if the
-// configuration cannot be read.
+// Finds the build of corosync and reads its configuration, or fails. Returns nothing without
+// --corosync: the service is then the simulated one.
 [[nodiscard]] ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options);
 
 }  // namespace tools

@@ -8,7 +8,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// As FindExecutable, and its error names the nearest path.
+// Returns the program's path; a bare name is searched in PATH. The error suggests a similar path.
 [[nodiscard]] ErrorOr<std::string> FindProgram(const std::string& name);
 
 }  // namespace tools

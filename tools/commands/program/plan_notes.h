@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// How a plan was run.
+// How a plan was run, above all against which service. That decides which parts can have an effect.
 struct PlanUse {
   enum Service : uint8_t { kSimulated, kRealOfLibrary, kRealOfProgram, kOfServe };
 
@@ -28,10 +28,11 @@ struct PlanUse {
   CorosyncBuild build = {};     // of a real corosync
   bool shows_switches = false;  // the trace has the thread switches
 };
+// The PlanUse for a program's run, with this real corosync or else with the simulated service.
 [[nodiscard]] PlanUse UseByProgram(const std::optional<CorosyncSetup>& corosync);
 
-// Notes on settings, on faults, and on steps of others that are not in a reaction. At most ten of a
-// kind are listed; the others are counted.
+// Returns a note for each setting, fault or step of others that had no effect in the traced run.
+// Steps in a reaction are left out. At most ten of a kind are listed; the others are counted.
 [[nodiscard]] std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace,
                                                  const PlanUse& use = {});
 

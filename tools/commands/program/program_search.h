@@ -27,7 +27,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The options as they were given.
+// The command-line options about the program under test, as they were given.
 struct ProgramLine {
   std::vector<std::string> program;  // and its arguments
   std::string plan;
@@ -42,9 +42,11 @@ struct ProgramLine {
   bool unfair = false;
 };
 
-// For the forms kSweepProgram and kFuzzProgram. Clusters share --corosync and --writable.
+// Adds these options to `sweep` or `fuzz`. Only --corosync and --writable also go with --cluster.
 void AddProgramOptions(CommandLine& line, ProgramLine& options);
 
+// All that a search of a program needs: its command, its plan, the user's expectations, and the
+// worlds that run it.
 struct ProgramSearch {
   ProgramLine options;
   ProgramCommand command;
@@ -61,12 +63,14 @@ struct ProgramSearch {
   [[nodiscard]] std::vector<ProgramRunner*> runners() const;
 };
 
-// `change` gets the plan before anything is made for it.
+// A function that edits the user's plan before the worlds are made.
 using PlanChange = std::function<ErrorOr<void>(Plan& plan)>;
+// Checks the options, finds the program, reads its plan and expectations, and makes the worlds.
 [[nodiscard]] ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common,
                                                           const ProgramLine& options,
                                                           const PlanChange& change = {});
 
+// What a finished search of a program has found and counted: the input of its report.
 struct ProgramFindings {
   std::string head;  // the first lines of the report
   const Baseline& baseline;

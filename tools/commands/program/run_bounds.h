@@ -22,7 +22,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The options as they were given; empty if not given.
+// The options that limit a run, such as --until, as they were given; empty if not given.
 struct BoundOptions {
   std::string until = {};
   std::optional<uint64_t> call_limit = {};
@@ -33,6 +33,7 @@ struct BoundOptions {
 
 void AddBoundOptions(CommandLine& run, BoundOptions& options);
 
+// Parses the options into limits. For one that is not given, the plan's horizon or a default holds.
 [[nodiscard]] ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan,
                                           bool real_time);
 
@@ -42,15 +43,16 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options);
 // The exit status with --pass-status: the program's own, or 128 and the signal's number after a
 // crash. If the program did not end by itself, the result of StatusOfEnding.
 [[nodiscard]] int OwnStatus(const RunResult& run, const RunBounds& bounds);
-// The exit status of the command.
+// The exit status of `cmapsim run`: 0 if the program succeeded or reached the user's --until, 2
+// after a limit that need not be the program's fault, and otherwise 1.
 [[nodiscard]] int StatusOfEnding(const RunResult& run, const RunBounds& bounds);
 
-// Formats virtual time for the last line, without the few milliseconds of its work. Traces
-// show them.
+// Formats a virtual duration, rounded down to 10 ms to hide the time of the program's own work.
 [[nodiscard]] std::string RoundedDuration(Nanos duration_ns);
 
-// "65536", "64KiB", "10MiB", "1GiB"; nothing for any other text.
+// Parses a size in bytes: "65536", "64KiB", "10MiB", "1GiB". Nothing for any other text.
 [[nodiscard]] std::optional<uint64_t> ParseSize(std::string_view text);
+// Formats a size in the largest unit that divides it, such as "64 KiB".
 [[nodiscard]] std::string FormatSize(uint64_t bytes);
 
 }  // namespace tools

@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The command-line options of a sweep of a program.
 struct ProgramSweepLine {
   ProgramLine program;
   std::string again;  // a directory of findings: run only these again
@@ -23,7 +24,8 @@ struct ProgramSweepLine {
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);
 
-// Returns the exit status. Findings go into a directory with the program's name.
+// Runs the sweep, reports it, and returns the exit status. Findings go into a directory with the
+// program's name.
 [[nodiscard]] ErrorOr<int> SweepProgramCommand(const SearchOptions& common,
                                                const ProgramSweepLine& options);
 

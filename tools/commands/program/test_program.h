@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// How to start a user's test executable: its path, arguments, environment and preloaded library.
 struct TestProgram {
   std::string preload;
   std::string program;                 // a path
@@ -33,7 +34,8 @@ struct TestProgram {
 // Gives the world of each test the real corosync.
 [[nodiscard]] ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests);
 
-// Returns the exit status, or 128 plus the number of the signal that ended the program.
+// Runs the test program in the sandbox. Returns its exit status, or 128 plus the number of the
+// signal that ended it.
 [[nodiscard]] ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation);
 
 }  // namespace tools

@@ -12,10 +12,10 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Fails if the file is not what --world-log writes.
+// Reads a log of a world's system calls. Fails if the file is not what --world-log writes.
 [[nodiscard]] ErrorOr<std::string> ReadWorldLog(const std::string& path);
 
-// Empty if the logs have the same calls.
+// Describes the first call in which two logs differ. Empty if they have the same calls.
 [[nodiscard]] std::string FirstDifference(std::string_view earlier, std::string_view log);
 
 }  // namespace tools

@@ -27,7 +27,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The options as they were given.
+// The command-line options that state expectations, as they were given.
 struct ExpectationOptions {
   std::vector<std::string> output;
   std::vector<std::string> keys;
@@ -39,6 +39,7 @@ struct ExpectationOptions {
 
 void AddExpectationOptions(CommandLine& line, ExpectationOptions& options);
 
+// The parsed expectations, from the options and from the file together.
 struct GivenExpectations {
   std::string check;  // the command
   ProgramExpectations every_run;

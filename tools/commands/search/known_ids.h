@@ -12,11 +12,12 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Empty: a finding can have this id, as far as its kind shows.
+// Returns an error message unless the id begins with a kind of finding. Empty: it does.
 [[nodiscard]] std::string ProblemOfFindingId(const std::string& id);
 
-// For each id that no cause has, if it ends in a function's name, or is similar to that of a new
-// finding. Only a run shows such a name, so it cannot be checked before.
+// Returns a warning for each id that matches none of `causes` and may be misspelt: it ends in a
+// function's name, or is similar to the id of a new finding. Only a run shows such a name, so it
+// cannot be checked before.
 [[nodiscard]] std::vector<std::string> UnmatchedIdNotes(const std::vector<std::string>& ids,
                                                         const std::vector<ProgramCause>& causes);
 

@@ -1,4 +1,4 @@
-// Reads result files, and takes the shards of a search as that one search.
+// Reads result files, and merges the results of a search's shards into one.
 //
 //   const std::vector<ResultFile> merged = MergeShards({*ReadResultFile("2.json"), ...});
 #pragma once
@@ -14,23 +14,26 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The error names the file.
+// Reads and parses a JSON file of results. The error names the file.
 [[nodiscard]] ErrorOr<ResultFile> ReadResultFile(const std::string& path,
                                                  ResultKinds kinds = ResultKinds::kAll);
-// The targets of --baseline, merged unless they are of this very shard. None for an empty path.
+// Reads the records in the file of --baseline, and merges their shards unless all are of `shard`.
+// None for an empty path.
 [[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadOldResults(const std::string& path,
                                                                   const Shard& shard);
 
-// A merged search stands in the place of its first shard. Its problem names each shard that is
-// missing, unfinished or foreign, and its last line also those that are repeated.
+// Returns the files with the shards of each search merged into one record, in the place of its
+// first shard. Its `problem` names each shard that is missing, unfinished or foreign, and its last
+// line also those that are repeated.
 [[nodiscard]] std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files,
                                                   Relocation* relocation = nullptr);
 
-// Those of all results in the file.
+// The Identity (software, command and shard) of each result in the file.
 [[nodiscard]] std::vector<const Identity*> IdentitiesIn(const ResultFile& file);
-// Whether all of them are of this shard, from 1. Such a file is compared as it is, because the
-// same shard of two builds has the same runs.
+// Whether all results in the file are of shard `index` (from 1) of `count`. Such a file is compared
+// as it is, because the same shard of two builds has the same runs.
 [[nodiscard]] bool HasOnlyShard(const ResultFile& file, int64_t index, int64_t count);
+// Whether any result in the files is of one shard among several.
 [[nodiscard]] bool HasShards(const std::vector<ResultFile>& files);
 
 // All results, as if they were of one file.

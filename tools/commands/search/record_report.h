@@ -1,4 +1,4 @@
-// Tells the results of the searches that are no check of a library (search_report.h).
+// Reports the results of all searches except the check of a library (see search_report.h).
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Makes the report's JSON and JUnit XML of the concluded records.
+// Writes `report` like Tell, with JSON and JUnit XML made from the finished `records`.
 [[nodiscard]] ErrorOr<void> TellRecords(const SearchOptions& options, SearchReport report,
                                         const ResultFile& records);
 
-// For a sweep or a fuzzing. Gives the record its outcome, and the text its last line. Returns the
-// exit status.
+// Reports a finished sweep or fuzzing: decides the record's outcome, appends it to `text` as the
+// last line, and writes all formats. Returns the exit status.
 [[nodiscard]] int TellSearch(const SearchOptions& options, RecordedSearch record,
                              const std::string& text);
 

@@ -1,4 +1,5 @@
-// A shard's commands name the files of its worker. This gives them those of this machine.
+// A shard may have run on another machine (its *worker*). This rewrites the paths in its results
+// and commands to those of the same files on this machine.
 //
 //   Relocation relocation("cmapsim-findings");
 //   relocation.Move("results/2.json", shard);     // each shard, before they are merged

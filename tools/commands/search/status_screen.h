@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The progress of a search so far.
 struct SearchStatus {
   int64_t runs = 0;
   int64_t total = 0;    // planned runs; 0: the search ends by time
@@ -29,11 +30,12 @@ struct SearchStatus {
   int64_t last_new = 0;  // the last run that showed something new; 0: none
 };
 
-// A row has one of the names "runs", "reached", "findings" and "last new", and its text.
+// One line of the screen: its name ("runs", "reached", "findings" or "last new") and its text.
 struct StatusRow {
   std::string name;
   std::string text;
 };
+// Formats the status as rows. `seconds`: the real time since the search began.
 [[nodiscard]] std::vector<StatusRow> StatusRows(const SearchStatus& status, double seconds);
 
 class StatusScreen {

@@ -16,12 +16,13 @@
 namespace cmapsim {
 inline namespace targets {
 
+// The scheduling state and counters of a process, from /proc.
 struct ProcessState {
   char state = '?';     // R, S, D, T, Z as in proc(5); '?': there is no such process
   int64_t wakeups = 0;  // voluntary context switches: each ended a sleep
   int64_t threads = 0;
 };
-// `proc_id` is its directory in /proc; see OwnProcId.
+// Reads the state of a process. `proc_id` is its directory in /proc; see OwnProcId.
 [[nodiscard]] ProcessState ReadProcess(pid_t proc_id);
 
 // The call that a process sleeps in.

@@ -29,6 +29,7 @@
 namespace cmapsim {
 inline namespace targets {
 
+// The time limits by which a case in real time is declared stuck, as described above.
 struct Patience {
   std::chrono::milliseconds case_timeout{10'000};
   std::chrono::milliseconds grace{80};

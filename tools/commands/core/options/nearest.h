@@ -13,18 +13,19 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Names the last directory that exists if no name is similar. Empty if the path exists, or if it is
-// only a name.
+// Suggests an existing path that is similar to `path`, or else names the last directory of it that
+// exists. Empty if the path exists, or if it is only a name.
 [[nodiscard]] std::string NearestPathHint(const std::string& path);
 
-// `glob`: an id, or its beginning with a star. Empty if nothing is similar.
+// Suggests the id that is most similar to `glob`, which is an id or its beginning with a star.
+// Empty if nothing is similar.
 [[nodiscard]] std::string NearestIdHint(std::string_view glob,
                                         std::span<const std::string_view> ids);
 
-// The same among the clauses of a library.
+// NearestIdHint for the ids of a client library's clauses.
 [[nodiscard]] std::string NearestClauseHint(std::string_view glob);
 
-// For --clause of a library.
+// Fails, with a hint, if the glob of --clause is malformed or matches no clause of a library.
 [[nodiscard]] ErrorOr<void> CheckLibraryClauses(const std::string& glob);
 
 }  // namespace tools

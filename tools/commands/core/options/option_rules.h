@@ -1,5 +1,5 @@
-// What the options of each command need and exclude (OptionRule in command_line.h). The rules for
-// clusters are in cluster/.
+// Each function declares which options of one subcommand need or exclude each other (OptionRule in
+// command_line.h). The rules for clusters are in cluster/.
 //
 //   DeclareReplayRules(replay);      // after its options
 #pragma once

@@ -16,7 +16,7 @@ inline namespace tools {
 // The error names the option. `concerns_service`: the target is a service.
 [[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
                                                      bool concerns_service = false);
-// Versions in the file replace those that the build's packages have.
+// Overwrites the versions in `library` with those that the expectations state, if they state any.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 
 }  // namespace tools

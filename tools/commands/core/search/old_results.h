@@ -12,7 +12,8 @@
 namespace cmapsim {
 inline namespace tools {
 
-// A file stays if another word names it, such as --baseline, or if it cannot be a result.
+// Deletes the result files that the command line `words` would write. A file stays if another word
+// names it, such as --baseline, or if it cannot be a result.
 void RemoveOldResults(const std::vector<std::string>& words);
 
 }  // namespace tools

@@ -15,12 +15,14 @@
 namespace cmapsim {
 inline namespace tools {
 
-// A hash of the command, of the options that decide what it finds, and of `more`. A plan counts by
-// its content, so the caller has it in `more` or in the directory's name. Other files count by
-// their paths: after a fix it is the same search.
+// Identifies a search by a hash of the command, of the options that decide what it finds, and of
+// `more`. A plan counts by its content, so the caller has it in `more` or in the directory's name.
+// Other files count by their paths: after a fix it is the same search.
 [[nodiscard]] std::string OwnerOfSearch(const SearchOptions& options, const std::string& more = {},
                                         std::vector<std::string_view> left_out = {});
 
+// Chooses the directory for a search's findings: `usual`, or with a suffix if that has the findings
+// of another search. `owner` identifies the search (OwnerOfSearch).
 class PlanDirectory {
  public:
   PlanDirectory(const std::string& usual, const std::string& owner);

@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// The forms of the commands (command_line.h).
+// The forms of the subcommands, a bit for each way to call one (CommandForms in command_line.h).
 inline constexpr unsigned kCheckLibrary = 1U << 0;
 inline constexpr unsigned kCheckInTest = 1U << 1;  // cmap_conformance_test
 inline constexpr unsigned kCheckClusters = 1U << 2;
@@ -63,14 +63,15 @@ struct SearchOptions {
   [[nodiscard]] std::string ShardSuffix() const;
 };
 
-// Adds the options of the line's forms.
+// Adds those of the shared options that the subcommand takes in any of its forms.
 void AddSearchOptions(CommandLine& line, SearchOptions& options);
 
-// Before long work. `inputs`: files that it reads, beside those that options name.
+// Validates the options before long work, above all that the outputs can be written and overwrite
+// no input. `inputs`: files that the search reads, beside those that options name.
 [[nodiscard]] ErrorOr<void> CheckSearchOptions(const SearchOptions& options,
                                                std::vector<std::string> inputs = {});
 
-// The command that repeats the search from any directory, without its program.
+// The command that repeats the search from any directory, without the program after `--`.
 [[nodiscard]] std::string CommandAgain(const SearchOptions& options, bool of_all_shards = false);
 
 }  // namespace tools

@@ -1,4 +1,4 @@
-// How every search ends: it tells its report, and returns its exit status.
+// How every search ends: it writes its report, and returns its exit status.
 //
 //   NameSearch(options, identity);
 //   const auto told = Tell(options, {.text = text, .json = json, .junit = junit});
@@ -16,11 +16,12 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Gives the identity its command and its shard, and adds to its inputs. `program`: the words behind
-// `--`.
+// Records in `identity` the search's command, its shard and the files that it reads. `program`: the
+// words behind `--`.
 void NameSearch(const SearchOptions& options, Identity& identity,
                 const std::vector<std::string>& program = {});
 
+// The results of a search in each output format.
 struct SearchReport {
   std::string text = {};       // for people
   std::string last_line = {};  // for standard error, if the text does not go to standard output
@@ -29,10 +30,12 @@ struct SearchReport {
   std::function<std::string()> junit = {};
 };
 
-// Writes all that can be written. What a file cannot take goes to standard output.
+// Writes the report in each format and to each file that the options ask for, also after an error.
+// If the file of --output cannot be written, its content goes to standard output.
 [[nodiscard]] ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report);
 
-// Says why the search has failed, also in its JUnit XML, and applies --bisect.
+// Returns the command's exit status, which with --bisect is the one for `git bisect run`. If
+// `status` is an error, prints it, and also writes it as JUnit XML.
 [[nodiscard]] int StatusOfSearch(const SearchOptions& options, const ErrorOr<int>& status);
 
 }  // namespace tools

@@ -18,16 +18,18 @@ inline namespace tools {
 
 // These leave out the command and the shard (tools/commands/core/search/search_report.h).
 
-// `live`: whether the daemon takes part.
+// The identity of a check: its library, and if `live` its daemon. These functions leave out the
+// command and the shard, which NameSearch adds (tools/commands/core/search/search_report.h).
 [[nodiscard]] Identity IdentityOf(const TestSetup& setup, bool live);
-// For a client program, with those libraries it loads that belong to corosync.
+// The identity of a client program, with those libraries it loads that belong to corosync.
 [[nodiscard]] Identity IdentityOfProgram(const std::string& program);
-// cmapsim and the kernel.
+// An identity with only cmapsim's version and commit, and the version of Linux.
 [[nodiscard]] Identity IdentityWithoutFiles();
 
-// With an absolute path, and without a version.
+// Describes a file by its role, its absolute path and its SHA-256. The version stays empty.
 [[nodiscard]] FileIdentity HashedFile(const std::string& role, const std::string& path);
-// A daemon, and the libraries of the cluster stack that it loads from `directories` or the system.
+// Adds a daemon to `identity`, with the libraries of the cluster stack that it loads from
+// `directories` or the system.
 void AddDaemon(const std::string& role, const std::string& path, const std::string& directories,
                Identity& identity);
 // The program that a shell command starts, and the files among its arguments, such as a script.

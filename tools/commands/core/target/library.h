@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace tools {
 
+// The file of the client library under test, with its hash and versions.
 struct LibraryFile {
   std::string path;
   std::string sha256;
@@ -22,6 +23,7 @@ struct LibraryFile {
   std::string libqb = {};  // the version of its libqb; empty: unknown
 };
 
+// A shared library that another file depends on, and where the dynamic linker finds it.
 struct LinkedLibrary {
   std::string name;  // "libqb"
   std::string path;
@@ -36,9 +38,9 @@ struct LinkedLibrary {
 // Where the dynamic linker would find libcmap.so.4. The error says what to install.
 [[nodiscard]] ErrorOr<std::string> FindLibcmap();
 
-// Fails if the file is missing or is not a shared library for this machine. The worker that loads
-// it checks the symbols. Without `versioned` the version stays unknown, because finding it takes
-// longer than most plans.
+// Returns the hash and the versions of a library. Fails if the file is missing or is not a shared
+// library for this machine. The worker that loads it checks the symbols. Without `versioned` the
+// version stays unknown, because finding it takes longer than most plans.
 [[nodiscard]] ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned = true);
 
 // The upstream versions of the packages that installed these files, in the same order. Empty for a

@@ -16,7 +16,7 @@ inline namespace tools {
 
 // An option of a printed command, after a blank: " --plan=a.yaml". Empty if `value` is empty.
 [[nodiscard]] std::string OptionWord(const std::string& name, const std::string& value);
-// The same with an absolute path, so that the command works in any directory.
+// Like OptionWord, but makes the path absolute, so that the command works in any directory.
 [[nodiscard]] std::string PathOptionWord(const std::string& name, const std::string& path);
 
 // The commit of cmapsim's sources; empty if it is unknown. It is only shown. tools/run gives it

@@ -60,8 +60,8 @@ struct TestSetup {
   [[nodiscard]] OpenedTarget OpenLive(Transport transport, bool patient = false) const;
 };
 
-// The error says what is missing. Fails if a given corosync does not exist, or if the service of
-// --service-command accepts no clients.
+// Finds and checks the library and the service. The error says what is missing. Fails if a given
+// corosync does not exist, or if the service of --service-command accepts no clients.
 [[nodiscard]] ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& options);
 
 }  // namespace tools
