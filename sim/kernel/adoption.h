@@ -1,4 +1,5 @@
-// The kernel's part for an adopted process (shared/adopted_process.h).
+// The kernel's part in adopting a process: one that was started on the real machine joins a world
+// as its program, and may leave it again (shared/adopted_process.h).
 #pragma once
 
 namespace cmapsim {

@@ -17,7 +17,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `thread` has noticed the end. A second call ends the world at once.
+// Begins to close the world for the reason `end`, which the thread with this index has noticed. A
+// second call ends the world at once.
 void BeginClosing(WorldEnd end, int thread);
 // Whether the turn must go to NextToClose, and not to whoever can run.
 [[nodiscard]] bool IsClosing();

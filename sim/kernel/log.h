@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Records a call of this thread. `arguments` as the program gave them.
+// Logs a system call of this thread, by its number. `arguments` are as the program gave them.
 void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
 
 }  // namespace kernel

@@ -17,7 +17,7 @@ inline namespace kernel {
 // Stands for /etc/ld.so.preload: a file that exists, spelled as no program would. See OpenMadeUp.
 inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
-// Opens files whose text the world makes, such as /etc/hosts. 0: no such file.
+// Opens a file whose text the world generates, such as /etc/hosts. Returns 0 for any other name.
 [[nodiscard]] long OpenMadeUp(std::string_view name);
 
 // A program's socket address, translated for Linux.

@@ -37,11 +37,13 @@ inline constexpr int kLoopback = 1;      // lo
 inline constexpr int kOwnInterface = 2;  // eth0
 inline constexpr int kLoopbackMtu = 65536;
 inline constexpr uint32_t kQueueLength = 1000;
+// An IP address of an interface, with its prefix length.
 struct InterfaceAddress {
   int interface;
   Ip ip;
   int prefix;
 };
+// Calls `visit` with each InterfaceAddress that the node has now, those of IPv4 first.
 template <typename Visit>
 void ForEachAddress(int node, Visit visit) {
   visit(InterfaceAddress{kLoopback, Ipv4(127, 0, 0, 1), 8});
@@ -57,23 +59,26 @@ void ForEachAddress(int node, Visit visit) {
 }
 [[nodiscard]] std::string_view NameOfInterface(int interface);  // empty: there is none
 [[nodiscard]] int MtuOf(int interface);
+// The interface's IFF_* flags.
 [[nodiscard]] int FlagsOf(int interface);
 [[nodiscard]] Ip BroadcastOf(const InterfaceAddress& address);
+// Writes the six bytes of the interface's MAC address to `to`.
 void CopyHardwareAddress(int node, int interface, char* to);
 
 // Creates a default node, unless the command has described the nodes.
 void MakeFirstNode();
 
-// Null if `fd` is no socket of the world's network.
+// The simulated socket that `fd` stands for. Null if it is no socket of the world's network.
 [[nodiscard]] NetworkSocket* FindSocket(int fd);
-// Descriptors of this node are going without close(2), for example with their process.
+// Tells AttendToNetwork that descriptors of this node may have gone without close(2), as at exit.
 void NoteClosedDescriptors(int node);
-// Acts on such descriptors, and on the first process's changes to links and power. A thread calls
-// this when it gets the turn or begins a call.
+// Closes sockets that have lost their last descriptor, and applies the first process's changes to
+// links and power. A thread calls this when it gets the turn or begins a call.
 void AttendToNetwork();
 
 // Delivers the IP datagrams that are due: those of UDP and ICMP, and what the timers of TCP send.
 void BringDatagrams();
+// When the next datagram arrives or TCP timer fires, or kNever.
 [[nodiscard]] Nanos NextDatagram();
 
 }  // namespace kernel

@@ -89,18 +89,20 @@ struct OwnThread {
   uint64_t blocked;      // the program's signal mask, saved by BlockSignalsNow
 };
 
+// The calling thread's private data.
 [[nodiscard]] inline OwnThread& Own() {
   OwnThread* own = nullptr;
   asm volatile("mov %%gs:0, %0" : "=r"(own));
   return *own;
 }
+// The calling thread's entry in the scheduler's shared table.
 [[nodiscard]] inline Thread& Me() { return ThreadAt(Own().index); }
 
 [[nodiscard]] inline int IndexOf(const Thread& thread) {
   return static_cast<int>(&thread - TheScheduler().threads.data());
 }
 
-// Valid only for a thread that shares this one's memory.
+// The private data of the thread with this index, which must share the calling thread's memory.
 [[nodiscard]] OwnThread& OwnOf(int index);
 
 // Makes this thread the one with that index.
@@ -134,11 +136,12 @@ void SendGo(Thread& thread, uint32_t go);
 void MarkForPoll(Thread& thread);
 // All threads that wait for one of these poll again. Data and space concern only the own node.
 void Wake(uint32_t awaited);
+// Makes the threads of `node` poll again that wait for `awaited`, which is kData, kSpace or both.
 void WakeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that
 // ends it. The next thread waits until it is gone. `status`: the process's, as from wait.
 void Leave(bool process, int status);
-// The thread that lent its memory to this child can go on.
+// If `borrower` is a child of vfork(2), lets its parent run again.
 void ReturnMemory(Thread& borrower);
 // Marks the threads of a process as free, and its timers.
 void Forget(int pid);
@@ -146,13 +149,14 @@ void Forget(int pid);
 [[nodiscard]] bool IsOver(int pid, int tid);
 // Returns when Linux has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
-// This thread's process stops until it gets SIGCONT.
+// Stops this thread's process, for the stop signal `signal`, until it gets SIGCONT.
 void StopHere(int signal);
+// Waits in real time until Linux shows all threads of the process as stopped or ended.
 void AwaitStopOf(int pid);
 
-// Ends the world: the command kills all its processes.
+// Ends the world for this reason: the outside kills all its processes. WorldEnd explains `detail`.
 [[noreturn]] void EndWorld(WorldEnd end, int detail);
-// Ends it without a result. The command tells the user the reason, and ends with 2.
+// Ends the world without a result. The outside shows `reason` to the user, and exits with 2.
 [[noreturn]] void GiveUp(std::string_view reason);
 
 }  // namespace kernel

@@ -12,10 +12,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Call before the first program runs, which could lower the limits.
+// Records the machine's soft resource limits. Call it before a program can lower them.
 void RememberMachineLimits();
 
-// Each of these returns if the machine is not the cause. `error` is Linux's errno for the call.
+// Ends the world if the call has failed with the errno `error` because the machine lacks a
+// resource. Like the functions below, it returns if the machine is not the cause.
 void GiveUpIfShort(const Call& call, long error);
 void GiveUpIfShortOfMemory(uint64_t bytes);
 void GiveUpIfShortOfDescriptors();

@@ -44,6 +44,7 @@ void BlockSignalsNow();
 // The pending signals of this thread, blocked or not.
 [[nodiscard]] SignalMask PendingSignals();
 
+// What TakeSignals has done.
 struct SignalsRun {
   bool ran = false;      // a handler has run, or will when the program goes on
   bool restarts = true;  // all those handlers have SA_RESTART
@@ -59,16 +60,17 @@ struct SignalsRun {
 // stopped the process by itself, nobody would pass the turn on.
 void EndOrStopBySignal(const Call& call);
 
-// Thread::exit_handler runs as the handler of this signal when the program goes on, right above the
-// program's own frames. Returns false if the thread has none.
+// Raises `signal` with Thread::exit_handler as its handler, which flushes the process's output. It
+// runs when the program goes on, right above its frames. Returns false if there is no such handler.
 bool FlushAtExit(int signal, ucontext_t& context);
 
-// The handler of the signals of faults, and of a kCallSignal that a program has sent.
+// The kernel's handler of SIGSEGV and its like, and of a kCallSignal that a program has sent. It
+// emulates rdtsc, and otherwise carries out the program's own action for the signal.
 void OnFault(int signal, siginfo_t* information, void* given);
 
 // rt_sigaction(2).
 [[nodiscard]] long SetAction(int signal, const LinuxAction* action, LinuxAction* before);
-// Catches crashes, and reads of the processor's clock.
+// Installs OnFault for the signals of crashes, and makes rdtsc trap.
 void CatchFaults();
 
 // Makes the threads of a process schedulable again, for SIGCONT.
@@ -79,6 +81,7 @@ void ContinueThreadsOf(int pid);
 // The restorer of all handlers: the return from a signal must be an instruction of the kernel.
 extern "C" void CmapsimReturnFromSignal();
 
+// Whether the program has set a handler for the signal, and not SIG_DFL or SIG_IGN.
 [[nodiscard]] bool HasHandler(int signal);
 
 }  // namespace kernel

@@ -1,4 +1,6 @@
-// Stops of a world, during which the outside looks at its processes or gives one to a debugger.
+// Stops of a world: pauses during which the outside looks at its processes or gives one to a
+// debugger. Each Stop function pauses only if the outside's StopRequest has that reason, and
+// returns when the outside lets the world go on.
 //
 // The thread that has the turn sleeps, and so virtual time stands still. A stop changes nothing
 // that a program or the scheduler can notice: the run is the same with and without it.
@@ -21,33 +23,42 @@ inline namespace kernel {
          request.Has(StopReason::kFault);
 }
 
-// Each of these stops only if the outside has asked for it.
+// Stops for `reason`. `subject` is the index of the thread that the stop is about.
 void StopFor(StopReason reason, int subject);
+// Stops before this system call if the run has reached the requested time or line of the trace.
 void StopBeforeCall(long number);
-// The kernel's side of OfferStop (shared/memory.h).
+// Stops for a reason that code outside the kernel has passed to OfferStop (shared/memory.h).
 void StopAsOffered(StopReason reason);
+// Stops before virtual time moves to `instant`, if that reaches the requested time.
 void StopBeforeTime(Nanos instant);
-// If the subject only joins a thread that waits for a lock, the stop is about that one.
+// Stops when a bound or a deadlock ends the world. The stop is about the thread `subject`; but if
+// that only joins a thread that waits for a lock, about the latter.
 void StopAtEnd(int subject);
+// Stops if this thread has made more than half of kMostIdleCalls calls without waiting.
 void StopIfSpinning();
-// `status`: as from wait.
+// Stops just before the calling process exits with `status`, as from wait: for kExit, and for
+// kFailure if that applies. cmapsim's own processes do not stop.
 void StopBeforeExit(int status);
+// Stops after a write of `bytes` to `fd`, if they have the requested text or a sanitizer's report.
 void StopAfterOutput(int fd, std::string_view bytes);
 // Call when the process `pid` ends or is about to. Stops only if a debugger is attached to it.
 void StopForRelease(int pid);
 
-// Only the first signal of a crash stops, and not the one that its handler raises.
+// Stops at the first signal of a crash, but not at one that its handler raises. `was_sent`: the
+// signal comes from another process.
 void StopAtSignal(int signal, bool was_sent);
-// The same for a signal that an instruction has caused. Returns true if the instruction is to run
-// again, so that the debugger sees the signal.
+// As StopAtSignal, for a signal that an instruction has caused. Returns true if the instruction is
+// to run again, so that the debugger sees the signal.
 [[nodiscard]] bool StopAtFault(int signal, const ucontext_t& context);
-// Bracket the program's fault handler. `crashes_again`: it has restored the default action.
+// Records that the program's handler of a signal such as SIGSEGV begins.
 void EnterHandler(const ucontext_t& context);
+// Records that this handler has ended. `crashes_again`: it has restored the default action.
 void LeaveHandler(bool crashes_again);
 
 // Stops a thread that computes without end, by a signal. False if no such stop is wanted.
 [[nodiscard]] bool Interrupt(const Thread& thread);
-// In the handler of kCallSignal. False: the signal is not that of Interrupt.
+// In the handler of kCallSignal: stops if Interrupt has sent the signal, and then ends the world
+// unless the outside asks for another stop. Returns false for any other signal.
 [[nodiscard]] bool StopIfInterrupted(const ucontext_t& context);
 
 // Lets a debugger attach to this process, also where Yama allows only its ancestors.

@@ -17,6 +17,7 @@ inline namespace kernel {
 
 inline constexpr uint64_t kPage = 4096;
 
+// Converts an argument of a system call to the value of its register.
 template <typename T>
 long Word(T value) {
   if constexpr (std::is_null_pointer_v<T>) {
@@ -28,7 +29,8 @@ long Word(T value) {
   }
 }
 
-// Only system calls from the kernel's own code are not caught, so this must be inlined into it.
+// Makes a system call that goes straight to Linux. Returns its result, or -errno. Only calls from
+// the kernel's own code are not intercepted, so this must be inlined into it.
 template <typename... Words>
 [[gnu::always_inline]] inline long Syscall(long number, Words... words) {
   const long given[7] = {Word(words)...};
@@ -79,18 +81,18 @@ class Text {
 
 using Path = Text<4096>;
 
-// "/proc/17/cwd"
+// The path of a process's file in /proc, such as "/proc/17/cwd".
 [[nodiscard]] inline Text<64> FileOfProcess(int pid, std::string_view name) {
   Text<64> path("/proc/");
   return path << static_cast<uint64_t>(pid) << "/" << name;
 }
 
-// "/proc/self/fd/3"
+// The descriptor's link in /proc, such as "/proc/self/fd/3".
 [[nodiscard]] inline Text<64> LinkOfDescriptor(long fd) {
   return Text<64>("/proc/self/fd/") << static_cast<uint64_t>(fd);
 }
 
-// All zeros if `fd` is not open.
+// The result of fstat(2). All zeros if `fd` is not open.
 [[nodiscard]] inline struct stat StatusOfDescriptor(long fd) {
   struct stat status = {};
   Syscall(SYS_fstat, fd, &status);

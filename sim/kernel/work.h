@@ -25,12 +25,16 @@ inline namespace kernel {
 
 // Notes progress, such as bytes on a socket, so that this thread does not count as busy-waiting.
 void NoteWork();
-// After each system call, with its result.
+// Charges this thread for the system call that has just returned `result`. This may end its turn.
 void CountSystemCall(long result);
-// Before a clock is read. Returns kEndTurn or kSpins if the thread must do that first, or 0.
+// Counts a read of a clock that this thread is about to make. Returns kEndTurn or kSpins if the
+// thread must first call EndTurn with that, or 0.
 [[nodiscard]] uint64_t CountReading();
+// Advances virtual time at a read of a clock: by what a thread of the program owes, or by the
+// policy's cost for a thread of the service.
 void PayReading();
-// Carries out kEndTurn and kSpins.
+// Handles the `request` kEndTurn or kSpins: lets the owed time pass and others run, if that is due.
+// Closes the world if this thread has exceeded a limit on calls.
 void EndTurn(uint64_t request);
 
 }  // namespace kernel

@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace world {
 
-// The source of the bound of virtual time.
+// Who has set the bound of virtual time, RunBounds::until_ns.
 enum class UntilBy : uint8_t { kDefault, kPlan, kUser };
 
 struct RunBounds {

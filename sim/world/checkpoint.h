@@ -14,9 +14,10 @@
 namespace cmapsim {
 inline namespace world {
 
+// Appends an archive of the world's directory to the checkpoint that the world has written.
 [[nodiscard]] ErrorOr<void> FinishCheckpoint(const std::string& directory, WorldMemory& memory,
                                              int checkpoint);
-// The memory and the host's directory are empty.
+// Fills a new world's memory and the host's directory, both empty so far, from the checkpoint.
 [[nodiscard]] ErrorOr<void> LoadCheckpoint(int checkpoint, const HostFacts& host,
                                            WorldMemory& memory);
 

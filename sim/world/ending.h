@@ -11,17 +11,18 @@
 namespace cmapsim {
 inline namespace world {
 
+// Returns the name of the system call with this number.
 using CallNamer = std::string (*)(int number);
 
 // The name of a system call that the kernel knows, or else its number.
 [[nodiscard]] std::string NameOfKnownCall(int number);
 
-// `status` is the program's, as from wait. `stalls`: it is a stall if virtual time has come to its
-// bound. Fails if the world could not do its part, such as a system call that it does not know:
-// `name` names that one.
+// The text of the run's ending, such as "deadlock poll". `status` is the program's, as from wait.
+// `stalls`: it is a stall if virtual time has come to its bound. Fails if the world could not do
+// its part, such as a system call that it does not know: `name` names that one.
 [[nodiscard]] ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
                                             CallNamer name);
-// For a world without a program, which its first process has not ended.
+// A message that says why a world without a program has ended before its first process did.
 [[nodiscard]] std::string WhyEnded(const WorldMemory& world);
 
 }  // namespace world

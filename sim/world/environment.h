@@ -16,7 +16,8 @@ inline namespace world {
 // Parses the text of an --env and returns "NAME=value".
 [[nodiscard]] ErrorOr<std::string> ReadVariable(const std::string& text);
 
-// If `added` has a name twice, the last one counts.
+// The whole environment, as "NAME=value": fixed defaults, a few of the caller's variables such as
+// PATH, and `added`. If a name comes twice, the last one counts.
 [[nodiscard]] std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& added);
 
 }  // namespace world

@@ -9,9 +9,9 @@
 namespace cmapsim {
 inline namespace world {
 
-// Once for a process and its children.
+// Maps the kernel's ELF file, unless this process has it already, perhaps from its parent.
 [[nodiscard]] ErrorOr<void> MapKernel(const std::string& path);
-// Calls the kernel that is mapped. Returns 0 or -errno.
+// Calls the mapped kernel, so that this process enters or leaves its world. Returns 0 or -errno.
 [[nodiscard]] long VisitKernel(Visit visit);
 
 }  // namespace world

@@ -13,11 +13,11 @@
 namespace cmapsim {
 inline namespace world {
 
-// `status`: the program's, as from wait. `stopped`: the ending of a world that the outside has
-// ended, or empty.
+// Builds the result of the run. `status`: the program's, as from wait. `stopped`: the ending of a
+// world that the outside has ended, or empty.
 [[nodiscard]] ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec,
                                             int status, const std::string& stopped, CallNamer name);
-// A line for each system call. `bytes`: the records that the world had no space for.
+// Formats the log, a line for each system call. `bytes`: earlier LogRecords, from the log's file.
 [[nodiscard]] std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name);
 
 }  // namespace world

@@ -1,5 +1,5 @@
-// Watches a world with an own first process from outside. A process that computes for too long
-// without a system call is stopped, and the first process gets the turn and finds it so.
+// Detects endless loops from outside, in a world with an OwnInitEntry. A process that computes for
+// too long without a system call is stopped, and the first process gets the turn and notices that.
 #pragma once
 
 #include <cstdint>

@@ -24,6 +24,7 @@ struct WorldFiles {
   }
 };
 
+// What a world must know of its WorldHost.
 struct HostFacts {
   WorldFiles files = {};
   std::string directory = {};  // in /dev/shm; empty until the first world begins
@@ -32,7 +33,8 @@ struct HostFacts {
   std::string (*name_of_call)(int number) = nullptr;  // null: the names that the kernel knows
 };
 
-// It has one world at a time.
+// The interface that starts and kills a world's processes and owns its directory. It has one world
+// at a time.
 class WorldHost {
  public:
   WorldHost() = default;
@@ -79,7 +81,7 @@ class DirectoryRemover {
   pid_t pid_ = -1;
 };
 
-// Also where a program has taken the rights away. Returns whether it is gone.
+// Removes a tree, also where a program has taken permissions away. Returns whether it is gone.
 bool RemoveTree(const std::string& path);
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.
 [[nodiscard]] int AboveWorld(int fd);

@@ -16,28 +16,30 @@ inline namespace world {
 
 class WorldWatcher;
 
-// The first process starts the service, and then executes this program.
+// A kind of world: the first process starts the service, and then executes this program.
 struct ExecEntry {
   std::string program;                 // a path
   std::vector<std::string> arguments;  // argv[0] is the first
   bool own_input = false;              // the plan's `input` steps are the standard input
 };
 
-// It starts the service, and then a process that runs already becomes the program: World::Join.
+// A kind of world: the first process starts the service, and then a process that runs already
+// becomes the program (World::Join).
 struct AdoptEntry {
   bool is_plan_client = false;  // as in sim/server/planned_service.h
   Nanos call_ns = 0;            // what a call costs
 };
 
-// It starts the nodes of a cluster, and takes the steps of its plan.
+// A kind of world: the first process starts the nodes of a cluster, and takes the plan's steps.
 struct ClusterEntry {
   bool simulates_users = false;         // sim/kernel/nodes/users.h
   std::vector<std::string> disks = {};  // the paths of those that the nodes share
   bool is_real = false;  // without the kernel, on the machine's clock (sim/cluster/init/real)
 };
 
-// This program is the first process, and starts what it needs (sim/init/persistent). A process that
-// computes for RunBounds::cpu_limit_ns without a system call stands still from then on.
+// A kind of world: the command line `words` is the first process, and starts what it needs
+// (sim/init/persistent). A process that computes for RunBounds::cpu_limit_ns without a system call
+// stands still from then on.
 struct OwnInitEntry {
   std::vector<std::string> words;
 };
@@ -58,6 +60,7 @@ struct FileSpec {
   std::string coverage = {};  // a directory of the machine for the counters of the daemons
 };
 
+// What a run records.
 struct Recording {
   bool logs = false;         // each system call
   bool traces = false;       // the trace has the program's calls
@@ -72,7 +75,8 @@ struct SnapshotSpec {
   std::string function = {};
 };
 
-// sim/kernel/checkpoint/checkpoint.h. The descriptors are of files in memory.
+// The checkpoint that a world is restored from, or saves itself to. The descriptors are of files in
+// memory. See sim/kernel/checkpoint/checkpoint.h.
 struct CheckpointSpec {
   int from = -1;  // the world goes on from this one; all but its plan is then as it was there
   int into = -1;  // the world saves itself there, and ends

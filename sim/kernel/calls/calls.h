@@ -1,4 +1,5 @@
-// The system calls of programs. calls.inc is their table; the functions are in the files below.
+// Carries out the intercepted system calls of programs. calls.inc lists the known calls, and the
+// function that handles each. Those functions are defined in this directory.
 #pragma once
 
 #include <sys/types.h>
@@ -14,6 +15,7 @@ inline namespace kernel {
 
 struct FileEntry;
 
+// One intercepted system call, while the kernel carries it out.
 struct Call {
   long number;
   uint64_t arguments[6];
@@ -35,12 +37,13 @@ struct Call {
   long Pass() const;
 };
 
+// Handles one kind of system call. Returns its result, or -errno.
 using CallFunction = long (*)(Call& call);
 
 // The length of the instruction `syscall`, in bytes.
 inline constexpr greg_t kCallSize = 2;
 
-// The call of this thread, which has left these registers.
+// Builds the Call from the registers with which this thread has made the system call.
 [[nodiscard]] Call CallOf(long number, const greg_t* registers);
 // Carries out a call of the program, and records it. Returns its result.
 [[nodiscard]] long Execute(Call& call);

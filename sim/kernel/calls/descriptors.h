@@ -8,10 +8,12 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Whether poll(2) reports one of `events`, an error or a hangup now. True for a negative `fd`.
 [[nodiscard]] bool IsReady(int fd, short events);
 [[nodiscard]] bool IsNonblocking(int fd);
 // When a wait that begins now ends by SO_RCVTIMEO or SO_SNDTIMEO, or kNever.
 [[nodiscard]] Nanos SocketDeadline(int fd, int option);
+// Whether `fd` is a signalfd.
 [[nodiscard]] bool IsSignalDescriptor(int fd);
 // Whether the descriptor refers to a standard stream that the world inherited when it began.
 [[nodiscard]] bool IsOutside(int fd);

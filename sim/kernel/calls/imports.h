@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// A program or a library was mapped here, beginning with its header.
+// Records where an ELF program or library was mapped, so that ReplaceImports can find it.
 void NoteLoadedObject(uint64_t begin, uint64_t size);
 // Before mprotect makes this address read-only: patches the library that it belongs to, if any.
 void ReplaceImports(uint64_t address);

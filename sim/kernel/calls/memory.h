@@ -1,4 +1,5 @@
-// Where the memory of programs is.
+// The layout of a program's address space. The kernel places mappings and the heap itself, so their
+// addresses are the same in each run.
 #pragma once
 
 #include <cstdint>

@@ -12,10 +12,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Whether a call with this number sends one message, or some bytes.
+// Whether this is the number of write, writev, sendto or sendmsg.
 [[nodiscard]] bool IsSend(long number);
 // The buffers that a call sends or fills. `single` is the storage if the call has no iovec array.
 [[nodiscard]] std::span<const iovec> PartsOfMessage(const Call& call, iovec& single);
+// The total length of the buffers, in bytes.
 [[nodiscard]] uint64_t SizeOfParts(const iovec* parts, size_t count);
 
 // The socket that this call is about. nullptr: the call is not about the network.
@@ -28,8 +29,9 @@ inline namespace kernel {
 // Sends the answers of NETLINK_ROUTE to a request (netlink.cc). Returns 0 or -errno.
 [[nodiscard]] long AskNetlink(NetworkSocket& socket, const char* request, size_t size);
 
-// ioctl(2) about interfaces (interfaces.cc). Any socket can ask.
+// Whether this ioctl(2) request is about network interfaces, such as SIOCGIFADDR.
 [[nodiscard]] bool IsAboutInterfaces(uint64_t request);
+// Carries out such an ioctl(2), on any socket, for the node's simulated interfaces.
 [[nodiscard]] long ControlInterface(const Call& call);
 
 }  // namespace kernel

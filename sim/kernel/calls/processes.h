@@ -12,7 +12,7 @@ inline namespace kernel {
 inline constexpr uint64_t kKernelAddress = 0x7e8000000000;
 inline constexpr uint64_t kKernelSize = uint64_t{1} << 32;
 
-// This thread's calls are caught from now on. Returns 0 or -errno.
+// Makes Linux pass this thread's system calls to the kernel from now on. Returns 0 or -errno.
 [[nodiscard]] long CatchCalls();
 // Installs this thread's stack for signal handlers. Its stack for shortcuts lies right below.
 [[nodiscard]] stack_t UseHandlerStack();
@@ -20,7 +20,7 @@ inline constexpr uint64_t kKernelSize = uint64_t{1} << 32;
 // Marks the robust mutexes that this ending thread holds, so that the next owner gets EOWNERDEAD.
 void GiveUpRobustLocks();
 
-// Returns to the program as from a signal.
+// Continues the program with the registers in `context`, as at the return from a signal handler.
 extern "C" [[noreturn]] void CmapsimResume(ucontext_t* context);
 
 }  // namespace kernel

@@ -13,14 +13,17 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// For setsockopt(2) and getsockopt(2).
+// Whether this setsockopt(2) or getsockopt(2) is about the size of a send or receive buffer.
 [[nodiscard]] bool IsAboutBuffer(const Call& call);
+// These two carry out such a call, and return 0 or -errno.
 [[nodiscard]] long SetBuffer(Call& call);
 [[nodiscard]] long GetBuffer(Call& call);
-// Such a call costs no virtual time, because whether a program makes it depends on the machine.
+// Whether the call sets SO_RCVBUFFORCE or SO_SNDBUFFORCE. That costs no virtual time, because
+// whether a program makes the call depends on the machine.
 [[nodiscard]] bool ForcesBuffer(const Call& call);
 
-// Emulates the larger buffers after any call, whose result was `result`. Returns the program's.
+// After any call: if Linux's smaller buffer has caused `result`, completes the send or receive as
+// with the larger one. `carry_out` repeats the call. Returns the result for the program.
 [[nodiscard]] long GoBeyondRealBuffer(Call& call, CallFunction carry_out, long result);
 
 }  // namespace kernel

@@ -12,7 +12,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `slot`: a library's entry for this function of the C library (imports.h).
+// Points `slot`, a library's import of `function`, to the lazy version if it is memset or calloc.
 void BindLazyZeros(std::string_view function, uint64_t& slot);
 
 }  // namespace kernel

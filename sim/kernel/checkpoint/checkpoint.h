@@ -25,7 +25,7 @@ inline constexpr uint32_t kFirstCheckpointRequest = 16;
 
 // Saves the world. Each restored world must be started with the same descriptors as this one.
 void TakeCheckpoint();
-// For a sleeping thread that has got a request. Returns in each world that is restored.
+// Saves this sleeping thread when another one takes a checkpoint. Returns in each restored world.
 void JoinCheckpoint();
 // Turns a new first process into the saved world, from the checkpoint in kCheckpointFd.
 [[noreturn]] void RestoreCheckpoint();

@@ -7,6 +7,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Saves the calling process's descriptors, epoll registrations and file locks into `process`.
 void SaveDescriptors(SavedProcess& process);
 
 // Recreates all open files in the first process, after RestoreFiles and before it forks the others.

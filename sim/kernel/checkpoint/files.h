@@ -11,17 +11,19 @@ inline namespace kernel {
 
 // Saves the files of the descriptors that the world has inherited. Call before saving any other.
 void SaveGivenFiles();
-// Null if the world has not inherited the file.
+// The saved entry of a file that the world has inherited, by its IdentityOf. Null for other files.
 [[nodiscard]] SavedFile* FindGivenFile(uint64_t identity);
-// `name` is what /proc has for the descriptor.
+// Finds or adds the checkpoint's entry for the file behind `fd`. `name` is its link in /proc.
 [[nodiscard]] SavedFile& SaveOpenFile(int fd, std::string_view name);
-// Call after all open files are saved. `identity` and `name` are what /proc has for the region.
+// Finds or adds the checkpoint's entry for the file that `region` maps. Call after all open files
+// are saved. `identity` and `name` are what /proc has for the region.
 [[nodiscard]] SavedFile& SaveMappedFile(const SavedRegion& region, uint64_t identity,
                                         std::string_view name);
 
-// Runs in the first process, before it forks the others.
+// Recreates the saved files that have no name, and checks that the machine's are unchanged. Runs in
+// the first process, before it forks the others.
 void RestoreFiles();
-// Returns a new descriptor.
+// Opens a saved file in the restored world, and returns the new descriptor.
 [[nodiscard]] int OpenSavedFile(const SavedFile& file, int flags);
 // Moves `fd` to a number from Image::first_spare on, where it collides with no saved descriptor.
 [[nodiscard]] int MoveToSpare(long fd);

@@ -26,11 +26,12 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Ends the world, and tells the outside of the obstacle.
+// Abandons saving or restoring: ends the world, and gives the outside `obstacle` as the reason.
 [[noreturn]] void Refuse(std::string_view obstacle);
-// Returns the result of a system call, unless it is an error.
+// Returns the result of the system call named `call`. If it is an error, calls Refuse.
 long Must(long result, std::string_view call);
 
+// An append-only array of at most kMost rows.
 template <typename Row, size_t kMost>
 struct ImageTable {
   size_t size;
@@ -47,7 +48,7 @@ struct ImageTable {
 // The largest Extent. If one of this size equals the one before, they share their saved bytes.
 inline constexpr uint64_t kLargestExtent = uint64_t{1} << 20;
 
-// Bytes of memory or of a file.
+// A contiguous range of memory or of a file, whose bytes the checkpoint holds.
 struct Extent {
   uint64_t place;  // their address, or their offset in the file
   uint64_t size;
@@ -84,6 +85,7 @@ struct OpenFile {
   int fd;  // while the world is restored
 };
 
+// The state of a Unix socket, from which a restored world recreates it.
 struct SavedSocket {
   struct Option {
     socklen_t size;
@@ -106,18 +108,21 @@ struct SavedDescriptor {
   OpenFile* open;
 };
 
+// The registration of a descriptor in an epoll instance.
 struct SavedWatch {
   int epoll;
   int fd;
   epoll_event event;
 };
 
+// A file lock that a process holds.
 struct SavedLock {
   int fd;
   int command;  // F_SETLK, F_OFD_SETLK, or 0 for flock(2)
   struct flock range;
 };
 
+// One memory mapping of a process.
 struct SavedRegion {
   uint64_t begin;
   uint64_t end;
@@ -145,13 +150,14 @@ struct SavedProcess {
   std::span<SavedRegion> regions;
 };
 
-// A thread's registers, and all else that Linux knows of it, are on its stack (threads.h).
+// A thread's ids and stack pointer. Its registers and other state are on that stack (threads.h).
 struct SavedThread {
   int pid;  // 0: there is no such thread
   int tid;
   uint64_t stack;
 };
 
+// All tables of a checkpoint.
 struct Image {
   FixedText<16> directory;  // of the world that was saved
   uint64_t end;             // of the checkpoint's file
@@ -177,18 +183,22 @@ inline constexpr uint64_t kImageAddress = 0x7e8400000000;
 // Creates and maps an empty image. The other processes then call MapImage.
 void MakeImage();
 void MapImage();
-// The changes of this process and its children to the tables do not reach the checkpoint.
+// Maps the image of the checkpoint to restore. The mapping is private, so the file stays unchanged.
 void MapImageToRestore();
 void UnmapImage();
 
+// Copies a string into the image, and returns the null-terminated copy.
 [[nodiscard]] char* AddName(std::string_view name);
 // Puts the name of this world in place of that of the saved one, in paths and names of sockets.
 void RenameWorld(std::span<char> names);
 
-// Adds a page to the extents from `first` on. FinishExtents writes them.
+// Adds the page at `place` to Image::extents. It extends the last extent if that is adjacent and
+// its index is at least `first`. FinishExtents writes the bytes.
 void AddPage(size_t first, uint64_t place);
-// The bytes of a `place` are at that address plus `shift`.
+// Writes the bytes of the extents from index `first` on to the checkpoint, and returns those
+// extents. The bytes of each are read at the address `place + shift`.
 [[nodiscard]] std::span<Extent> FinishExtents(size_t first, uint64_t shift);
+// Reads the extent's bytes from the checkpoint into memory at `address`.
 void ReadExtent(const Extent& extent, uint64_t address);
 [[nodiscard]] bool IsZeroPage(uint64_t address);
 

@@ -8,8 +8,8 @@ namespace cmapsim {
 inline namespace kernel {
 
 void SaveMemory(SavedProcess& process);
-// In a process that has only the kernel. Afterwards the kernel's variables are those that were
-// saved.
+// Recreates the saved mappings in the calling process, which has only the kernel so far. This also
+// gives the kernel's variables their saved values.
 void RestoreMemory(const SavedProcess& process);
 
 }  // namespace kernel

@@ -9,15 +9,15 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// In the first process, at its start. What these descriptors lead to is the user's, so a checkpoint
-// neither reads nor marks it.
+// Records the descriptors that the first process was started with; call it at its start. Their
+// files are the user's, so a checkpoint neither reads nor marks them.
 void NoteInheritedDescriptors();
-// Call after each system call that Linux has carried out successfully.
+// After a successful system call: records a listen(2) backlog, or state that cannot be saved.
 void NoteForCheckpoint(const Call& call);
 // Rules out a checkpoint, because a program has made something that cannot be saved.
 void NoteLastingObstacle(std::string_view obstacle);
 
-// The length of the queue of a listening socket, by its inode.
+// Record and look up the listen(2) backlog of a socket, by its inode.
 void NoteBacklog(uint64_t socket, int backlog);
 [[nodiscard]] int BacklogOf(uint64_t socket);
 

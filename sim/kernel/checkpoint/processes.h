@@ -7,16 +7,16 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `process` must be the calling one.
+// Saves the calling process's parent, session, group, umask, directory, signal actions and limits.
 void SaveProcessFacts(SavedProcess& process);
 // Refuses the checkpoint unless each process leads its session and group or has its parent's.
 void CheckProcessTree();
 
-// This process becomes the first one that was saved, and begins all others.
+// Turns this process into the first saved one, and recreates all others.
 [[noreturn]] void RestoreProcesses();
 // Puts Linux's new pids into the world's other tables, once all threads have theirs.
 void RenumberProcesses();
-// Null if no saved process had this pid.
+// The process that had this Linux pid when the world was saved, or null.
 [[nodiscard]] SavedProcess* SavedProcessOf(int pid);
 
 }  // namespace kernel

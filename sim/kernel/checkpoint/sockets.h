@@ -11,16 +11,18 @@ inline namespace kernel {
 
 // Whether a checkpoint keeps this option of setsockopt(2).
 [[nodiscard]] bool IsSavedOption(int level, int option);
+// Adds the state of the socket `fd` to the image, and points `open.socket` to it.
 void SaveSocket(int fd, OpenFile& open);
-// Linux does not report the other end of a connection. So once all descriptors are saved, each end
-// sends the address of its OpenFile, and then each reads that of the other.
+// Sends the address of its OpenFile through each connected socket of the process, because Linux
+// does not report the other end of a connection. Call once all descriptors are saved.
 void IntroduceSockets(const SavedProcess& process);
+// Reads what IntroduceSockets has sent, and so sets SavedSocket::other_end for the process.
 void PairSockets(const SavedProcess& process);
 
-// Runs in the first process, before it forks the others.
+// Recreates, binds and connects all saved sockets in the first process, before it forks the others.
 void RestoreSockets();
-// SO_PEERCRED shows a client who has called listen(2) last. So this process calls it again on the
-// sockets on which it listened, if it now has the same user as then.
+// Repeats listen(2) on the sockets on which this process listened, if it has the same user as then.
+// SO_PEERCRED tells a client which process has called it last.
 void ListenAgain(const SavedProcess& process);
 // Fills the table for CorrectPeer, once all processes exist. `new_pid` translates a saved pid.
 void RestorePeers(int (*new_pid)(int pid));

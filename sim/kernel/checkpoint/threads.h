@@ -9,12 +9,13 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Calls `save`, which must not return. This function returns in the thread of each world that is
-// restored.
+// Saves the calling thread's state, and then calls `save`, which must not return. This function
+// returns in each world that is restored, as setjmp does.
 void SaveThread(SavedThread& saved, void (*save)());
 
-// Once memory is restored, these return from SaveThread: in a new thread, or in the calling one.
+// Starts a new thread that returns from SaveThread. Memory must be restored first.
 void BeginSavedThread(const SavedThread& saved);
+// Makes the calling thread return from SaveThread as the saved one.
 [[noreturn]] void BecomeSavedThread(const SavedThread& saved);
 
 }  // namespace kernel

@@ -14,12 +14,14 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// What fstat(2) says of a descriptor.
 struct DescriptorFacts {
   bool is_open;
   mode_t type;  // S_IFSOCK, for example; 0: an anonymous inode, such as an epoll instance
   uint64_t inode;
 };
 
+// The cache entry of one descriptor.
 struct KnownDescriptor {
   DescriptorFacts facts;
   int socket;  // 1 + its index in NetworkState::sockets; -1: no such socket; 0: not looked up
@@ -29,12 +31,13 @@ struct KnownDescriptor {
   bool is_refused;
 };
 
+// The descriptor's type and inode: from the cache if possible, and otherwise from fstat(2).
 [[nodiscard]] DescriptorFacts FactsOf(int fd);
-// nullptr: it is not open, or nothing can be kept about it.
+// The cache entry of `fd`, filled at its first use. nullptr: it is not open, or cannot be cached.
 [[nodiscard]] KnownDescriptor* Known(int fd);
 // Makes the entry's waiting thread poll for itself, because kWakeupsFd will no longer wake it.
 void LoseWaiter(const KnownDescriptor& known);
-// Call this before the descriptors from `first` to `last` are closed.
+// Drops the cache entries from `first` to `last`. Call it before those descriptors are closed.
 void ForgetDescriptors(uint32_t first, uint32_t last);
 // For a process that a checkpoint has restored: its descriptors lead to new files.
 inline void ForgetAllDescriptors() { ForgetDescriptors(0, UINT32_MAX); }

@@ -6,6 +6,7 @@ inline namespace kernel {
 
 struct Call;
 
+// Whether this fcntl(2) command sets or queries a record lock.
 [[nodiscard]] bool IsAboutLock(int command);
 // Carries out an fcntl(2) whose command IsAboutLock.
 [[nodiscard]] long OnLock(const Call& call);

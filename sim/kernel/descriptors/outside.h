@@ -23,17 +23,17 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// In the first process, at its start.
+// Records the pipes, sockets and terminals that the first process has inherited, at its start.
 void NoteInheritedChannels();
-// After mknod(2) has made this entry.
+// After mknod(2): if the entry is a named pipe, records that it is the world's own.
 void NoteMadePipe(const FileEntry& entry);
-// Before a program opens this pipe.
+// Before a program opens a named pipe: if the outside shares it, records which end the world has.
 void NoteOpeningOfPipe(const FileEntry& entry, const struct stat& status, int flags);
 
 // Whether the outside may make the descriptor ready. An epoll instance counts by what it watches.
 [[nodiscard]] bool LeadsOutside(int fd);
 
-// The waits of one call for one descriptor.
+// Waits for a descriptor on behalf of one blocking call; in real time if it leads outside.
 class DescriptorWait {
  public:
   DescriptorWait(int fd, short events) : polled_{fd, events, 0} {}

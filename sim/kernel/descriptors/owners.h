@@ -7,8 +7,9 @@ inline namespace kernel {
 
 struct Call;
 
-// `call` is an fcntl(2) or an ioctl(2).
+// Whether this fcntl(2) or ioctl(2) is such a call, for example F_SETOWN or TIOCGPGRP.
 [[nodiscard]] bool IsAboutOwner(const Call& call);
+// Carries out such a call, and translates between the world's process numbers and Linux's.
 [[nodiscard]] long OnOwner(Call& call);
 
 }  // namespace kernel

@@ -17,9 +17,13 @@ void FireDescriptorTimers();
 // After a read from a timerfd: replaces Linux's count of expirations by that of the virtual clock.
 void CountExpirations(int fd, uint64_t* count);
 
+// After a fork: gives the child a Timer for each timerfd of the parent.
 void InheritTimerDescriptors(int parent_pid, int child_pid);
+// After a dup: if `from` is a timerfd, gives the descriptor `to` an equal Timer.
 void CopyTimerDescriptor(int from, int to);
+// Frees the Timers of this process's descriptors from `first` to `last`, which were closed.
 void CloseTimerDescriptors(uint32_t first, uint32_t last);
+// After recvmsg(2): adds a Timer for each timerfd that has come by SCM_RIGHTS.
 void ReceiveTimerDescriptors(const msghdr& message);
 // Frees the timers of the descriptors that Linux has closed at exec.
 void CloseTimerDescriptorsAtExec();

@@ -25,19 +25,20 @@ inline namespace kernel {
 
 // The first process makes kWakeupsFd and kSenderFd, and all others inherit them.
 void OpenWakeups();
-// For a world in which kWakeupsFd is a new, empty instance: each thread looks for itself once. Its
-// processes must call ForgetAllDescriptors, too.
+// Makes each waiting thread poll for itself once, because kWakeupsFd is a new, empty instance after
+// a checkpoint is restored. Each process must call ForgetAllDescriptors, too.
 void ForgetWakeups();
 
-// Linux has just said that none of these is ready, and this thread's next wait is only for them.
+// Registers the descriptors for which alone this thread waits next, so that IsStillIdle can answer.
+// Linux must just have said that none of them is ready.
 void ExpectWakeup(std::span<const pollfd> polled);
 inline void ExpectWakeup(int fd, short events) {
   const pollfd polled = {fd, events, 0};
   ExpectWakeup({&polled, 1});
 }
-// Before the program adds this descriptor to an epoll instance of its own.
+// Before the program adds `fd` to an epoll instance: turns exact wakeups off if it is a signalfd.
 void NoteAddedToEpoll(int fd);
-// This Unix socket has just connected to a listener.
+// After this Unix socket has connected: marks the listener's waiting threads as having a wakeup.
 void NoteConnection(int fd);
 // Whether none of the descriptors given to ExpectWakeup has become ready since. False if unsure.
 [[nodiscard]] bool IsStillIdle(Thread& thread);

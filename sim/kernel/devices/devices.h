@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Identifies a simulated device.
 struct Device {
   Mount::Kind kind = Mount::kNone;  // kNone: it is no device
   int index = 0;                    // of a disk
@@ -21,13 +22,16 @@ struct Device {
 
 // Linux's path of the backing file. Creates the file if it is missing.
 [[nodiscard]] Text<64> FileOfDevice(const Mount& mount);
+// The device that `fd` refers to, if any. `mode` is its st_mode, if the caller has that already.
 [[nodiscard]] Device DeviceOf(int fd, mode_t mode);
 [[nodiscard]] Device DeviceOf(int fd);
 
-// These three return the result of the system call.
+// open(2) for a device. Opening the watchdog starts it. Returns the descriptor, or -errno.
 [[nodiscard]] long OpenDevice(const FileEntry& entry, int flags);
-// Nothing: the descriptor has no device, or Linux carries the call out.
+// Handles a write if its descriptor, whose st_mode is `mode`, is a device. Returns the result, or
+// nullopt if Linux must carry the call out.
 [[nodiscard]] std::optional<long> WriteDevice(const Call& call, mode_t mode);
+// Handles an ioctl(2) on the watchdog or a disk. Returns the result, or nullopt for any other.
 [[nodiscard]] std::optional<long> ControlDevice(const Call& call);
 
 // Makes the result of stat(2) for a backing file look like that of its device.

@@ -13,6 +13,7 @@ inline constexpr long kDiskSize = 64 << 20;
 
 // Delays a read or write as the disk's path demands. Returns -EIO, or nothing if it can go on.
 [[nodiscard]] std::optional<long> AwaitDisk(const Call& call);
+// Answers the ioctl(2) requests of a block device, such as BLKGETSIZE64.
 [[nodiscard]] long ControlDisk(const Call& call);
 
 // When a request from `begin` completes, if the path stays as it is. kNever: the path hangs.

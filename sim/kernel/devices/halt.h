@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Keys other than b, c and o have no effect.
+// Acts on a key written to /proc/sysrq-trigger: b restarts, c crashes, o switches the node off.
 void TriggerSysrq(char key);
 
 }  // namespace kernel

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Adds bytes to the notes in the form \xNN, so that a blank among them does not end the field.
+// Appends bytes to ProgramState::notes as \xNN, so that a blank among them does not end the field.
 void NoteEscaped(std::string_view bytes);
 
 // Dates a file's change by the virtual clock. `by_hand`: the program set the times, which stay.

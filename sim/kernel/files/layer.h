@@ -26,12 +26,13 @@ void MakeDirectoriesOf(int node);
 // Copies up directories that other users may write to, while this process still has root's rights.
 void PrepareForOtherUsers();
 
-// The name of the entry in its layer.
+// Linux's path of the entry inside its layer, whether or not a file is there.
 [[nodiscard]] Path NameInLayer(const FileEntry& entry);
 
 // Whether the caller may use the file in this `mode` of access(2).
 [[nodiscard]] long CheckAccess(const FileEntry& entry, int mode);
 
+// What CopyUp copies: only the attributes, a file's data too, or also all below a directory.
 enum class Copy : uint8_t { kWithoutData, kWithData, kWithTree };
 // Copies the entry and its parent directories into the layer. A device cannot be copied.
 [[nodiscard]] long CopyUp(FileEntry& entry, Copy copy);
@@ -53,6 +54,7 @@ void HideMachinesBelow(const FileEntry& entry);
 // *opaque*: the machine's entries do not count, so that a change needs neither a copy nor a
 // whiteout.
 void MakeOpaque(FileEntry& entry);
+// Whether this directory of a layer hides all that the machine has in it.
 [[nodiscard]] bool IsOpaque(const char* directory);
 
 // Gives a status from the layer the identity that programs see, and a foreign directory its owner.
@@ -74,6 +76,7 @@ void ForEachEntry(const char* directory, Visit visit) {
   Syscall(SYS_close, fd);
 }
 
+// Whether the file with this Linux path is a whiteout.
 [[nodiscard]] bool IsWhiteout(const char* name);
 // Copies the data of one regular file over that of another. Holes stay holes.
 [[nodiscard]] long CopyData(long from, long to);

@@ -11,15 +11,17 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// As getdents64(2). Any other directory is left to Linux.
+// getdents64(2) that merges the entries of both. A directory without a layer is left to Linux.
 [[nodiscard]] long ListWithLayer(const Call& call);
 
-// In an entry of getdents the type comes after the name, and in one of getdents64 before it.
+// The offset of the name in an entry that the call returns. getdents has the type after the name,
+// and getdents64 before it.
 [[nodiscard]] inline size_t PlaceOfName(const Call& call) {
   return offsetof(dirent64, d_name) - (call.number == SYS_getdents ? 1 : 0);
 }
 
-// Removes entries from the `size` bytes that the call has given. Returns the size of the others.
+// Removes the entries for which `removes(name)` is true from the `size` bytes that a getdents call
+// has returned. Returns the size of the rest.
 template <typename Removes>
 size_t WithoutEntries(const Call& call, long size, Removes removes) {
   auto* const begin = call.Pointer<char>(1);
@@ -35,7 +37,7 @@ size_t WithoutEntries(const Call& call, long size, Removes removes) {
   return kept;
 }
 
-// Linux lists the directory, but for the names that `removes` accepts.
+// Passes a getdents call to Linux, and leaves out the entries for which `removes(name)` is true.
 template <typename Removes>
 long ListWithout(const Call& call, Removes removes) {
   for (;;) {

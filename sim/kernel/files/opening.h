@@ -8,9 +8,10 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `status`: the file's; all zeros if there is none. Returns 0 or -errno. `entry.name` may change.
+// Before open(2): checks that it is allowed, and copies a file that it may change into its layer.
+// `status` is the file's, or all zeros. Returns 0 or -errno. `entry.name` may change.
 [[nodiscard]] long PrepareOpening(FileEntry& entry, int flags, const struct stat& status);
-// `fd`: the result of the call.
+// After open(2), whose result is `fd`: records the change, or restores the whiteout on failure.
 void FinishOpening(FileEntry& entry, int flags, long fd);
 
 }  // namespace kernel

@@ -12,7 +12,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Call this before each system call, once its paths are translated to Linux's.
+// Before each system call, once its paths are Linux's: notes it if it listens or removes a file.
 void NoteReaction(const Call& call);
 
 // After a call: with WorldConfig::answers_system_log the program reaches /dev/log, though nobody

@@ -17,6 +17,7 @@ inline namespace kernel {
 // How the names of libqb's files begin. They come and go with each connection.
 inline constexpr std::string_view kRingPrefix = "/dev/shm/qb-";
 
+// A resolved path: its mount, whether and where the file exists, and the name to give to Linux.
 struct FileEntry {
   enum Origin : uint8_t {
     kAbsent,
@@ -38,8 +39,8 @@ struct FileEntry {
   [[nodiscard]] bool is_layered() const { return mount != nullptr && mount->is_layer(); }
 };
 
-// `directory`: as for openat(2). `follows`: a link at the end stands for its target. Returns 0,
-// also if only the last component is missing, or -errno.
+// Resolves `name`, relative to `directory` as for openat(2), into `entry`. `follows`: a link at the
+// end stands for its target. Returns 0, also if only the last component is missing, or -errno.
 [[nodiscard]] long Resolve(int directory, const char* name, bool follows, FileEntry& entry);
 // As Resolve, for the file behind a descriptor. A file without a path gets no mount.
 void ResolveOpened(int fd, FileEntry& entry);
@@ -47,7 +48,7 @@ void ResolveOpened(int fd, FileEntry& entry);
 // Linux's path for reading the file that programs call `name`. The result may point into `scratch`.
 [[nodiscard]] const char* FileName(const char* name, Path& scratch);
 
-// "/dev/shm/cmapsim-AbCdEf"
+// The directory that holds this world's own files, such as "/dev/shm/cmapsim-AbCdEf".
 [[nodiscard]] Text<64> DirectoryOfWorld();
 // Where the world has the files of this mount, under their full names.
 [[nodiscard]] Text<64> RootOf(const Mount& mount, int node);

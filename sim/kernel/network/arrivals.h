@@ -13,8 +13,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// A heap in memory that belongs to the caller. Of datagrams that are due at the same instant, the
-// one that was sent first arrives first.
+// A priority queue of datagrams by arrival time, in memory that belongs to the caller. Of those
+// that are due at the same instant, the one that was sent first arrives first.
 class Arrivals {
  public:
   Arrivals(std::span<Datagram> scratch, int& count, uint64_t& sent)

@@ -15,7 +15,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Buffers that are read or filled from their beginning to their end.
+// A cursor over a list of buffers (iovecs), which reads or fills them in order.
 class Parts {
  public:
   explicit Parts(const msghdr& message);
@@ -36,7 +36,9 @@ class Parts {
 void Append(ByteQueue& queue, Parts& from, size_t size);
 // Appends the first `size` bytes of `from`, which keeps them.
 void Append(ByteQueue& queue, const ByteQueue& from, size_t size);
+// Copies `size` bytes from the offset `skipped` on into `to`. The queue keeps them.
 void Peek(const ByteQueue& queue, size_t skipped, Parts& to, size_t size);
+// Removes the first `size` bytes.
 void Drop(ByteQueue& queue, size_t size);
 inline void Clear(ByteQueue& queue) { Drop(queue, queue.size); }
 

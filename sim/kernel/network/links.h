@@ -23,12 +23,14 @@ inline namespace kernel {
 
 // Puts a datagram for another node on its way, unless the link loses it. It takes the bytes.
 void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
-// The same for one that goes back to its sender with an error, as far as ICMP's rate limit allows.
+// Sends a datagram back to its sender as an ICMP error, if the link and the rate limit allow.
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
 
+// When the next datagram in flight arrives, or kNever.
 [[nodiscard]] Nanos NextArrival();
 // Removes the datagram that arrives next. The caller owns its bytes.
 [[nodiscard]] Datagram TakeArrival();
+// Discards all datagrams that are in flight to the node.
 void LoseDatagramsTo(int node);
 
 }  // namespace kernel

@@ -17,6 +17,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// A socket option that the world stores itself, with its default and its range.
 struct KeptOption {
   int level;
   int name;
@@ -93,6 +94,7 @@ static_assert(kKeptOptions.size() <= std::tuple_size_v<decltype(NetworkSocket::o
   return row;
 }
 
+// The socket's current value of an option in kKeptOptions.
 template <int kLevel, int kName>
 [[nodiscard]] int ValueOf(const NetworkSocket& socket) {
   constexpr size_t kRow = RowOfOption(kLevel, kName);

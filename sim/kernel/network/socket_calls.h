@@ -17,10 +17,10 @@ inline namespace kernel {
 
 // --- socket_addresses.cc
 
-// Reads an address of the program's. Returns 0 or -errno.
+// Parses a program's sockaddr for this socket into `place`. Returns 0 or -errno.
 [[nodiscard]] long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
                              SocketAddress& place);
-// Gives the program an address. `size` has the space, and gets the whole size.
+// Writes `place` to a program's sockaddr. `size` has the capacity, and gets the untruncated size.
 void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size);
 // Sets the peer for connect(2), and the local address and port if unset. Returns 0 or -errno.
 [[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);

@@ -24,6 +24,7 @@ void FreeSocket(NetworkSocket& socket);
 // Gives the socket its first descriptor. Returns that, or -errno.
 [[nodiscard]] long OpenDescriptor(NetworkSocket& socket, int flags);
 [[nodiscard]] bool HasDescriptor(const NetworkSocket& socket);
+// The address of the Unix socket that stands for this one.
 [[nodiscard]] SocketName LinuxNameOf(const NetworkSocket& socket);
 // Closes the socket if its last descriptor has gone. Returns whether it did.
 bool CloseIfUnused(NetworkSocket& socket);
@@ -34,15 +35,18 @@ void ForgetSocketsOf(int node);
 
 // Whether the socket's local address, which may be a wildcard, matches this destination.
 [[nodiscard]] bool Accepts(const NetworkSocket& socket, const Ip& ip);
+// The wildcard address of the socket's family.
 [[nodiscard]] Ip AnyAddressOf(const NetworkSocket& socket);
 // Gives the socket this address. Port 0: any free one. Returns 0 or -errno.
 [[nodiscard]] long BindTo(NetworkSocket& socket, const SocketAddress& place);
+// Binds the socket to a free port, unless it is bound. Returns 0 or -errno.
 [[nodiscard]] long BindIfUnbound(NetworkSocket& socket);
 // The first of a list that has each UDP socket at this port of the node, and perhaps others.
 // nullptr is its end.
 [[nodiscard]] NetworkSocket* FirstAtPort(int node, uint16_t port);
+// The socket after this one in the list that FirstAtPort begins, or nullptr.
 [[nodiscard]] NetworkSocket* NextAtPort(const NetworkSocket& socket);
-// The socket keeps only that part of its address which the program chose.
+// Releases the socket's local address and port, each unless the program has chosen it by bind(2).
 void Unbind(NetworkSocket& socket);
 // The address of this connection is in TIME_WAIT from now on.
 void KeepPortClosed(const NetworkSocket& socket);

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// The poll(2) events that hold for this TCP socket now.
 [[nodiscard]] uint32_t EventsOfStream(const NetworkSocket& socket);
 
 // Sends the first SYN of a socket that has its address and peer. `tcp.state` shows the outcome.
@@ -31,6 +32,7 @@ void CloseStream(NetworkSocket& socket);
 void WriteStream(NetworkSocket& socket, Parts& bytes);
 // Marks the last byte that was written as urgent (MSG_OOB).
 void MarkUrgent(const NetworkSocket& socket, char byte);
+// Whether an urgent byte (MSG_OOB) has arrived that the program has not read.
 [[nodiscard]] bool HasUrgent(const NetworkSocket& socket);
 // Drops `size` bytes that the program has read, and lets the other end fill the space.
 void TakeFromStream(NetworkSocket& socket, size_t size);

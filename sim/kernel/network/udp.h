@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// The poll(2) events that hold for this datagram socket now.
 [[nodiscard]] uint32_t EventsOfDatagrams(const NetworkSocket& socket);
 
 // Adds these bytes to the socket's next datagram, and sends that unless `more` follow. Within a
@@ -23,6 +24,7 @@ void Answer(NetworkSocket& socket, const void* bytes, size_t size);
 
 // The head of the first datagram in a socket's `unread` or `errors`.
 [[nodiscard]] DatagramHead FirstHeadOf(const ByteQueue& queue);
+// Removes the first datagram from `queue`, which is the socket's `unread` or `errors`.
 void DropFirst(NetworkSocket& socket, ByteQueue& queue);
 
 }  // namespace kernel

@@ -9,19 +9,22 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// This process is about to end by the signal.
+// Records that this process is about to end by the signal.
 void RecordCrash(int signal);
-// This process is about to send the signal.
+// Records a signal that this process is about to send, if it hits another command or a daemon.
 void RecordSignal(int pid, int signal);
-// This process has written the bytes to its standard error, wherever that leads.
+// Scans what this process has written to standard error, and records each line that says why a
+// program could not be started.
 void RecordErrorOutput(std::string_view bytes);
-// This process has opened the file for writing, or has created, renamed or removed it.
+// Records the CommandEffect, if there is one, of writing, creating, renaming or removing this file.
 void RecordChangeOfFile(std::string_view path);
+// Records what this process has done to its node. `key`: the CMAP key or setting, if there is one.
 void RecordEffect(CommandEffect effect, std::string_view key = {});
 
-// A client of libqb puts each request into a ring in shared memory, and then sends one byte on
-// a socket. These two see the file of the ring, and that byte.
+// If `path` is the file of a libqb request ring, remembers it for RecordRequests.
 void WatchRequestsIn(std::string_view path);
+// Records the effects of the requests that wait in this process's libqb rings, such as setting a
+// key. Call it when the process sends the one byte with which libqb announces a request.
 void RecordRequests();
 
 }  // namespace kernel

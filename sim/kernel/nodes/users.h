@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Each process can use each file of the caller, so it sees files as its own.
+// Replaces a file's owner by this process's effective ids, since it can use all the caller's files.
 void SimulateOwner(uint32_t& user, uint32_t& group);
 // Sets uid and gid to the simulated ones of the process. `credentials.pid` is the world's number.
 void SimulateCredentials(ucred& credentials);

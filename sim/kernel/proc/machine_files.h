@@ -11,7 +11,7 @@ inline namespace kernel {
 inline constexpr uint64_t kMemoryOfNode = uint64_t{4} << 30;
 inline constexpr uint64_t kFreeMemoryOfNode = kMemoryOfNode / 2;
 
-// Returns a descriptor, -errno, or 0 for any other file.
+// Opens the simulated version of such a file. Returns a descriptor, -errno, or 0 for other files.
 [[nodiscard]] long OpenMachineFile(std::string_view name);
 
 }  // namespace kernel

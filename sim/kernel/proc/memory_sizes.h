@@ -17,10 +17,10 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `line` is of /proc/PID/maps. The world's memory lies from kKernelAddress to kFirstMapping.
+// Whether this line of /proc/PID/maps is of cmapsim's memory, from kKernelAddress to kFirstMapping.
 [[nodiscard]] bool IsMappingOfWorld(std::string_view line);
 
-// In pages.
+// The sizes of a process's memory, in pages.
 struct MappedSizes {
   uint64_t all = 0;
   uint64_t resident = 0;
@@ -30,13 +30,13 @@ struct MappedSizes {
   MemoryPeaks peaks = {};
 };
 
-// Also raises the peaks. cmapsim's own processes have no sizes, because theirs depend on the rest
-// of the plan.
+// Measures the process's memory, and raises its peaks. cmapsim's own processes get zeros, because
+// their sizes depend on the rest of the plan.
 MappedSizes SizesOfMappings(int pid);
 
-// This process may grow by so many bytes.
+// Counts bytes by which this process may have grown since it was last measured.
 void NoteGrowth(uint64_t bytes);
-// Before this process releases memory, or ends.
+// Measures this process's peaks if it has grown enough. Call it before releasing memory or exiting.
 void KeepPeaks();
 
 // ru_maxrss for RUSAGE_SELF, RUSAGE_THREAD or RUSAGE_CHILDREN.

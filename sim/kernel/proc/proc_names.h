@@ -21,7 +21,8 @@ inline namespace kernel {
 // or 0 for any other name.
 [[nodiscard]] long ReadProcLink(std::string_view path, Path& target);
 
-// "/proc/7/task/8/stat" is {8, "stat"}. The pid is 0 if the path is not below a process.
+// A path below /proc, split into the process or thread and its file: "/proc/7/task/8/stat" is {8,
+// "stat"}. The pid is 0 if the path is not below a process.
 struct ProcessFile {
   int pid = 0;
   std::string_view file = {};

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Whether the thread runs cmapsim's own code: that of the first process, or of a fork of it.
 [[nodiscard]] inline bool IsOwn(const Thread& thread) {
   return thread.runs_init && !thread.of_program;
 }
@@ -39,6 +40,7 @@ void NoteProgram();
 // Translate between the world's numbers and Linux's pids, for all nodes. 0 or null: unknown.
 [[nodiscard]] int PidOf(int number);
 [[nodiscard]] int NumberOf(int pid);
+// The table's entry for this Linux pid, or null.
 [[nodiscard]] ProcessName* NameOfPid(int pid);
 // As NumberOf, for the result of a call: 0 and -errno stay as they are.
 [[nodiscard]] inline long NumberOrError(long pid) {

@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// A view of the table of threads at the instant `now`, which finds the thread to run next.
 class RunQueue {
  public:
   RunQueue(std::span<const Thread> threads, WaitIndex& waits, std::span<const Machine> nodes,

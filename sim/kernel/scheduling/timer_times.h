@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// kNever: no timer is set.
+// The earliest instant at which one of the timers is due. kNever: no timer is set.
 [[nodiscard]] inline Nanos FirstDueOf(std::span<const Timer> timers) {
   Nanos first = kNever;
   for (const Timer& timer : timers) {

@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// What the outside, the first process and the adopted process tell each other in shared memory.
 struct AdoptedProcess {
   // Set by the outside.
   bool expected;
@@ -31,8 +32,9 @@ struct AdoptedProcess {
 // (sim/server/planned_service.h).
 inline constexpr char kRequestSocket[] = "\0cmapsim-orders";
 
-// An adopted process calls the kernel's entry point as a VisitFunction, which returns 0 or -errno.
+// Why an adopted process calls the kernel: to enter the world (kBegins), or to leave it (kEnds).
 enum class Visit : long { kBegins = 1, kEnds = 2 };
+// The kernel's entry point, as an adopted process calls it. It returns 0 or -errno.
 using VisitFunction = long (*)(Visit visit, const char* vdso);
 
 }  // namespace kernel

@@ -26,12 +26,13 @@ struct RestoredPeer {
   ucred peer;
 };
 
+// The listen(2) backlog of a socket, noted so that a checkpoint can restore it.
 struct Listener {
   uint64_t file;  // the socket's inode
   int backlog;
 };
 
-// A restored file must show its old inode, or programs such as SQLite take it for another file.
+// A restored file's original inode. Programs must see that, or SQLite takes it for another file.
 struct RestoredFile {
   uint64_t identity;     // IdentityOf the restored file
   uint64_t first_inode;  // before the first checkpoint

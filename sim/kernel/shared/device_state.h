@@ -27,6 +27,7 @@ struct DiskPath {
   Nanos delay;
 };
 
+// The state of one node's watchdog, power and paths to the disks.
 struct NodeDevices {
   WatchdogState watchdog;
   Halt halt;                    // the node stands still until the first process acts on it

@@ -29,6 +29,7 @@ enum class WorldEnd : uint32_t {
 // With this signal a process flushes what it has buffered.
 inline constexpr int kCloseSignal = 16;  // SIGSTKFLT, which nobody uses
 
+// Why and when the world has ended, or has begun to close. The outside reads it afterwards.
 struct EndState {
   std::atomic<WorldEnd> how;
   int detail;

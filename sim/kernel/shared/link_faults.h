@@ -15,7 +15,7 @@ inline namespace kernel {
 
 inline constexpr uint32_t kTotalLoss = 1'000'000;
 
-// A datagram is lost with any of its fragments. `random` returns a random number.
+// Draws whether the link loses any of a datagram's fragments. `random` returns a random number.
 [[nodiscard]] bool IsLost(const Link& link, size_t fragments, const auto& random) {
   if (link.loss == 0) return false;
   uint64_t arrives = kTotalLoss;
@@ -35,6 +35,7 @@ inline constexpr uint32_t kTotalLoss = 1'000'000;
              std::max(now, link.busy_until) + static_cast<Nanos>(size) * 8 * kSecond / link.rate;
 }
 
+// When a packet that left at `sent` arrives: after latency and jitter, and in order if required.
 [[nodiscard]] Nanos Arrival(Link& link, Nanos sent, const auto& random) {
   Nanos due = sent + link.latency;
   if (link.jitter > 0)

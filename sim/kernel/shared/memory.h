@@ -92,6 +92,7 @@ struct Boot {
   Nanos at;
 };
 
+// The virtual time, the faults of clocks, and all timers of a world.
 struct ClockState {
   Nanos now;
   Nanos jumped;   // how far faults have moved CLOCK_REALTIME
@@ -117,6 +118,7 @@ struct ProcessName {
   uint64_t most_resident;  // pages, of the process or of a child that it has reaped
 };
 
+// The ids and programs of a world's processes, and the settings that all of them inherit.
 struct ProcessTable {
   bool by_filter;                   // system calls are caught by seccomp, and not by prctl
   bool filtered;                    // that filter is installed: it stays over fork and exec
@@ -128,7 +130,7 @@ struct ProcessTable {
   std::array<ProcessName, kRememberedProcesses> names;  // the last ones
 };
 
-// One number for a file. It is never 0.
+// Combines a file's device and inode into one number, which is never 0.
 [[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
   return inode ^ (device << 40) ^ (uint64_t{1} << 63);
 }
@@ -142,6 +144,7 @@ struct SharedChannel {
   int held_ms;  // for how long virtual time has stood still since the outside last acted
 };
 
+// What the kernel tracks of files: inherited ones, bound sockets, copies in layers, and pipes.
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
   uint64_t written;                 // bytes written, other than to sockets
@@ -177,6 +180,7 @@ struct LogRecord {
   uint64_t data;
 };
 
+// The buffer of the log of system calls (sim/kernel/log.h).
 struct LogState {
   uint64_t recorded;
   std::array<LogRecord, kBufferedRecords> records;  // the last ones
@@ -236,6 +240,7 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline AdoptedProcess& TheAdopted() { return TheMemory().adopted; }
 [[nodiscard]] inline ProgramState& TheProgram() { return TheMemory().program; }
 
+// The entries of the table of threads that were ever used. Some may be free again.
 [[nodiscard]] inline std::span<Thread> UsedThreads() {
   return {TheScheduler().threads.data(), static_cast<size_t>(TheScheduler().top)};
 }
@@ -251,10 +256,11 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline NodeDevices& DevicesAt(int node) {
   return TheDevices().nodes[static_cast<size_t>(node)];
 }
-// For code of a world that runs outside the kernel, and so cannot call Me().
+// The thread that has the turn. It is for code outside the kernel, which cannot call Me().
 [[nodiscard]] inline Thread& RunningThread() { return ThreadAt(TheScheduler().running); }
-// For the same code: stops the world if the outside has asked for that. It takes no virtual time.
-// `subject` is the index of the thread that the stop is about; by default the calling one.
+// Lets code outside the kernel pause the world (sim/kernel/stops.h), if the outside has asked for
+// stops with this reason. It takes no virtual time. `subject` is the index of the thread that the
+// stop is about; by default the calling one.
 inline void OfferStop(StopReason reason, int subject = -1) {
   if (!TheStops().request.Has(reason)) return;
   TheStops().subject = subject;

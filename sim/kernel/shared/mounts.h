@@ -11,12 +11,13 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Whether the path `name` is `directory` itself, or lies below it.
 [[nodiscard]] inline bool IsBelow(std::string_view name, std::string_view directory) {
   return name.starts_with(directory) &&
          (name.size() == directory.size() || name[directory.size()] == '/');
 }
 
-// `path` has no symbolic link, "." or "..".
+// The first mount that covers `path`, or else the machine's. `path` has no link, "." or "..".
 [[nodiscard]] inline const Mount& MountOf(std::span<const Mount> mounts, std::string_view path) {
   static constexpr Mount kOfMachine = {Mount::kMachine, {}, {}};
   for (const Mount& mount : mounts) {

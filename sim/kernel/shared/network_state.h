@@ -27,7 +27,7 @@ struct SocketAddress {
   uint16_t port;
 };
 
-// What the programs of a node take for their machine.
+// A node as its programs see it: its host name, addresses and clock.
 struct Machine {
   std::array<char, 64> name;
   int addresses;  // the number of `ips` in use; loopback addresses are not among them
@@ -61,11 +61,12 @@ struct ForcedBuffer {
   int size;
 };
 
-// network/bytes.h
+// One block in the linked list of a ByteQueue.
 struct ByteBlock {
   uint32_t next;
   std::array<char, 2044> bytes;
 };
+// A FIFO queue of bytes, stored in NetworkState::blocks (network/bytes.h).
 struct ByteQueue {
   uint32_t first;  // the first and last block; meaningless if `size` is 0
   uint32_t last;
@@ -75,7 +76,7 @@ struct ByteQueue {
 
 enum class TcpState : uint8_t { kNew, kListens, kConnects, kOpen, kEnded };
 
-// network/tcp.h
+// The TCP state of one socket: a listener, or one end of a connection (network/tcp.h).
 struct TcpEnd {
   TcpState state;
   bool unreported;   // connect(2) has not yet told how it went
@@ -129,6 +130,7 @@ struct NetworkSocket {
   std::array<int, 64> options;  // network/options.h
 };
 
+// The addresses and other metadata of a datagram.
 struct DatagramHead {
   SocketAddress from;
   SocketAddress to;
@@ -168,7 +170,8 @@ struct SocketWatch {
   uint64_t data;
 };
 
-// The first process sets these, and NetworkState::changed.
+// What has happened to a node that its sockets depend on. The first process sets these, and
+// NetworkState::changed.
 struct NodeOnNetwork {
   bool off;         // the node has no power, and answers nothing
   bool lost_power;  // the kernel has yet to drop the network state from before a power loss
@@ -180,6 +183,7 @@ struct NodeTable {
   std::array<Machine, kInitNode + 1> all;
 };
 
+// All links, sockets and datagrams in flight of a world.
 struct NetworkState {
   // By sender, receiver, and the index of the receiver's address.
   std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;

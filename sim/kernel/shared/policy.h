@@ -13,7 +13,8 @@ inline namespace kernel {
 // that through the last millisecond of a timer.
 enum class EmptyPolls : uint8_t { kDouble, kFree, kWaitForMillisecond };
 
-// All zeros: the service takes no time, and is never preempted.
+// What the service's work costs in virtual time, and when it runs. All zeros: it takes no time, and
+// is never preempted.
 struct SchedulingPolicy {
   // For the threads that are not of the program.
   uint64_t calls_per_slice = 0;  // 0: they are never preempted

@@ -39,6 +39,7 @@ inline constexpr uint64_t kCallsOfATurn = 1'000;
 // The system call with which cmapsim's code in a program speaks to the kernel: tuxcall(2), which
 // Linux does not have. Its argument is one of these.
 inline constexpr long kOwnCall = 184;
+// What cmapsim's code in a program can ask of the kernel: the first argument of kOwnCall.
 enum OwnRequest : uint64_t {
   kEndTurn = 0x636d617001,  // the thread has made kCallsOfATurn calls
   kSpins,                   // the thread polls a clock in a busy wait
@@ -55,6 +56,7 @@ enum OwnRequest : uint64_t {
   kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
   kOfferStop,           // the StopReason in the second argument (stops.h)
 };
+// Sends a request to the kernel, by the system call kOwnCall.
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;
   asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
@@ -63,7 +65,7 @@ inline void CallKernel(OwnRequest request, long argument = 0) {
 using CallCounts = std::array<int64_t, kLibcCallCount>;
 using PointCounts = std::array<int64_t, kFaultKindCount>;
 
-// All processes that run one program.
+// The call counts of all processes that run the program with this name.
 struct NamedProgram {
   ProgramName name;
   int processes;
@@ -81,6 +83,7 @@ struct FileChange {
 
 inline constexpr size_t kNotesCapacity = size_t{16} << 20;
 
+// The counters and notes about the program under test, which all its processes share.
 struct ProgramState {
   // Set by the command.
   Nanos call_cost;

@@ -13,12 +13,15 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// snapshot/gate.h
+// Whether the service is ready (kOpen), may not read the plan yet (kShut), or is getting ready
+// (kUnlocked). See snapshot/gate.h.
 enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
 
+// What the thread that has just given the turn away is about to do. The next one waits for that.
 enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
 
-// `events` counts what may have made a descriptor ready. Each `*_at` is its value at some moment.
+// The state of exact wakeups (descriptors/wakeups.h). `events` counts what may have made a
+// descriptor ready. Each `*_at` is its value at some moment.
 struct WakeupState {
   bool has_failed;  // the epoll instance has failed, so exact wakeups are off
   uint64_t events;

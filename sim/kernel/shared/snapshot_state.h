@@ -1,4 +1,4 @@
-// What a world and the command tell each other of a snapshot (snapshot.h).
+// What a world and the outside tell each other of a snapshot (sim/kernel/snapshot/snapshot.h).
 #pragma once
 
 #include <array>
@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// In the order in which a run reaches them.
+// Where a snapshot can be taken, in the order in which a run reaches these points.
 enum class SnapshotPoint : uint8_t {
   kNone,
   kService,   // the program has not started
@@ -20,6 +20,7 @@ enum class SnapshotPoint : uint8_t {
 // In place of a function: the program is at main, and the service has started.
 inline constexpr std::string_view kAtStart = "(start)";
 
+// Why a snapshot was not taken.
 enum class Obstacle : uint8_t {
   kNone,
   kNeverThere,
@@ -32,6 +33,7 @@ enum class Obstacle : uint8_t {
   kRefused,  // Linux does not show what is needed
 };
 
+// The stage of the snapshot that the world has last reported to the outside.
 enum class SnapshotNews : uint32_t {
   kNone,
   kTaken,  // no thread runs until the command gives the turn

@@ -27,8 +27,8 @@ enum class StopReason : uint32_t {
   kRelease,  // the debugged process has ended; its parent learns that only after the debugger
 };
 
-// The outside may change it during a stop. The kernel removes kTime, kLine and kEnd when it stops
-// for them.
+// The events at which the outside wants the world to stop. The outside may change it during a stop.
+// The kernel removes kTime, kLine and kEnd when it stops for them.
 struct StopRequest {
   uint32_t reasons = 0;
   Nanos at = 0;  // since the start of the program, or of a world of several nodes
@@ -50,9 +50,10 @@ struct StopRequest {
 // In Thread::go: this thread ends the stop. So the world waits for as long as a debugger holds it.
 inline constexpr uint32_t kEndStop = 8;
 
-// Where a process is since its last fault. After kJumpedOut it has left the handler by longjmp.
+// Whether a process is in its handler of a signal such as SIGSEGV, or has left that by longjmp.
 enum class FaultHandling : uint8_t { kNone, kInHandler, kJumpedOut };
 
+// The outside's request, and the details of the current stop.
 struct StopState {
   // Set by the outside.
   StopRequest request;

@@ -28,6 +28,7 @@ enum class State : uint8_t {
   kLends,  // Linux holds it until the child that borrows its memory executes a program (vfork)
 };
 
+// A thread's State, which allows only the valid transitions.
 class CheckedState {
  public:
   // Returns false, and keeps the state, if no thread can make this transition.
@@ -164,14 +165,15 @@ struct ThreadDebugging {
   uint64_t own_data;   // the register FS
 };
 
-// A saved thread that ends for the world stays alive for Linux, so that it can go back.
+// Whether a thread of a snapshot is parked: it has ended for the world, but stays alive for Linux,
+// so that the next run can restore it.
 enum class Parking : uint8_t {
   kNone,
   kParked,
   kUnreaped,  // it is parked, and the parent has not asked for the status of its process yet
 };
 
-// snapshot/snapshot.h
+// A thread's part in a snapshot (snapshot/snapshot.h).
 struct ThreadSnapshot {
   bool sleeps;    // the thread is in Sleep, so a snapshot may save or restore its stack
   bool saved;     // it was there at the snapshot

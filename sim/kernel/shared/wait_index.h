@@ -20,7 +20,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// `top`: threads from there on were never used. Threads are visited in the order of their indices.
+// Bit sets of the waiting threads, with their deadlines. Callbacks get threads in the order of
+// their indices. `top`: threads from there on were never used.
 class WaitIndex {
  public:
   // The thread cannot run before the deadline, unless it is removed.

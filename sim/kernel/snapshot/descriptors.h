@@ -18,7 +18,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Lives in zero-filled memory: no constructor runs.
+// Saves a process's descriptors at the snapshot, and restores them after each run. It lives in
+// zero-filled memory: no constructor runs.
 class SavedDescriptors {
  public:
   [[nodiscard]] Obstacle Save();

@@ -13,8 +13,11 @@ inline namespace kernel {
 // Returns when no other thread can run before time moves.
 void Settle();
 
+// Makes the service wait until it may read the plan.
 void AwaitGate();
+// Tells the program that the service is ready. The program's time counts from here.
 void PassGate();
+// Lets the service begin, and makes the program wait until the service is ready.
 void OpenGate();
 // Lets the service begin, without waiting for it. Returns false if it has begun before.
 bool UnlockGate();

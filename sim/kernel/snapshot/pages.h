@@ -23,7 +23,8 @@ inline namespace kernel {
 inline constexpr uint64_t kSavedAddress = 0x7e8200000000;
 inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
 
-// Lives in zero-filled memory: no constructor runs.
+// Saves a process's mappings at the snapshot, and restores them and their bytes after each run. It
+// lives in zero-filled memory: no constructor runs.
 class SavedPages {
  public:
   [[nodiscard]] Obstacle Save();

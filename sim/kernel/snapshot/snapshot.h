@@ -30,12 +30,13 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Values of Thread::go, beside kHasTurn. The thread sets 0 when it has handled it.
+// What a sleeping thread is asked to do. These are values of Thread::go, beside kHasTurn. The
+// thread sets 0 when it has handled the request.
 enum SnapshotRequest : uint32_t { kSave = 2, kGoBack, kEndThread };
 
 // Takes the snapshot if the command wants it here.
 void ReachSnapshotPoint(SnapshotPoint place);
-// Handles a request, while this thread sleeps.
+// Carries out a SnapshotRequest that this sleeping thread has got.
 void HandleRequest(uint32_t request);
 
 // Whether the effects of a system call can be undone, and who decides that by its arguments.
@@ -50,15 +51,15 @@ enum class Undo : uint8_t {
 
 // Call after each system call: records what must be undone after the run.
 void NoteCall(long number, Undo undo, const std::array<uint64_t, 6>& arguments, long result);
-// The kernel has changed the action of this signal.
+// Records that the action of this signal has changed, so that it is restored after the run.
 void NoteAction(int signal);
 // Gives the snapshot up if this process is a saved one, because it does what cannot be undone.
 void NoteLoss();
 
-// This process ends with this status, as from wait. Returns true if it is parked instead. Does not
-// return if that ends a run, and the world can go back.
+// Called when this process exits with `status`, as from wait. Returns true if it is parked instead.
+// Does not return if the exit ends a run, and the world can go back to the snapshot.
 [[nodiscard]] bool Park(int status);
-// This thread ends. Returns true if it is parked instead, because the snapshot has it.
+// Called when this thread exits. Returns true if it is parked instead, because the snapshot has it.
 [[nodiscard]] bool ParkThread();
 // As wait4(2), for a parked child. 0: there is none.
 [[nodiscard]] int WaitForParked(int number, int* status);

@@ -1,4 +1,4 @@
-// What the programs share that print the same on Linux and in a world.
+// Helpers for the test programs that must print the same on Linux and in a world.
 #pragma once
 
 #include <sys/wait.h>
@@ -13,6 +13,7 @@ inline void Print(const char* what, long result) {
   std::fflush(stdout);
 }
 
+// Forks a child that exits with the result of `body()`. Returns its pid.
 template <typename Body>
 pid_t Child(Body body) {
   std::fflush(stdout);
@@ -21,6 +22,7 @@ pid_t Child(Body body) {
   return child;
 }
 
+// Waits for the child, and returns its wait status, or -1.
 inline int StatusOf(pid_t child) {
   int status = 0;
   return waitpid(child, &status, 0) == child ? status : -1;

@@ -14,8 +14,8 @@ inline namespace world {
 // `directory` is the world's.
 [[nodiscard]] std::string PathAfterRun(const std::string& directory, const std::string& path);
 
-// Gives a world's directory that has no files yet the same ones, by hard links. Those of /dev/shm
-// are left out.
+// Hard-links the files of the world's directory `from` into `to`, that of a world without files
+// yet. Those of /dev/shm are left out.
 [[nodiscard]] ErrorOr<void> LinkFiles(const std::string& from, const std::string& to);
 
 }  // namespace world

@@ -13,7 +13,7 @@
 namespace cmapsim {
 inline namespace world {
 
-// In the order in which the kernel tries them. `directory` is the working directory.
+// The world's mounts, in the order in which the kernel tries them. `directory`: the working one.
 [[nodiscard]] ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec,
                                                    const std::string& directory);
 

@@ -10,13 +10,14 @@
 namespace cmapsim {
 inline namespace world {
 
-// At first those that the parent has given this process by WritableVariable.
+// This process's list of them. It begins with those that the parent has passed by WritableVariable.
 [[nodiscard]] std::vector<std::string>& WritableDirectories();
+// Fails unless each of these paths is an existing directory.
 [[nodiscard]] ErrorOr<void> CheckWritable();
 
-// "NAME=value", for the environment of a worker.
+// The list as an environment variable, "NAME=value", for a worker.
 [[nodiscard]] std::string WritableVariable();
-// As options of a printed command, each after a blank.
+// The list as " --writable=PATH" options, for a command line that is printed.
 [[nodiscard]] std::string WritableWords();
 
 }  // namespace world

@@ -32,6 +32,7 @@ inline namespace world {
 
 struct WorldFiles;
 
+// Describes one thread of a stopped world.
 struct StoppedThread {
   int index = 0;    // in the scheduler
   int process = 0;  // the numbers that programs see
@@ -45,7 +46,7 @@ struct StoppedThread {
   std::optional<std::pair<int, int>> command = {};  // of a cluster's plan: Source and index
 };
 
-// A process as the machine has it.
+// What a debugger or a stack trace needs of a stopped process: its real pid, files and registers.
 struct ProcessView {
   struct Registers {
     int number = 0;                               // of the thread in the world
@@ -67,7 +68,7 @@ struct WorldMoment {
   std::string_view trace;
 };
 
-// It is valid during OnStop.
+// A watcher's access to a stopped world. It is valid only during WorldWatcher::OnStop.
 class WorldStop {
  public:
   WorldStop(WorldMemory& memory, int memory_fd, const WorldFiles& files)
@@ -102,6 +103,7 @@ class WorldStop {
   int holder_ = -1;
 };
 
+// The interface of an observer that chooses where a world stops, and is called at each stop.
 class WorldWatcher {
  public:
   virtual ~WorldWatcher() = default;
