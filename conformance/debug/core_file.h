@@ -1,7 +1,7 @@
-// Writes a core of a process of a world, as gdb reads it with the program: `gdb PROGRAM CORE`.
+// Makes a core file of a process in a world, which gdb reads with the program: `gdb PROGRAM CORE`.
 //
-// Linux's own would name the world's kernel as the program, show each thread inside that kernel,
-// and have the memory of the whole world.
+// A core that Linux writes would name cmapsim's kernel as the program, show each thread inside that
+// kernel, and contain the memory of the whole world.
 #pragma once
 
 #include <string>
@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace debug {
 
+// Returns the bytes of the core file. `signal` is recorded as the cause of the crash.
 [[nodiscard]] ErrorOr<std::string> CoreOf(const ProcessView& view, int signal);
 
 }  // namespace debug

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace debug {
 
+// Watches a world, calls `read` at each crash signal, and keeps the result for the fatal one.
 template <typename Kept>
 class CrashKeeper : public WorldWatcher {
  public:

@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace debug {
 
-// The last such signal of a process.
+// The last crash signal (such as SIGSEGV) or sanitizer report of a process, and its effect.
 struct CrashSignal {
   enum Effect : uint8_t {
     kKills,
@@ -34,6 +34,7 @@ struct CrashSignal {
   [[nodiscard]] bool is_fatal() const { return effect <= kFails; }
 };
 
+// Watches a world, and records the CrashSignal of each process.
 class CrashLog : public WorldWatcher {
  public:
   using Filter = std::function<bool(const StoppedThread&)>;

@@ -11,11 +11,11 @@
 namespace cmapsim {
 inline namespace debug {
 
-// Of a thread of a world that has stopped. It has no frames if Linux does not show the process.
+// Returns the stack of a thread in a stopped world. It is empty if Linux does not show the process.
 [[nodiscard]] CallStack StackOf(const WorldStop& stop, const StoppedThread& thread);
-// Of the first thread.
+// Returns the stack of the first thread in `view.threads`.
 [[nodiscard]] CallStack StackOf(const ProcessView& view);
-// From RunResult::frames.
+// Looks up functions and lines for the "0x1234 /path/of/module" frames of RunResult::frames.
 [[nodiscard]] CallStack StackOf(const std::vector<std::string>& frames);
 
 }  // namespace debug

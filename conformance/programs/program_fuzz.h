@@ -1,10 +1,11 @@
-// Finds combinations of faults, steps and switches that break a program. They are generated from a
-// seed, and changed if a run did something new.
+// Fuzzes a program: finds combinations of faults, steps of others and thread switches that break
+// it. They are generated from a seed, and mutated if their run shows a new *feature*: a sequence of
+// two calls, a place of injection, an edge of the code, or an ending.
 //
 //   const auto report = FuzzProgram(plan, runners, options, watch);
 //   report->causes;          // like those of a sweep
 //
-// A quarter of the runs are the situations of a sweep, until each has run once.
+// A quarter of the runs are the fixed trials of TrialsOfSituations, until each has run once.
 //
 // Trials are generated in rounds, and what a round found guides the next one. So the same seed and
 // the same corpus give the same runs, whatever the number of runners.
@@ -23,7 +24,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// A trial over one of libqb's transports.
+// One input of the fuzzer: a trial, and the transport of libqb over which it runs.
 struct FuzzCase {
   Trial trial;
   Transport transport = Transport::kShm;
@@ -38,6 +39,7 @@ struct ProgramFuzzOptions {
   std::vector<FuzzCase> corpus;  // cases that run first
 };
 
+// The progress of a fuzzing so far.
 struct FuzzState {
   int64_t runs = 0;
   size_t corpus = 0;    // cases that did something new
@@ -56,6 +58,7 @@ class FuzzWatch {
   virtual bool Enough(const FuzzState& state) = 0;
 };
 
+// The result of FuzzProgram: the causes that it found, the baseline, and the final counts.
 struct ProgramFuzzReport : SortedCauses {
   Baseline baseline;
   FuzzState state;
@@ -63,7 +66,7 @@ struct ProgramFuzzReport : SortedCauses {
   std::string problem;  // why the search ended early
 };
 
-// The error says why there is no baseline.
+// Fuzzes until `options.runs` or `watch` ends it. The error says why there is no baseline.
 [[nodiscard]] ErrorOr<ProgramFuzzReport> FuzzProgram(const Plan& plan,
                                                      const std::vector<ProgramRunner*>& runners,
                                                      const ProgramFuzzOptions& options,

@@ -49,6 +49,7 @@ struct ProgramSweepOptions {
   Shard shard = {};
 };
 
+// The progress of a program's sweep so far.
 struct SweepState {
   int64_t done = 0;
   int64_t total = 0;
@@ -57,6 +58,7 @@ struct SweepState {
   int64_t last_new = 0;                     // the last run that showed a new cause
 };
 
+// The result of SweepProgram: its counts, the causes that it found, and the baseline.
 struct ProgramSweepReport : SweepResult, SortedCauses {
   Baseline baseline;
   ProgramShare share = {};  // used only if the sweep is sharded
@@ -68,7 +70,7 @@ struct ProgramSweepReport : SweepResult, SortedCauses {
 // Called before each run. False: end the sweep.
 using SweepProgress = std::function<bool(const SweepState& state)>;
 
-// The error says why there is no baseline.
+// Sweeps the program that `runners` run with `plan`. The error says why there is no baseline.
 [[nodiscard]] ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                                        const std::vector<ProgramRunner*>& runners,
                                                        const ProgramSweepOptions& options,

@@ -19,7 +19,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// Sums up the targets of each service. `fails`: the check has failed.
+// Formats the table with verdicts, summed over each service's targets. `fails`: the check failed.
 [[nodiscard]] std::string FormatDispatchVerdicts(std::span<const TargetReport> reports, bool fails,
                                                  const TextOptions& options);
 

@@ -21,7 +21,7 @@ inline namespace report {
 // Tells whether the result belongs to the matrix, and not to the table of clauses.
 [[nodiscard]] bool IsErrorCodeResult(const Result& result);
 
-// Empty: no result belongs to the matrix. `details` also lists each plan and each reason.
+// Formats the matrix. Empty: no result belongs to it. `details` also lists each plan and reason.
 [[nodiscard]] std::string FormatErrorCodes(const std::vector<Result>& results, bool details);
 
 // "pairs of function and error code: 192 witnessed, 38 not reached of 230", without an end of line.

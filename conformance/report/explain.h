@@ -19,14 +19,14 @@
 namespace cmapsim {
 inline namespace report {
 
-// The data that explain clauses. The caller owns them.
+// The tables from which ExplainClause takes its facts. The caller owns them.
 struct ClauseKnowledge {
   const std::vector<Property>& properties;
   const Expectations& expectations;
   const std::vector<ErrorPair>& pairs;
 };
 
-// The error names clauses with similar ids.
+// Returns the explanation of a clause. For an unknown id, the error names similar ids.
 [[nodiscard]] ErrorOr<std::string> ExplainClause(std::string_view id,
                                                  const ClauseKnowledge& knowledge);
 

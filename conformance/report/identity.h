@@ -37,6 +37,7 @@ struct ShardIdentity {
   std::string program = {};
 };
 
+// What produced a result: the tested files, the versions of Linux and cmapsim, and the command.
 struct Identity {
   std::vector<FileIdentity> files = {};
   std::string kernel;   // "Linux 6.1.0-18-amd64 x86_64"

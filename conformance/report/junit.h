@@ -31,8 +31,9 @@
 namespace cmapsim {
 inline namespace report {
 
+// Returns the <testsuite> elements of one target: its clauses, and its known departures.
 [[nodiscard]] std::string SuitesOfCheck(const RecordedCheck& report);
-// The whole document of a check. `skipped`: as in CheckResults.
+// Returns the whole document of a check. `skipped`: what was not done, each with the reason.
 [[nodiscard]] std::string JunitOfChecks(const std::vector<RecordedCheck>& records,
                                         const std::vector<std::string>& skipped);
 
@@ -41,11 +42,13 @@ inline namespace report {
 // Escapes a text for an element, or for an attribute between quotation marks.
 [[nodiscard]] std::string XmlText(std::string_view text);
 
-// JunitElement returns an element inside a test case, as a line.
+// The names and values of an element's attributes.
 using XmlAttributes = std::initializer_list<std::pair<std::string_view, std::string>>;
+// Returns an XML element for the inside of a test case, such as <failure>, as a line.
 [[nodiscard]] std::string JunitElement(std::string_view tag, XmlAttributes attributes,
                                        const std::optional<std::string>& text = {});
 
+// Builds one <testsuite> element from properties and test cases.
 class JunitSuite {
  public:
   JunitSuite(std::string name, std::string class_name)

@@ -1,4 +1,4 @@
-// Reports for the tests of this directory.
+// Builds made-up results and reports for the unit tests of this directory.
 //
 //   Report({Of("c.one", "p/a", kFail, kPass, "why")})
 #pragma once
@@ -23,6 +23,7 @@ inline constexpr Verdict kFlaky = Verdict::kFlaky;
 inline constexpr Verdict kNotReached = Verdict::kNotReached;
 inline constexpr Verdict kSkipped = Verdict::kSkipped;
 
+// Makes the result of one property for one clause, with 10 cases.
 inline Result Of(std::string clause, std::string property, Verdict documented, Verdict compatible,
                  std::string detail = "", std::string plan = "") {
   return {.clause = std::move(clause),
@@ -34,6 +35,7 @@ inline Result Of(std::string clause, std::string property, Verdict documented, V
           .plan = std::move(plan)};
 }
 
+// Makes the report of a simulated target with these results.
 inline TargetReport Report(std::vector<Result> results, std::vector<SituationMet> situations = {}) {
   TargetReport report;
   report.target.name = "libcmap, simulated, shm";
@@ -45,7 +47,7 @@ inline TargetReport Report(std::vector<Result> results, std::vector<SituationMet
   return report;
 }
 
-// Shows the text if the assertion fails.
+// Asserts that `text` contains `part`, and shows both if it does not.
 inline testing::AssertionResult Has(const std::string& text, std::string_view part) {
   return testing::AssertionResult(text.find(part) != std::string::npos) << part << "\nin\n" << text;
 }

@@ -40,7 +40,7 @@ struct CheckScope {
   std::string undone = {};
 };
 
-// A whole check, as the reports get it.
+// The results of a whole check, with all its targets: the input of every report format.
 struct CheckResults {
   std::vector<TargetReport> reports = {};
   // What was not done, each with the reason: "live: skipped: no corosync found; ..."
@@ -49,9 +49,10 @@ struct CheckResults {
   Identity identity = {};
 };
 
-// Says that the library got shorter waits than usual, in a line. Empty: it did not.
+// Returns a line that says that waits were shortened because the library keeps waking, or else "".
 [[nodiscard]] std::string ShorterWaits(const TargetReport& report);
 
+// The conclusion of a check or a search: its exit status, and the last line of its report.
 struct Outcome {
   // 0: the target conforms, at least in what was asked for. 1: it does not. 2: nothing was judged,
   // evidence is lacking, a clause is flaky, or the check is not complete.
@@ -59,25 +60,24 @@ struct Outcome {
   std::string line;
 };
 
-// A finding is true even if the search is not complete. Its absence then proves nothing.
+// Returns 1 for a finding, even in an incomplete search; else 0 if complete, and 2 if not.
 [[nodiscard]] constexpr int ExitStatusOf(bool has_finding, bool is_complete) {
   return has_finding ? 1 : is_complete ? 0 : 2;
 }
 
 [[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const CheckScope& scope);
 
-// One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen too
-// rarely: 3 characters". Names at most `parts` of its parts, and then the number of the others; 0:
-// all.
+// Describes a clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen
+// too rarely: 3 characters". Names at most `parts` of its parts (0: all), and counts the others.
 [[nodiscard]] std::string DescribeLacking(const search::Lacking& lacking, size_t parts);
 
 // A line for each of the first `clauses` that lack evidence, and one that counts the others.
 [[nodiscard]] std::string ListLacking(const TargetReport& report, std::string_view indent,
                                       size_t clauses, size_t parts);
 
-// A check proves nothing about situations that no case met. Those that only departures name are
-// left out, because a correct library never meets them. A situation with a parameter counts as met
-// if one of its parameters was.
+// Which situations occurred in no case of a check, so that it proves nothing about them. Those that
+// only departures name are left out, because they never occur with a correct library. A situation
+// with a parameter has occurred if it has with any value.
 struct SituationCoverage {
   size_t all = 0;                            // the number of situations that the check can meet
   std::vector<std::string_view> unmet = {};  // ids of situations.inc, in its order

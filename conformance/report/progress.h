@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// The numbers that a line of progress shows.
 struct ProgressState {
   int64_t done = 0;
   int64_t total = 0;

@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// How a text report is formatted: colour, width and amount of detail.
 struct TextOptions {
   bool colour = false;
   // The widest line; longer ones are wrapped between words. 0: no limit.

@@ -23,7 +23,7 @@ inline namespace results {
 // left out.
 inline constexpr size_t kMostChecklistLines = 60;
 
-// `files` must be reportable.
+// Returns the Markdown. `files` must have passed CheckReportable (page_of_files.h).
 [[nodiscard]] std::string FormatChecklist(const std::vector<ResultFile>& files);
 
 }  // namespace results

@@ -18,7 +18,7 @@ namespace cmapsim {
 inline namespace results {
 
 // Formats the traces of plans that show a failure or a departure. Empty: the results have no such
-// trace. `files` must be reportable.
+// trace. `files` must have passed CheckReportable (page_of_files.h).
 [[nodiscard]] std::string FormatChromeTrace(const std::vector<ResultFile>& files);
 
 }  // namespace results

@@ -25,6 +25,7 @@
 namespace cmapsim {
 inline namespace results {
 
+// Returns the changes from the old results of checks or searches of clusters to the new ones.
 [[nodiscard]] Comparison Compare(const std::vector<RecordedTarget>& before,
                                  const std::vector<RecordedTarget>& after);
 
@@ -32,7 +33,7 @@ inline namespace results {
 [[nodiscard]] std::string ComparedName(const RecordedSearch& search);
 [[nodiscard]] inline std::string ComparedName(const RecordedTarget& one) { return one.target.name; }
 
-// Also compares sweeps and fuzzing, by the ids of their findings.
+// Like Compare, for whole files. It also compares sweeps and fuzzing, by the ids of their findings.
 [[nodiscard]] Comparison CompareFiles(const ResultFile& before, const ResultFile& after);
 
 // Formats the comparison for people. The last line has the counts: "2 newly failing, 0 fixed, ...".

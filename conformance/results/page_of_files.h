@@ -1,4 +1,4 @@
-// The HTML page of result files of any kind.
+// Makes the HTML page of `cmapsim report` from result files of any kind.
 #pragma once
 
 #include <cstddef>
@@ -14,10 +14,10 @@ inline namespace results {
 // A table with more columns would be too wide to read.
 inline constexpr size_t kMostReportTargets = 32;
 
-// The error names the file that cannot be shown, and why.
+// Returns an error if a file is empty or too old for a report, or if there are too many targets.
 [[nodiscard]] ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files);
 
-// `files` must have passed CheckReportable.
+// Returns the HTML. `files` must have passed CheckReportable.
 [[nodiscard]] std::string PageOfFiles(const std::vector<ResultFile>& files);
 
 }  // namespace results

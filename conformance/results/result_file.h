@@ -1,4 +1,4 @@
-// Result files: what each search writes as JSON.
+// Writes and reads result files, the JSON in which each search saves its records.
 //
 //   std::string text = FormatJson(RecordsOf(check, read));
 //   auto file = ReadResults(text, "OLD.json");        // the error names the place
@@ -23,25 +23,27 @@
 namespace cmapsim {
 inline namespace results {
 
+// The records of one file: checks and searches of clusters (`targets`), sweeps and fuzzing.
 struct ResultFile {
   std::string path;
   std::vector<RecordedTarget> targets = {};
   std::vector<RecordedSearch> searches = {};
 };
 
-// As RecordChecks.
+// Returns the record of each target of a check. `read` reads the plans of findings from files.
 [[nodiscard]] std::vector<RecordedTarget> RecordsOf(const CheckResults& check,
                                                     const ReadTextFn& read = {});
 
+// Returns the text of a result file with these records.
 [[nodiscard]] std::string FormatJson(const std::vector<RecordedTarget>& targets,
                                      const std::vector<RecordedSearch>& searches = {});
 [[nodiscard]] std::string FormatJunit(const ResultFile& records);
 [[nodiscard]] nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search);
 
-// Which results a reader accepts. Sweeps and fuzzing of programs are no targets.
+// Which records ReadResults accepts. kOnlyTargets excludes those of sweeps and fuzzing.
 enum class ResultKinds : uint8_t { kAll, kOnlyTargets };
-// The error names the file. It also names the line that is not valid JSON, or the field that is
-// missing or has the wrong type.
+// Parses the text of a result file. The error names the file, and the line that is not valid JSON
+// or the field that is missing or has the wrong type.
 [[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path,
                                               ResultKinds kinds = ResultKinds::kAll);
 

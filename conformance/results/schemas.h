@@ -15,8 +15,9 @@ inline namespace results {
 
 [[nodiscard]] std::string PlanSchema();
 [[nodiscard]] std::string ExpectationsSchema();
+// Returns the schema of the result files of `cmapsim check`.
 [[nodiscard]] std::string ResultsSchema();
-// For sweeps and fuzzing of programs.
+// Returns the schema of the result files of sweeps and fuzzing of programs.
 [[nodiscard]] std::string ProgramsSchema();
 
 }  // namespace results

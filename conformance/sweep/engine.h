@@ -1,5 +1,6 @@
-// The engine of all sweeps: injects each trial, and then each fault that is possible after one.
-// It knows neither plans nor programs. A SweepSubject runs and judges a trial, and keeps findings.
+// The engine of all sweeps: runs each trial, and then pairs it with each fault that is possible
+// after it. It knows neither plans nor programs. A SweepSubject runs and judges a trial, and keeps
+// the findings. A fault or a point is *taken* if the injection really happened in the run.
 //
 //   Sweeper sweeper(subject, jobs, most_hangs);
 //   sweeper.InjectEach(trials);
@@ -36,9 +37,10 @@ struct Trial {
   bool operator==(const Trial&) const = default;
 };
 
-// A trial without a fault is a point of its own.
+// Counts the distinct fault points of these trials. A trial without a fault counts as one point.
 [[nodiscard]] int64_t PointsOf(const std::vector<Trial>& trials);
 
+// How many points, faults and runs a sweep had, either with single faults or with pairs.
 struct SweepCounts {
   int64_t points = 0;
   int64_t points_taken = 0;
@@ -58,6 +60,7 @@ struct SweepCounts {
   }
 };
 
+// The counts of a whole sweep, and why it is incomplete, if it is.
 struct SweepResult {
   SweepCounts singles;
   SweepCounts pairs;
@@ -67,7 +70,7 @@ struct SweepResult {
   [[nodiscard]] bool ended() const { return stopped() || !problem.empty(); }
 };
 
-// What came of one run.
+// What a SweepSubject tells the engine about the run of one trial.
 struct TrialResult {
   std::string not_taken = {};  // names the trial, if not all its faults were injected
   bool takes_point = true;     // its point counts as taken
@@ -78,12 +81,14 @@ struct TrialResult {
   std::function<std::vector<Trial>()> seconds = {};
 };
 
+// The place of a run in a sweep: which parallel job makes it, and its number.
 struct SweepTurn {
   size_t job = 0;
   size_t order = 0;  // among single trials or among pairs, whatever the number of jobs
   bool is_pair = false;
 };
 
+// The interface to what is swept, a library or a program: it runs and judges single trials.
 class SweepSubject {
  public:
   virtual ~SweepSubject() = default;
@@ -95,6 +100,7 @@ class SweepSubject {
   [[nodiscard]] virtual bool GoesOn(const SweepResult& swept) = 0;
 };
 
+// Distributes a sweep's trials over parallel jobs, has the subject run them, and counts them.
 class Sweeper {
  public:
   // Hangs cost time. After `most_hangs` with one text, its other points are left out and counted.

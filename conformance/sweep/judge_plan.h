@@ -22,7 +22,8 @@
 namespace cmapsim {
 inline namespace sweep {
 
-// Do not move it, because its parts point into each other.
+// A plan's run without faults on one target, against which it judges runs with faults. Do not move
+// it, because its parts point into each other.
 struct PlanBaseline {
   // Runs the plan without its faults, over the target's transport. An error means that the target
   // could not be run.
@@ -43,7 +44,8 @@ struct PlanBaseline {
   std::optional<RunJudge> judge;  // nothing: the run does not finish, so nothing can be compared
 };
 
-// The error says why the plan cannot be judged.
+// Runs the plan without and with its faults, and returns the signature of each finding. The error
+// says why the plan cannot be judged.
 [[nodiscard]] ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target);
 
 }  // namespace sweep

@@ -1,4 +1,4 @@
-// Known findings of sweeps for a library, with their reasons.
+// Reads the YAML files that list the known findings of a library's sweeps, with their reasons.
 //
 //   target: corosync
 //   version: 3.1.7
@@ -18,9 +18,10 @@
 namespace cmapsim {
 inline namespace sweep {
 
+// Parses the text of such a file. `file_name` is only for error messages.
 [[nodiscard]] ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text,
                                                        std::string_view file_name);
-// Tells whether such a file says `target: corosync`.
+// Tells whether the text of a file of known findings says `target: corosync`.
 [[nodiscard]] bool IsFileOfCorosync(std::string_view text);
 
 // The known findings of corosync 3.1.7's library.

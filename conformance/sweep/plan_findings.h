@@ -21,10 +21,12 @@
 namespace cmapsim {
 inline namespace sweep {
 
+// A defect that one plan shows, with the clause that it breaks, if any.
 struct PlanFinding : Finding {
   std::string clause = {};  // empty: none
 };
 
+// Runs plans on one target, and returns the findings of each.
 class PlanJudge {
  public:
   // Both must live longer than this object.

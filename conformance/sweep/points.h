@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace sweep {
 
+// Which kinds of faults a sweep injects, and which points it leaves out.
 struct FaultChoice {
   bool robustness = true;      // also errnos that a call's page does not name
   bool wrong_service = false;  // also faults that a correct service never causes
@@ -30,25 +31,26 @@ struct FaultChoice {
   // out.
   std::function<bool(const Fault& fault)> leaves_out = {};
 };
-// The signal of these faults. The plan sets a handler for it, which does nothing.
+// The signal that a sweep injects. The plan sets a handler for it, which does nothing.
 inline constexpr int kSweepSignal = 10;  // SIGUSR1
 
 // Returns the faults of every point behind `after`, up to `until`.
 [[nodiscard]] std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& until,
                                              const FaultChoice& choice);
-// Returns a signal for each of these calls. Allocations are left out, because they never wait.
+// Returns a fault that sends kSweepSignal for each call that `until` counts. Allocations are left
+// out, because they never wait.
 [[nodiscard]] std::vector<Fault> SignalsOf(const Occurrences& until,
                                            const FaultChoice& choice = {});
 // Moves `after` behind points that the run cannot reach any more after this fault. If the service
 // died at a request, or closed the connection, it never replies to that request.
 void PassOver(const Fault& first, Occurrences& after);
-// Counts the points of these faults.
+// Counts the distinct points at which these faults are injected.
 [[nodiscard]] int64_t CountPoints(const std::vector<Fault>& faults);
 // Returns the name under which reports count a fault's point: "poll", "service.reply.error".
 [[nodiscard]] std::string PointClass(const Fault& fault);
-// "host.poll.errno EINTR", without the occurrence.
+// Describes a fault without its occurrence: "host.poll.errno EINTR".
 [[nodiscard]] std::string FaultText(const Fault& fault);
-// Joins their texts by " + ".
+// Joins the FaultText of each fault by " + ".
 [[nodiscard]] std::string FaultsText(std::span<const Fault> faults);
 
 }  // namespace sweep

@@ -23,6 +23,7 @@ inline namespace sweep {
 // A plan with more steps is long.
 inline constexpr size_t kStepsOfShortPlan = 100;
 
+// The fault points of one run that a sweep can leave out, because they repeat others.
 class RepeatedPoints {
  public:
   RepeatedPoints(std::string_view trace, const Occurrences& counts);

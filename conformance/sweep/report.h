@@ -15,9 +15,10 @@
 namespace cmapsim {
 inline namespace sweep {
 
-// Findings that differ only in their error are told together, under this name.
+// Returns the finding's id without the errnos or error codes of its faults. Reports group by it.
 [[nodiscard]] std::string WithoutErrors(const SweptFinding& found);
 
+// Gives each finding that matches an entry of `known` the reason and the glob of that entry.
 void MarkKnown(UnitReport& report, const KnownFindings& known);
 
 // Writes the plan of each finding that is not known, and gives the finding its path.
@@ -28,7 +29,7 @@ void MarkKnown(UnitReport& report, const KnownFindings& known);
 [[nodiscard]] std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts,
                                             bool is_sample = false);
 
-// All but the last line.
+// Formats the whole report, except the last line with the outcome.
 [[nodiscard]] std::string FormatSweep(const UnitReport& report);
 
 }  // namespace sweep

@@ -46,7 +46,7 @@ struct SweepOptions {
   std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
 };
 
-// Its id is its signature.
+// A finding of a library's sweep. Its id is its signature (judge_plan.h).
 struct SweptFinding : Finding {
   std::string scenario;
   Plan plan;               // the shortest plan that shows the finding
@@ -55,11 +55,13 @@ struct SweptFinding : Finding {
   size_t unit = 0;         // the number of its scenario and transport
 };
 
+// The numbers of fault points and faults for one function or kind of fault (PointClass).
 struct ClassCounts {  // of "poll", "service.reply.error", ...
   int64_t points = 0;
   int64_t faults = 0;
 };
 
+// The counts and findings of a sweep of one *unit* (a plan over one transport), or a sum of units.
 struct UnitReport : SweepResult {
   std::map<std::string, ClassCounts> classes;  // of single faults
   std::map<std::string, SweptFinding> found;   // by id

@@ -1,4 +1,4 @@
-// Folds findings of programs by their cause.
+// Groups the findings about a program by their cause, which is the defect behind them.
 //
 //   CauseTable table;
 //   table.Add(index, finding, outcome, trial);   // in any order
@@ -19,7 +19,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// What a result file has in place of a cause's plan and runs.
+// The texts that describe a cause in a result file, in place of its plan and its runs.
 struct CauseTexts {
   std::string sentence = {};
   std::string plan = {};
@@ -63,6 +63,7 @@ struct ProgramCause : Finding {
   void SetExample(ProgramFinding found, ProgramOutcome in, Trial with);
 };
 
+// Collects the findings of a search's runs, as one ProgramCause for each CauseKey.
 class CauseTable {
  public:
   // `index`: the number of the run. The first run of each cause is kept. Returns whether the
@@ -75,6 +76,7 @@ class CauseTable {
   std::map<std::string, ProgramCause> causes_;  // by CauseKey
 };
 
+// The causes of a search: the program's, the libraries', and those that a second run did not show.
 struct SortedCauses {
   std::vector<ProgramCause> causes;        // the worst first
   std::vector<ProgramCause> of_libraries;  // defects of libcmap and libqb, which affect any program

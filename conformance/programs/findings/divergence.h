@@ -1,4 +1,4 @@
-// The first place at which a run leaves the baseline run.
+// Finds and shows the first place at which a run of a program differs from its baseline run.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +9,11 @@
 namespace cmapsim {
 inline namespace programs {
 
-// The number of the first line of the run's trace that the baseline's lacks, apart from times and
-// the host level. 0: there is none.
+// Returns the number of the first line of the run's trace that the baseline's lacks. Times and
+// interposed calls are ignored. 0: there is none.
 [[nodiscard]] int64_t FirstOtherLine(const ProgramOutcome& baseline, const ProgramOutcome& run);
 
-// Both traces around that line, and then the first differences in the program's output and log.
+// Formats both traces around FirstOtherLine, and the first differences in output and log.
 [[nodiscard]] std::string FormatDivergence(const ProgramOutcome& baseline,
                                            const ProgramOutcome& run);
 

@@ -25,6 +25,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The command line of the tested program, and what else the commands that repeat a finding need.
 struct ProgramCommand {
   std::string program;
   std::vector<std::string> arguments;
@@ -50,8 +51,8 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 [[nodiscard]] std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
                                           const std::string& directory);
 
-// Writes a directory for each cause that counts. `whole`: the search was complete, so the
-// directories of findings that it did not meet are removed. After an error, such as a full disk,
+// Writes a directory for each cause not marked as known. `whole`: the search was complete, so the
+// directories of findings that it did not find are removed. After an error, such as a full disk,
 // the written files stay.
 [[nodiscard]] ErrorOr<void> WriteProgramFindings(const ProgramCommand& command,
                                                  const std::string& directory,
@@ -60,7 +61,7 @@ inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Returns the ids of the findings in a directory that WriteProgramFindings wrote.
 [[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory);
 
-// Formats the causes that count. If a cause has no directory, the text has its plan.
+// Formats the causes that are not marked as known. One without a directory is shown with its plan.
 [[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes,
                                        const ProgramCommand& command);
 // Formats the defects of the client libraries, with one line for each cause.

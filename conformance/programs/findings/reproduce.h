@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The runner and the settings with which a finding is run again.
 struct Reproduction {
   ProgramRunner& runner;
   const BaselineOptions& options;
@@ -21,11 +22,12 @@ struct Reproduction {
   bool smaller = true;  // also look for a smaller plan, which takes up to a hundred runs
 };
 
+// Runs the cause's trial again, sets `cause.repeated`, and shrinks its plan if `how.smaller`.
 void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
-// Takes the run with the fault that the id names as the example, if it shows the same.
+// Makes the run with the fault in the cause's id its example, if that run shows the same finding.
 void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
 
-// A note about a finding that a second run did not show.
+// Returns the note that a cause is left out because a second run did not show it.
 [[nodiscard]] std::string NotRepeated(const ProgramCause& cause);
 
 }  // namespace programs

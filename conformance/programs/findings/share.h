@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The intermediate results of one shard, which the merge of all shards needs.
 struct ProgramShare {
   std::vector<ProgramCause> causes = {};  // before SortOut
   std::vector<FurtherRun> further = {};

@@ -9,27 +9,29 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Runs the cause's plan again, and fills `places`.
+// Runs the cause's plan again, and stores the call stacks of that run in `cause.places`.
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
-// These return null if the place is not known.
+// Returns the call stack at the injection of the cause's first fault. Null: it is not known.
 [[nodiscard]] const ProcessStack* WhereInjected(const ProgramCause& cause);
+// Returns the call stack at which the program crashes, loops or otherwise goes wrong, or null.
 [[nodiscard]] const ProcessStack* WhereWrong(const ProgramCause& cause);
-// As PlaceOf. Empty for null.
+// Returns the function and line of a stack: "print_key at client.c:19". Empty for null.
 [[nodiscard]] std::string TextOfPlace(const ProcessStack* place);
 
 // "the plan injects its fault into cmap_get, which returns CS_ERR_BUSY". Empty: into no call.
 [[nodiscard]] std::string SentenceOnInjection(const ProgramCause& cause);
-// A place in an interpreter or in a tool tells the author of a script nothing. For those:
+// Names the call at which the run goes wrong, for the author of a script, to whom a place in an
+// interpreter or a tool means nothing:
 // "the call is cmap_get of app.limit, in the command corosync-cmapctl -g app.limit".
 [[nodiscard]] std::string SentenceOnCall(const ProgramCause& cause);
 // "it crashes in main at client.c:19". Empty: it is not known.
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.
 [[nodiscard]] std::string FormatPlaces(const ProgramCause& cause);
-// The options that make `run` end as the search's run did, each after a blank.
+// Returns the limit that ends `cmapsim run` as the search's run ended, such as " --cpu-limit=2s".
 [[nodiscard]] std::string BoundOptionsFor(const ProgramCause& cause);
-// The options of `run` that open gdb, each after a blank.
+// Returns the options of `cmapsim run` that open the finding in gdb, each after a blank.
 [[nodiscard]] std::string DebugOptionsFor(const ProgramCause& cause);
 
 }  // namespace programs

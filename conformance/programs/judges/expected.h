@@ -17,11 +17,13 @@
 namespace cmapsim {
 inline namespace programs {
 
+// A pattern that some line of the program's output must match.
 struct ExpectedLine {
   std::string text;  // as the user wrote it
   Pattern pattern;
 };
 
+// A CMAP key, and the value that it must have at the end of a run.
 struct ExpectedKey {
   std::string key;
   std::string value;  // "uint32:7" as in a plan, or just "7"
@@ -38,7 +40,7 @@ struct ProgramExpectations {
 [[nodiscard]] std::string NotAsExpected(const ProgramExpectations& expected,
                                         const ProgramOutcome& run);
 
-// "exit 0 or exit 3"
+// Formats exit statuses for a message: "exit 0 or exit 3".
 [[nodiscard]] std::string ExitsText(const std::vector<int>& exits);
 
 }  // namespace programs

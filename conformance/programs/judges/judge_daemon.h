@@ -1,5 +1,5 @@
-// Judges a run of a daemon (trials/daemon_trials.h) by what it does at corosync and with its
-// processes. Real daemons log to other places, and say other things in each run.
+// Judges a run of a daemon (trials/daemon_trials.h) by its requests to corosync and by its
+// processes. Its output is not used: real daemons log elsewhere, and differently in each run.
 //
 //   const auto finding = JudgeDaemon(baseline, trial, run, runner);
 //
@@ -14,7 +14,8 @@
 namespace cmapsim {
 inline namespace programs {
 
-// For a run in which JudgeProgram has found nothing. `runner` makes runs that test a suspicion.
+// Returns what the daemon did wrong, in a run in which JudgeProgram has found nothing. `runner`
+// makes more runs to confirm a suspicion.
 [[nodiscard]] MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run, ProgramRunner& runner);
 

@@ -47,6 +47,7 @@ inline namespace programs {
   X(kLeftOpen,    "left open",         "It has leaked connections, descriptors or files.")
 // clang-format on
 
+// The ways in which a program can go wrong, as the table above lists them.
 enum class FindingKind : uint8_t {
 #define CMAPSIM_X(enumerator, name, sentence) enumerator,
   CMAPSIM_PROGRAM_FINDINGS(CMAPSIM_X)
@@ -54,8 +55,10 @@ enum class FindingKind : uint8_t {
 };
 [[nodiscard]] std::span<const FindingKind> AllFindingKinds();
 [[nodiscard]] std::string_view FindingKindName(FindingKind kind);
+// Returns the sentence that explains the kind to users, such as "It is blocked for ever."
 [[nodiscard]] std::string_view FindingKindSentence(FindingKind kind);
 
+// What a program did wrong in one run.
 struct ProgramFinding {
   FindingKind kind;
   std::string detail;
@@ -71,6 +74,7 @@ struct ProgramFinding {
 };
 using MaybeFinding = std::optional<ProgramFinding>;
 
+// Makes a finding of the kind kWrongAnswer.
 [[nodiscard]] ProgramFinding WrongAnswer(std::string detail, std::string place = {},
                                          std::string shown = {});
 

@@ -23,7 +23,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Thread-safe.
+// Judges runs against one baseline, and caches the control runs that it needs. Thread-safe.
 class RunJudge {
  public:
   explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}
@@ -46,8 +46,8 @@ class RunJudge {
   std::map<std::string, std::shared_ptr<const Baseline>> control_runs_;  // by plan
 };
 
-// A new thread may spin until its creator goes on. Linux would preempt it, and a world does not, so
-// such a run is not judged.
+// Tells whether the run may hang only because a new thread spins until its creator goes on. Linux
+// would preempt that thread, and a world does not, so such a run is not judged.
 [[nodiscard]] bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run);
 inline constexpr char kNotPreempted[] =
     "not judged: it computes without end when a new thread runs first, and may only wait for "

@@ -1,5 +1,6 @@
-// The rules by which JudgeProgram and RunJudge judge a run of a program with a trial. Each returns
-// nothing if the program keeps it. `told`: the program printed something about an error.
+// The rules by which JudgeProgram and RunJudge judge `run`, a run of a program with `trial`. Each
+// Judge function returns a finding if the program breaks its rule, and otherwise nothing. `told`:
+// the program printed something about an error.
 #pragma once
 
 #include <string>
@@ -10,7 +11,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Places of findings (ProgramFinding) that two rules can show.
+// Values of ProgramFinding::place that more than one rule uses.
 inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
 inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
 inline constexpr const char* kLostWakeUp = "lost wake-up";
@@ -37,7 +38,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 
 // --- judge_between.cc
 
-// Finds a program that a change by others between two of its calls misleads.
+// Finds a program that goes wrong when another client changes a key between two of its calls.
 [[nodiscard]] MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run, bool told);
 // Finds a program that follows a key, and never shows the value that the key gets between two
@@ -66,7 +67,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // --- judge_memory.cc
 
 // Finds a program that drops an event because it has no memory for it, and goes on as if nothing
-// were missing. It heard the same as in the baseline run, at the same moments, and did not ask
+// were missing. It got the same events as in the baseline run, at the same times, and did not ask
 // again. So it must print the same, or say what is missing. No other order of changes excuses it.
 [[nodiscard]] MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run);
@@ -82,8 +83,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 [[nodiscard]] MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run);
 
-// The finding for a run that has reported an error and exited with 0. `missing`: what it has not
-// done. Nothing: the user expects that message.
+// Returns the finding for a run that has reported an error and exited with 0. `missing`: what it
+// has not done. Returns nothing if the user expects that message.
 [[nodiscard]] MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
                                       const std::string& missing);
 // Tells whether the program has exited long before it does without the disturbance.

@@ -13,7 +13,7 @@ inline namespace programs {
 // program anyway. Even a build for coverage has the runtime that prints such reports.
 [[nodiscard]] bool IsReportOfSignal(std::string_view report);
 
-// Returns the call stack of the first report, as ProgramOutcome::where has that of a crash.
+// Returns the call stack of the run's first sanitizer report, in the form of ProgramOutcome::where.
 [[nodiscard]] std::string StackOfReport(const ProgramOutcome& run);
 
 }  // namespace programs

@@ -14,11 +14,13 @@
 namespace cmapsim {
 inline namespace report {
 
+// An entry of a list of known findings: a glob of their ids, and why they do not count.
 struct RecordedKnown {
   std::string glob;
   std::string reason;
 };
 
+// What the record of one shard keeps for the merge with the other shards.
 struct RecordedShare : ProgramShare {
   std::vector<RecordedKnown> known = {};
   NamedCounts of_whole = {};  // counts that are no sum of those of the shards
@@ -26,6 +28,7 @@ struct RecordedShare : ProgramShare {
   std::vector<std::optional<ProgramCause>> examples = {};
 };
 
+// The results of one sweep or fuzzing, as a result file has them.
 struct RecordedSearch {
   Identity identity;
   Outcome outcome;
@@ -44,8 +47,9 @@ struct RecordedSearch {
   RecordedShare share = {};  // only of a shard
 };
 
-// As for a check (recorded_check.h, shards/merge.h).
+// Returns the record with its `outcome` computed from its counts, findings and problem.
 [[nodiscard]] RecordedSearch Concluded(RecordedSearch record);
+// Adds up the counts and findings of the shards of one search, for Merge (shards/merge.h).
 [[nodiscard]] RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards);
 
 }  // namespace report

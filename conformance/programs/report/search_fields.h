@@ -1,4 +1,7 @@
-// The keys of a sweep's or a fuzzing's record in a result file.
+// The JSON keys of a sweep's or a fuzzing's record in a result file.
+//
+// Each Fields(field, x) calls `field(key, member)` for each JSON key of x. `field` is the visitor
+// that writes the JSON, reads it, or makes its schema (conformance/report/results/fields.h).
 #pragma once
 
 #include <algorithm>
@@ -9,7 +12,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// Three lists have causes of programs, and each adds keys to these.
+// Lists the keys that a cause has in every list. Each of the three lambdas below adds its own.
 void Fields(auto& field, ProgramCause& cause) {
   NamedCounts faults(cause.faults.begin(), cause.faults.end());
   field("kind", cause.kind);
@@ -27,6 +30,7 @@ void Fields(auto& field, ProgramCause& cause) {
   }
 }
 
+// Lists the keys of a cause in "findings", the defects of the program.
 inline constexpr auto kFieldsOfFinding = [](auto& field, ProgramCause& cause) {
   field("id", cause.id, Key::kSpare);
   Fields(field, cause);
@@ -44,6 +48,7 @@ inline constexpr auto kFieldsOfFinding = [](auto& field, ProgramCause& cause) {
   field("keys", cause.keys, Key::kIfSet);
 };
 
+// Lists the keys of a cause in "parts", a shard's causes before SortOut joins them.
 inline constexpr auto kFieldsOfPart = [](auto& field, ProgramCause& cause) {
   field("key", cause.key);
   field("rank", cause.rank);
@@ -55,11 +60,13 @@ inline constexpr auto kFieldsOfPart = [](auto& field, ProgramCause& cause) {
   field("race", cause.is_race, Key::kIfSet);
 };
 
+// Lists the keys of a cause in "of_libraries", the defects of libcmap and libqb.
 inline constexpr auto kFieldsOfLibraryDefect = [](auto& field, ProgramCause& cause) {
   Fields(field, cause);
   field("reason", cause.finding.library, Key::kSpare);
 };
 
+// Lists the keys of a run that tested whether the program still reacts long after a disturbance.
 void Fields(auto& field, FurtherRun& run) {
   field("way", run.way);
   field("order", run.order);
@@ -68,11 +75,13 @@ void Fields(auto& field, FurtherRun& run) {
   field("cause", run.cause, Key::kIfSet);
 }
 
+// Lists the keys of an entry of the known findings.
 void Fields(auto& field, RecordedKnown& known) {
   field("finding", known.glob);
   field("reason", known.reason);
 }
 
+// Lists the keys of what a shard keeps for the merge with the other shards.
 void Fields(auto& field, RecordedShare& share) {
   field("parts", ListWith(share.causes, kFieldsOfPart));
   field("further", share.further);
@@ -81,6 +90,7 @@ void Fields(auto& field, RecordedShare& share) {
   field("of_whole", share.of_whole);
 }
 
+// Lists the keys of the whole record.
 void Fields(auto& field, RecordedSearch& search) {
   field("identity", search.identity);
   field("summary", [&search](auto& inner) {

@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// An error if the program could not be started, or its sandbox was lost.
+// Returns an error if `end` says that the program did not start, or that its sandbox was killed.
 [[nodiscard]] ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end);
 
 // Returns the path of a program. A name without a slash is searched in PATH and the sbin

@@ -1,5 +1,5 @@
-// The descriptors that the command has inherited beside its standard streams, such as a log, a
-// lock, or the pipe of make's job server. No snapshot can undo what runs do to them.
+// Keeps runs away from the descriptors that cmapsim has inherited beside its standard streams, such
+// as a log, a lock, or the pipe of make's job server. No snapshot can undo what runs do to them.
 #pragma once
 
 #include <string>
@@ -9,14 +9,15 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Returns pairs (descriptor to pass, its number in each run of a search). A regular file that is
-// open for reading is paired with itself. Other read-only descriptors get no pair, but a pipe needs
-// an argument that names it ("/dev/fd/63") for that. All others are replaced by /dev/null.
+// Chooses what each run gets in place of the inherited descriptors, as pairs (descriptor to pass,
+// its number in the run). A regular file that is open for reading is paired with itself. Writable
+// descriptors, and pipes that no argument names ("/dev/fd/63"), are replaced by /dev/null. Others
+// get no pair.
 [[nodiscard]] std::vector<std::pair<int, int>> StandInsForInherited(
     const std::vector<std::string>& arguments);
 
-// Opens the regular files among those pairs anew for one world, at the same offset, so that a run
-// does not move the offset of the user's descriptor.
+// Reopens the regular files among the pairs of StandInsForInherited for one world, at the same
+// offset, so that a run does not move the offset of the user's descriptor.
 class ReopenedFiles {
  public:
   explicit ReopenedFiles(std::vector<std::pair<int, int>> stand_ins);

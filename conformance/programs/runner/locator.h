@@ -8,6 +8,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// Watches a world, and collects the call stacks of RunStacks whenever it stops.
 class Locator : public WorldWatcher {
  public:
   explicit Locator(WantedStacks wanted);

@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// What the user wants to run in a world: the program, its environment, and which corosync.
 struct WorldOptions {
   std::string plan_file;
   std::vector<std::string> variables;          // "NAME=value"
@@ -22,13 +23,14 @@ struct WorldOptions {
   std::optional<CorosyncSetup> corosync = {};  // none: the simulated service
 };
 
+// The specification of a world that is ready to run, with notes about its program.
 struct PreparedWorld {
   WorldSpec spec;
   std::vector<std::string> told;  // notes for the user on what will not work
   bool has_sanitizer = false;
 };
 
-// Fails if the program or the daemon cannot carry out the plan.
+// Makes the world's specification. Fails if the program or the daemon cannot carry out the plan.
 [[nodiscard]] ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan);
 
 }  // namespace programs

@@ -12,8 +12,9 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Returns false for a static program. For a script, checks the interpreter. The error continues a
-// sentence that begins with the file's name.
+// Tells whether LD_PRELOAD works for the program, or for a script's interpreter: false if it is
+// static. The error says why cmapsim cannot run it, and continues a sentence that begins with the
+// file's name.
 [[nodiscard]] ErrorOr<bool> TakesPreload(const std::string& path);
 
 }  // namespace programs

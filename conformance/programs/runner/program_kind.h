@@ -9,6 +9,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The traits of an executable that change how cmapsim runs it, such as its sanitizers.
 struct ProgramKind {
   // Libraries that the dynamic linker must load before ours, each followed by a space.
   std::string preload_first;

@@ -24,6 +24,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// Runs the user's --check command on the outcome of each run.
 class RunCheck {
  public:
   RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host);

@@ -41,7 +41,7 @@ inline namespace programs {
 
 inline constexpr char kFirstCmapCall[] = "first-cmap-call";
 
-// The limits of one run.
+// The limits on time, output and memory for one run of the program.
 struct ServedBounds {
   int64_t cpu_seconds = 2;
   int64_t real_seconds = 60;
@@ -49,6 +49,7 @@ struct ServedBounds {
   int64_t memory_bytes = int64_t{2} << 30;
 };
 
+// The ProgramRunner of one parallel job. It keeps worlds with snapshots, and begins runs there.
 class WorldProgram : public ProgramRunner {
  public:
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
@@ -134,8 +135,8 @@ class WorldProgram : public ProgramRunner {
   std::unique_ptr<RunCheck> check_;       // null: no --check
 };
 
-// One for each job. Call this while the command has one thread. `snapshot` is the latest place:
-// "main", kFirstCmapCall, or the name of a function. `check`: the command of --check.
+// Makes one runner for each job. Call this while cmapsim has one thread. `snapshot` is the latest
+// place for a snapshot: "main", kFirstCmapCall, or a function. `check`: the command of --check.
 [[nodiscard]] ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
     const std::string& snapshot, const std::string& check = {});

@@ -9,12 +9,13 @@
 namespace cmapsim {
 inline namespace programs {
 
-// "NAME: LINE" for each line of text files, and "NAME is empty", as the last run in the world's
-// `directory` has left them. The name of a file below the working directory is relative to it.
+// Returns the content of these files as the last run in the world's `directory` has left them:
+// "NAME: LINE" for each line of text, or "NAME is empty". The name of a file below the working
+// directory is relative to it.
 [[nodiscard]] std::string LinesOfFiles(const std::string& directory,
                                        const std::set<std::string>& paths);
 
-// The same for the files below /run. They are in the world's `directory`, and end with the world.
+// Like LinesOfFiles, for the world's files below /run. They are deleted when the world ends.
 [[nodiscard]] std::string LinesBelowRun(const std::string& directory);
 
 }  // namespace programs

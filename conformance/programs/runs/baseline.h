@@ -44,6 +44,7 @@ struct BaselineOptions {
   std::function<std::vector<std::string>(const ProgramOutcome& run)> plan_notes;
 };
 
+// A program's run without faults, its plan, and all that the judges have learned about the program.
 struct Baseline {
   Plan plan;
   ProgramOutcome run;
@@ -82,7 +83,7 @@ struct Baseline {
   }
 };
 
-// The error says why nothing can be compared with such a run.
+// Runs the program several times to make its baseline. The error says why it cannot have one.
 [[nodiscard]] ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
                                              const BaselineOptions& options);
 

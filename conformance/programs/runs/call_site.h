@@ -15,6 +15,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The frames of a call stack that matter: which library function the program called, and where.
 struct CallSite {
   std::string function;
   std::string inner;

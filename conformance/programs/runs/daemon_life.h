@@ -1,5 +1,5 @@
-// What the trace of a run beside the real corosync says of a program: its processes, what it holds
-// at corosync, and when corosync was away. No word that the program prints is in it.
+// Reads from the trace of a run with the real corosync what a daemon did: its processes, its
+// subscriptions and keys, and when corosync was down. The program's output is not used.
 //
 //   const Life life = LifeIn(run.trace, signal_ns);
 //   life.held.contains({"pacemakerd", "cfg", "cfg_trackstart"});
@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// A kind of request that a process makes to one of corosync's services.
 struct Use {
   std::string program;  // the name of a process
   std::string service;
@@ -27,6 +28,7 @@ struct Use {
   auto operator<=>(const Use&) const = default;
 };
 
+// The state of the program's processes at one instant, such as which of them are alive.
 struct Census {
   Nanos at_ns = 0;
   bool has_first = false;
@@ -36,11 +38,13 @@ struct Census {
   std::multiset<std::string> alive;
 };
 
+// A period in which corosync was dead or stopped.
 struct Outage {
   Nanos begin_ns = 0;
   Nanos end_ns = 0;
 };
 
+// A summary of a daemon's run: its use of corosync, its processes, and corosync's outages.
 struct Life {
   // These fields cover the trace up to `until_ns` of LifeIn.
   std::map<Use, Nanos> held;   // subscriptions on open connections, and since when
@@ -69,6 +73,7 @@ struct Life {
   [[nodiscard]] Census CensusAt(Nanos at_ns) const;
 };
 
+// Summarises the trace up to the virtual time `until_ns`.
 [[nodiscard]] Life LifeIn(std::string_view trace, Nanos until_ns);
 
 }  // namespace programs

@@ -1,5 +1,5 @@
-// What a trace says of a program: its calls of libcmap with what each asked and got, its callbacks,
-// and the faults that were injected. All judges share one reading of each run.
+// Parses the trace of a program: its calls of libcmap with their arguments and results, its
+// callbacks, and the faults that were injected. Each trace is parsed once for all judges.
 //
 //   for (const Call& call : run.history().calls) ...
 //   call.op == Op::kGet && call.key == "app.limit" && call.result == "CS_OK"
@@ -21,6 +21,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// One call of libcmap by the program, with its arguments, times and result.
 struct Call {
   Op op;
   std::string key;          // for a tracker or an iterator it may be a prefix
@@ -69,12 +70,14 @@ struct Callback {
   Nanos took_ns = 0;  // 0 also if it never returned
 };
 
+// One injection of a fault during a run.
 struct Injection {
   Nanos at_ns = 0;
   size_t fault = 0;         // its index in the plan
   std::string_view during;  // the operation of libcmap that was running; empty: none
 };
 
+// The calls of libcmap and the callbacks of one run, and the steps of others that failed.
 struct History {
   std::vector<Call> calls;  // in the order in which they began
   std::vector<Callback> callbacks;
@@ -85,11 +88,12 @@ struct History {
 };
 
 [[nodiscard]] History HistoryIn(std::string_view trace);
-// Much quicker than HistoryIn. A run that makes calls without end is judged by these alone.
+// Returns the injections in a trace, much more quickly than HistoryIn parses it. A run that makes
+// calls without end is judged by these alone.
 [[nodiscard]] std::vector<Injection> InjectionsIn(std::string_view trace);
 
-// Reads a trace when the first judge asks for it. A copy reads again, because what it has read
-// points into the trace of its own run.
+// Caches the result of `Read(trace)`, which it computes on first use. A copy starts empty, because
+// the result points into the trace of its own run.
 template <auto Read>
 class ReadOnce {
  public:
@@ -113,12 +117,13 @@ class ReadOnce {
 // Returns a key as traces show it.
 [[nodiscard]] std::string NameInTrace(std::string_view key);
 
-// What a program asked and learned in a run, compared with another run.
+// How a run's calls of libcmap, their results and its callbacks compare with those of another run.
 enum class Course : uint8_t {
   kSame,   // the same calls, results and callbacks, in the same order among the steps of others
   kLess,   // the same callbacks, but it left out some calls
   kOther,  // anything else: it asked again, or learned something else
 };
+// Compares the calls and callbacks in `trace` with those in `usual`, the baseline's trace.
 [[nodiscard]] Course CompareCourse(std::string_view trace, std::string_view usual);
 
 }  // namespace programs

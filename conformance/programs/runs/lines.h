@@ -53,6 +53,7 @@ class VaryingNumbers {
   std::map<std::string, std::set<size_t>> varying_;
 };
 
+// The lines, and the numbers within lines, that a comparison of outputs ignores.
 struct IgnoredLines {
   std::vector<Pattern> patterns;  // lines in which one of these is found do not count
   VaryingNumbers numbers;         // these do not count either
@@ -63,6 +64,7 @@ struct IgnoredLines {
   }
 };
 
+// Counts how often each line occurs, without the ignored lines and with ignored numbers masked.
 [[nodiscard]] LineCounts CountLines(std::string_view text, const IgnoredLines& ignored);
 // Returns the lines that `part` has less often than `whole`, each as often as it is missing.
 [[nodiscard]] std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part);
@@ -78,8 +80,9 @@ struct IgnoredLines {
 // equal.
 [[nodiscard]] std::string FirstDifference(std::string_view a, std::string_view b,
                                           const IgnoredLines& ignored);
-// Quotes lines for a message of one line: "\"a\" and 2 more lines".
+// Puts a line in quotation marks for a message, cut to 100 bytes.
 [[nodiscard]] std::string QuotedLine(const std::string& line);
+// Quotes the first line, and counts the others: "\"a\" and 2 more lines".
 [[nodiscard]] std::string QuotedLines(const std::vector<std::string>& lines);
 // Returns a diff like that of diff -U1, for texts of up to a few thousand lines. For longer texts
 // it shows everything between the first and the last difference.

@@ -23,6 +23,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// A key or prefix for which the program has a tracker, with its CMAP_TRACK_* flags.
 struct TrackedKey {
   std::string key;  // empty: all keys
   int32_t mask = 0;
@@ -40,6 +41,7 @@ struct FirstCallAtSite {
   int64_t next_multicast = 0;
 };
 
+// All that was observed in one run of a program: its ending, output, trace, files and final map.
 struct ProgramOutcome {
   RunEnding ending;
   Nanos end_ns = 0;
@@ -85,14 +87,14 @@ struct ProgramOutcome {
 
 // Returns the program's standard output, followed by the content of its files and by its log.
 [[nodiscard]] std::string OutputAndFilesOf(const ProgramOutcome& run);
-// Returns the same, followed by its standard error.
+// Returns OutputAndFilesOf, followed by the program's standard error.
 [[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
 
 // Returns the program's standard error without exceptions that Python has printed and ignored, as
 // in a callback of ctypes. The program does not know of them.
 [[nodiscard]] std::string SaidBy(const ProgramOutcome& run);
 
-// Returns the value of a key in lines such as `keys`, as traces show both. Empty: there is none.
+// Returns the value of the key `name` in "KEY VALUE" lines (ProgramOutcome::keys), or else "".
 [[nodiscard]] std::string_view ValueIn(std::string_view keys, std::string_view name);
 // Returns the service's map at the end, in its order.
 [[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
@@ -103,7 +105,7 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
 
 // Returns the lines of ProgramOutcome::files for a file. A binary file has none.
 [[nodiscard]] std::string LinesOfFile(const std::string& name, std::string_view content);
-// The same for a file below /run. A file with a process id or a lock has none.
+// Like LinesOfFile, for a file below /run. A file with a process id or a lock has no lines.
 [[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
 
 // Where a process was at some moment of a run.
@@ -114,6 +116,7 @@ struct ProcessStack {
   std::string command = {};  // shell-quoted; empty for the first process
 };
 
+// The call stacks at those moments of a run that help to explain a finding.
 struct RunStacks {
   std::vector<ProcessStack> faults;  // at the first few injections
   std::optional<ProcessStack> line;  // at WantedStacks::line
@@ -126,13 +129,14 @@ struct RunStacks {
   std::optional<ProcessStack> output;  // where it writes the wrong text
 };
 
-// The lines are those of the trace, from 1; 0: none.
+// The moments at which ProgramRunner::Locate reads more stacks. Trace lines count from 1; 0: none.
 struct WantedStacks {
   int64_t line = 0;
   int64_t next_from = 0;    // where the call with the fault has returned
   std::string output = {};  // text whose write is wanted; changes the run's buffering
 };
 
+// The interface through which searches run the tested program with a plan.
 class ProgramRunner {
  public:
   virtual ~ProgramRunner() = default;

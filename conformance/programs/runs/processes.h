@@ -1,4 +1,4 @@
-// The programs that the processes of a world have run, as a trace tells them.
+// Reads from a trace which programs in a world are clients of corosync, such as a script's tools.
 //
 //   for (const Client& client : ClientsIn(baseline.run.trace)) {
 //     client.name;      // "corosync-cmapctl", for `process` of a fault
@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// All processes that run one program, of which one has connected to a service.
+// All processes that run one program, if at least one of them has connected to a service.
 struct Client {
   ProgramName name = {};
   bool has_first = false;  // the first process is one of them
@@ -24,7 +24,7 @@ struct Client {
   std::string trace;
 };
 
-// Empty if no other process than the first one is a client.
+// Returns the client programs of a run. Empty if no process but the first one is a client.
 [[nodiscard]] std::vector<Client> ClientsIn(std::string_view trace);
 
 // Whether the fault hits a call that starts a process, or makes a pipe for one.

@@ -20,6 +20,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// What the program prints, or changes in the map, in reaction to one change of a key.
 struct Response {
   std::string key;     // empty: a change of many keys
   Nanos at_ns = 0;     // when the key changes
@@ -47,7 +48,7 @@ struct Response {
 
 // Returns what the program did: lines of both outputs, and changes of the service's map.
 [[nodiscard]] LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored);
-// Moves the steps that end the program by this delay, so that a late program can finish.
+// Postpones the steps that end the program by `delay_ns`, so that a delayed program can finish.
 void AllowLate(Plan& plan, Nanos delay_ns);
 
 }  // namespace programs

@@ -24,6 +24,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// Learns which lines of a program depend on the map, by comparing its outputs for different maps.
 class Statements {
  public:
   Statements() = default;

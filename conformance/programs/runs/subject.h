@@ -13,7 +13,8 @@
 namespace cmapsim {
 inline namespace programs {
 
-// `exits`: the expected exit statuses. Empty: the program is fit.
+// Says why the program cannot be searched, such as that it fails or hangs without any fault. Empty:
+// it can. `exits`: the expected exit statuses.
 [[nodiscard]] std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits);
 // Says why no fault of CMAP can reach the program. Empty: it asks the service.
 [[nodiscard]] std::string WhyUnused(const ProgramOutcome& run);
@@ -21,6 +22,7 @@ inline namespace programs {
 [[nodiscard]] std::string HangIn(const ProgramOutcome& run);
 // Says how to sweep a program that only answers requests.
 [[nodiscard]] std::string HowToAsk();
+// Returns notes for the user if the program needs a service that is not simulated, or uses no CMAP.
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 
 // Tells whether a callback has never returned, and the program has made no call for a long time.

@@ -1,5 +1,5 @@
-// The English words by which the judges understand a program's lines. Words in names do not count.
-// docs/reference/words.md has the rules.
+// The English words by which the judges classify the lines that a program prints. Words within the
+// names of programs and keys do not count. docs/reference/words.md has the rules.
 //
 //   vocabulary.AddName("./error-watch");
 //   vocabulary.Says(Topic::kError, "error-watch has started")      // false
@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// What a printed line or a value can be about, as recognised by its words.
 enum class Topic : uint8_t {
   kError,
   kMessage,     // an error message for people, and not an answer that a program reads
@@ -27,8 +28,10 @@ enum class Topic : uint8_t {
   kTraceback,  // of an exception or a panic that nobody has handled
   kCount,
 };
+// Returns the regular expression that matches the words of a topic.
 [[nodiscard]] std::string_view ExpressionOf(Topic topic);
 
+// Decides whether a line of one program is about a topic, given its names and its usual output.
 class Vocabulary {
  public:
   // Adds a word of the command line, or a key.

@@ -1,4 +1,5 @@
-// Lists the situations into which a sweep and a fuzzing bring a program, beside single faults.
+// Collects the trials of this directory. Each brings a program into a difficult situation, such as
+// a burst of changes. A sweep and a fuzzing run them in addition to single faults.
 #pragma once
 
 #include <vector>
@@ -9,7 +10,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// The judges know each of these trials by its form, so it must run as it is.
+// Returns all such trials for this program. Do not mutate them: the judges know each by its form.
 [[nodiscard]] std::vector<Trial> TrialsOfSituations(const Baseline& baseline);
 
 // What the program does wrong without any disturbance.

@@ -12,8 +12,8 @@ inline namespace programs {
 // Adds trials in which a key changes twice within a short time, after the last change of the plan.
 void AddBursts(const Baseline& baseline, std::vector<Trial>& trials);
 
-// The program may skip the first of the two changes, but not the second. The runs that show it are
-// cut off before the program is told to end, because that wakes it, too.
+// Finds a program that misses the second change of a trial of AddBursts; it may skip the first. The
+// runs that show this are cut off before the program is told to end, because that wakes it, too.
 [[nodiscard]] MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
                                       const ControlRunner& control_runs);
 

@@ -10,13 +10,13 @@
 namespace cmapsim {
 inline namespace programs {
 
-// The service refuses connections with CS_ERR_TRY_AGAIN for 30 s, as corosync does until its first
-// synchronisation.
+// Adds a trial in which the service refuses connections with CS_ERR_TRY_AGAIN for 30 s, as corosync
+// does until its first synchronisation.
 void AddLongRefusal(std::vector<Trial>& trials);
-// Finds a program that connects again and again without a pause. It may also give up.
+// Finds a program that retries without a pause in the trial of AddLongRefusal. It may give up.
 [[nodiscard]] MaybeFinding JudgeLongRefusal(const Trial& trial, const ProgramOutcome& run);
 
-// The service dies after a reply, before the program takes the event that is pending then.
+// Adds trials in which the service dies after a reply, before the program takes a pending event.
 void AddDeathsAfterReplies(const Baseline& baseline, std::vector<Trial>& trials);
 
 }  // namespace programs

@@ -12,11 +12,11 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Adds changes that a program may not expect after the last one of the plan: a text gets longer
-// than its buffer, or is no number; a key is deleted and made again; all keys change at once.
+// Adds trials with unusual changes after the plan's last one: a text gets longer than its buffer,
+// or is no number; a key is deleted and made again; all keys change at once.
 void AddChanges(const Baseline& baseline, std::vector<Trial>& trials);
 
-// Compares what the program shows after changes by others with runs that start after them.
+// Finds a program that shows another state after changes by others than if it starts after them.
 [[nodiscard]] MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                                            const ProgramOutcome& run,
                                            const ControlRunner& control_runs);

@@ -1,5 +1,6 @@
-// Asks a program that went on after a disturbance for one further reaction. A thread may have ended
-// at its first error without anybody noticing, so that the program reports an old value for ever.
+// Tests whether a program that survived a disturbance still reacts to changes. A thread may have
+// ended unnoticed at its first error, so that the program reports an old value for ever. A *further
+// trial* repeats the disturbance, and changes a key long after it.
 //
 //   FurtherTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
@@ -25,7 +26,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// What the merging of shards must know of such a trial.
+// A summary of the run of one further trial, with what the merge of shards must know of it.
 struct FurtherRun {
   std::string way;            // how the program went on, and the key that changes
   int64_t order = 0;          // in the whole sweep
@@ -34,9 +35,10 @@ struct FurtherRun {
   std::string cause = {};     // the key of its finding; empty: it has none
 };
 
-// Takes out the runs that an unsharded sweep would not make: a shard knows only its own ways.
+// Removes and returns the runs that an unsharded sweep would not make, such as duplicates of `way`.
 [[nodiscard]] std::vector<FurtherRun> TakeSurplus(std::vector<FurtherRun>& of_all_shards);
 
+// Collects the trials that the program survived, and makes further trials from them.
 class FurtherTrials {
  public:
   explicit FurtherTrials(const Baseline& baseline);
@@ -53,8 +55,10 @@ class FurtherTrials {
   std::map<std::string, std::pair<size_t, Trial>> survived_;  // by how the program went on
 };
 
+// Tells whether this is a further trial: one that changes a key long after the baseline's end.
 [[nodiscard]] bool IsFurther(const Baseline& baseline, const Trial& trial);
 
+// Finds a program that no longer reacts to the late change of a further trial.
 [[nodiscard]] MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run,
                                         const ControlRunner& control_runs);

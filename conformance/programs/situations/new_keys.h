@@ -14,7 +14,7 @@ inline namespace programs {
 // Adds a trial for each prefix that it lists or tracks, in which a key like its siblings appears.
 void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials);
 
-// The program must do something for these keys, if it shows them when it starts after them.
+// Finds a program that ignores a key of AddNewKeys, but shows it if the key exists from the start.
 [[nodiscard]] MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run,
                                         const ControlRunner& control_runs);

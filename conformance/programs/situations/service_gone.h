@@ -14,8 +14,8 @@ inline namespace programs {
 // Adds a trial in which the service dies early in the program's life, and does not come back.
 void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials);
 
-// After that a program must not show values again and again without a word about the loss. And a
-// leader must stop doing what only a leader does, whatever it says.
+// Judges the trial of AddServiceGone. Finds a program that keeps showing values without a word
+// about the loss, and a leader that keeps acting as one, whatever it says.
 [[nodiscard]] MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
                                             const ProgramOutcome& run,
                                             const ControlRunner& control_runs);

@@ -15,12 +15,14 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Adds signals that come just before the last wait.
+// Adds trials in which a signal comes just before the program's last wait.
 void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials);
 
-// `runner`: runs the program with the same signal at the other time.
+// Finds a program that misses the signal of a trial of AddLostSignals. `runner` runs it with the
+// same signal during the wait, for comparison.
 [[nodiscard]] MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
                                            const ProgramOutcome& run, ProgramRunner& runner);
+// Finds a program that acts as if a whole timeout had passed when a signal interrupts its wait.
 [[nodiscard]] MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run, ProgramRunner& runner);
 

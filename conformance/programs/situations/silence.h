@@ -12,13 +12,14 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Adds a trial in which others take back each change at once, and one in which the service answers
-// a day later. The program waits for ever, or as long as it wants to.
+// Adds a trial in which others undo each change at once, and one in which the service answers a day
+// later. A correct program may keep waiting, or give up.
 void AddSilence(const Baseline& baseline, std::vector<Trial>& trials);
 
+// Tells whether the trial is one of the two that AddSilence adds.
 [[nodiscard]] bool IsSilence(const Baseline& baseline, const Trial& trial);
 
-// `trial`: one of these two.
+// Finds a program that stops waiting in a trial of AddSilence, and goes on as if it had an answer.
 [[nodiscard]] MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run);
 

@@ -14,9 +14,10 @@ inline namespace programs {
 // Adds a trial in which a tracked key changes steadily, from just before the plan's last signal.
 void AddStream(const Baseline& baseline, std::vector<Trial>& trials);
 
+// Tells whether the trial is the one that AddStream adds.
 [[nodiscard]] bool IsStream(const Baseline& baseline, const Trial& trial);
 
-// The program must end before the stream does, if it ends soon without the stream.
+// Finds a program that does not end during the changes of AddStream, but ends soon without them.
 [[nodiscard]] MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run,
                                        const ControlRunner& control_runs);

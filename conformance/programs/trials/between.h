@@ -22,6 +22,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The two actions of a program between which another client changes a key.
 enum class BetweenCalls : uint8_t {
   kLength,   // it asks for the length of a value, and then for the value
   kListed,   // it lists a key, and then reads it
@@ -32,6 +33,7 @@ enum class BetweenCalls : uint8_t {
   kWaits,    // it tracks a key, and waits
 };
 
+// One moment at which a change can mislead the program, with the faults and steps that cause it.
 struct Between {
   BetweenCalls calls;
   std::vector<Fault> faults;  // makes the reply to the first call late, or the second call
@@ -42,14 +44,14 @@ struct Between {
   [[nodiscard]] const Step& change() const { return steps.back(); }
 };
 
-// What others do to the program in its run without a disturbance.
+// The baseline's plan, with the times at which others last change a key and signal the program.
 struct Others {
   const Plan* plan;
   Nanos change_ns;  // when the last change comes; -1: none does
   Nanos signal_ns;  // when the signal comes that ends the program; -1: none does
 };
 
-// The error says why the program could not be run.
+// Returns these moments for the baseline's `run`. The error says why the program could not be run.
 [[nodiscard]] ErrorOr<std::vector<Between>> FindBetween(const ProgramOutcome& run,
                                                         const Others& others, ProgramRunner& runner,
                                                         const IgnoredLines& ignored);
@@ -59,7 +61,7 @@ struct Others {
 [[nodiscard]] ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
                                                      ProgramRunner& runner);
 
-// Tells whether a trial with this disturbance is a change between two calls.
+// Tells whether these faults and steps are those of a change between two calls.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
 
 }  // namespace programs

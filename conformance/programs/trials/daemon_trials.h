@@ -1,4 +1,5 @@
-// The runs of a *daemon*: a program beside the real corosync that goes on until a signal.
+// Makes the trials and plans for a *daemon*: a program that uses the real corosync, and runs until
+// it gets a signal.
 //
 //   PutEndOff(plan, 5 * 60 * kSecond);
 //   std::vector<Trial> trials = OutagesOfDaemon(baseline);
@@ -23,12 +24,12 @@ inline constexpr Nanos kDaemonsTime = 60 * kSecond;
 // Changes of the keys that it tracks come within this time before the signal.
 inline constexpr Nanos kLastChanges = 10 * kSecond;
 
-// When the last signal of the plan comes that asks for the end. -1: there is none.
+// Returns the time of the plan's last signal that asks the daemon to end. -1: there is none.
 [[nodiscard]] Nanos EndSignalOf(const Plan& plan);
-// Puts that signal off to `at_ns`, with the changes just before it.
+// Postpones the signal that ends the daemon to `at_ns`, together with the changes just before it.
 void PutEndOff(Plan& plan, Nanos at_ns);
 
-// What happens to corosync and to other processes: deaths, a standstill, a synchronisation.
+// Returns trials in which corosync or another process dies, or corosync freezes or synchronises.
 [[nodiscard]] std::vector<Trial> OutagesOfDaemon(const Baseline& baseline);
 
 }  // namespace programs

@@ -1,4 +1,4 @@
-// Describes what the disturbance of a trial can excuse in a program.
+// Classifies the disturbance of a trial, so that judges know what to expect of the program.
 //
 //   const DisturbanceMeaning meaning = MeaningOf(trial);
 //   if (meaning.service_gone) ...                // the program cannot react to a change any more
@@ -14,6 +14,7 @@ inline namespace programs {
 // After this time without a disturbance, a program must have connected again and know all changes.
 inline constexpr Nanos kSettle = 300 * kSecond;
 
+// The effects that a trial's faults and steps have on the service and the program.
 struct DisturbanceMeaning {
   bool service_goes = false;   // the service loses connections or its state
   bool loses_state = false;    // the service forgets what others have changed
@@ -28,12 +29,12 @@ struct DisturbanceMeaning {
 
 [[nodiscard]] DisturbanceMeaning MeaningOf(const Trial& trial);
 
-// A search that has little time should run trials in this order. The first kinds have few trials,
-// and find the defects that users meet most often.
+// Classes of trials, in the order in which a search with little time should run them. The first
+// classes have few trials, and find the defects that users see most often.
 enum class Urgency : uint8_t { kChanges, kServiceGoes, kSeries, kSignals, kOther, kFailedCalls };
 [[nodiscard]] Urgency UrgencyOf(const Trial& trial);
 
-// Returns the fault of the trial that was injected. Null: it is one of the baseline's plan.
+// Returns the trial's fault that `injection` refers to. Null: it is a fault of the baseline's plan.
 [[nodiscard]] const Fault* FaultOf(const Injection& injection, const Baseline& baseline,
                                    const Trial& trial);
 

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace programs {
 
+// Whether a call of libcmap in a loop over keys needs its own faults, or only repeats another call.
 enum class LoopRole : uint8_t {
   kNone,
   kStandsForOthers,  // the first of those that are alike, or the last of a function
@@ -23,9 +24,10 @@ enum class LoopRole : uint8_t {
   kAlike,
 };
 
+// Returns the role of each call of libcmap in the trace, in order. kNone: it is in no such loop.
 [[nodiscard]] std::vector<LoopRole> LoopRolesIn(std::string_view trace);
 
-// Ignores digits, because handles, times and counts differ in each iteration of a loop.
+// Hashes a text without its digits, because handles, times and counts differ in each iteration.
 [[nodiscard]] uint64_t HashWithoutDigits(std::string_view text);
 
 }  // namespace programs

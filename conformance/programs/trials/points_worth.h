@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Which points count as alike. Each value includes the one before it.
+// Which fault points AlikePoints treats as repetitions. Each value includes the one before it.
 enum class PointSimilarity : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
 
 // Finds fault points of a long run that are like earlier ones. A program that looks for events each
@@ -56,7 +56,7 @@ class AlikePoints {
   std::array<std::vector<Point>, kLists> points_;  // by the index of the occurrence, from 0
 };
 
-// Finds the calls that an interpreter makes before its script first calls libcmap. Faults there
+// Counts the calls that an interpreter makes before its script first calls libcmap. Faults there
 // would only test how the interpreter starts.
 //
 //   const auto early = EarlyCallsIn(baseline.run.trace);   // nothing: there are few
@@ -71,6 +71,8 @@ struct EarlyCalls {
   [[nodiscard]] bool Has(const Fault& fault) const;
 };
 
+// Counts the interposed calls before the first call of libcmap. Returns nothing if there are too
+// few for an interpreter, or if libcmap is never called.
 [[nodiscard]] std::optional<EarlyCalls> EarlyCallsIn(std::string_view trace);
 
 }  // namespace programs

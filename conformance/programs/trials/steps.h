@@ -1,4 +1,5 @@
-// Makes the steps that others take beside a program, and tells when they come.
+// Makes and inspects the timed steps of a program's plan: changes of keys by other clients,
+// signals, and actions of the service. Times are virtual, and count from the start of the run.
 //
 //   plan.steps.push_back(ChangeAt("app.limit", Value::String("x"), kHour));
 //   plan.steps.push_back(SignalAt(SIGTERM, 2 * kHour));
@@ -36,8 +37,9 @@ template <typename Is>
   }
   return last_ns;
 }
+// Returns the time of the plan's last signal. -1: there is none.
 [[nodiscard]] inline Nanos LastSignal(const Plan& plan) { return LastTime(plan.steps, IsSignal); }
-// Returns its name. Empty: there is none.
+// Returns the name of the plan's last signal. Empty: there is none.
 [[nodiscard]] inline std::string LastSignalName(const Plan& plan) {
   const Nanos at_ns = LastSignal(plan);
   const auto last = std::ranges::find_if(
@@ -79,6 +81,7 @@ template <typename Is>
   return step;
 }
 
+// Makes a step that applies `action`, such as a kill, to the service at this time.
 [[nodiscard]] inline Step ServiceAt(ServiceAction action, Nanos at_ns) {
   Step step = StepAt(Op::kService, at_ns);
   step.action = action;
@@ -91,7 +94,8 @@ template <typename Is>
   return step;
 }
 
-// Without a value the key is deleted. The service takes the step, because it may change all keys.
+// Makes a step that sets a key at this time, or deletes it if there is no value. The service itself
+// takes the step, because it may change all keys.
 [[nodiscard]] inline Step ChangeAt(std::string key, std::optional<Value> value, Nanos at_ns) {
   Step step = StepAt(value ? Op::kSet : Op::kDelete, at_ns);
   step.by = Actor::kService;

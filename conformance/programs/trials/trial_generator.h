@@ -21,13 +21,14 @@
 namespace cmapsim {
 inline namespace programs {
 
-// The program's run without a disturbance.
+// The size of the program's run without a disturbance, within which generated faults are placed.
 struct QuietRun {
   Nanos end_ns = 0;
   int64_t calls = 0;    // interposed calls
   int64_t threads = 1;  // if there are several, their turns are generated too
 };
 
+// Generates random trials by combining the trials of a sweep (`pieces`), and mutates trials.
 class TrialGenerator {
  public:
   // `pieces`: at least one.

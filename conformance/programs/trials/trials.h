@@ -22,15 +22,15 @@
 namespace cmapsim {
 inline namespace programs {
 
-// `counts`: the fault points of the baseline's run, with those of the service. Long-running
-// programs also get outages of the service, and changes that they may not expect: a key is deleted,
-// or gets a value of another type. `unfair`: also faults that no correct kernel or service causes
-// (sim/fairness/fair_faults.h).
+// Returns the trials of a sweep. `counts`: the fault points of the baseline's run, with those of
+// the service. Long-running programs also get outages of the service, and changes that they may not
+// expect: a key is deleted, or gets a value of another type. `unfair`: also faults that no correct
+// kernel or service causes (sim/fairness/fair_faults.h).
 [[nodiscard]] std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
                                           bool unfair);
 
-// Returns only the fault trials for points behind `after`. `alike` belongs to the run with these
-// points.
+// Returns a trial for each fault at the points behind `after`, up to `until`. `alike` tells which
+// points of the same run are left out as repetitions.
 [[nodiscard]] std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& after,
                                                const Occurrences& until, const AlikePoints& alike,
                                                bool unfair);
@@ -39,18 +39,21 @@ inline namespace programs {
 [[nodiscard]] ErrorOr<Occurrences> CountOccurrences(const Baseline& baseline,
                                                     ProgramRunner& runner);
 
+// Returns the plan with the trial's faults, steps and switches added.
 [[nodiscard]] Plan PlanOf(const Plan& plan, const Trial& trial);
-// Also puts off a daemon's end, so that it has time after the trial's outages.
+// Returns the baseline's plan with the trial added. A daemon's end is postponed, so that it has
+// time to recover from the trial's outages.
 [[nodiscard]] Plan PlanOf(const Baseline& baseline, const Trial& trial);
 
-// Makes a plan of a trial alone, for files, and reads it back.
+// Makes a plan that has only the trial, so that the trial can be saved in a file.
 [[nodiscard]] Plan TrialPlan(const Trial& trial, Transport transport);
+// Returns the faults, steps and switches of a plan as a trial: the inverse of TrialPlan.
 [[nodiscard]] Trial TrialIn(const Plan& plan);
 
 // No program uses this key. A trial changes it only to keep the run going until that time.
 inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 
-// Returns the signal that comes before the program waits in this trial. 0: it is no such trial.
+// Returns the signal that the trial sends just before the program waits. 0: it is no such trial.
 [[nodiscard]] int LostSignal(const Trial& trial);
 
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",

@@ -17,7 +17,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// A call that lasted for a second or longer.
+// An interposed call in which the program was blocked for a second or longer.
 struct Wait {
   LibcCall call;
   int64_t nth = 0;  // among the calls of this function, from 1
@@ -28,6 +28,7 @@ struct Wait {
   [[nodiscard]] bool TimedOut() const { return timeout_ns >= 0 && end_ns - begin_ns >= timeout_ns; }
 };
 
+// Tells whether the call is sleep, usleep, nanosleep or clock_nanosleep.
 [[nodiscard]] bool Sleeps(LibcCall call);
 [[nodiscard]] std::vector<Wait> WaitsIn(std::string_view trace);
 

@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// `data` comes from ReportData and has no "<".
+// Returns the HTML with `data` embedded. `data` comes from ReportData and has no "<".
 [[nodiscard]] std::string FormatPage(std::string_view data);
 
 }  // namespace report

@@ -1,4 +1,8 @@
-// The keys of a check's record in a result file (fields.h).
+// The JSON keys of a check's record in a result file.
+//
+// Each Fields(field, x) calls `field(key, member)` for each JSON key of x, in the file's order.
+// `field` is the visitor that writes the JSON, reads it, or makes its schema (fields.h). AsWord
+// wraps an enumerator, so that the JSON has its name.
 #pragma once
 
 #include <algorithm>
@@ -24,7 +28,8 @@ inline Word<Transport> AsWord(Transport& transport) {
   return {transport, kAll, &TransportName, "transport"};
 }
 
-// Empty: the clause has no parts (conformance/judge/parts.h), or no property exercises it.
+// Returns how often each part of the result's clause (conformance/judge/parts.h) was observed.
+// Empty: the clause has no parts, or no property exercises it.
 inline NamedCounts PartsSeen(const Result& result) {
   NamedCounts counts;
   if (result.property.empty()) return counts;
@@ -35,6 +40,7 @@ inline NamedCounts PartsSeen(const Result& result) {
   return counts;
 }
 
+// Returns a function that lists, as JSON keys, how many results have each verdict in `which`.
 inline auto CountsOf(const std::vector<Result>& results, Verdict Result::*which) {
   return [&results, which](auto& field) {
     for (const Verdict verdict : kAllVerdicts) {
@@ -43,8 +49,9 @@ inline auto CountsOf(const std::vector<Result>& results, Verdict Result::*which)
   };
 }
 
-// The keys of the files, in their order. Results of clusters lack many of the spare ones.
+// Results of clusters lack many of the keys below that are marked kSpare.
 
+// Lists the keys of a file that the check loaded or ran.
 void Fields(auto& field, FileIdentity& file) {
   field("role", file.role);
   field("path", file.path);
@@ -52,6 +59,7 @@ void Fields(auto& field, FileIdentity& file) {
   field("sha256", file.sha256);
 }
 
+// Lists the keys that say which shard of which search a record is.
 void Fields(auto& field, ShardIdentity& shard) {
   field("search", shard.search);
   field("index", shard.index);
@@ -63,6 +71,7 @@ void Fields(auto& field, ShardIdentity& shard) {
   field("program", shard.program, Key::kIfSet);
 }
 
+// Lists the keys that say what was checked, and by which version and command.
 void Fields(auto& field, Identity& identity) {
   field("files", identity.files);
   field("kernel", identity.kernel);
@@ -72,6 +81,7 @@ void Fields(auto& field, Identity& identity) {
   field("shard", identity.shard, Key::kLater);
 }
 
+// Lists the keys of what one property showed of one clause.
 void Fields(auto& field, Result& result) {
   field("clause", result.clause);
   field("property", result.property, Key::kSpare);
@@ -96,6 +106,7 @@ void Fields(auto& field, Result& result) {
   }
 }
 
+// Lists the keys of the verdicts and outcomes of one clause in one situation.
 void Fields(auto& field, SituationMet& met) {
   field("clause", met.clause);
   field("situation", met.situation);
@@ -108,6 +119,7 @@ void Fields(auto& field, SituationMet& met) {
   field("mended", met.mended, Key::kIfSet);
 }
 
+// Lists the keys of a group of failures that probably come from one defect.
 void Fields(auto& field, CheckCause& cause) {
   field("clause", cause.clause);
   field("situation", cause.situation);
@@ -119,12 +131,14 @@ void Fields(auto& field, CheckCause& cause) {
   field("also", cause.also);
 }
 
+// Lists the keys of a clause that lacks evidence.
 void Fields(auto& field, search::Lacking& lacking) {
   field("clause", lacking.clause);
   field("cases", lacking.cases, Key::kSpare);
   field("parts", lacking.parts, Key::kSpare);
 }
 
+// Lists the keys of a cell in the table of cmap_dispatch: one mode with one fault or error code.
 void Fields(auto& field, DispatchCellMet& cell) {
   field("row", cell.row);
   field("verdict", AsWord(cell.verdict));
@@ -134,6 +148,7 @@ void Fields(auto& field, DispatchCellMet& cell) {
   field("unknown", cell.unknown);
 }
 
+// Lists the keys of what cmap_dispatch returned in one mode, such as CS_DISPATCH_ONE.
 void Fields(auto& field, DispatchModeMet& met) {
   field("mode", met.mode);
   field("generated", met.generated);
@@ -158,7 +173,7 @@ void Fields(auto& field, ExamplePlan& plan) {
   field("c_program", OrNull{plan.c_program});
 }
 
-// `more_fields` lists the keys that another kind of record adds.
+// Lists the keys of one target's record. `more_fields` lists those that a derived record adds.
 void FieldsOfCheck(auto& field, RecordedCheck& report, const auto& more_fields) {
   field("format", report.format, Key::kSpare);
   const bool whole = report.format > 0;

@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// One difference between the old and the new results, for one clause or finding of one target.
 struct Change {
   enum class Kind : uint8_t {
     kNewlyFailing,
@@ -43,6 +44,7 @@ struct TraceChange {
   std::vector<std::pair<std::string, std::string>> rows;
 };
 
+// All differences between the old and the new results.
 struct Comparison {
   std::vector<Change> changes;           // by target, by kind, in the register's order
   std::vector<TraceChange> traces = {};  // plans whose traces differ, by target

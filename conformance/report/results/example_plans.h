@@ -18,6 +18,7 @@ inline namespace report {
 // Returns the text of a file. Empty: there is none.
 using ReadTextFn = std::function<std::string(const std::string& path)>;
 
+// A plan that shows some clauses, as a result file stores it: with its text, trace and command.
 struct ExamplePlan {
   std::string plan;                  // its path
   std::vector<std::string> clauses;  // clauses that the plan shows, in the report's order

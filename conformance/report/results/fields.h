@@ -28,6 +28,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// Whether a JSON key must be present, for the writer, the reader and the schema.
 enum class Key : uint8_t {
   kNeeded,  // the reader refuses a file without the key
   kSpare,   // the schema promises the key, but the reader does without it
@@ -35,7 +36,7 @@ enum class Key : uint8_t {
   kIfSet,   // written unless the value is empty, 0 or false
 };
 
-// A text that is null if it is empty.
+// Wraps a string, so that JSON has null if it is empty.
 struct OrNull {
   std::string& text;
 };
@@ -49,7 +50,7 @@ struct Word {
   std::string_view what;  // for messages: "verdict"
 };
 
-// A list of a type that has other keys in other lists. `fields(field, element)` lists them.
+// Wraps a vector whose elements get their JSON keys from `fields(field, element)`, not from Fields.
 template <typename Element, typename Function>
 struct ListWith {
   ListWith(std::vector<Element>& all, Function function) : elements(all), fields(function) {}
@@ -73,6 +74,7 @@ concept IsWord = requires(T word) {
 template <typename T>
 concept IsVector = std::is_same_v<T, std::vector<typename T::value_type>>;
 
+// Calls `visitor` for each field of `object`, which has a Fields overload or is itself a function.
 template <typename Visitor, typename T>
 void VisitFields(Visitor& visitor, T& object) {
   if constexpr (std::is_invocable_v<T&, Visitor&>) {
@@ -82,6 +84,7 @@ void VisitFields(Visitor& visitor, T& object) {
   }
 }
 
+// The visitor of fields that converts a value to JSON.
 class JsonWriter {
  public:
   using Json = nlohmann::ordered_json;
@@ -130,12 +133,14 @@ class JsonWriter {
   Json::object_t object_;
 };
 
+// What JsonReader throws if a key is missing or a value is wrong.
 struct WrongJson : std::exception {
   explicit WrongJson(std::string text) : problem(std::move(text)) {}
   std::string problem;  // "expected a number"
   std::string place;    // ".results[1].cases"
 };
 
+// The visitor of fields that fills a value from JSON.
 class JsonReader {
  public:
   template <typename T>
@@ -209,7 +214,7 @@ class JsonReader {
   const nlohmann::json& object_;
 };
 
-// Objects may have more keys than their schemas name.
+// The visitor of fields that makes a type's JSON Schema. The schema allows additional keys.
 class JsonDescriber {
  public:
   using Json = nlohmann::ordered_json;
@@ -251,11 +256,11 @@ class JsonDescriber {
   Json schema_ = {{"type", "object"}};
 };
 
-// Where a released format has a fact only within a text or a mixed list, the reader recovers it.
+// True if the visitor is the reader. Fields then recovers members that have no key of their own.
 template <typename Visitor>
 inline constexpr bool kReads = std::is_same_v<Visitor, JsonReader&>;
 
-// Bytes that are not UTF-8, for example in a path, must not spoil a report.
+// Formats JSON as indented text. Bytes that are not UTF-8, for example in a path, are replaced.
 inline std::string TextOfFile(const JsonWriter::Json& json) {
   return json.dump(2, ' ', false, JsonWriter::Json::error_handler_t::replace) + "\n";
 }

@@ -22,6 +22,7 @@ inline namespace report {
 // keys do not change it.
 inline constexpr int64_t kResultFormat = 1;
 
+// The report of one target, with all else that a result file stores: identity, outcome and plans.
 struct RecordedCheck : TargetReport {
   // 0: the file is of an earlier version. Only its target, results, situations and traces are read.
   int64_t format = kResultFormat;
@@ -39,11 +40,11 @@ struct RecordedCheck : TargetReport {
   }
 };
 
-// Each search and each merge ends with this. It adds all that follows from the counts, the findings
-// and the problem, such as the exit status. Call it once per record.
+// Returns the record with its outcome and exit status, computed from its counts, findings and
+// problem. Call it once per record, at the end of a search or a merge.
 [[nodiscard]] RecordedCheck Concluded(RecordedCheck record);
 
-// Returns concluded records. `read` reads the plans of findings.
+// Returns the record of each target, with its outcome. `read` reads the plans of findings.
 [[nodiscard]] std::vector<RecordedCheck> RecordChecks(const CheckResults& check,
                                                       const ReadTextFn& read = {});
 

@@ -30,13 +30,15 @@ inline namespace report {
 // then those of known departures, then the others.
 inline constexpr size_t kMostPlanBytes = size_t{1500} << 10;
 
+// The record of a target that the page shows, with the name of its result file.
 struct ShownTarget {
   std::string file;  // that has the record
   const RecordedCheck* record;
 };
 
-// The result has no "<", so it can be part of an HTML page.
+// Returns the JSON. It has no "<", so it can be part of an HTML page.
 [[nodiscard]] std::string ReportData(const std::vector<ShownTarget>& targets);
+// Also includes `programs`, the records of sweeps and fuzzing as a JSON array.
 [[nodiscard]] std::string ReportData(const std::vector<ShownTarget>& targets,
                                      const nlohmann::ordered_json& programs);
 

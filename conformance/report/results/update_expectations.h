@@ -4,7 +4,7 @@
 //   for (const std::string& change : update->changes) ...   // "added: cmap_get.value: ..."
 //   update->text                                            // of the new file
 //
-// The update keeps comments, entries that are still true, and entries that no case met. It drops
+// The update keeps comments, entries that are still true, and entries that no case tested. It drops
 // departures that no longer show, and adds new ones with their evidence.
 #pragma once
 
@@ -18,17 +18,18 @@
 namespace cmapsim {
 inline namespace report {
 
+// The new text of a file of expectations, and what has changed in it.
 struct ExpectationsUpdate {
   std::string text;
   std::vector<std::string> changes;  // a line for each, for people
 };
 
-// Returns a first file for a library that is not corosync's, from a check with corosync's
-// expectations. It has only the departures of corosync's library that this one has shown too.
+// Returns the text of a first file of expectations for a library that is not corosync's. It has
+// those known departures of corosync's library that `reports` show for this library too.
 [[nodiscard]] std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports);
 
-// `text` is the file that the check used. `command` repeats the check. It is the evidence for
-// departures without a plan. The error says why the file cannot be changed.
+// Returns the updated file. `text` is the file that the check used. `command` repeats the check. It
+// is the evidence for departures without a plan. The error says why the file cannot be changed.
 [[nodiscard]] ErrorOr<ExpectationsUpdate> UpdateExpectations(
     std::string_view text, const std::vector<TargetReport>& reports, const std::string& command);
 

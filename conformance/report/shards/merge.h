@@ -16,11 +16,12 @@
 namespace cmapsim {
 inline namespace report {
 
-// The sum of the counts and findings. Of equal examples, the earlier shard's stays. Each other kind
-// of record has such a function, too.
+// Adds up the counts and findings of a check's shards. Of equal examples, the earlier shard's
+// stays. Each other kind of record has an overload in its own header.
 [[nodiscard]] RecordedCheck SumOfShards(std::vector<RecordedCheck> shards);
 
-// `incomplete` becomes the problem of the result. Its identity is still that of the first shard.
+// Returns the record of the whole search, with its outcome, and with the first shard's identity.
+// `incomplete` says which shards are missing, and becomes the record's problem.
 template <typename Record>
 [[nodiscard]] Record Merge(std::vector<Record> shards, const std::string& incomplete) {
   std::ranges::sort(shards, {}, [](const Record& one) { return one.identity.shard.index; });
@@ -29,6 +30,7 @@ template <typename Record>
   return Concluded(std::move(sum));
 }
 
+// Adds each count of `more` to the count with the same name in `sum`, or appends it.
 inline void AddCounts(const NamedCounts& more, NamedCounts& sum) {
   InOrder<std::string, int64_t> all(sum.begin(), sum.end());
   for (const auto& [name, count] : more) all[name] += count;

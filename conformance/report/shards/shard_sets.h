@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// A record from a result file that the user has named, reduced to what SetsOf needs.
 struct GivenResult {
   std::string path;
   std::string target;  // a check has several, and each is merged alone
@@ -24,13 +25,14 @@ struct GivenResult {
   int status = 0;
 };
 
+// The results that are shards of one search, and which shards are missing or repeated.
 struct ShardSet {
   std::vector<size_t> members;  // by their index, each shard once
   std::string incomplete = {};  // names each shard that is missing, unfinished or foreign
   std::string repeated = {};    // names each shard that was given more than once
 };
 
-// The sets come in the order of their first results. A whole search is a set of its own.
+// Groups results by search, in the order of their first ones. An unsharded search is a set alone.
 [[nodiscard]] std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results);
 
 // How two identities differ: "its libknet differs". Empty: they are shards of one search.

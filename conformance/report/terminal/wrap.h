@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// A `width` of 0 means no limit.
+// Wraps each line of the text at `width` columns. 0: no limit.
 [[nodiscard]] std::string WrapLines(const std::string& text, size_t width);
 
 // The columns of the terminal behind a descriptor. 0: it is no terminal.
