@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// Whether one clause has held in a run, or why it was not judged.
 struct ClauseResult {
   std::string_view clause;
   // kPass, kFail, or kExpectedFail if the plan allows the finding. An Omission gives kNotReached
@@ -27,7 +28,7 @@ struct ClauseResult {
   }
 };
 
-// `glob` selects the ids that count.
+// The results of the clauses in this run. `glob` selects the ids that count.
 [[nodiscard]] std::vector<ClauseResult> ResultsOfClauses(const ClusterTrace& trace,
                                                          const std::string& glob);
 // Returns kFail if a clause is broken. Otherwise kSkipped if an expectation of the plan was not

@@ -1,4 +1,5 @@
-// What a cluster promises. `cmapsim explain` and docs/reference/cluster-plans.md show these words.
+// The *clauses* of a cluster: the promises by which its runs are judged. `cmapsim explain` and
+// docs/reference/cluster-plans.md show their texts.
 #pragma once
 
 #include <algorithm>
@@ -16,8 +17,10 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// When a clause can be judged: always, only while the links are good, or only at the end of a run.
 enum class JudgedWhen : uint8_t { kAlways, kOnGoodLinks, kAtEnd };
 
+// One promise, with its id, such as "members.prompt", and its text.
 struct ClusterClause {
   std::string_view id;
   JudgedWhen when;
@@ -25,7 +28,7 @@ struct ClusterClause {
 };
 [[nodiscard]] std::span<const ClusterClause> ClusterClauses();
 
-// A finding's id is its clause, and often a slash and the circumstances: "group.gap/were-apart".
+// The clause in a finding's id, without the circumstances: "group.gap" for "group.gap/were-apart".
 [[nodiscard]] inline std::string_view ClauseOfId(std::string_view id) {
   return id.substr(0, id.find('/'));
 }
@@ -43,11 +46,13 @@ struct ClusterClause {
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
 // The clauses whose findings a valid glob can match.
 [[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);
-// `list`: ids of clauses with commas between them. Each may end with a star, as "group.*" does.
+// Whether `list`, ids of clauses with commas between them, has the clause. Each id may end with a
+// star, as "group.*" does.
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no clause. CheckIdGlob (finding_ids.h) also checks the rest.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
-// Classifies a user's glob as one of rows or of ids. No other code inspects its text for that.
+// Decides whether a user's glob selects rows of the table of failures or ids of findings. No other
+// code inspects its text for that.
 [[nodiscard]] ClusterGlob ReadClusterGlob(const std::string& text);
 
 // Makes the text safe as a part of an id. Ids are also used as file names.

@@ -35,12 +35,13 @@ struct ClusterTrace {
 // Parses a line of the world's trace. A step's event gets its text and nodes from the plan.
 [[nodiscard]] std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line);
 
-// The text omits the daemons' logs, and has at most ten CPG messages a second for each node.
+// The text of a trace file. It omits the daemons' logs, and has at most ten CPG messages a second
+// for each node.
 [[nodiscard]] std::string FormatClusterTrace(const ClusterTrace& trace);
-// Returns nothing if the text is not a cluster's trace.
+// The reverse of FormatClusterTrace. Nothing: the text is not a cluster's trace.
 [[nodiscard]] std::optional<ClusterTrace> ParseClusterTrace(std::string_view text);
 
-// "12.750905"
+// Formats a duration in seconds with six decimals: "12.750905".
 [[nodiscard]] std::string FormatSeconds(Nanos duration);
 
 }  // namespace cluster

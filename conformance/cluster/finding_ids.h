@@ -1,4 +1,4 @@
-// The ids that findings can have, so that a mistyped one in --clause or `allow` does not "hold".
+// Checks patterns of the ids of findings, so that a mistyped one in --clause or `allow` is noticed.
 //
 //   CheckIdGlob("resource.place/vipp", &plan).error()   // ... did you mean "resource.place/vip"?
 #pragma once
@@ -23,8 +23,8 @@ inline namespace cluster {
 
 // Adds the ids of the run's findings, including those that the plan allows.
 void AddIdsOfRun(const ClusterTrace& trace, std::set<std::string>& ids);
-// Only a run can show that the name of a function is right. So `clause`, and each glob of `allow`,
-// gets a note if it needs such a name and matches none of the ids `seen`.
+// Notes on `clause`, and on each glob of `allow`, if it names a function and matches none of the
+// ids `seen`. Only a run can show that the name of a function is right.
 [[nodiscard]] std::vector<std::string> NotesOnUnmatched(const std::string& clause,
                                                         const ClusterPlan& plan,
                                                         const std::set<std::string>& seen);

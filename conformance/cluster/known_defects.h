@@ -21,6 +21,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// One entry of such a file.
 struct KnownDefect {
   std::vector<std::string> ids;  // the evidence shows the first id
   std::vector<std::string> versions;
@@ -29,12 +30,13 @@ struct KnownDefect {
   std::string evidence;
 };
 
+// Parses the text of such a file. `file_name` is for error messages.
 [[nodiscard]] ErrorOr<std::vector<KnownDefect>> LoadKnownDefects(std::string_view text,
                                                                  std::string_view file_name);
-// fixtures/expectations/corosync_cluster.yaml, compiled in.
+// The entries of fixtures/expectations/corosync_cluster.yaml, which is compiled in.
 [[nodiscard]] const std::vector<KnownDefect>& CorosyncDefects();
 
-// Null: a build of this version is not expected to show the id. Empty `version`: it is unknown.
+// The defect with this id, unless `version` has its fix; otherwise null. Empty `version`: unknown.
 [[nodiscard]] const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects,
                                                  std::string_view id, std::string_view version);
 

@@ -1,4 +1,4 @@
-// What a cluster's plan says that will not have the effect that its author likely meant.
+// Notes for the user on the parts of a cluster's plan that will not have the effect that was meant.
 //
 //   NotesOnCuts(plan, source)      // "a.yaml:7: this cut lasts no time, because ..."
 //   NotesOnRun(plan, source, trace)   // "a.yaml:8: this stop has no effect: corosync does not ..."
@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// Notes on the plan's settings of corosync.conf that are unknown, obsolete or in the wrong section.
 // `build_knows`: whether the daemon reads a key, which may be newer than cmapsim.
 [[nodiscard]] std::vector<std::string> NotesOnSettings(
     const PlanSource& source, const std::function<bool(const std::string&)>& build_knows);

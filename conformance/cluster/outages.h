@@ -11,10 +11,10 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Empty: since the cluster formed, no daemon has given a membership up.
+// A line with the longest such time. Empty: no daemon has given a membership up since the forming.
 [[nodiscard]] std::string FormatOutages(const ClusterTrace& trace);
 
-// "3.6 s"
+// Formats a duration in seconds, rounded to a tenth: "3.6 s".
 [[nodiscard]] std::string FormatTenths(Nanos duration);
 
 }  // namespace cluster

@@ -12,7 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// A search changes the steps of a plan, so settings and keys are looked up by what they say.
+// The file and the line numbers of a plan's parts, and the parser's notes. A search changes the
+// steps of a plan, so settings and keys are looked up by what they say.
 struct PlanSource {
   std::string file = {};               // empty: the plan is generated
   std::vector<Setting> settings = {};  // of all sections in the plan

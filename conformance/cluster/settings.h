@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The timeouts and the rules of quorum that the judge expects of a cluster. A part is a partition.
 struct ClusterRules {
   Timing timing;
   // Why two parts can be quorate by design. Empty: they cannot.
@@ -36,7 +37,7 @@ struct ClusterRules {
 // The names of the nodes that have a corosync.
 [[nodiscard]] std::vector<std::string> MemberNames(const ClusterPlan& plan);
 
-// `configuration`: the nodes' initial corosync.conf, the plan's `corosync` included.
+// Derives the rules from the nodes' initial corosync.conf, which includes the plan's `corosync`.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 
 // The longest times in which knet's pings show that a link has come up or gone down.
@@ -44,7 +45,7 @@ struct PingTimes {
   Nanos up = 0;
   Nanos down = 0;
 };
-// `keys`: those of corosync.conf. `token`: the longest timeout of the token.
+// Computes the times from `keys`, those of corosync.conf, and the token's longest timeout.
 [[nodiscard]] PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos token);
 
 // The address that a machine has on one of the plan's `rings` if the file gives it none there.

@@ -15,7 +15,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// A line for each step, change of quorum, line of a command and finding.
+// Formats a growing trace: a line for each step, change of quorum, line of output and finding.
 class ClusterStory {
  public:
   // `verbose`: the daemons' logs and the changes of the group, too. `fit` wraps a line; what others

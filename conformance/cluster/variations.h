@@ -21,6 +21,7 @@ extern const EmbeddedTexts kCheckedClusters;
 // since defects may show while a cluster forms.
 inline constexpr int64_t kRunsOfOneStart = 8;
 
+// What the generator of plans must know about the tested builds and the user's plan.
 struct GeneratorOptions {
   bool has_udpu = true;       // the builds have the udpu transport
   bool has_other = false;     // there is a second build
@@ -40,25 +41,26 @@ inline constexpr Verb kGeneratedFaults[] = {
     Verb::kKillProgram, Verb::kFreeze,  Verb::kPause,  Verb::kClock, Verb::kReload,
     Verb::kRejoin,      Verb::kFail};
 
-// The same seed and options give the same plan.
+// Generates a plan with random faults. The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options);
 
-// The last part of GenerateClusterPlan for a generated cluster: calls of cfg, cpg and votequorum
-// among its steps, and perhaps a quorum device.
+// Inserts random calls of cfg, cpg and votequorum among the steps of a generated cluster's plan.
+// With `has_plain_quorum` (no special options or votes), it may also add a quorum device.
 void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 
-// The same steps in another cluster of this kind: they come at another moment against the token and
-// the monitors, another node starts first, and the date and the random numbers differ. The run 0
-// is the plan itself.
+// The plan's variation number `run`: the same steps come at another moment relative to the token
+// and the monitors, another node starts first, and the date and the random numbers differ.
+// Variation 0 is the plan itself.
 [[nodiscard]] ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run);
 
-// The plan with the fault of one of its steps once more: for each fault, and for each phase
-// that a node has entered in `baseline`, the plan's own run.
+// Copies of the plan that each repeat one of its faults just as a node enters a Phase: one for each
+// fault and each such moment after the first step of `baseline`, the plan's own run.
 [[nodiscard]] std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan,
                                                   const ClusterTrace& baseline);
 
-// Takes steps, settings and nodes away while `shows` holds. Asks it at most `runs` times.
-// `given`: the user's plan that it was made from, whose steps, settings and nodes stay.
+// Minimises a plan: removes steps, settings and nodes while `shows` holds, which is called at most
+// `runs` times. `given`: the user's plan that it was made from, whose steps, settings and nodes
+// stay.
 [[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
                                             const std::function<bool(const ClusterPlan&)>& shows,
                                             const std::optional<ClusterPlan>& given = {});

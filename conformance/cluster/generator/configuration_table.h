@@ -1,4 +1,5 @@
-// The settings that generated runs vary, and rows of their values that together have each pair.
+// Pairwise testing of corosync.conf: the settings that generated runs vary, and a table of
+// configurations in which each pair of their values occurs.
 //
 //   const ConfigurationRow row = ConfigurationTable(seed, options).Nth(7);
 //   row["totem.secauth"] == "on"      // empty: the file leaves it out
@@ -14,6 +15,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A setting, and the values that generated runs give it.
 struct VariedSetting {
   // A key of corosync.conf; without a dot, a word for something that takes several keys. Keys that
   // begin with "link." are those of the last link's `interface` section.
@@ -22,6 +24,7 @@ struct VariedSetting {
 };
 [[nodiscard]] const std::vector<VariedSetting>& VariedSettings();
 
+// One configuration: a value for each of the varied settings.
 struct ConfigurationRow {
   std::vector<size_t> choices;  // for each of VariedSettings, the index of its value
 

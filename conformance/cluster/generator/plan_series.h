@@ -13,8 +13,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Without a plan of the user, every second plan varies the configuration, and the others vary the
-// faults. Neighbouring seeds share no plan.
+// Generates the plan for each run of a search. Without a plan of the user, every second plan varies
+// the configuration, and the others vary the faults. Neighbouring seeds share no plan.
 class PlanSeries {
  public:
   PlanSeries(uint64_t seed, GeneratorOptions options);

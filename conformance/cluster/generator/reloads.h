@@ -8,11 +8,12 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// What a cluster must have for a setting.
+// What a cluster must have so that a plan can change a setting in it.
 enum class Needs : uint8_t { kNothing, kKnet, kLinks, kPlainQuorum, kTwoNodes };
 // The fault that reveals a daemon that has missed the change.
 enum class ShownBy : uint8_t { kNone, kDeath, kPartition, kRestart, kLoss, kOneWayCut, kLinkCut };
 
+// A key of corosync.conf that a generated plan may reload, with two values to choose from.
 struct ReloadedSetting {
   std::string_view key;
   // {0} and {1} stand for the least and the most expected votes that exceed the number of nodes,

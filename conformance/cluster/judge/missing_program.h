@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A program that could not be started, as an error message describes it.
 struct MissingProgram {
   std::string name;
   bool exists = false;      // the file exists, but cannot be executed
@@ -21,9 +22,10 @@ struct MissingProgram {
   bool surely = false;      // the message cannot be about a file to read or write
 };
 
-// Knows the messages of dash and bash, and of the tools that start another program.
+// Parses such a message of dash, bash, or a tool that starts programs. Nothing: it is another one.
 [[nodiscard]] std::optional<MissingProgram> MissingProgramIn(std::string_view message);
 
+// Whether the shell code provides for the failure of a missing program. kNone: it does not.
 enum class Handling {
   kUnrelated,  // neither the command nor one of its scripts starts this program
   kTested,     // its status is tested by `if`, `!`, `||` or `$?`
@@ -34,7 +36,7 @@ enum class Handling {
 // Returns the text of a script. Nothing: it cannot be read.
 using ScriptReader = std::function<std::optional<std::string>(const std::string& path)>;
 
-// `command`: the plan's command, from which the shell descends.
+// Finds out how the plan's `command`, and the scripts that it starts, handle the missing program.
 [[nodiscard]] Handling HandlingOf(const MissingProgram& missing, std::string_view command,
                                   const ScriptReader& read);
 

@@ -19,7 +19,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// One corosync, from its start to its end.
+// The state of one corosync daemon, from its start to its end, as the events show it.
 struct ObservedDaemon {
   bool runs = false;
   bool shuts_down = false;  // the programs that depend on it have been asked to end
@@ -35,6 +35,7 @@ struct ObservedDaemon {
   [[nodiscard]] ev::Quorum quorum() const { return has_probe ? last_quorum : ev::Quorum(); }
 };
 
+// The state of one node and of its daemon, as the events show it.
 struct ObservedNode : ObservedDaemon {
   bool has_power = false;       // from the start of its daemon until it is killed or reset
   bool has_lost_power = false;  // at some time of the run
@@ -47,6 +48,7 @@ struct ObservedNode : ObservedDaemon {
 
 // The keys of a corosync.conf, named as in CMAP.
 using Settings = std::map<std::string, std::string>;
+// The value of the key, or `usual` if it is not set.
 [[nodiscard]] std::string SettingIn(const Settings& settings, const std::string& key,
                                     const std::string& usual);
 [[nodiscard]] bool HasUdpu(const Settings& settings);

@@ -1,4 +1,6 @@
-// What the judges of a cluster share. Each takes the events one by one, and adds to the verdicts.
+// What the judges of a cluster share. A judge checks some clauses: it takes the events of a run one
+// by one, and adds its findings to the Verdicts. An *effect* (ev::Effect) is something that a
+// command of the plan has done to corosync or its files.
 #pragma once
 
 #include <algorithm>
@@ -34,12 +36,14 @@ struct ClusterProblem {
 // The name of the program of each node's daemon, whatever its file is called.
 inline constexpr char kDaemonProgram[] = "corosync";
 
-// Whose call stack it is: that of the program with this name, of the process of a command that has
-// exited with this status, or of a process that may be on any node.
+// A command that has failed: its source, its index and its exit status.
 using FailedCommand = std::tuple<Source, int, int>;
+// A process whose node is not given: the one that has ended the simulation, or a blocked daemon.
 enum class AnyNode : uint8_t { kEndsWorld, kBlockedDaemon };
+// Whose call stack it is: that of the program with this name, of a failed command, or of AnyNode.
 using StackOwner = std::variant<std::string, FailedCommand, AnyNode>;
 
+// The call stack of a process, kept until the finding that it belongs to is made.
 struct KeptStack {
   CallStack stack;
   bool is_cause = false;  // its function has caused a crash, and no other process sent the signal
@@ -110,7 +114,7 @@ class Verdicts {
   std::optional<ClusterProblem> problem_;
 };
 
-// What a run is judged by.
+// The input of the judges beside the events: the plan, its rules and the nodes' files.
 struct ClusterCase {
   ClusterPlan plan;
   ClusterRules rules;
@@ -134,6 +138,7 @@ struct JudgeContext {
   Verdicts verdicts{given.plan.allow};
 };
 
+// The base class of the judges.
 class EventJudge {
  public:
   explicit EventJudge(JudgeContext& all)
@@ -179,6 +184,7 @@ class EventJudge {
   Verdicts& verdicts_;
 };
 
+// A factory of a judge. The remark behind each one below says what its judge checks.
 using JudgeMaker = std::unique_ptr<EventJudge>(JudgeContext& all);
 JudgeMaker MakeRealTimeJudge;  // which findings of a real run may have another cause
 JudgeMaker MakeMembersJudge;   // quorum and members
@@ -194,12 +200,12 @@ JudgeMaker MakeStatusJudge;    // what a daemon says about its peers and their l
 JudgeMaker MakeJoinJudge;      // the CPG groups of the steps `join` and `leave`
 JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
 JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds
-// What the processes of the group have heard (group_judge.cc). It needs the whole trace.
+// Checks the messages and members that the probes have seen in their CPG group, in a whole trace.
 void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
 
 // Whether the effect can change which partitions are quorate.
 [[nodiscard]] bool AffectsVotes(const ev::Effect& done);
-// Whether the effect is an edit whose value an ev::QuorumOption has told.
+// Whether the effect edits an option of `quorum` in corosync.conf. ev::QuorumOption has the value.
 [[nodiscard]] bool EditsQuorumOption(const ev::Effect& done);
 // Whether the effect can keep lines from the log that the judges read.
 [[nodiscard]] bool AffectsLog(const ev::Effect& done);

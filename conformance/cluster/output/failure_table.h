@@ -25,16 +25,19 @@ struct RowRules {
   std::string own_ban = {};  // the resource whose ban is the row's own doing
 };
 
-// `failure`: the row's kind; empty outside of a table. `glob` selects the ids that count.
+// Summarises one run as a row. `failure`: the row's kind; empty outside of a table. `glob` selects
+// the ids that count.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
                                       const std::string& glob, const RowRules& rules = {});
 [[nodiscard]] bool IsFencingOrReset(const ClusterEvent& event);
 // Whether, between the last two steps, a node is lost or stays out, or memberships keep forming.
 [[nodiscard]] bool IsDisturbed(const ClusterTrace& trace);
-// "none", "3.2 s" or "lasts"
+// The text of a row's column "outage": "none", "3.2 s", or "lasts" if it has not ended.
 [[nodiscard]] std::string FormatOutage(int64_t milliseconds, bool lasts);
 
+// The trace without the events that follow its last step.
 [[nodiscard]] ClusterTrace BeforeLastStep(ClusterTrace trace);
+// The nodes that are quorate at the end of the trace.
 [[nodiscard]] NodeSet QuorateInEnd(const ClusterTrace& trace);
 
 }  // namespace cluster

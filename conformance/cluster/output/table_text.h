@@ -11,25 +11,28 @@ inline namespace cluster {
 
 // Rows that say the same for several nodes become one: "alpha or beta dies".
 [[nodiscard]] std::vector<FailureRow> MergedRows(const std::vector<FailureRow>& rows);
+// Formats the rows, merged, as a table of four columns for a screen of `width` characters.
 [[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
 // For a screen: the rows that are `ok` in brief, and then the others. Each paragraph begins
 // with a blank line. The lines are not wrapped.
 [[nodiscard]] std::string FormatBriefTable(std::vector<FailureRow> rows);
 
-// The row's remarks that are not `told` yet, and its advice, as indented lines.
+// The row's remarks that are not in `told`, which gets them, and its advice, as indented lines.
 [[nodiscard]] std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told);
 
 // The merged names of the rows with this remedy. An empty id: those that need one and have none.
 [[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);
-// The remedy's commands are not wrapped by `fit`. `rows` may be empty.
+// Formats a remedy: its cause, its commands and the result of trying it. `rows`: the names of the
+// rows that it is for; may be empty. `fit` wraps the lines other than commands.
 [[nodiscard]] std::string FormatRemedy(const Remedy& remedy, const std::string& rows,
                                        std::string (*fit)(const std::string&));
-// "tried, and it helps: ..."
+// Says whether the remedy was tried, and with which result: "tried, and it helps: ...".
 [[nodiscard]] std::string FormatTrial(const Remedy& remedy);
+// Says how long the fault can last without fencing: "WHAT: 3.0 s; 3.5 s ends with fencing".
 [[nodiscard]] std::string FormatMargin(const Margin& margin);
-// "70 more runs have repeated 21 rows at other moments"
+// Says how often rows were repeated: "70 more runs of 21 rows at other moments; ...".
 [[nodiscard]] std::string FormatRepeats(const FailureTable& table);
-// "findings in 2 of 27 failures; down: 1 (alpha dies)"
+// The summary of a table: "findings in 2 of 27 failures; down: 1 (alpha dies)".
 [[nodiscard]] std::string LastLineOfTable(const FailureTable& table);
 
 }  // namespace cluster

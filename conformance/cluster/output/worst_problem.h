@@ -1,5 +1,5 @@
-// The end of a table's output, which stays on the screen: the remedies, and last the worst problem
-// with its own.
+// The end of the output of the table of failures, which stays on the screen: the remedies, and last
+// the worst problem with its own remedy.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// "all nodes are off, and a resource runs nowhere". Empty: the row has no finding.
+// The row's findings, if any, in plain words: "all nodes are off, and a resource runs nowhere".
 [[nodiscard]] std::string FindingsInWords(const FailureRow& row);
 
-// Each paragraph begins with a blank line. `fit` wraps the lines that are no commands.
+// Returns that text. Each paragraph begins with a blank line. `fit` wraps all lines but commands.
 [[nodiscard]] std::string FormatRemediesAndWorstProblem(const FailureTable& table,
                                                         std::string (*fit)(const std::string&));
 

@@ -14,12 +14,14 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A node as the CIB lists it, with its line in the file.
 struct CibNode {
   std::string name;
   std::string id;
   int line = 0;
 };
 
+// A parsed CIB: its XML, and the resources, nodes and needs of sbd that it declares.
 struct Cib {
   XmlElement root;             // as `as_written`, but with its references resolved
   XmlElement as_written = {};  // without its status, and with the older names of its properties
@@ -31,8 +33,9 @@ struct Cib {
   std::string sbd_devices = {};  // as a fence device names them
 };
 
-// The error names the line, and says what to change.
+// Parses and checks a CIB's XML. An error names `file` and the line, and says what to change.
 [[nodiscard]] ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file);
+// Reads and parses the CIB at a path, which may also be an archive or a directory that has one.
 [[nodiscard]] ErrorOr<Cib> ReadCib(const std::string& path);
 
 // The property's name in pacemaker 3, which has renamed some.

@@ -6,6 +6,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The nodes of a run whose fencing has gone wrong.
 struct Fencings {
   NodeSet failed = 0;  // the nodes whose last fencing has failed
   NodeSet mutual = 0;  // the nodes that have fenced a node that has also fenced them

@@ -16,6 +16,7 @@ XmlElement& NodeInCib(XmlElement& root, const std::string& name);
 // stand-in sets. pacemaker drops the status when it starts, so they become permanent ones.
 void AddNodeAttributes(const ClusterPlan& plan, Cib& cib);
 
+// How often an operation of a resource has failed on a node, according to the CIB's status.
 struct FailCount {
   std::string node;
   std::string name;  // of the attribute, without "fail-count-": "vip#monitor_10000"

@@ -1,4 +1,4 @@
-// Writes out what the resources of a CIB take from elsewhere, so that each has all that it needs.
+// Expands the references and templates of a CIB, so that each resource's element is self-contained.
 #pragma once
 
 #include "conformance/cluster/pacemaker/xml.h"

@@ -23,12 +23,14 @@ struct Placement {
   NodeSet unreached = 0;  // serving nodes from which the clients are cut off
 };
 
+// The downtime of one resource within a period.
 struct Outages {
   Nanos total = 0;
   Nanos longest = 0;
   bool lasts = false;  // the resource is still down at the end
 };
 
+// The present instances of one resource, and the history of where it has run.
 struct ResourceState {
   struct Instance {
     bool serves = true;
@@ -53,6 +55,7 @@ struct ResourceState {
   [[nodiscard]] Outages OutagesIn(Nanos begin, Nanos end) const;
 };
 
+// Follows the events of a run, and keeps a ResourceState for each resource.
 class ResourceStates {
  public:
   ResourceStates() = default;
@@ -81,7 +84,7 @@ class ResourceStates {
 // The node of `among` that serves the most resources at time 0. The first one wins a tie.
 [[nodiscard]] int BusiestNode(const ClusterTrace& trace, NodeSet among);
 
-// "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
+// The downtime of each resource: "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
 [[nodiscard]] std::string FormatTimesAway(const ClusterTrace& trace);
 
 }  // namespace cluster

@@ -24,6 +24,7 @@ inline namespace cluster {
          static_cast<Service>(event->index) == Service::kSimulation;
 }
 
+// Parses that XML, and tells where resources run, where they could run, and why they are stopped.
 class SchedulerAnswer {
  public:
   SchedulerAnswer() = default;

@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// Turns the events of a run, taken in their order, into such sentences.
 class StackStory {
  public:
   // Takes each event. The sentence begins with its subject. Empty: there is nothing new to say.
@@ -30,7 +31,7 @@ class StackStory {
   std::map<std::pair<int, int>, bool> wanted_fencings_;
 };
 
-// "fenced by alpha".
+// Says why a node has lost its power, such as "fenced by alpha".
 [[nodiscard]] std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power);
 
 }  // namespace cluster

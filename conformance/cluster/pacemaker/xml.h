@@ -44,9 +44,9 @@ struct XmlElement {
   }
 };
 
-// The error has the line, and nothing of the text.
+// Returns the root element. An error names `file` and the line, and quotes nothing of the text.
 [[nodiscard]] ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file);
-// Each element keeps its line number, so that the messages of other programs fit the user's file.
+// Writes XML with each element on its original line, so that messages of tools fit the user's file.
 [[nodiscard]] std::string FormatXml(const XmlElement& root);
 
 }  // namespace cluster

@@ -1,4 +1,5 @@
-// The same runs of one plan on a build and on its reference: `cluster --runs=N --reference=BUILD`.
+// Compares how often the same runs of one plan show each finding on the tested build and on a
+// reference build: `cluster --runs=N --reference=BUILD`.
 #pragma once
 
 #include <string>
@@ -12,7 +13,7 @@ inline namespace report {
 // differ.
 [[nodiscard]] std::string FormatBothCounts(const RecordedTarget& build,
                                            const RecordedTarget& reference);
-// Records both counts of each id, and a problem of the reference.
+// Stores in `build` how often each id has shown on both builds, and any problem of the reference.
 void AddReferenceCounts(const RecordedTarget& reference, RecordedTarget& build);
 
 }  // namespace report

@@ -1,4 +1,6 @@
-// The keys that a search of clusters adds to a check's record in a result file.
+// The JSON keys that a search of clusters adds to a check's record in a result file. Each overload
+// of Fields lists the keys of one type by calling `field(key, member)`, where `field` is a JSON
+// writer, reader or schema generator (conformance/report/results/fields.h).
 #pragma once
 
 #include <algorithm>
@@ -12,6 +14,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// Restores a row's kind, severity and clauses from its JSON values "failure" and "verdict".
 inline void ReadWordsOfRow(const std::string& failure, const std::string& verdict,
                            FailureRow& row) {
   row.kind = failure;
@@ -24,12 +27,13 @@ inline void ReadWordsOfRow(const std::string& failure, const std::string& verdic
   for (const std::string_view clause : SplitAt(verdict, ' ')) row.clauses.emplace_back(clause);
 }
 
+// How often a finding was repeated on one build, and how often it showed.
 void Fields(auto& field, RepeatedRuns& runs) {
   field("runs", runs.runs);
   field("showing", runs.showing);
 }
 
-// An element of "ids". "causes" and "plans" have the rest.
+// A finding as an element of "ids". The lists "causes" and "plans" have its other members.
 void Fields(auto& field, ClusterFinding& finding) {
   field("id", finding.id);
   field("known", OrNull{finding.known});
@@ -47,6 +51,7 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("rank", finding.rank, Key::kLater);
 }
 
+// A row of the table of failures.
 void Fields(auto& field, FailureRow& row) {
   std::string failure = row.failure();
   std::string verdict = row.verdict();
@@ -77,6 +82,7 @@ void Fields(auto& field, FailureRow& row) {
   field("trace", row.trace, Key::kLater);
 }
 
+// A proposed change of the user's files, with the result of trying it.
 void Fields(auto& field, Remedy& remedy) {
   field("id", remedy.id);
   field("cause", remedy.cause);
@@ -89,12 +95,14 @@ void Fields(auto& field, Remedy& remedy) {
   field("subjects", remedy.subjects, Key::kIfSet);
 }
 
+// How long a fault can last without fencing.
 void Fields(auto& field, Margin& margin) {
   field("what", margin.what);
   field("safe_ms", margin.safe_ms);
   field("fenced_ms", margin.fenced_ms);
 }
 
+// Lists the keys that a search of clusters has beyond those of a check.
 void FieldsOfClusters(auto& field, RecordedTarget& report) {
   const Key of_clusters = IsClusterRecord(report) ? Key::kLater : Key::kIfSet;
   ClusterTally& clusters = report.clusters;
@@ -120,6 +128,7 @@ void FieldsOfClusters(auto& field, RecordedTarget& report) {
   field("strict", clusters.table.is_strict, Key::kIfSet);
 }
 
+// A whole record: the keys of a check, and those of clusters.
 void Fields(auto& field, RecordedTarget& report) {
   FieldsOfCheck(field, report, [&] { FieldsOfClusters(field, report); });
 }

@@ -12,7 +12,7 @@ inline namespace report {
 
 // Derives the target and the lists of a check from the identity and from `clusters`.
 void FillClusterLayout(RecordedTarget& record);
-// The findings, and then the ids that only the old results have.
+// The list "ids" of a result file: the findings, and then the ids that only the old results have.
 [[nodiscard]] std::vector<ClusterFinding> ListOfIds(const ClusterTally& tally);
 // The reverse of FillClusterLayout and ListOfIds. Files of earlier versions have no `ids`.
 void ReadClusterLayout(const std::vector<ClusterFinding>& ids, RecordedTarget& record);

@@ -18,11 +18,11 @@
 namespace cmapsim {
 inline namespace report {
 
-// `glob` selects the ids that count.
+// The empty record with which a search begins. `glob` selects the ids that count.
 [[nodiscard]] RecordedTarget NewClusterRecord(uint64_t seed, const std::string& glob);
 // Counts the run and the results of its clauses, but not its findings.
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
-// No other run replaces a shipped plan, so the last line says what it has left unjudged.
+// Records what the run of a plan that cmapsim ships has left unjudged, as no other run replaces it.
 void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                              RecordedTarget& results);
 // Returns a finding for each id of a run that the glob matches.
@@ -31,18 +31,20 @@ void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                                                         const std::string& plan,
                                                         const std::string& replay);
 
+// In how many runs of the search the clause was judged, and in how many it was broken.
 [[nodiscard]] ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause);
-// The problem, or what the runs have left out. Empty: the search is complete.
+// Why the search is incomplete: its problem, or what the runs have left out. Empty: it is complete.
 [[nodiscard]] std::string WhyNotComplete(const RecordedTarget& results);
+// The exit status of the search, and the last line of its output.
 [[nodiscard]] Outcome OutcomeOfClusters(const RecordedTarget& results);
-// A test case for each clause. `results` are concluded.
+// The JUnit XML of the search, with a test case for each clause. `results` must be Concluded.
 [[nodiscard]] std::string SuiteOfClusters(const RecordedTarget& results);
 
 // With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
 [[nodiscard]] std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results);
 // Names the fixed plan that is the finding's example, and what it promises.
 [[nodiscard]] std::string PromiseOf(const ClusterFinding& finding);
-// A known defect that does not count has its details only with `verbose`.
+// The findings as text. A known defect that does not count has its details only with `verbose`.
 [[nodiscard]] std::string FormatClusterFindings(const RecordedTarget& results,
                                                 bool verbose = false);
 

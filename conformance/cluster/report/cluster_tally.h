@@ -16,7 +16,7 @@ inline namespace report {
 // Two builds differ if equal ones would give their counts less often than this.
 inline constexpr double kSignificance = 0.001;
 
-// Variations of a finding's plans on one build.
+// How many variations of a finding's plans have run on one build, and how many have shown it.
 struct RepeatedRuns {
   int64_t runs = 0;
   int64_t showing = 0;
@@ -31,6 +31,7 @@ struct RepeatedRuns {
   }
 };
 
+// How often a finding has recurred on the tested build, and on the reference build.
 struct RunsOnBoth {
   RepeatedRuns on_build = {};
   RepeatedRuns on_reference = {};
@@ -43,7 +44,7 @@ struct RunsOnBoth {
 // An id that so many runs show is not rare.
 inline constexpr int64_t kCommonRuns = 3;
 
-// All runs with one id. The texts are those of its example.
+// A finding, summed over all runs that show its id. The texts are those of one run, its example.
 struct ClusterFinding : Finding {
   std::string plan = {};
   std::vector<std::string> trace = {};
@@ -74,12 +75,14 @@ struct ClusterFinding : Finding {
   }
 };
 
+// In how many runs a clause was judged, and in how many it was broken.
 struct ClauseRuns {
   int64_t judged = 0;
   int64_t failing = 0;
   std::string why = {};  // of the last run that has not judged it
 };
 
+// The totals of one search: the counts of each clause, the findings, and any table of failures.
 struct ClusterTally {
   bool is_real = false;  // the runs are of one plan, in real time
   std::map<std::string, ClauseRuns> clauses = {};

@@ -14,7 +14,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// Null: no run has shown the id.
+// Looks up the search's finding with this id. Null: no run has shown it.
 [[nodiscard]] const ClusterFinding* FindingWithId(const RecordedTarget& report,
                                                   const std::string& id);
 

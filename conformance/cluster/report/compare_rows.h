@@ -7,7 +7,8 @@
 namespace cmapsim {
 inline namespace report {
 
-// A worse verdict is newly failing, unless it is allowed. Another outage is a changed outcome.
+// Adds the differences to `out`. A row with a worse verdict counts as newly failing, unless it is
+// allowed; one with another outage counts as a changed outcome.
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out);
 
 }  // namespace report

@@ -1,4 +1,5 @@
-// The results of a cluster's table of failures, as it is printed, recorded and compared.
+// The results of the table of failures, which tries one failure in each row on the user's cluster,
+// as they are printed, recorded and compared.
 #pragma once
 
 #include <array>
@@ -12,17 +13,18 @@
 namespace cmapsim {
 inline namespace report {
 
-// From the best to the worst.
+// The verdict of a row, from the best to the worst.
 enum class Severity : uint8_t { kOk, kUnstable, kDegraded, kDown, kNotJudged, kFinding };
 inline constexpr std::array<std::string_view, 5> kVerdictsOfRows = {"ok", "unstable", "degraded",
                                                                     "down", "not judged"};
 
-// "alpha dies", from the kind "{} dies". A row that is not about one node has its name as its kind.
+// Puts the node's name into a row's kind: "alpha dies" from "{} dies". Other kinds stay the same.
 [[nodiscard]] inline std::string NameOfFailure(std::string kind, const std::string& node) {
   const size_t at = kind.find("{}");
   return at == kind.npos || node.empty() ? kind : kind.replace(at, 2, node);
 }
 
+// The result of one row: its failure, how the cluster reacted, the outage and the verdict.
 struct FailureRow {
   std::string kind = {};
   std::string node = {};    // that fails, if it is one
@@ -86,6 +88,7 @@ struct FailureRow {
   }
 };
 
+// A proposed change of the user's files, the cause that it removes, and the result of trying it.
 struct Remedy {
   std::string id;
   std::string cause = {};  // with its place in the user's files

@@ -10,6 +10,7 @@
 namespace cmapsim {
 inline namespace report {
 
+// The results of one search of clusters, or of one target of a check, as a result file has them.
 struct RecordedTarget : RecordedCheck {
   bool has_ids = true;  // the earliest files of clusters have no "ids"
   // For clusters, the results, situations, causes and plans follow from this (cluster_layout.h).
@@ -20,8 +21,9 @@ struct RecordedTarget : RecordedCheck {
   return record.target.service == "cluster";
 }
 
-// As for a check (recorded_check.h, shards/merge.h).
+// Completes a record with all that follows from its counts and findings, such as the exit status.
 [[nodiscard]] RecordedTarget Concluded(RecordedTarget record);
+// Adds up the counts and findings of the shards of one search.
 [[nodiscard]] RecordedTarget SumOfShards(std::vector<RecordedTarget> shards);
 
 }  // namespace report

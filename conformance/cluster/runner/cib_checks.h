@@ -13,8 +13,8 @@ inline namespace cluster {
 // Notes on each property, and each of its values, that this pacemaker ignores.
 [[nodiscard]] std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& file);
 
-// Notes on the resources that crm_simulate treats otherwise in `rewritten` than in `cib`, if all
-// nodes are online and have run nothing yet.
+// Notes on the resources that crm_simulate treats differently in `rewritten`, the CIB with
+// cmapsim's agents, than in `cib`, if all nodes are online and have run nothing yet.
 [[nodiscard]] std::vector<std::string> NotesOnRewriting(const ClusterPlan& plan, const Cib& cib,
                                                         const std::string& rewritten);
 

@@ -1,4 +1,4 @@
-// One run of a cluster's plan: in a world, and judged.
+// Runs a cluster's plan once, and judges the run.
 //
 //   const auto builds = FindBuilds({});                  // the machine's corosync
 //   RunCluster(plan, *builds)->trace.findings();
@@ -18,6 +18,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The builds of corosync that the nodes run: the tested one, and maybe another for mixed clusters.
 struct Builds {
   CorosyncBuild first;
   CorosyncBuild other;
@@ -31,7 +32,8 @@ struct Builds {
 };
 // The name of the daemon's process, as in StoppedThread::program.
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
-// `option`: the command-line option that has named the first build, for messages.
+// Locates and inspects the builds that the options name. `option`: the command-line option that has
+// named the first build, for messages.
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options,
                                          const std::string& option = "--corosync");
 
@@ -45,6 +47,7 @@ struct ClusterRunOptions {
   WorldWatcher* debugger = nullptr;
 };
 
+// The result of RunCluster: the trace with its findings, and why it is incomplete, if it is.
 struct ClusterRun {
   ClusterTrace trace;
   std::optional<ClusterProblem> problem;
@@ -52,7 +55,7 @@ struct ClusterRun {
   StartTaken start = {};
 };
 
-// After Ctrl-C, the result has the events up to then.
+// Runs and judges the plan. After Ctrl-C, the result has the events up to then.
 [[nodiscard]] ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                              const ClusterRunOptions& options = {});
 

@@ -25,6 +25,7 @@ struct FixedPlan {
   bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
 };
 
+// What a search runs: how many plans, and the function that gives the plan of each run.
 struct ClusterSearch {
   uint64_t seed = 1;
   int64_t runs = 0;
@@ -38,6 +39,7 @@ struct ClusterSearch {
   std::function<std::vector<std::string>(const ClusterTrace&)> notes_on = {};
 };
 
+// How a search treats its findings, and when it stops.
 struct ClusterSearchSettings {
   std::string clause = "*";
   bool stops_at_finding = false;
@@ -55,6 +57,7 @@ struct ClusterSearchSettings {
   bool names_old_findings = true;        // whether the progress names findings that are not new
 };
 
+// The result of RunClusterSearch.
 struct ClusterSearchEnd {
   RecordedTarget results;          // the counts, findings and a problem
   int64_t begun = 0;               // a search of this many runs includes all that were made
@@ -72,7 +75,7 @@ struct ClusterSearchEnd {
                                    const std::function<bool(int64_t, const std::string&)>& take,
                                    int64_t first = 0);
 
-// Tells its progress on standard error.
+// Runs the search, saves its findings, and prints its progress on standard error.
 [[nodiscard]] ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings,
                                                 const Builds& builds, const ClusterSearch& search);
 

@@ -21,7 +21,7 @@ inline namespace cluster {
 [[nodiscard]] std::optional<int> CommonCheckpoint(const ClusterPlan& plan,
                                                   const ClusterPlan& other);
 
-// All plans of a store have the same builds.
+// Where a run looks for checkpoints, and where it saves one. A store is for one set of builds.
 struct CommonStart {
   CheckpointStore* store = nullptr;  // null: the run begins from nothing
   std::optional<int> place = {};     // later runs can use a checkpoint from here
@@ -33,8 +33,8 @@ struct StartTaken {
   std::string obstacle = {};      // why a checkpoint could not be saved or restored
 };
 
-// As RunWorld, from the last place for which the store has a checkpoint. `plan` is the scenario's,
-// before its files were read.
+// Like RunWorld, but resumes from the last place for which the store has a checkpoint. `plan` is
+// the scenario's, before its files were read.
 [[nodiscard]] ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start,
                                                     const ClusterPlan& plan, WorldSpec spec,
                                                     const ClusterScenario& scenario,

@@ -9,12 +9,13 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// FormatClusterTrace, which lacks the logs; and if the run has a finding, a zero byte and all logs
-// on the one clock. Such a text comes from the process that has made the run.
+// Serialises a run for the parent process: FormatClusterTrace, which lacks the logs, and if the run
+// has a finding, a zero byte and all logs in the order of time.
 [[nodiscard]] std::string FormatTraceAndLogs(const ClusterTrace& trace);
+// The trace, without the logs, in a text of FormatTraceAndLogs.
 [[nodiscard]] std::string_view TraceIn(std::string_view both);
 
-// Writes PATH.trace; with logs also PATH.log, and the page PATH.html.
+// Saves a text of FormatTraceAndLogs as PATH.trace; with logs also as PATH.log and PATH.html.
 [[nodiscard]] ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
                                           const std::string& title, const std::string& replay);
 

@@ -14,7 +14,9 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The caller must have no threads, and no other children. After Ctrl-C it returns at once.
+// Calls `work` for 0 to count - 1, in up to `jobs` child processes at a time, and passes each
+// result to `take` until that returns false. The caller must have no threads, and no other
+// children. After Ctrl-C it returns at once.
 [[nodiscard]] ErrorOr<void> InProcesses(
     int64_t count, int jobs, const std::function<std::string(int64_t)>& work,
     const std::function<bool(int64_t, const std::string&)>& take);

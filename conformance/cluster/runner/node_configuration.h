@@ -15,9 +15,11 @@ inline namespace cluster {
 
 // The corosync.conf with which all nodes begin, without cmapsim's additions.
 [[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
+// The corosync setup of all nodes: `configuration`, cmapsim's additions, and each node's settings.
 [[nodiscard]] ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                               const std::string& configuration);
-// An empty file for each `logfile`. A real node has their directories, and this machine need not.
+// An empty file to put on the nodes for each `logfile` of the configuration, since this machine may
+// lack their directories.
 [[nodiscard]] std::vector<PlannedFile> LogFilesOf(const std::string& configuration);
 
 }  // namespace cluster

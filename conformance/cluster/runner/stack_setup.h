@@ -1,5 +1,5 @@
-// What the nodes need for pacemaker, sbd and a quorum device (sim/cluster/plan/services.h), and
-// what this machine must have for that.
+// The *stack* is the software around corosync: pacemaker, sbd and a quorum device. This file has
+// what the nodes need to run it (sim/cluster/plan/services.h), and what this machine must have.
 #pragma once
 
 #include <string>
@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The environment variables, files and shared directories that the nodes get for the stack.
 struct StackSetup {
   std::vector<std::string> variables = {};
   std::vector<PlannedFile> files = {};
@@ -20,7 +21,7 @@ struct StackSetup {
   bool needs_certificates = false;
 };
 
-// `settings`: of the nodes' corosync.conf.
+// Computes the setup for a plan, and writes nothing. `settings`: of the nodes' corosync.conf.
 [[nodiscard]] ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan,
                                              const std::vector<Setting>& settings,
                                              const std::vector<ListedNode>& nodes);
@@ -31,7 +32,8 @@ struct StackSetup {
 // Fails if a program that the plan needs is missing.
 [[nodiscard]] ErrorOr<void> CheckPackages(const ClusterPlan& plan);
 
-// Fails if a package is missing, or if this pacemaker cannot read the CIB. Returns notes.
+// Fails if a package is missing, or if this pacemaker cannot read the CIB. Otherwise returns notes
+// for the user on how the simulation differs from the CIB.
 [[nodiscard]] ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan);
 
 }  // namespace cluster

@@ -9,10 +9,11 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Whose defect a finding is that counts only with --strict. `id` may also be a clause.
+// For a finding that counts only with --strict: a sentence on whether pacemaker or corosync, and
+// not the user's files, is likely at fault. `id` may also be a clause.
 [[nodiscard]] std::string WhoseDefect(const std::string& id, const FailureRow& row);
 
-// Each command has a line of its own. Empty: there is nothing to say.
+// Returns those lines for one row, each command on its own. Empty: there is nothing to say.
 [[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned);
 
 }  // namespace cluster

@@ -19,6 +19,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The edits of one remedy to the CIB, corosync.conf and sbd's settings, and the cause they remove.
 struct Changes {
   std::string id;
   CibEdits cib = CibEdits();
@@ -41,7 +42,7 @@ struct Changes {
   [[nodiscard]] Remedy AsRemedy() const;
 };
 
-// The changed files. They are only in memory, because a CIB has passwords.
+// Copies of the user's files with the changes made. They stay in memory, as a CIB has passwords.
 class ChangedFiles {
  public:
   // `plan` names the user's files.

@@ -16,6 +16,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The names and values of an agent's parameters.
 using Parameters = std::vector<std::pair<std::string, std::string>>;
 
 class CibEdits {

@@ -1,4 +1,5 @@
-// The causes in the user's files that cmapsim recognises in a run, and the change for each.
+// Recognises in a run which settings of the user's files have caused a bad outcome, and proposes a
+// *remedy* for each: a change of those files.
 //
 //   for (const Changes& changes : Diagnose(files, plan, trace)) Print(changes.AsRemedy());
 #pragma once
@@ -14,8 +15,10 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A run with the user's files, and the facts about it that the diagnoses share.
 struct RunEvidence;
 
+// One known cause, with the function that detects it and fills in the changes that remove it.
 struct RemedyRow {
   std::string_view id;
   std::string_view clauses;  // in which the cause shows, as a list for NamesClause
@@ -26,7 +29,8 @@ struct RemedyRow {
 };
 [[nodiscard]] std::span<const RemedyRow> RemedyRows();
 
-// `plan` is the run's. `subjects`: the Changes::subjects of other runs, to be covered too.
+// Returns the changes for each cause that the run shows. `plan` is the run's. `subjects`: the
+// Changes::subjects of other runs, to be covered too.
 [[nodiscard]] std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
                                             const ClusterTrace& trace,
                                             const std::set<std::string>& subjects = {});

@@ -1,4 +1,5 @@
-// The rows of a cluster's table of failures, and how often each runs.
+// Plans the table of failures, which tries one failure in each row on the user's cluster: which
+// rows it has, and how often each runs. A parameter `first` is the trace of a row's first run.
 //
 //   for (const PlannedRow& row : RowsOfTable(files, at_rest)) Run(row.PlanOf(files.plan));
 #pragma once
@@ -15,6 +16,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A row before it runs: the steps that inject its failure, and the rules by which it is judged.
 struct PlannedRow {
   std::string kind;    // as in FailureRow
   int node = kNoNode;  // the node that fails, if any
@@ -36,7 +38,7 @@ struct PlannedRow {
   [[nodiscard]] ClusterPlan PlanOf(ClusterPlan plan) const;
 };
 
-// `at_rest`: a run without any failure, which says where the DC and the resources are.
+// All rows. `at_rest`: a run without any failure, which says where the DC and the resources are.
 [[nodiscard]] std::vector<PlannedRow> RowsOfTable(const UserFiles& files,
                                                   const ClusterTrace& at_rest);
 
@@ -44,24 +46,26 @@ struct PlannedRow {
 [[nodiscard]] std::vector<int> TypicalNodes(const ClusterPlan& plan, const ClusterTrace& at_rest);
 
 inline constexpr int64_t kMostRepeats = 100;
-// For each row, its most runs after the first pass. They follow from the rows alone, so that all
-// shards agree. `runs`: of --runs, or 0.
+// For each row, how many more runs it may get after its first. The numbers follow from the rows
+// alone, so that all shards agree. `runs`: the value of --runs, or 0.
 [[nodiscard]] std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t runs);
 
-// Whether the row lets a start fail or a monitor hang that pacemaker has not run there and then.
+// Whether the row injects a fault into a start or a monitor, but no such operation has failed.
 [[nodiscard]] bool MissesOperation(const PlannedRow& row, const ClusterTrace& first);
-// If pacemaker has made the start that is to fail on another node, or later: the row that hits it.
+// If the row's fault has missed the start of its resource, which came on another node or later: a
+// copy of the row that is aimed at that start.
 [[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
 
-// Such a finding counts whatever has led to it.
+// Whether the finding is a crash, a sanitizer's report or `run.ends`. These always count.
 [[nodiscard]] bool IsCrashOrHang(const std::string& id);
 
-// Whether a finding of a cluster that only its watchdogs fence needs them. kPerhaps: it follows a
-// reset, so only a run without them can tell.
+// In a cluster that is fenced only by watchdogs: whether a finding occurs only because of them.
+// kPerhaps: it follows a reset, so only a run without them can tell.
 enum class NeedsWatchdog : uint8_t { kNo, kPerhaps, kYes };
+// Decides whether the run's finding with this id depends on the watchdogs.
 [[nodiscard]] NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace);
 
-// Whether the outcome may depend on the moment. `first`: the row's first run.
+// Whether the row's outcome may depend on the moment of its failure, so that it is worth repeating.
 [[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);
 // Whether a node has booted in the run, and only long after all fencing had ended. The race of such
 // a row is decided before the node returns.

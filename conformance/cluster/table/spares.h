@@ -1,4 +1,4 @@
-// What a cluster has left to spare, by its votes and by the scheduler's answer.
+// How much redundancy a cluster has, by its votes and by where pacemaker could run its resources.
 //
 //   SparesOf(files, at_rest)[1] == "no spare: corosync has only one link; ..."
 #pragma once
@@ -12,7 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// At most two lines. `at_rest`: a run without any failure.
+// At most two lines for the user: on spare votes, and on single points of failure. `at_rest`: a run
+// without any failure.
 [[nodiscard]] std::vector<std::string> SparesOf(const UserFiles& files,
                                                 const ClusterTrace& at_rest);
 

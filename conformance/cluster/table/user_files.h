@@ -1,4 +1,4 @@
-// What the rows of a table and its remedies need to know of the user's files.
+// What the table of failures and its remedies need to know of the user's corosync.conf and CIB.
 #pragma once
 
 #include <map>
@@ -27,6 +27,7 @@ struct FenceDevice {
   }
 };
 
+// The user's cluster: its plan, and its parsed corosync.conf and CIB.
 struct UserFiles {
   ClusterPlan plan;
   Timing timing = {};
@@ -48,10 +49,10 @@ struct UserFiles {
   [[nodiscard]] bool TurnsOff(std::string_view property) const;
 };
 
-// " -d /dev/sdb -d /dev/sdc"
+// The options of sbd(8) that name the plan's disks: " -d /dev/sdb -d /dev/sdc".
 [[nodiscard]] std::string OptionsForSbdDisks(const ClusterPlan& plan);
 
-// `configuration`: the text of the nodes' corosync.conf.
+// Parses the plan's CIB and `configuration`, which is the text of the nodes' corosync.conf.
 [[nodiscard]] ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan,
                                                const std::string& configuration);
 

@@ -15,8 +15,10 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// corosync.conf, the CIB, sbd's settings, or the output of `sbd dump`.
 enum class ClusterFileKind : uint8_t { kConfiguration, kCib, kSbd, kSbdDump };
 
+// The content of one such file, and where it was found.
 struct ClusterFile {
   std::string member;  // its path in an archive or a directory; empty: it is the whole file
   ErrorOr<std::string> text = {};  // a report may have a CIB that cannot be read
@@ -28,7 +30,7 @@ using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 
 // Guesses a file's kind from its text. Nothing: no kind fits.
 [[nodiscard]] std::optional<ClusterFileKind> KindOfText(std::string_view text);
-// If the text shows a CIB as crm or pcs print it for people: which command gives XML. Or empty.
+// If the text is a CIB as crm or pcs show it to people, says which command gives XML. Else empty.
 [[nodiscard]] std::string AdviceOnShownCib(std::string_view text);
 
 // Whether the path is a directory, an archive or a compressed file.

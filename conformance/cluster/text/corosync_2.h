@@ -10,11 +10,12 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Nothing: the file needs no change, or has no equivalent. `names`: of the nodes; without them, the
-// nodes keep the names and ids that they have or lack.
+// Returns the converted file. Nothing: it needs no change, or has no equivalent. `names`: of the
+// nodes; without them, the nodes keep the names and ids that they have or lack.
 [[nodiscard]] std::optional<std::string> AsCorosync3(const std::string& text,
                                                      const std::vector<std::string>& names = {});
-// What of the file runs otherwise than with corosync 2. Empty: it does not look like such a file.
+// A note for the user on how the file runs differently than under corosync 2. Empty: it does not
+// look like a file of corosync 2.
 [[nodiscard]] std::string NoteOnCorosync2(const std::string& text);
 
 }  // namespace cluster

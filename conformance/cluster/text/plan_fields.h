@@ -17,7 +17,7 @@ inline namespace cluster {
 inline constexpr size_t kLongestText = 65536;
 inline constexpr Nanos kLongestTime = 3650 * kDay;
 
-// A map whose fields are asked for by name.
+// A YAML map of a plan, whose fields are looked up by name. `names`: the keys that it may have.
 class FieldMap {
  public:
   FieldMap(const YamlNode& node, std::span<const std::string_view> names, std::string_view what)
@@ -43,15 +43,18 @@ class FieldMap {
   Fields fields_;
 };
 
+// Returns the index of the node's word in `words`. `what` names the value in error messages.
 int ReadChoice(const YamlNode& node, std::string_view what,
                std::span<const std::string_view> words);
+// Reads a scalar of 1 to kLongestText bytes. `what` names the value in error messages.
 [[nodiscard]] std::string ReadText(const YamlNode& node, std::string_view what);
-// One text, or a list of them.
+// Reads one text, or a list of them.
 [[nodiscard]] std::vector<std::string> ReadTexts(const YamlNode* node, std::string_view what);
+// Reads a duration such as "5s", of at most kLongestTime.
 [[nodiscard]] Nanos ReadTime(const YamlNode& node);
-// One name, a list of them, or `all`. `among`: those that the field can name.
+// Reads the name of a node, a list of names, or `all`. `among`: the nodes that the field can name.
 [[nodiscard]] NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among);
-// Checks the path of a file or a directory on the nodes.
+// Throws unless the path is absolute, and is neither the root nor in /proc or /sys.
 void CheckPath(const YamlNode& node, const std::string& path);
 // The absolute path of a file that the plan in `plan_file` names.
 [[nodiscard]] std::string BesidePlan(const std::string& plan_file, const std::string& name);

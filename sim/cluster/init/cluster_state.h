@@ -20,6 +20,7 @@ struct PowerRequest {
   FenceEffect effect;
 };
 
+// The state of one node's power, watchdog, storage and pacemaker.
 struct NodeStatus {
   Nanos boots_at;       // when the node boots by itself; 0: no boot is due
   Nanos fed_at;         // when its watchdog's client last fed it; 0: not since the boot
@@ -37,6 +38,7 @@ struct Replication {
   NodeSet running;
 };
 
+// All of the shared state. There is one for each run, which TheCluster returns.
 struct ClusterState {
   Nanos real_start;  // when a run in real time began, on CLOCK_MONOTONIC
   size_t steps_taken;

@@ -19,7 +19,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// In the first process. Returns the exit status, which is 0 whatever corosync does.
+// Runs all five stages in the first process. Returns the exit status: 0, whatever corosync does.
 [[nodiscard]] int RunClusterSteps();
 
 }  // namespace init

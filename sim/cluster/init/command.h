@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// Exits with the command's status.
+// Runs the command and exits with its status. `source` and `index` identify it in the events.
 [[noreturn]] void BecomeCommand(int node, const std::string& command, Source source, int index);
 
 }  // namespace init

@@ -11,6 +11,7 @@
 namespace cmapsim {
 inline namespace init {
 
+// struct cpg_name
 struct GroupName {
   uint32_t length;
   char value[128];
@@ -22,15 +23,18 @@ struct GroupName {
   }
   [[nodiscard]] std::string text() const { return {value, std::min<size_t>(length, sizeof value)}; }
 };
+// struct cpg_address: a process in a CPG group.
 struct Address {
   uint32_t node;
   uint32_t pid;
   uint32_t reason;
 };
+// The id of a totem ring, as in struct cpg_ring_id.
 struct RingId {
   uint32_t node;
   uint64_t sequence;
 };
+// struct votequorum_info
 struct VoteInfo {
   uint32_t node;
   uint32_t state;

@@ -10,12 +10,13 @@ inline namespace init {
 
 // Applies a step that changes the network, and records which nodes each node then reaches.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
-// Why that step would change nothing. nullptr: it changes a link or an interface.
+// Why ChangeLinks would change nothing for this step. nullptr: it changes a link or an interface.
 [[nodiscard]] const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
-// The rings between two nodes, as sets of bits. A ring with any other fault is in neither.
+// Which rings (redundant links) between two nodes work without a fault, and which are cut, as sets
+// of bits. A ring with any other fault is in neither.
 struct RingStates {
   uint32_t whole = 0;
   uint32_t cut = 0;  // in both directions

@@ -1,4 +1,4 @@
-// Writes the events of a cluster where a world has its trace.
+// Appends an event of a cluster to the run's trace, with the present time and the given node.
 //
 //   Note(node, ev::Quorum{true, members});
 #pragma once

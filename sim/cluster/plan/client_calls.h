@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// One parsed call of a library function, with the answer that the plan expects.
 struct ClientCall {
   std::string function;
   std::vector<std::string> arguments = {};
@@ -26,16 +27,19 @@ struct ClientCall {
   [[nodiscard]] std::string text() const;
 };
 
+// The names of all functions that a step `call` can call.
 [[nodiscard]] std::vector<std::string> CallFunctions();
 
-// What the name of a CPG group should have been. Empty: it is right.
+// Checks the name of a CPG group. Returns what was expected, such as "one word"; empty if valid.
 [[nodiscard]] std::string_view MistakeOfGroup(std::string_view name);
 
-// A semicolon or the end of a line ends a call.
+// Parses the text into its calls. A semicolon or the end of a line ends a call.
 [[nodiscard]] ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text);
-// Of a text that ParseCalls has accepted.
+// Like ParseCalls, for a text that is known to be valid.
 [[nodiscard]] std::vector<ClientCall> CallsIn(std::string_view text);
+// Whether any call in the text has an expected answer ("-> CS_OK").
 [[nodiscard]] bool ExpectsAnswers(std::string_view text);
+// The same calls without their expected answers.
 [[nodiscard]] std::string WithoutExpectations(std::string_view text);
 
 }  // namespace plan

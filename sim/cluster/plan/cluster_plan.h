@@ -16,9 +16,11 @@
 namespace cmapsim {
 inline namespace plan {
 
+// How many CPG messages the probe, cmapsim's test client on each node, sends.
 enum class Talk : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};
 
+// A name with its value: a key of CMAP, a setting, a node attribute or a promotion score.
 struct PlannedKey {
   std::string key;
   std::string value;  // of a first key: as FormatValue writes it
@@ -26,6 +28,7 @@ struct PlannedKey {
   bool operator==(const PlannedKey&) const = default;
 };
 
+// One machine of the cluster, with its own settings, programs and files.
 struct PlannedNode {
   std::string name;
   std::string corosync = {};
@@ -41,7 +44,7 @@ struct PlannedNode {
   bool operator==(const PlannedNode&) const = default;
 };
 
-// An invariant of the user's.
+// A command of the user's that must succeed at the end of the run wherever corosync runs.
 struct PlannedOracle {
   std::string command;
   std::string name = {};  // may be empty
@@ -92,6 +95,7 @@ inline constexpr Nanos kUsualLatency = 200 * kMicrosecond;
 // So runs with different seeds can go on from one formed cluster.
 inline constexpr uint64_t kFormingSeeds = 1'000'000'000;
 
+// All that defines a run of a cluster: its nodes, network, configuration, programs, steps and seed.
 struct ClusterPlan {
   std::vector<PlannedNode> nodes;
   std::string configuration;  // a path; empty: cmapsim writes one

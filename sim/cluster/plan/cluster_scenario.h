@@ -1,4 +1,4 @@
-// What the first process of a world is told of a cluster.
+// The input of the first process, which starts a simulated cluster and executes its plan.
 //
 //   DecodeScenario(EncodeScenario(scenario)).plan.steps == scenario.plan.steps
 #pragma once
@@ -16,13 +16,14 @@ inline namespace plan {
 // Between two looks of the first process at what wakes nobody: the probes, and the files of `once`.
 inline constexpr Nanos kClusterTick = 50 * kMillisecond;
 
-// What follows from the timeouts in corosync.conf.
+// The durations that follow from the timeouts in corosync.conf.
 struct Timing {
   Nanos token = 0;     // after so long a node notices that the token is lost
   Nanos detect = 0;    // and after so long it goes on without the silent nodes
   Nanos patience = 0;  // for the cluster to form, and to come back
 };
 
+// A plan, with the builds of corosync and all else that the first process needs to run it.
 struct ClusterScenario {
   ClusterPlan plan;
   Timing timing;
@@ -36,8 +37,9 @@ struct ClusterScenario {
   std::string coverage_directory = {};
 };
 
+// Serialises the scenario, without the fields that only the judge needs.
 [[nodiscard]] std::string EncodeScenario(ClusterScenario scenario);
-// The bytes must be those of EncodeScenario. What only the judge needs is not among them.
+// The reverse of EncodeScenario, from which the bytes must come.
 [[nodiscard]] ClusterScenario DecodeScenario(std::string_view bytes);
 
 }  // namespace plan

@@ -14,16 +14,19 @@
 namespace cmapsim {
 inline namespace plan {
 
+// The kind of a step, such as kKill or kCut.
 enum class Verb : uint8_t {
 #define STEP(verb, ...) k##verb,
 #include "sim/cluster/plan/steps.inc"
 };
 
+// Identifies a member of ClusterStep that a plan can set.
 enum class ClusterField : uint8_t {
 #define FIELD(type, name, ...) name,
 #include "sim/cluster/plan/step_fields.inc"
 };
 
+// A key that a step can have in a plan's text, and the member of ClusterStep that it sets.
 struct NamedField {
   std::string_view name;
   ClusterField field;
@@ -35,6 +38,7 @@ inline constexpr NamedField kMomentFields[] = {
     {"at", ClusterField::at},           {"nth", ClusterField::nth},
     {"settled", ClusterField::settled}, {"wait", ClusterField::wait}};
 
+// Describes one kind of step: what it acts on, its properties, its fields and its help text.
 struct StepRow {
   // A part is a resource, a fence device or a disk.
   enum Target : uint8_t { kLinks, kInterface, kMachine, kDaemon, kNodelist, kPart };
@@ -67,11 +71,12 @@ struct StepRow {
   [[nodiscard]] std::string_view name() const { return fields.front().name; }
   [[nodiscard]] bool changes_network() const { return target == kLinks || target == kInterface; }
 };
-// In the order of Verb.
+// The rows of all kinds of steps, in the order of Verb.
 [[nodiscard]] const std::vector<StepRow>& StepRows();
-// Null: no step has this name.
+// The row of the step that plans write with this name, such as "kill". Null: there is none.
 [[nodiscard]] const StepRow* FindStepRow(std::string_view name);
 
+// One action of a plan, such as a fault, a repair or a command, with the moment for which it waits.
 struct ClusterStep {
   Verb verb = Verb::kHeal;
 #define FIELD(type, name, usual, unit) type name{usual};

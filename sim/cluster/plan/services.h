@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// One of those commands. It is the index into kServices.
 enum class Service : uint8_t {
   // Each runs to its end before any node starts.
   kCertificates,
@@ -31,6 +32,7 @@ enum class Service : uint8_t {
   kFailCounts,
 };
 
+// The shell command that runs a Service.
 struct ServiceCommand {
   std::string_view program;  // as messages name it
   std::string_view command;
@@ -96,7 +98,7 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
   return kServices.at(static_cast<size_t>(service));
 }
 
-// As pacemaker and its agents read a truth value.
+// Whether pacemaker and its agents read the text as true.
 [[nodiscard]] inline bool IsTrueInCib(std::string_view text) {
   constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
   return std::ranges::any_of(kWords, [&](std::string_view word) {
@@ -105,7 +107,7 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
   });
 }
 
-// The type of the provider `cmapsim` that takes the place of an agent such as "systemd:nginx".
+// The name of cmapsim's OCF agent that replaces a real one: "nginx" for "systemd:nginx".
 [[nodiscard]] inline std::string StandInName(std::string_view agent) {
   std::string name(agent.substr(agent.rfind(':') + 1));
   std::ranges::replace_if(
@@ -113,7 +115,7 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
   return name;
 }
 
-// Whether the plan has the daemon on this node.
+// Whether the plan runs this service's daemon on the node. False for a service that is no daemon.
 [[nodiscard]] inline bool HasService(const ClusterPlan& plan, int node, Service service) {
   if (service == Service::kQnetd) return node == plan.qnetd;
   return Has(plan.members(), node) && ((service == Service::kQdevice && plan.qnetd >= 0) ||

@@ -1,5 +1,6 @@
-// What the stand-in of an agent does beside keeping its state. An agent without a row has the
-// generic one. sim/cluster/init/agents carries the rows out.
+// A stand-in is cmapsim's replacement for a real resource agent. The generic one only keeps the
+// state of its resource. This table says what the stand-ins of certain agents do in addition;
+// sim/cluster/init/agents implements that.
 #pragma once
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 namespace cmapsim {
 inline namespace plan {
 
+// How the stand-in of one real agent behaves.
 struct StandInRow {
   enum Kind : uint8_t { kPlain, kPing, kInterface, kAttribute, kEnqueueServer, kHana };
   // Gives the value of a parameter of the resource. Empty: it has none.
@@ -65,20 +67,20 @@ inline constexpr auto kStandInRows = std::to_array<StandInRow>({
      150, 100},
 });
 
-// Null: it has the generic stand-in.
+// The row for an agent such as "ocf:pacemaker:ping". Null: the agent gets the generic stand-in.
 [[nodiscard]] inline const StandInRow* FindStandIn(std::string_view agent) {
   const auto* const found = std::ranges::find_if(
       kStandInRows, [&](const StandInRow& row) { return agent.ends_with(row.agent); });
   return found == kStandInRows.end() ? nullptr : found;
 }
 
-// Whether it fails on a node that is fenced from the storage.
+// Whether the resource needs the shared storage, and so fails on a node that is fenced from it.
 [[nodiscard]] inline bool UsesStorage(const PlannedResource& resource) {
   constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
   return std::ranges::any_of(kOfStorage, [&](auto type) { return resource.agent.ends_with(type); });
 }
 
-// Whether it is promoted by the scores of the generic stand-in, which its agent may not have.
+// Whether the resource is promoted by the generic stand-in's scores, which its agent may not have.
 [[nodiscard]] inline bool HasAssumedScores(const PlannedResource& resource) {
   return resource.is_promotable && !resource.is_real && resource.scores.empty() &&
          FindStandIn(resource.agent) == nullptr;

@@ -1,5 +1,6 @@
-// What happened in a cluster: a line for each event. The processes of the world only record; the
-// judge (conformance/cluster) reads.
+// The events of a cluster's run, and their lines in its trace. events.inc lists the kinds; each is
+// a struct in the namespace ev. The simulated processes only record events, and the judge
+// (conformance/cluster) reads them.
 //
 //   FormatEvent({{.at = 5, .node = 2}, ev::Quorum{true, 7}}) == "5 2 quorum 1 7\n"
 //   if (const auto* quorum = event.If<ev::Quorum>()) ...
@@ -21,15 +22,18 @@
 namespace cmapsim {
 inline namespace trace {
 
+// Why a node loses its power. The last three are caused by a program on the node itself.
 enum class PowerCause : uint8_t { kStep, kFenced, kWatchdog, kRestart, kPowerOff, kCrash };
 
-// kNothing: the agent reports success, but does nothing to the node.
+// What a fence agent does to its target. kNothing: it reports success, but does nothing.
 enum class FenceEffect : uint8_t { kReboot, kOff, kOn, kStorageOff, kStorageOn, kNothing, kFails };
+// Whether the effect reboots the node, switches it off, or cuts it off from the shared storage.
 [[nodiscard]] constexpr bool FencesNode(FenceEffect effect) {
   return effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff;
 }
 
-// Each but the last belongs to an operation that has succeeded, or that begins to end the service.
+// A change in the state of a resource's instance. Each but the last belongs to an operation that
+// has succeeded, or that begins to end the service.
 enum class ResourceChange : uint8_t {
   kStarted,
   kPromoted,
@@ -40,7 +44,7 @@ enum class ResourceChange : uint8_t {
   kCrashed,
 };
 
-// pacemaker names the instances of a clone "db:0" and "db:1".
+// The id of the resource: "db" for "db:0", which is how pacemaker names an instance of a clone.
 [[nodiscard]] inline std::string ResourceOfInstance(const std::string& instance) {
   return instance.substr(0, instance.find(':'));
 }
@@ -66,19 +70,23 @@ inline constexpr int kNoNode = -1;
 inline constexpr int kStranger = 63;
 
 inline constexpr int64_t kProcessesOfNode = 1'000'000;
+// Combines a node's index and a pid on it into one number that is unique in the cluster.
 [[nodiscard]] constexpr int64_t ProcessId(int node, int64_t pid) {
   return node * kProcessesOfNode + pid;
 }
+// The index of the node in a ProcessId.
 [[nodiscard]] constexpr int NodeOfProcess(int64_t id) {
   return static_cast<int>(id / kProcessesOfNode);
 }
 
-// When a daemon does not wait: in the end, or before it, with or without a request of a client that
-// it may owe an answer.
+// When a daemon was seen in a busy loop: at the end of the run, or earlier, while a client may have
+// been waiting for its answer or while none was.
 enum class Spin : uint8_t { kAtEnd, kClientWaits, kNoClient };
 
+// Why pacemaker wants to fence: a node has failed, a resource has, or an administrator has asked.
 enum class FenceReason : uint8_t { kOfNode, kOfResource, kOfAdministrator };
 
+// The kinds of lines that cmapsim recognises in corosync's log. Quoted names are in ev::Says.
 enum class LogMeaning : uint8_t {
   kPhase,
   kNewRing,            // `name` is its id
@@ -138,12 +146,13 @@ namespace ev {
 #undef EVENT
 }  // namespace ev
 
+// When an event happened, and on which node.
 struct TimeAndNode {
   Nanos at = 0;
   int node = kNoNode;
 };
 
-// The fields are no std::variant, because one of so many types is slow to compile.
+// One event of any kind. Its fields are no std::variant, which would be slow to compile.
 struct ClusterEvent : TimeAndNode {
   template <typename Kind>
   ClusterEvent(TimeAndNode where, Kind given)

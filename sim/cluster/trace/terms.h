@@ -1,4 +1,4 @@
-// What the events of a cluster have in common with its plan.
+// The types that the events and the plan of a cluster share: sets of nodes, and a daemon's phases.
 #pragma once
 
 #include <array>
@@ -8,7 +8,7 @@
 namespace cmapsim {
 inline namespace trace {
 
-// A bit for each node, by its index in the plan.
+// A set of nodes: a bit for each, by its index in the plan. Only makes a set of one node.
 using NodeSet = uint64_t;
 [[nodiscard]] constexpr NodeSet Only(int node) { return NodeSet{1} << node; }
 [[nodiscard]] constexpr bool Has(NodeSet nodes, int node) { return (nodes >> node & 1) != 0; }

@@ -1,5 +1,4 @@
-// Whether votequorum(5) lets one membership be quorate. Where the page leaves space, there is no
-// demand.
+// Whether votequorum(5) requires a membership to be quorate, or not to be.
 //
 //   DemandOn(voting, {.members = 3, .least = 3, .most = 3})->quorate     // two of three nodes
 #pragma once
@@ -27,6 +26,7 @@ struct MembershipFacts {
   std::optional<bool> has_device = {};  // whether the quorum device votes for it; nothing: unknown
 };
 
+// The state of quorum that a membership must have, and the rule that requires it.
 struct Demand {
   bool quorate = false;
   // The clause in conformance/spec/votequorum.yaml is "votequorum." plus `rule` up to a "-".
@@ -34,6 +34,7 @@ struct Demand {
   std::string why;
 };
 
+// What votequorum(5) requires of the membership. Nothing: the page or the facts leave it open.
 [[nodiscard]] std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& standing);
 
 }  // namespace cluster

@@ -20,7 +20,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// A node whose quorum contradicts the demand on its membership.
+// A node that has reported a state of quorum which votequorum(5) forbids for its membership.
 struct QuorumViolation {
   Nanos at = 0;
   int node = 0;

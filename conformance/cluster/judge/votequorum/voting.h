@@ -30,6 +30,7 @@ struct VotingFeatures {
   bool operator==(const VotingFeatures&) const = default;
 };
 
+// The votes of the nodes and the options of votequorum in one corosync.conf.
 struct Voting {
   std::vector<int64_t> votes = {};  // of each node of the nodelist
   int64_t expected_votes = 0;       // 0: the file has none
@@ -48,8 +49,9 @@ struct Voting {
   bool operator==(const Voting&) const = default;
 };
 
-// The first `machines` nodes of the nodelist are those of the plan. Returns nothing if the file
-// does not use votequorum, or if votequorum(5) does not define its meaning.
+// Parses the text of a corosync.conf. The first `machines` nodes of the nodelist are those of the
+// plan. Returns nothing if the file does not use votequorum, or if votequorum(5) does not define
+// its meaning.
 [[nodiscard]] std::optional<Voting> VotingIn(std::string_view text, int machines);
 
 }  // namespace cluster

@@ -1,4 +1,4 @@
-// The build against which a check decides whether a finding is new.
+// The *reference* is the build of corosync against which a check decides whether a finding is new.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ struct Reference {
   bool comes_from_old_results = false;
 };
 
-// The value of --reference, for the plans that `tested` runs.
+// Finds the build that --reference names, and prepares it to run the same plans as `tested`.
 [[nodiscard]] ErrorOr<Builds> FindReference(const std::string& name, const Builds& tested);
 // Chooses the named build, or else the daemon of the old results, or else the installed corosync if
 // it is not the tested one.

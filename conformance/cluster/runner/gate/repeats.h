@@ -18,13 +18,15 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Makes the variations from `first` up to, but without, `end` on one build.
+// Runs the variations `first` to `end` - 1 on one build, and counts those that show the finding.
 using VariationCounter = std::function<RepeatedRuns(int64_t first, int64_t end)>;
-// Makes 24 variations on each build, and 96 if only the first one has failed, but too seldom.
-// `is_common`: the search has seen it fail so often that it gets the 96 even without a failure.
+// Runs 24 variations on each build. It goes on to 96 if only the tested build has failed, but too
+// seldom to be significant. `is_common`: the search has seen that build fail so often that it gets
+// the 96 even without a failure.
 [[nodiscard]] RunsOnBoth CountOnBoth(const VariationCounter& build,
                                      const VariationCounter& reference, bool is_common = false);
 
+// Repeats the findings of one search on the tested build and the reference, to decide which count.
 class Repeater {
  public:
   Repeater(const ClusterSearch& search, const ExpectedDefects& expected, const Builds& builds,

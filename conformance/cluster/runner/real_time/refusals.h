@@ -8,7 +8,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The error names the first part of the plan that only the simulator can do.
+// Fails if the plan cannot run so. The error names its first part that only the simulator can do.
 [[nodiscard]] ErrorOr<void> CheckRealTime(const ClusterPlan& plan, const PlanSource& source = {});
 
 }  // namespace cluster

@@ -12,8 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// `nodes`: the nodes that pause and are cut off, in turns. Fails if a run is not judged, or if the
-// limits stop it.
+// Runs those bisections. `nodes`: the nodes that pause and are cut off, in turns. Fails if a run is
+// not judged, or if the limits stop it.
 [[nodiscard]] ErrorOr<std::vector<Margin>> FindMargins(const UserFiles& files,
                                                        const std::vector<int>& nodes,
                                                        const Builds& builds,

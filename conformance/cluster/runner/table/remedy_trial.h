@@ -12,6 +12,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// A run to repeat with the remedy: one that has shown the cause, or a control for side effects.
 struct TrialRun {
   ClusterPlan plan;  // without the change
   RowRules rules = {};
@@ -22,15 +23,18 @@ struct TrialRun {
   [[nodiscard]] bool Fails(Severity severity, const ClusterTrace& trace) const;
 };
 
+// Reads and parses the corosync.conf and the CIB with which the plan runs.
 [[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
-// Diagnoses the end of a run, and with `must_serve` also the time before its last step.
+// Returns the remedies for the state at the end of a run (table/remedies.h). If there is none, and
+// `must_serve` is set, returns those for the state at its last step.
 [[nodiscard]] std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
                                                const ClusterTrace& trace, bool must_serve,
                                                const std::set<std::string>& subjects = {});
 
-// The remedy with its outcome. It counts as not tried if it is no setting, if the limits stop it,
-// or if a run is not judged while none fails. If the runs then show another cause, it gets that
-// change too. If it does not help, it loses its commands.
+// Makes the runs with the changes, and returns the remedy with its outcome. It counts as not tried
+// if it is no setting, if the limits stop it, or if a run is not judged while none fails. If the
+// runs then show another cause, it gets that change too. If it does not help, it loses its
+// commands.
 [[nodiscard]] Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs,
                                const Builds& builds, SearchLimits limits);
 

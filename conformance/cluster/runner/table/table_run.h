@@ -1,5 +1,5 @@
-// Runs the table of failures: each row once, then again where the moment may matter, and then with
-// the remedies for what has failed.
+// Runs the table of failures, which tries one failure in each row on the user's cluster: each row
+// once, then again where the moment may matter, and then with the remedies for what has failed.
 #pragma once
 
 #include <set>
@@ -14,6 +14,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The options of RunTable.
 struct TableSettings {
   std::string clause = "*";
   SearchLimits limits = {};
@@ -32,6 +33,7 @@ struct SavedRun {
   std::string replay;
 };
 
+// The result of RunTable.
 struct TableEnd {
   RecordedTarget results;
   std::vector<SavedRun> saved = {};
@@ -40,12 +42,13 @@ struct TableEnd {
   std::set<std::string> ids = {};  // of all findings, even allowed ones
 };
 
-// The plan's own steps are left out. `lacks_plan`: the user has given no plan, so a cluster that
-// seems to be of Proxmox VE gets its watchdog.
+// Reads the files that the plan names, for a table. The plan's own steps are left out.
+// `lacks_plan`: the user has given no plan, so a cluster that seems to be of Proxmox VE gets its
+// watchdog.
 [[nodiscard]] ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool lacks_plan,
                                               const Builds& builds);
 
-// Tells its progress on standard error.
+// Makes all runs of the table, and prints its progress on standard error.
 [[nodiscard]] ErrorOr<TableEnd> RunTable(const TableSettings& settings, const UserFiles& files,
                                          const Builds& builds);
 

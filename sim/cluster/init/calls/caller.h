@@ -1,4 +1,5 @@
-// Clients of a node's corosync, each in a process of its own.
+// Clients of a node's corosync. Each function turns the calling process into one, and never
+// returns.
 #pragma once
 
 #include <string>

@@ -1,4 +1,5 @@
-// A connection to one service of the node's corosync. The first call opens it.
+// Makes the library calls of a plan's step `call` to the node's corosync. The result of each call
+// is a line of text, its *answer*, such as "CS_OK reachable=1".
 //
 //   Connection cfg("libcfg.so.7", [](auto& library, uint64_t* handle) { ... });
 //   cfg.Call("corosync_cfg_local_get", &id);
@@ -32,7 +33,7 @@ inline std::string AnswerOf(cs_error_t result, const std::string& more = {}) {
   return CsErrorName(result) + (result == CS_OK ? more : "");
 }
 
-// " name=1,2", sorted by the caller, or " name=none".
+// Formats a field of an answer: " name=1,2", in the given order, or " name=none".
 inline std::string Field(std::string_view name, const std::vector<std::string>& values) {
   std::string text = " " + std::string(name) + (values.empty() ? "=none" : "=");
   for (const std::string& value : values) text += (text.ends_with('=') ? "" : ",") + value;
@@ -42,6 +43,7 @@ inline std::string Field(std::string_view name, uint64_t number) {
   return Field(name, std::vector{std::to_string(number)});
 }
 
+// A connection to one service of corosync, through its client library. The first call opens it.
 class Connection {
  public:
   using Opener = std::function<cs_error_t(const CorosyncLibrary&, uint64_t*)>;
@@ -86,12 +88,14 @@ class Connection {
   bool is_open_ = false;
 };
 
-// Each carries out the functions of one library, on one connection for the whole process.
+// Each makes one call of the library that it names, and returns the answer. It uses one connection
+// for the whole process. `caller`: the index of this node.
 [[nodiscard]] std::string CallCfg(int caller, const ClientCall& call);
 [[nodiscard]] std::string CallCpg(const ClientCall& call);
 [[nodiscard]] std::string CallQuorum(const ClientCall& call);
 [[nodiscard]] std::string CallVotequorum(const ClientCall& call);
 
+// The first argument of the call as a duration: how long a dispatch waits.
 [[nodiscard]] inline Nanos DurationOf(const ClientCall& call) {
   return ParseDuration(call.arguments.at(0)).value_or(0);
 }

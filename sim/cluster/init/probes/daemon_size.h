@@ -1,4 +1,4 @@
-// Measures what a daemon holds, through /proc.
+// Measures the descriptors and the memory of a corosync daemon through /proc, to detect leaks.
 #pragma once
 
 #include <sys/types.h>
@@ -10,8 +10,8 @@
 namespace cmapsim {
 inline namespace init {
 
-// Its memory is what malloc has handed out of the heap, and its other private, writable mappings.
-// Nothing: the process has ended, or cannot be inspected.
+// Takes one measurement. `memory` is what malloc has handed out of the heap, plus the other
+// private, writable mappings. Nothing: the process has ended, or cannot be inspected.
 [[nodiscard]] std::optional<ev::Size> SizeOfDaemon(pid_t pid);
 
 }  // namespace init

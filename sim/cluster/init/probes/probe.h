@@ -1,5 +1,7 @@
-// A process beside each daemon. It records what the daemon says of quorum and members. It also
-// joins the process group `cmapsim`, talks there, and records what it hears.
+// The probe is a test client beside each corosync daemon. It records what the daemon reports about
+// quorum and members. It also joins the CPG group `cmapsim`, sends messages there, and records
+// those that it receives. A *look* is a numbered request, near the end of a run, to report all it
+// sees.
 //
 //   RunProbe(node, Talk::kLittle, state);      // in a process of its own, until the daemon is gone
 #pragma once
@@ -32,7 +34,8 @@ struct ProbeState {
 };
 inline constexpr int kWake = SIGUSR1;
 
-// The caller must have blocked kWake, so that an early one neither kills the probe nor is lost.
+// Runs the node's probe in this process. The caller must have blocked kWake, so that an early one
+// neither kills the probe nor is lost.
 [[noreturn]] void RunProbe(int node, Talk talk, ProbeState& probe_state);
 
 }  // namespace init

@@ -19,8 +19,9 @@ inline namespace init {
 
 inline constexpr char kRealAgentProgram[] = "/usr/libexec/cmapsim-real-agent";
 
-// Both return the exit status.
+// The main function of the first process: runs the whole plan. Returns the exit status.
 [[nodiscard]] int RunRealCluster();
+// The main function of cmapsim's resource and fence agents on such a node. Returns the exit status.
 [[nodiscard]] int RunRealAgent(std::span<char* const> words);
 
 }  // namespace init

@@ -19,10 +19,10 @@ inline namespace init {
 // Runs `ip -batch` in the caller's network namespace.
 [[nodiscard]] ErrorOr<void> RunIp(const std::string& commands);
 
-// The lines of /etc/hosts.
+// The lines of /etc/hosts that name the cluster's machines.
 [[nodiscard]] std::string HostsOfCluster();
 
-// Returns the pid of the router, which ends with the sandbox.
+// Forks the routing process, which ends with the sandbox, and returns its pid.
 [[nodiscard]] ErrorOr<pid_t> StartRouter();
 
 }  // namespace init

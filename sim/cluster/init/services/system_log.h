@@ -6,10 +6,10 @@
 namespace cmapsim {
 inline namespace init {
 
-// /dev/log accepts lines from the return of this call until the node loses power.
+// Creates the node's /dev/log and forks its reader, which runs until the node loses power.
 // `follows_controller`: the run waits while pacemaker is busy.
 void StartSystemLog(Node& node, bool follows_controller);
-// The node's pacemaker has started, or has ended.
+// Updates the shared ClusterState when the node's pacemaker has started (`runs`) or ended.
 void NotePacemaker(int node, bool runs);
 
 }  // namespace init

@@ -13,6 +13,7 @@
 namespace cmapsim {
 inline namespace init {
 
+// The settings of one service's unit that decide how it starts, stops and restarts.
 struct SystemdUnit {
   enum Restart : uint8_t { kOnFailure, kOnAbnormal, kOnAbort };
   // How a unit depends on corosync, which has `Restart=no` and so comes back only through this.
