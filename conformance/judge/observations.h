@@ -26,8 +26,8 @@ class Observations {
   }
   void Add(Observation&& seen);
   // Calls `judge`, and gives the aspect to the observations that it makes.
-  template <typename JudgeContext>
-  void Of(Aspect aspect, const JudgeContext& judge) {
+  template <typename JudgeFunction>
+  void Of(Aspect aspect, const JudgeFunction& judge) {
     const size_t first = seen_.size();
     judge();
     for (size_t i = first; i < seen_.size(); ++i) seen_[i].aspect = aspect;

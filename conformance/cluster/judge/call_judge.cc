@@ -101,7 +101,7 @@ class CallJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCallJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeCallJudge(ClusterJudgeState& all) {
   return std::make_unique<CallJudge>(all);
 }
 

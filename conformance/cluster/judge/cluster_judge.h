@@ -47,7 +47,7 @@ class ClusterJudge {
   void TakeSimulatedEffects(const ClusterEvent& event);
   void Keep(ClusterEvent event);
 
-  JudgeContext all_;
+  ClusterJudgeState all_;
   const ClusterCase& case_ = all_.given;
   ClusterTrace& trace_ = all_.trace;
   Verdicts& verdicts_ = all_.verdicts;

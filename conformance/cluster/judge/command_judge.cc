@@ -350,7 +350,7 @@ class CommandJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCommandJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeCommandJudge(ClusterJudgeState& all) {
   return std::make_unique<CommandJudge>(all);
 }
 

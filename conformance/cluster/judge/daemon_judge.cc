@@ -38,7 +38,7 @@ std::set<std::string> LowerWordsIn(std::string_view text) {
 }
 
 // How well "The token timeout parameter (10 ms) may not be ..." fits `token: 10`. 0: not at all.
-size_t PointSimilarity(const Setting& setting, const std::set<std::string>& said) {
+size_t SimilarityToLog(const Setting& setting, const std::set<std::string>& said) {
   const auto is_said = [&](const std::string& word) { return said.contains(word); };
   const auto name = LowerWordsIn(NameOfSetting(setting.key));
   const auto count = static_cast<size_t>(std::ranges::count_if(name, is_said));
@@ -61,7 +61,7 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
       return one.key == planned.key && one.value == planned.value &&
              (line == 0 || one.line == line);
     };
-    const size_t likeness = line != 0 ? 1 : PointSimilarity(planned, said);
+    const size_t likeness = line != 0 ? 1 : SimilarityToLog(planned, said);
     if (likeness < best || std::ranges::none_of(read, is_read)) continue;
     best = likeness;
     place = judged.source.Place(planned.line);
@@ -335,7 +335,7 @@ class DaemonJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeDaemonJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeDaemonJudge(ClusterJudgeState& all) {
   return std::make_unique<DaemonJudge>(all);
 }
 

@@ -192,7 +192,7 @@ class JoinJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeJoinJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeJoinJudge(ClusterJudgeState& all) {
   return std::make_unique<JoinJudge>(all);
 }
 

@@ -32,7 +32,7 @@ struct MemberNotes {
 
 class MembersJudge : public EventJudge {
  public:
-  explicit MembersJudge(JudgeContext& all) : EventJudge(all) {
+  explicit MembersJudge(ClusterJudgeState& all) : EventJudge(all) {
     if (!rules_.one_verdict) verdicts_.Suspend(0, "quorum.agreed", kOtherVotes);
     if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", kOtherVotes);
   }
@@ -404,7 +404,7 @@ class MembersJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeMembersJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeMembersJudge(ClusterJudgeState& all) {
   return std::make_unique<MembersJudge>(all);
 }
 

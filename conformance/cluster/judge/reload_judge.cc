@@ -137,7 +137,7 @@ class ReloadJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeReloadJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeReloadJudge(ClusterJudgeState& all) {
   return std::make_unique<ReloadJudge>(all);
 }
 

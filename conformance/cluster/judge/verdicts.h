@@ -130,7 +130,7 @@ struct ClusterCase {
 };
 
 // What all judges of one run share.
-struct JudgeContext {
+struct ClusterJudgeState {
   const ClusterCase given;
   ClusterTrace trace = {};
   RecoveryLog recoveries = {};
@@ -141,7 +141,7 @@ struct JudgeContext {
 // The base class of the judges.
 class EventJudge {
  public:
-  explicit EventJudge(JudgeContext& all)
+  explicit EventJudge(ClusterJudgeState& all)
       : case_(all.given),
         trace_(all.trace),
         recoveries_(all.recoveries),
@@ -185,7 +185,7 @@ class EventJudge {
 };
 
 // A factory of a judge. The remark behind each one below says what its judge checks.
-using JudgeMaker = std::unique_ptr<EventJudge>(JudgeContext& all);
+using JudgeMaker = std::unique_ptr<EventJudge>(ClusterJudgeState& all);
 JudgeMaker MakeRealTimeJudge;  // which findings of a real run may have another cause
 JudgeMaker MakeMembersJudge;   // quorum and members
 JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)

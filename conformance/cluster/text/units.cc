@@ -86,7 +86,7 @@ std::string ShareText(int64_t share) {
 }
 
 // For a function that needs nothing of the plan.
-auto OtherThreadsPaused(auto function) {
+auto IgnoringPlan(auto function) {
   return [function](const auto& value, const auto& /*plan*/) { return function(value); };
 }
 
@@ -165,31 +165,31 @@ Unit<int64_t> Ring() {
 }
 
 Unit<int64_t> Share() {
-  return {"PERCENT", ZeroOrPattern("[0-9]{1,3}([.][0-9]{0,4})?%"), OtherThreadsPaused(ReadShare),
-          OtherThreadsPaused(ShareText)};
+  return {"PERCENT", ZeroOrPattern("[0-9]{1,3}([.][0-9]{0,4})?%"), IgnoringPlan(ReadShare),
+          IgnoringPlan(ShareText)};
 }
 
 Unit<int64_t> Rate() {
   return {"RATE", R"({"type": "string", "pattern": "^[0-9]+[kmMG]bit$"})",
-          OtherThreadsPaused(ReadRate),
+          IgnoringPlan(ReadRate),
           [](int64_t bits, auto&) { return std::to_string(bits / 1000) + "kbit"; }};
 }
 
 Unit<Nanos> Duration() {
   return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern),
-          OtherThreadsPaused(ReadTime), OtherThreadsPaused(FormatDuration)};
+          IgnoringPlan(ReadTime), IgnoringPlan(FormatDuration)};
 }
 
 Unit<Nanos> Instant() { return {"DURATION", Duration().schema, ReadInstant, Duration().format}; }
 
 Unit<Nanos> Jump() {
   return {"DURATION", ZeroOrPattern(std::string("[-+]?") + kDurationPattern),
-          OtherThreadsPaused(ReadJump),
+          IgnoringPlan(ReadJump),
           [](Nanos by, auto&) { return (by < 0 ? "-" : "") + FormatDuration(std::abs(by)); }};
 }
 
 Unit<bool> Truth() {
-  return {"true or false", R"({"type": "boolean"})", OtherThreadsPaused(ReadBool),
+  return {"true or false", R"({"type": "boolean"})", IgnoringPlan(ReadBool),
           [](bool truth, auto&) { return truth ? "true" : "false"; }};
 }
 
@@ -219,7 +219,7 @@ Unit<NodeSet> Nodes(Among among) {
 Unit<std::string> Text(const std::string& form, std::string_view what) {
   return {form, R"({"type": ["string", "number", "boolean"]})",
           [what](auto& node, auto&) { return ReadText(node, what); },
-          OtherThreadsPaused(FormatScalar)};
+          IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Sections() {
@@ -228,11 +228,11 @@ Unit<std::string> Sections() {
           [](auto& node, auto& in) {
             return ReadSections(node, in.text, !in.plan.steps.empty(), in.source.settings);
           },
-          OtherThreadsPaused(FormatScalar)};
+          IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Calls() {
-  return {"CALLS", kTextsSchema, OtherThreadsPaused(ReadCalls), OtherThreadsPaused(FormatScalar)};
+  return {"CALLS", kTextsSchema, IgnoringPlan(ReadCalls), IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Group() {
@@ -242,14 +242,14 @@ Unit<std::string> Group() {
       FailExpected(node, right);
     return name;
   };
-  return {"NAME", R"({"type": ["string", "number"]})", OtherThreadsPaused(read),
-          OtherThreadsPaused(FormatScalar)};
+  return {"NAME", R"({"type": ["string", "number"]})", IgnoringPlan(read),
+          IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Part() {
   return {"NAME", R"({"type": "string"})",
           [](auto& node, auto& in) { return ReadPart(node, in.plan); },
-          OtherThreadsPaused(FormatScalar)};
+          IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Operation() {
@@ -267,7 +267,7 @@ Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
       check(node.children.empty() ? node : node.children[i], texts[i]);
     return texts;
   };
-  return {"TEXTS", kTextsSchema, OtherThreadsPaused(read), OtherThreadsPaused(FormatScalars)};
+  return {"TEXTS", kTextsSchema, IgnoringPlan(read), IgnoringPlan(FormatScalars)};
 }
 
 Unit<std::vector<ClusterGlob>> Globs() {
@@ -288,7 +288,7 @@ Unit<std::vector<ClusterGlob>> Globs() {
     std::ranges::transform(globs, texts.begin(), &ClusterGlob::text);
     return FormatScalars(std::move(texts));
   };
-  return {"TEXTS", kTextsSchema, read, OtherThreadsPaused(format)};
+  return {"TEXTS", kTextsSchema, read, IgnoringPlan(format)};
 }
 
 }  // namespace units

@@ -34,15 +34,15 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-Arrivals PendingStep() {
+Arrivals DatagramsInFlight() {
   return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order};
 }
 
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
-  if (PendingStep().is_full()) return;  // lost, as on a network that is full
+  if (DatagramsInFlight().is_full()) return;  // lost, as on a network that is full
   datagram.bytes = std::exchange(bytes, {});
-  PendingStep().Add(datagram);
+  DatagramsInFlight().Add(datagram);
 }
 
 }  // namespace
@@ -115,12 +115,12 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 
-Nanos NextArrival() { return PendingStep().next_due(); }
+Nanos NextArrival() { return DatagramsInFlight().next_due(); }
 
-Datagram TakeArrival() { return PendingStep().Take(); }
+Datagram TakeArrival() { return DatagramsInFlight().Take(); }
 
 void LoseDatagramsTo(int node) {
-  PendingStep().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
+  DatagramsInFlight().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
 }
 
 }  // namespace kernel

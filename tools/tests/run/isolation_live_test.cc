@@ -26,7 +26,7 @@ namespace {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
 
-struct ServerEnvironment {
+struct Surroundings {
   const char* name;
   std::string prefix;
   bool namespaces;
@@ -44,7 +44,7 @@ std::string WithoutNamespaces() {
 
 std::string UnderSupervisor() { return Here("fixtures/isolation/under_supervisor") + " "; }
 
-std::vector<ServerEnvironment> AllSurroundings() {
+std::vector<Surroundings> AllSurroundings() {
   return {{"Both", "", true, true},
           {"CallsOnly", WithoutNamespaces(), false, true},
           {"NamespacesOnly", UnderSupervisor(), true, false},
@@ -73,7 +73,7 @@ Result Execute(const std::string& command) {
   return {WEXITSTATUS(status), ReadFile(out), ReadFile(err)};
 }
 
-std::string Simulated(const ServerEnvironment& surroundings, const std::string& command) {
+std::string Simulated(const Surroundings& surroundings, const std::string& command) {
   return surroundings.prefix + Here("tools/cmapsim") +
          (surroundings.world ? " run -- " : " run --env=CMAPSIM_TESTS=1 -- ") + command;
 }
@@ -132,7 +132,7 @@ std::string WithKey(std::string command, const std::string& key) {
 
 bool IsSet(const std::string& key) { return Execute("corosync-cmapctl -g " + key).status == 0; }
 
-bool IsSetInWorld(const ServerEnvironment& surroundings, const Way& way) {
+bool IsSetInWorld(const Surroundings& surroundings, const Way& way) {
   const std::string key = "test.own." + way.name;
   const std::string command = surroundings.prefix + Here("tools/cmapsim") + " run --dump-keys -- " +
                               WithKey(way.command, key);
@@ -160,7 +160,7 @@ class IsolationLiveTest : public testing::Test {
 };
 
 class IsolationInTest : public IsolationLiveTest,
-                        public testing::WithParamInterface<ServerEnvironment> {};
+                        public testing::WithParamInterface<Surroundings> {};
 
 TEST_F(IsolationLiveTest, WithoutTheCommandEachWaySetsItsKey) {
   EXPECT_EQ(Beside(Transport::kShm,
@@ -176,7 +176,7 @@ TEST_F(IsolationLiveTest, WithoutTheCommandEachWaySetsItsKey) {
 }
 
 TEST_P(IsolationInTest, NoWayReachesADaemon) {
-  const ServerEnvironment& surroundings = GetParam();
+  const Surroundings& surroundings = GetParam();
   EXPECT_EQ(Beside(Transport::kShm,
                    [&] {
                      std::string wrong;
@@ -330,7 +330,7 @@ TEST_P(IsolationInTest, SocketsThatAreFilesAreNotReached) {
   EXPECT_EQ(text ? *text : text.error(), "");
 }
 
-INSTANTIATE_TEST_SUITE_P(ServerEnvironment, IsolationInTest, testing::ValuesIn(AllSurroundings()),
+INSTANTIATE_TEST_SUITE_P(Surroundings, IsolationInTest, testing::ValuesIn(AllSurroundings()),
                          [](const auto& info) { return std::string(info.param.name); });
 
 TEST_F(IsolationLiveTest, WhereNeitherLayerCanBeHadNothingIsRun) {

@@ -113,7 +113,7 @@ class GrowthJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeGrowthJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeGrowthJudge(ClusterJudgeState& all) {
   return std::make_unique<GrowthJudge>(all);
 }
 

@@ -204,7 +204,7 @@ class LinkJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeLinkJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeLinkJudge(ClusterJudgeState& all) {
   return std::make_unique<LinkJudge>(all);
 }
 

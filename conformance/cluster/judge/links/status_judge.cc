@@ -170,7 +170,7 @@ class StatusJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeStatusJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeStatusJudge(ClusterJudgeState& all) {
   return std::make_unique<StatusJudge>(all);
 }
 

@@ -178,7 +178,7 @@ class PowerJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakePowerJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakePowerJudge(ClusterJudgeState& all) {
   return std::make_unique<PowerJudge>(all);
 }
 

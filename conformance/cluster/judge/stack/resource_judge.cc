@@ -38,7 +38,7 @@ struct FencingFailures {
 
 class ResourceJudge : public EventJudge {
  public:
-  explicit ResourceJudge(JudgeContext& all) : EventJudge(all) {
+  explicit ResourceJudge(ClusterJudgeState& all) : EventJudge(all) {
     for (const PlannedResource& resource : plan_.resources) {
       if (HasAssumedScores(resource)) verdicts_.Note({{0}, ev::Assumed{resource.id}});
       if (resource.reached_from < 0) continue;
@@ -440,7 +440,7 @@ class ResourceJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeResourceJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeResourceJudge(ClusterJudgeState& all) {
   return std::make_unique<ResourceJudge>(all);
 }
 

@@ -64,7 +64,7 @@ class RealTimeJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeRealTimeJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeRealTimeJudge(ClusterJudgeState& all) {
   return std::make_unique<RealTimeJudge>(all);
 }
 

@@ -41,7 +41,7 @@ struct Notice {
 
 class TimeJudge : public EventJudge {
  public:
-  explicit TimeJudge(JudgeContext& all) : EventJudge(all) {
+  explicit TimeJudge(ClusterJudgeState& all) : EventJudge(all) {
     FollowSettings(0);
     if (plan_.qnetd >= 0) OnEffect(0, {CommandEffect::kRegistersDevice});
     FollowConditions();
@@ -387,7 +387,7 @@ class TimeJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeTimeJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeTimeJudge(ClusterJudgeState& all) {
   return std::make_unique<TimeJudge>(all);
 }
 

@@ -12,7 +12,7 @@ namespace {
 // Gives the events to the model, for as long as it knows what each daemon has read.
 class VotesJudge : public EventJudge {
  public:
-  explicit VotesJudge(JudgeContext& all) : EventJudge(all) {
+  explicit VotesJudge(ClusterJudgeState& all) : EventJudge(all) {
     voting_ = VotingOf(0);
     if (voting_) model_.emplace(*voting_, case_.rules.timing.detect);
     if (!voting_) verdicts_.Suspend(0, kClause, kUncovered);
@@ -162,7 +162,7 @@ class VotesJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeVotesJudge(JudgeContext& all) {
+std::unique_ptr<EventJudge> MakeVotesJudge(ClusterJudgeState& all) {
   return std::make_unique<VotesJudge>(all);
 }
 
