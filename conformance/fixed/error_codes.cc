@@ -49,7 +49,7 @@ bool IsPossible(const Fault& fault) {
 }
 
 struct ErrorTable {
-  std::vector<ErrorPair> pairs;
+  std::vector<FunctionErrorCode> pairs;
   std::vector<std::string> idle;
 
   ErrorTable() {
@@ -67,8 +67,9 @@ struct ErrorTable {
     std::string_view way = stem;
     const std::string_view function = TakeTo(way, ".");
     const std::string_view code = TakeTo(way, ".");
-    const auto pair = std::ranges::find_if(
-        pairs, [&](const ErrorPair& p) { return p.function == function && p.code == code; });
+    const auto pair = std::ranges::find_if(pairs, [&](const FunctionErrorCode& p) {
+      return p.function == function && p.code == code;
+    });
     if (pair == pairs.end()) return idle.push_back(file.path);
     const bool possible = std::ranges::all_of(plan.faults, &IsPossible);
     pair->witnesses.push_back({file.path, std::string(way), std::string(FirstComment(file.text)),
@@ -77,7 +78,7 @@ struct ErrorTable {
 
   void Add(const Reason& reason) {
     bool needed = false;
-    for (ErrorPair& pair : pairs) {
+    for (FunctionErrorCode& pair : pairs) {
       if (!pair.witnesses.empty() || !pair.reason.empty()) continue;
       if (!reason.glob.Matches(pair.clause->id)) continue;
       pair.reason = reason.text;
@@ -93,7 +94,7 @@ bool ErrorWitness::IsOf(Transport transport) const {
   return way != TransportName(transport == Transport::kShm ? Transport::kSocket : Transport::kShm);
 }
 
-const std::vector<ErrorPair>& ErrorPairs() {
+const std::vector<FunctionErrorCode>& ErrorPairs() {
   static const ErrorTable table;
   return table.pairs;
 }

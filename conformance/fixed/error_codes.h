@@ -1,7 +1,7 @@
 // The table of error codes. For every function and every code on its page, it has the plans that
 // make an unmodified libcmap return the code, or the reason why no plan can.
 //
-//   for (const ErrorPair& pair : ErrorPairs()) ...   // cmap_set, CS_ERR_TRY_AGAIN, two plans
+//   for (const FunctionErrorCode& pair : ErrorPairs()) ...   // cmap_set, CS_ERR_TRY_AGAIN, two plans
 //
 // The plans are the files of fixtures/plans/errors, which are compiled in. Their names are like
 // "cmap_set.CS_ERR_TRY_AGAIN.yaml". If there are several ways to a code, the name has the way too:
@@ -32,7 +32,7 @@ struct ErrorWitness {
 };
 
 // A function and an error code of its manual page, with the plans that make it return the code.
-struct ErrorPair {
+struct FunctionErrorCode {
   const Clause* clause = nullptr;
   std::string function;  // "cmap_set"
   std::string code;      // "CS_ERR_TRY_AGAIN"
@@ -41,7 +41,7 @@ struct ErrorPair {
 };
 
 // Returns all pairs of a function and a code, in the order of the clause register.
-[[nodiscard]] const std::vector<ErrorPair>& ErrorPairs();
+[[nodiscard]] const std::vector<FunctionErrorCode>& ErrorPairs();
 
 // Tells whether the clause is like "cmap_set.errors.CS_ERR_TRY_AGAIN".
 [[nodiscard]] bool IsErrorClause(const Clause* clause);

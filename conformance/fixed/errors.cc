@@ -20,7 +20,7 @@ namespace {
 
 constexpr char kNoPlan[] = "nobody has said yet how it comes about, or why it cannot";
 
-FixedCase ErrorCase(const ErrorPair& pair, const ErrorWitness& witness = {}) {
+FixedCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
   const std::string way = witness.way.empty() ? "" : "/" + witness.way;
   return {.clause = pair.clause->id,
           .property = "errors/" + pair.function + "/" + pair.code + way,
@@ -28,7 +28,7 @@ FixedCase ErrorCase(const ErrorPair& pair, const ErrorWitness& witness = {}) {
 }
 
 // Returns why the judged call shows nothing about the code. Empty: it shows something.
-std::string ShowsNothing(const ErrorPair& pair, const Plan& plan, const History& history,
+std::string ShowsNothing(const FunctionErrorCode& pair, const Plan& plan, const History& history,
                          const Operation& call) {
   if (call.step->raw_handle && call.result == "CS_ERR_BAD_HANDLE" && call.result != pair.code) {
     return "the library gave out no handle such as the plan names";
@@ -74,13 +74,14 @@ std::string CannotInject(const Plan& plan, const TargetInfo& info) {
   if (info.is_driver && !plan.faults.empty()) {
     return "faults can be injected into a driver's C library calls only with the simulated service";
   }
-  if (std::string beyond = WhyBeyond(plan, info.not_offered()); !beyond.empty()) return beyond;
+  if (std::string beyond = WhyServiceCannotRun(plan, info.not_offered()); !beyond.empty())
+    return beyond;
   const auto possible = CheckLiveFaults(plan, info.real_time);
   return possible ? std::string() : possible.error();
 }
 
 struct WitnessRun {
-  const ErrorPair* pair;
+  const FunctionErrorCode* pair;
   const ErrorWitness* witness;
   size_t place;  // the index in the cases
 };
@@ -120,7 +121,7 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
 
 }  // namespace
 
-FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
+FixedCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& witness,
                             std::string_view trace) {
   const FixedCase one = ErrorCase(pair, witness);
   const auto events = ParseTrace(trace);
@@ -162,7 +163,7 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
   std::vector<FixedCase> cases;
   std::vector<WitnessRun> runs;
   const Glob glob = Glob::Checked(options.clause_glob);
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!glob.Matches(pair.clause->id)) continue;
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {

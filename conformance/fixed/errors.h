@@ -26,8 +26,8 @@ inline namespace fixed {
                                                             const FixedCaseOptions& options);
 
 // Judges whether the trace of the witness's plan shows the pair's function returning its code.
-[[nodiscard]] FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
-                                          std::string_view trace);
+[[nodiscard]] FixedCase JudgeErrorWitness(const FunctionErrorCode& pair,
+                                          const ErrorWitness& witness, std::string_view trace);
 
 }  // namespace fixed
 }  // namespace cmapsim

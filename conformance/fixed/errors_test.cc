@@ -27,7 +27,7 @@ namespace {
 
 TEST(ErrorCodes, EachHasAPlanOrAReason) {
   EXPECT_EQ(ErrorPairs().size(), 146U) << "17 functions by 8 codes, and 10 more";
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     EXPECT_TRUE(!pair.witnesses.empty() || !pair.reason.empty())
         << pair.clause->id << ": write a plan fixtures/plans/errors/" << pair.function << "."
         << pair.code << ".yaml, or a reason into conformance/fixed/error_codes.yaml";
@@ -42,7 +42,7 @@ TEST(ErrorCodes, EachPlanAndEachReasonIsUsed) {
 }
 
 TEST(ErrorCodes, HaveAPlanForBothTransportsOrNone) {
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
       const bool shown = std::any_of(pair.witnesses.begin(), pair.witnesses.end(),
                                      [&](const ErrorWitness& w) { return w.IsOf(transport); });
@@ -53,7 +53,7 @@ TEST(ErrorCodes, HaveAPlanForBothTransportsOrNone) {
 
 // One plan over one transport.
 struct Run {
-  const ErrorPair* pair;
+  const FunctionErrorCode* pair;
   const ErrorWitness* witness;
   Transport transport;
 };
@@ -62,7 +62,7 @@ void PrintTo(const Run& run, std::ostream* out) { *out << run.witness->path; }
 
 std::vector<Run> Runs() {
   std::vector<Run> runs;
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const ErrorWitness& witness : pair.witnesses) {
       for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
         if (witness.IsOf(transport)) runs.push_back({&pair, &witness, transport});
@@ -122,12 +122,12 @@ steps:
 )";
 
 FixedCase CaseOfTrace(const std::string& trace) {
-  static const auto* const pair =
-      new ErrorPair{.clause = ClauseRegister::Get().Find("cmap_set.errors.CS_ERR_INTERRUPT"),
-                    .function = "cmap_set",
-                    .code = "CS_ERR_INTERRUPT",
-                    .witnesses = {},
-                    .reason = {}};
+  static const auto* const pair = new FunctionErrorCode{
+      .clause = ClauseRegister::Get().Find("cmap_set.errors.CS_ERR_INTERRUPT"),
+      .function = "cmap_set",
+      .code = "CS_ERR_INTERRUPT",
+      .witnesses = {},
+      .reason = {}};
   ErrorWitness witness;
   witness.means = "A signal.";
   witness.plan = PlanOf(kPlan);

@@ -35,7 +35,7 @@ std::string_view FindRecording(const std::string& stem, Transport transport) {
 bool CanRunLive(std::string_view stem, const Plan& plan, const TargetInfo& info) {
   constexpr std::string_view kLive[] = {"read-only-keys", "trackers", "tree"};
   return std::find(std::begin(kLive), std::end(kLive), stem) != std::end(kLive) &&
-         WhyBeyond(plan, info.not_offered()).empty();
+         WhyServiceCannotRun(plan, info.not_offered()).empty();
 }
 
 // "lines 401-500: 5f1c09a2b7d3e486", for each hundred.

@@ -74,7 +74,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
 [[nodiscard]] inline Step ByShortcut(Step step) {
   const bool has = step.value && step.value->type >= ValueType::kInt8 &&
                    step.value->type <= ValueType::kString &&
-                   FitsShortcut(step.value->type, *step.value);
+                   FitsTypedSetter(step.value->type, *step.value);
   if (step.op == Op::kSet && step.by == Actor::kClient && has) {
     step.op = TypedOp(Page::kSet, step.value->type);
   }

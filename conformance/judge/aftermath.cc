@@ -364,8 +364,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
   observations = std::move(kept);
 }
 
-void LeaveHandlersOpen(const History& history, const Expectations& known,
-                       std::vector<Observation>& observations) {
+void MarkUnknownAfterHandlerCall(const History& history, const Expectations& known,
+                                 std::vector<Observation>& observations) {
   const auto first = std::ranges::find_if(history.operations, [](const Operation& call) {
     return call.interrupts && IsLibraryCall(call.step->op);
   });

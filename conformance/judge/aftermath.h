@@ -40,8 +40,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
 
 // Turns departures into kUnknown from the first call of libcmap in a signal handler on, because no
 // manual page allows such a call. Departures that `known` lists stay.
-void LeaveHandlersOpen(const History& history, const Expectations& known,
-                       std::vector<Observation>& observations);
+void MarkUnknownAfterHandlerCall(const History& history, const Expectations& known,
+                                 std::vector<Observation>& observations);
 
 // Notes in each observation which kinds of faults its call had, and for a dispatch where it counts
 // in the report's table of cmap_dispatch. Sets `injected`, `mode`, `rows` and `is_forged`.

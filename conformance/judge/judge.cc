@@ -186,7 +186,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     std::vector<Observation> seen = JudgeOnce(state, history, trace);
     JudgeChangedArguments(history, seen);
     AttributeToFailedCalls(history, known, seen);
-    LeaveHandlersOpen(history, known, seen);
+    MarkUnknownAfterHandlerCall(history, known, seen);
     MarkDispatchRows(history, seen);
     const bool has_more = assumed.Next();
     if (!has_more && !least) return seen;

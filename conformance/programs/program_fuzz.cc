@@ -69,7 +69,7 @@ struct Ground {
   const Baseline baseline;
   RunJudge judge;
   const TrialGenerator generator;
-  FurtherTrials further{baseline};
+  LateChangeTrials further{baseline};
 };
 
 struct Result {

@@ -106,7 +106,7 @@ class ProgramSubject : public SweepSubject {
     return progress_(state_);
   }
 
-  ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) override {
+  ErrorOr<TrialResult> Try(const Trial& trial, const RunPosition& turn) override {
     ProgramRunner& runner = *runners_[turn.job];
     Plan plan = PlanOf(baseline_, trial);
     const size_t faults = plan.faults.size();
@@ -290,7 +290,7 @@ class ProgramSubject : public SweepSubject {
   int64_t points_of_whole_ = 0;
   std::vector<size_t> ranks_;  // the rank of each single trial among those of all shards
   RunJudge judge_{baseline_};
-  FurtherTrials further_{baseline_};
+  LateChangeTrials further_{baseline_};
   std::mutex mutex_;  // guards all below
   CauseTable of_singles_;
   CauseTable of_pairs_;

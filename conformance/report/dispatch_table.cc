@@ -23,14 +23,14 @@ constexpr std::string_view kInterruptCode = "CS_ERR_INTERRUPT";
 // The targets with the simulated service, or those with a real one.
 struct ServiceCells {
   std::string name;
-  std::array<std::array<DispatchCellMet, kModeCount>, kDispatchRowCount> cells = {};
+  std::array<std::array<DispatchCellSummary, kModeCount>, kDispatchRowCount> cells = {};
 };
 
 std::vector<ServiceCells> CellsByService(std::span<const TargetReport> reports) {
   InOrder<std::string, ServiceCells> services;
   for (const TargetReport& report : reports) {
     for (size_t mode = 0; mode < std::min(report.dispatch_modes.size(), kModeCount); ++mode) {
-      for (DispatchCellMet cell : report.dispatch_modes[mode].cells) {
+      for (DispatchCellSummary cell : report.dispatch_modes[mode].cells) {
         cell.verdict = VerdictFor(report, cell);
         const std::string& service = report.target.service;
         ServiceCells& sum = services[service == "sim"      ? "simulated"
@@ -47,7 +47,7 @@ std::vector<ServiceCells> CellsByService(std::span<const TargetReport> reports) 
   return all;
 }
 
-bool IsOnlyForged(const DispatchCellMet& cell) {
+bool IsOnlyForged(const DispatchCellSummary& cell) {
   return cell.cases > 0 && cell.forged == cell.cases;
 }
 
@@ -59,7 +59,7 @@ bool IsImpossible(std::span<const ServiceCells> services, size_t row, size_t mod
          });
 }
 
-std::string CellWord(const DispatchCellMet& cell) {
+std::string CellWord(const DispatchCellSummary& cell) {
   if (cell.verdict == Verdict::kNotReached) return "not seen";
   const std::string word(cell.verdict == Verdict::kExpectedFail ? "known"
                                                                 : VerdictName(cell.verdict));
@@ -71,7 +71,8 @@ std::vector<size_t> ShownRows(std::span<const ServiceCells> services, bool fails
   std::vector<size_t> rows;
   for (size_t row = 0; row < kDispatchRowCount; ++row) {
     const bool has_failure = std::ranges::any_of(services, [row](const ServiceCells& service) {
-      return std::ranges::count(service.cells[row], Verdict::kFail, &DispatchCellMet::verdict) > 0;
+      return std::ranges::count(service.cells[row], Verdict::kFail, &DispatchCellSummary::verdict) >
+             0;
     });
     if (!fails || row < kDispatchSituations.size() || has_failure) rows.push_back(row);
   }
@@ -104,7 +105,7 @@ std::string Grid(std::span<const ServiceCells> services, std::span<const size_t>
         continue;
       }
       for (const ServiceCells& service : services) {
-        const DispatchCellMet& cell = service.cells[row][mode];
+        const DispatchCellSummary& cell = service.cells[row][mode];
         std::string word = CellWord(cell);
         if (counted && cell.cases > 0) word += fmt::format(" {}", cell.cases);
         if (counted && cell.unknown > 0) word += fmt::format(" ({}?)", cell.unknown);
@@ -152,7 +153,7 @@ std::string Legend(std::span<const ServiceCells> services, std::span<const size_
   }
   if (rows.size() < kDispatchRowCount) AddListed(words, "only codes that fail are shown", "; ");
   if (!words.empty()) words += "\n";
-  const auto has_cases = [](const DispatchCellMet& cell) { return cell.cases > 0; };
+  const auto has_cases = [](const DispatchCellSummary& cell) { return cell.cases > 0; };
   const bool by_signal =
       any(kInterruptCode, [](const auto& cell) { return cell.cases > cell.forged; });
   if (rows.size() == kDispatchRowCount && any("signal", has_cases) && !by_signal) {
@@ -206,7 +207,7 @@ std::string FormatDispatchCounts(std::span<const TargetReport> reports,
 
 std::string FormatDispatchCauses(std::span<const TargetReport> reports) {
   std::string out;
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     const std::string code = pair.code.substr(kCodePrefix.size());
     // The usual injection comes first. A code that it does not give gets a second injection.

@@ -53,7 +53,7 @@ std::string Exercised(const Clause& clause, const std::vector<Property>& propert
 }
 
 // Names the plans that make a function return a code, or says why there is none.
-std::string Witnessed(const ErrorPair& pair) {
+std::string Witnessed(const FunctionErrorCode& pair) {
   if (pair.witnesses.empty())
     return "\nno plan can make the function return it:\n" + Wrapped(pair.reason);
   std::string out = "\nplans that show it:\n";
@@ -95,7 +95,7 @@ std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowled
 // Says what tests the clause.
 std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   std::string out = JudgedOtherwise(clause, knowledge) + Exercised(clause, knowledge.properties);
-  const auto pair = std::ranges::find(knowledge.pairs, &clause, &ErrorPair::clause);
+  const auto pair = std::ranges::find(knowledge.pairs, &clause, &FunctionErrorCode::clause);
   if (pair != knowledge.pairs.end()) out += Witnessed(*pair);
   if (clause.id.starts_with(kDispatchErrorClauses)) {
     out += ByDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));

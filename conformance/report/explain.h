@@ -23,7 +23,7 @@ inline namespace report {
 struct ClauseKnowledge {
   const std::vector<Property>& properties;
   const Expectations& expectations;
-  const std::vector<ErrorPair>& pairs;
+  const std::vector<FunctionErrorCode>& pairs;
 };
 
 // Returns the explanation of a clause. For an unknown id, the error names similar ids.

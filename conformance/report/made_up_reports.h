@@ -36,7 +36,8 @@ inline Result Of(std::string clause, std::string property, Verdict documented, V
 }
 
 // Makes the report of a simulated target with these results.
-inline TargetReport Report(std::vector<Result> results, std::vector<SituationMet> situations = {}) {
+inline TargetReport Report(std::vector<Result> results,
+                           std::vector<SituationSummary> situations = {}) {
   TargetReport report;
   report.target.name = "libcmap, simulated, shm";
   report.target.library = "/lib/libcmap.so.4";

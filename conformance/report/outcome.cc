@@ -223,7 +223,7 @@ SituationCoverage CoverageOf(const std::vector<TargetReport>& reports) {
   bool sockets = false;
   for (const TargetReport& report : reports) {
     sockets = sockets || report.target.transport == Transport::kSocket;
-    for (const SituationMet& one : report.situations) {
+    for (const SituationSummary& one : report.situations) {
       met.insert(one.situation.substr(0, one.situation.find('(')));
     }
   }

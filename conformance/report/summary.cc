@@ -184,7 +184,7 @@ class Summary {
   void WriteMended() {
     std::vector<std::string> mended;
     for (const TargetReport& report : reports_) {
-      for (const SituationMet& met : report.situations) {
+      for (const SituationSummary& met : report.situations) {
         if (!met.mended) continue;
         AddIfNew(fmt::format("fixed in this build: known departure {} [{}] no longer shows",
                              met.clause, met.situation),

@@ -220,14 +220,15 @@ class Table {
   void WriteSituations() {
     if (!options_.verbose) return;
     constexpr std::string_view kTitle = "situations, by clause";
-    const auto name = [](const SituationMet& met) {
+    const auto name = [](const SituationSummary& met) {
       return met.clause + " [" + met.situation + "]";
     };
     size_t width = kTitle.size();
-    for (const SituationMet& met : report_.situations) width = std::max(width, name(met).size());
+    for (const SituationSummary& met : report_.situations)
+      width = std::max(width, name(met).size());
     width = std::max(kTitle.size(), std::min(width, ColumnsBeside(21)));
     out_ += fmt::format("\n  {:<{}}  {:>8}  {:>7}\n", kTitle, width, "cases", "failing");
-    for (const SituationMet& met : report_.situations) {
+    for (const SituationSummary& met : report_.situations) {
       out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", NameIn(width, name(met)), width, met.cases,
                           met.failing, met.mended ? "  known departure no longer shows" : "");
     }

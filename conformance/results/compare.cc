@@ -64,17 +64,17 @@ class Pair {
                            " file has no situations; compared by clause");
       return CompareClauses();
     }
-    for (const SituationMet& met : before_.situations) old_[{met.clause, met.situation}] = &met;
-    for (const SituationMet& met : after_.situations) new_[{met.clause, met.situation}] = &met;
-    for (const SituationMet& met : after_.situations) CompareMet(met);
+    for (const SituationSummary& met : before_.situations) old_[{met.clause, met.situation}] = &met;
+    for (const SituationSummary& met : after_.situations) new_[{met.clause, met.situation}] = &met;
+    for (const SituationSummary& met : after_.situations) CompareMet(met);
     if (!whole_) return;
-    for (const SituationMet& met : before_.situations) CompareUnmet(met);
+    for (const SituationSummary& met : before_.situations) CompareUnmet(met);
   }
 
  private:
-  using Index = std::map<std::pair<std::string_view, std::string_view>, const SituationMet*>;
+  using Index = std::map<std::pair<std::string_view, std::string_view>, const SituationSummary*>;
 
-  static const SituationMet* Find(const Index& index, const SituationMet& met) {
+  static const SituationSummary* Find(const Index& index, const SituationSummary& met) {
     const auto at = index.find({met.clause, met.situation});
     return at == index.end() ? nullptr : at->second;
   }
@@ -87,12 +87,12 @@ class Pair {
   }
 
   [[nodiscard]] static bool FailsIn(const RecordedTarget& target, std::string_view clause) {
-    return std::ranges::any_of(target.situations, [&](const SituationMet& met) {
+    return std::ranges::any_of(target.situations, [&](const SituationSummary& met) {
       return met.clause == clause && IsBad(target, met);
     });
   }
 
-  static std::string Words(const RecordedTarget& target, const SituationMet* met) {
+  static std::string Words(const RecordedTarget& target, const SituationSummary* met) {
     if (met == nullptr) return "not met";
     if (!IsBad(target, *met))
       return fmt::format("{} in {}", VerdictName(met->verdict), Cases(met->cases));
@@ -111,20 +111,21 @@ class Pair {
     out_.changes.push_back(std::move(change));
   }
 
-  void AddVerdicts(Kind kind, const SituationMet& met) {
+  void AddVerdicts(Kind kind, const SituationSummary& met) {
     Add(kind, met.clause, met.situation, Words(before_, Find(old_, met)),
         Words(after_, Find(new_, met)));
   }
 
   // Tells whether a failure counts that one check shows (`seen`) and the other does not (`unseen`;
   // null if it did not meet the situation). `other_fails`: the other check has some failure.
-  [[nodiscard]] bool Counts(bool other_fails, const SituationMet& seen,
-                            const SituationMet* unseen) const {
+  [[nodiscard]] bool Counts(bool other_fails, const SituationSummary& seen,
+                            const SituationSummary* unseen) const {
     if (same_cases_ || !other_fails) return true;
     return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
   }
 
-  [[nodiscard]] bool WouldHaveShown(const SituationMet& before, const SituationMet& now) const {
+  [[nodiscard]] bool WouldHaveShown(const SituationSummary& before,
+                                    const SituationSummary& now) const {
     const ShardIdentity& shard = after_.identity.shard;
     const bool has_old_cases = shard.search == before_.identity.shard.search && shard.count == 1 &&
                                shard.unfinished.empty();
@@ -132,8 +133,8 @@ class Pair {
            IsMissed(now.failing, now.cases, before.cases);
   }
 
-  void CompareMet(const SituationMet& now) {
-    const SituationMet* before = Find(old_, now);
+  void CompareMet(const SituationSummary& now) {
+    const SituationSummary* before = Find(old_, now);
     const bool fails = IsBad(after_, now);
     const bool failed = before != nullptr && IsBad(before_, *before);
     if (fails && !failed) {
@@ -154,17 +155,17 @@ class Pair {
     if (whole_) CompareOutcomes(*before, now);
   }
 
-  void CompareDepartures(const SituationMet& before, const SituationMet& now) {
+  void CompareDepartures(const SituationSummary& before, const SituationSummary& now) {
     const Verdict known = Verdict::kExpectedFail;
     if (before.verdict == known && now.mended) AddVerdicts(Kind::kDepartureGone, now);
     if (now.verdict == known && before.mended) AddVerdicts(Kind::kNewDeparture, now);
   }
 
-  void CompareOutcomes(const SituationMet& before, const SituationMet& now) {
+  void CompareOutcomes(const SituationSummary& before, const SituationSummary& now) {
     if (before.verdict != now.verdict) return;
-    const auto missing = [this](const SituationMet& from, const SituationMet& in) {
+    const auto missing = [this](const SituationSummary& from, const SituationSummary& in) {
       std::string words;
-      if (in.outcomes.size() >= SituationMet::kOutcomes) return words;
+      if (in.outcomes.size() >= SituationSummary::kOutcomes) return words;
       const std::map<std::string, int64_t> others = in.CasesByOutcome();
       for (const auto& [outcome, cases] : from.CasesByOutcome()) {
         if (others.contains(outcome)) continue;
@@ -180,7 +181,7 @@ class Pair {
         gone.empty() ? "never so" : std::move(gone), come.empty() ? "never so" : std::move(come));
   }
 
-  void CompareUnmet(const SituationMet& before) {
+  void CompareUnmet(const SituationSummary& before) {
     if (Find(new_, before) != nullptr || Find(clauses_, before.clause) == nullptr) return;
     const bool failed = IsBad(before_, before);
     if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByChance, before);

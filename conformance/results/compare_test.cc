@@ -12,18 +12,18 @@ using namespace report::made_up;
 
 using Kind = Change::Kind;
 
-RecordedTarget Target(const std::vector<SituationMet>& situations, uint64_t seed = 1) {
+RecordedTarget Target(const std::vector<SituationSummary>& situations, uint64_t seed = 1) {
   RecordedTarget target = {Report({}, situations)};
   target.seed = seed;
-  for (const SituationMet& met : situations) {
+  for (const SituationSummary& met : situations) {
     target.results.push_back(
         Of(met.clause, "p", met.verdict, met.compatible, "expected, got", "p.yaml"));
   }
   return target;
 }
 
-SituationMet Met(std::string clause, Verdict verdict, int64_t cases, int64_t failing = 0,
-                 NamedCounts outcomes = {}) {
+SituationSummary Met(std::string clause, Verdict verdict, int64_t cases, int64_t failing = 0,
+                     NamedCounts outcomes = {}) {
   const Verdict compatible = verdict == kKnown ? kPass : verdict;
   return {std::move(clause), "usual", verdict, compatible, cases, failing, std::move(outcomes)};
 }
@@ -105,7 +105,7 @@ TEST(Compare, CountsEveryDifferenceInTheSameCases) {
 }
 
 TEST(Compare, ShowsKnownDeparturesThatCameOrWent) {
-  SituationMet mended = Met("a", kPass, 100);
+  SituationSummary mended = Met("a", kPass, 100);
   mended.mended = true;
   const RecordedTarget known = Target({Met("a", kKnown, 100)});
   EXPECT_EQ(Changes(known, Target({mended}, 2)), List{Kind::kDepartureGone});
@@ -213,7 +213,7 @@ TEST(Compare, NamesEachFileThatDiffers) {
 }
 
 TEST(Compare, IgnoresCompatibilityThatIsNotClaimed) {
-  SituationMet met = Met("a", kPass, 100);
+  SituationSummary met = Met("a", kPass, 100);
   met.compatible = kFail;
   RecordedTarget after = Target({met}, 2);
   EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{Kind::kNewlyFailing});

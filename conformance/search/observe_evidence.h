@@ -30,7 +30,7 @@ inline std::vector<Observation> ObserveEvidence(const std::string& path, Target&
     return {};
   }
   std::vector<Observation> seen = Judge(plan, *trace, options);
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const ErrorWitness& witness : pair.witnesses) {
       if (witness.path != path) continue;
       const FixedCase shown = JudgeErrorWitness(pair, witness, *trace);

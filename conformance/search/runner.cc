@@ -116,7 +116,7 @@ class CheckRun {
     AddResults(fixed.cases, report.results);
     report.situations = SituationsMet(jobs_, fixed.cases, observation_judge_, info_);
     std::erase_if(report.situations,
-                  [this](const SituationMet& met) { return !asked_.Fits(met.clause); });
+                  [this](const SituationSummary& met) { return !asked_.Fits(met.clause); });
     std::vector<const Result*> failing;
     for (Result& result : report.results) {
       if (!IsBad(report, result)) continue;
@@ -153,9 +153,9 @@ class CheckRun {
       if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;
     }
     // The property is skipped only if each of several cases needs something that the target lacks.
-    std::string why = WhyBeyond(generate(0, kLooks), info_.not_offered());
+    std::string why = WhyServiceCannotRun(generate(0, kLooks), info_.not_offered());
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
-      why = WhyBeyond(generate(i, kLooks), info_.not_offered());
+      why = WhyServiceCannotRun(generate(i, kLooks), info_.not_offered());
     }
     return why;
   }

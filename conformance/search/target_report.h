@@ -59,7 +59,7 @@ struct Result {
 
 // What all properties saw of one situation of one clause. Situations are the coverage of a check: a
 // clause with two situations that passes in one of them is only half tested.
-struct SituationMet {
+struct SituationSummary {
   // The maximum number of different outcomes that are kept. Later ones are dropped.
   static constexpr size_t kOutcomes = 8;
 
@@ -104,7 +104,7 @@ struct Lacking {
 };
 
 // The verdicts and counts of one dispatch mode for one kind of fault or one error code.
-struct DispatchCellMet {
+struct DispatchCellSummary {
   std::string row;                         // "signal", "CS_ERR_ACCESS"
   Verdict verdict = Verdict::kNotReached;  // documented
   Verdict compatible = Verdict::kNotReached;
@@ -112,7 +112,7 @@ struct DispatchCellMet {
   int64_t forged = 0;   // of these: the code came for an errno that no kernel gives there
   int64_t unknown = 0;  // cases whose outcome the pages leave open
 
-  void Add(const DispatchCellMet& other) {
+  void Add(const DispatchCellSummary& other) {
     verdict = Worse(verdict, other.verdict);
     compatible = Worse(compatible, other.compatible);
     cases += other.cases;
@@ -122,13 +122,13 @@ struct DispatchCellMet {
 };
 
 // What the dispatches of one mode returned (conformance/spec/dispatch_errors.h).
-struct DispatchModeMet {
+struct DispatchModeSummary {
   std::string mode;            // "ONE"
   NamedCounts generated = {};  // cases, for each listed error code that was returned
   NamedCounts fixed = {};      // the same for the errno matrix and the plans of error codes
   int64_t errnos = 0;          // cells of the errno matrix that were compared with corosync's
   int64_t errnos_differing = 0;
-  std::vector<DispatchCellMet> cells = {};  // those that a case has reached
+  std::vector<DispatchCellSummary> cells = {};  // those that a case has reached
 };
 
 struct TargetReport {
@@ -144,15 +144,15 @@ struct TargetReport {
   // shorter ones than usual. Otherwise 0.
   int64_t longest_wait_ms = 0;
   int64_t longest_reply_ms = 0;
-  std::vector<Result> results;           // by clause in the register's order, then by property
-  std::vector<SituationMet> situations;  // those that were met, by clause
-  std::vector<CheckCause> causes;        // of the failures; the likeliest first
-  std::vector<Lacking> lacking;          // clauses that need more evidence; only in the first shard
-  bool evidence_owed = true;             // false: fewer cases were asked for than are usual
-  std::vector<std::string> tables;       // of fixed cases, for people
-  std::vector<PlanTrace> traces;         // of the project's plans; simulated targets only
+  std::vector<Result> results;               // by clause in the register's order, then by property
+  std::vector<SituationSummary> situations;  // those that were met, by clause
+  std::vector<CheckCause> causes;            // of the failures; the likeliest first
+  std::vector<Lacking> lacking;     // clauses that need more evidence; only in the first shard
+  bool evidence_owed = true;        // false: fewer cases were asked for than are usual
+  std::vector<std::string> tables;  // of fixed cases, for people
+  std::vector<PlanTrace> traces;    // of the project's plans; simulated targets only
   // For each of the four modes. Empty: the check did not ask for errors of cmap_dispatch.
-  std::vector<DispatchModeMet> dispatch_modes;
+  std::vector<DispatchModeSummary> dispatch_modes;
   // What a caller of cmap_dispatch gets by each known departure that a case has shown.
   std::vector<std::string> dispatch_departures;
   // Why the check is not complete: what was missing or in the way. Empty: it is.
@@ -163,13 +163,14 @@ struct TargetReport {
   std::chrono::milliseconds shrink_time{0};
 };
 
-// In these functions `judged` is a Result or a SituationMet.
+// In these functions `judged` is a Result or a SituationSummary.
 
-// Returns the worse of the two verdicts. Here and below, `judged` is a Result or a SituationMet.
+// Returns the worse of the two verdicts. Here and below, `judged` is a Result or a
+// SituationSummary.
 [[nodiscard]] Verdict WorstOf(const auto& judged) {
   return Worse(judged.verdict, judged.compatible);
 }
-// Tells whether both verdicts of a Result or a SituationMet are passes.
+// Tells whether both verdicts of a Result or a SituationSummary are passes.
 [[nodiscard]] bool Passes(const auto& judged) {
   return judged.verdict == Verdict::kPass && judged.compatible == Verdict::kPass;
 }
@@ -177,7 +178,7 @@ struct TargetReport {
 [[nodiscard]] Verdict VerdictFor(const TargetReport& report, const auto& judged) {
   return report.claims_compatibility ? WorstOf(judged) : judged.verdict;
 }
-// Tells whether this Result or SituationMet alone means that the target does not conform.
+// Tells whether this Result or SituationSummary alone means that the target does not conform.
 [[nodiscard]] bool IsBad(const TargetReport& report, const auto& judged) {
   return IsFinding(VerdictFor(report, judged));
 }

@@ -161,10 +161,10 @@ TEST(ClausesTest, AreJudgedAsClausesThatPropertiesExercise) {
 // Returns the ways in which a clause gets its verdict. Each clause must have exactly one.
 std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string>& exercised) {
   std::vector<std::string> ways;
-  const std::vector<ErrorPair>& pairs = ErrorPairs();
-  const bool has_code = std::any_of(pairs.begin(), pairs.end(), [&clause](const ErrorPair& pair) {
-    return pair.clause->id == clause.id;
-  });
+  const std::vector<FunctionErrorCode>& pairs = ErrorPairs();
+  const bool has_code = std::any_of(
+      pairs.begin(), pairs.end(),
+      [&clause](const FunctionErrorCode& pair) { return pair.clause->id == clause.id; });
   const bool fixed = clause.id == kDispatchErrnoClause || clause.id == kRecordedRunsClause ||
                      clause.id.starts_with("undocumented.abi.");  // conformance/fixed/abi.h
   if (exercised.contains(clause.id) || has_code || fixed) {

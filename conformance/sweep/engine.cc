@@ -70,7 +70,7 @@ void Sweeper::InjectPairs() {
       const auto first = firsts_.find(order);
       if (first == firsts_.end()) continue;
       std::vector<Trial> taken;
-      SweepTurn turn = {job, order << kSecondBits, true};
+      RunPosition turn = {job, order << kSecondBits, true};
       for (Trial& second : SecondsOf(first->second)) {
         Trial both = singles_[order];
         both.faults.insert(both.faults.end(), second.faults.begin(), second.faults.end());
@@ -95,7 +95,7 @@ std::vector<std::vector<size_t>> Sweeper::GroupsOf(std::span<const Trial> trials
   return groups;
 }
 
-bool Sweeper::Inject(const Trial& trial, const SweepTurn& turn, int64_t& hangs) {
+bool Sweeper::Inject(const Trial& trial, const RunPosition& turn, int64_t& hangs) {
   SweepCounts& counts = turn.is_pair ? swept_.pairs : swept_.singles;
   std::unique_lock lock(mutex_);
   if (!swept_.ended()) counts.stopped = !subject_.GoesOn(swept_);

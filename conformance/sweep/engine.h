@@ -82,7 +82,7 @@ struct TrialResult {
 };
 
 // The place of a run in a sweep: which parallel job makes it, and its number.
-struct SweepTurn {
+struct RunPosition {
   size_t job = 0;
   size_t order = 0;  // among single trials or among pairs, whatever the number of jobs
   bool is_pair = false;
@@ -95,7 +95,7 @@ class SweepSubject {
   // Describes a trial without its point: "host.poll.errno EINTR".
   [[nodiscard]] virtual std::string TextOf(const Trial& trial) const = 0;
   // All jobs call it at the same time. An error ends the sweep.
-  [[nodiscard]] virtual ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) = 0;
+  [[nodiscard]] virtual ErrorOr<TrialResult> Try(const Trial& trial, const RunPosition& turn) = 0;
   // One job at a time asks this before each run. False: the sweep stops.
   [[nodiscard]] virtual bool GoesOn(const SweepResult& swept) = 0;
 };
@@ -124,7 +124,7 @@ class Sweeper {
   };
 
   // Returns whether the trial has taken its point.
-  bool Inject(const Trial& trial, const SweepTurn& turn, int64_t& hangs);
+  bool Inject(const Trial& trial, const RunPosition& turn, int64_t& hangs);
   std::vector<Trial> SecondsOf(First& first);
   void TellNotTaken(SweepCounts& counts);
 

@@ -83,7 +83,7 @@ std::string WithoutErrors(const SweptFinding& found) {
   return group;
 }
 
-void MarkKnown(UnitReport& report, const KnownFindings& known) {
+void MarkKnown(LibrarySweepReport& report, const KnownFindings& known) {
   for (auto& [id, found] : report.found) {
     const KnownFinding* entry = FindKnown(id, found.plan.faults, known);
     if (entry == nullptr) continue;
@@ -92,7 +92,7 @@ void MarkKnown(UnitReport& report, const KnownFindings& known) {
   }
 }
 
-ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
+ErrorOr<void> WriteFindings(LibrarySweepReport& report, const std::string& directory,
                             const TargetInfo& target) {
   FileNames names;
   for (auto& [id, found] : report.found) {
@@ -117,7 +117,7 @@ ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
   return {};
 }
 
-std::string FormatSweep(const UnitReport& report) {
+std::string FormatSweep(const LibrarySweepReport& report) {
   std::map<std::string, int64_t> known;  // runs, by entry
   std::map<std::string, std::vector<const SweptFinding*>> groups;
   for (const auto& [id, found] : report.found) {

@@ -19,10 +19,10 @@ inline namespace sweep {
 [[nodiscard]] std::string WithoutErrors(const SweptFinding& found);
 
 // Gives each finding that matches an entry of `known` the reason and the glob of that entry.
-void MarkKnown(UnitReport& report, const KnownFindings& known);
+void MarkKnown(LibrarySweepReport& report, const KnownFindings& known);
 
 // Writes the plan of each finding that is not known, and gives the finding its path.
-[[nodiscard]] ErrorOr<void> WriteFindings(UnitReport& report, const std::string& directory,
+[[nodiscard]] ErrorOr<void> WriteFindings(LibrarySweepReport& report, const std::string& directory,
                                           const TargetInfo& target);
 
 // "one at a time: 12 points, 12 of them taken; 80 faults, ...: complete"
@@ -30,7 +30,7 @@ void MarkKnown(UnitReport& report, const KnownFindings& known);
                                             bool is_sample = false);
 
 // Formats the whole report, except the last line with the outcome.
-[[nodiscard]] std::string FormatSweep(const UnitReport& report);
+[[nodiscard]] std::string FormatSweep(const LibrarySweepReport& report);
 
 }  // namespace sweep
 }  // namespace cmapsim

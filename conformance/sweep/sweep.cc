@@ -60,7 +60,7 @@ Plan WithHandler(Plan plan, Handler handler) {
 class PlanSubject : public SweepSubject {
  public:
   PlanSubject(const Scenario& scenario, Handler handler, Target& target,
-              const SweepOptions& options, UnitReport& report)
+              const SweepOptions& options, LibrarySweepReport& report)
       : scenario_(scenario),
         handler_(handler),
         suffix_(handler == Handler::kRestarts ? " SA_RESTART" : ""),
@@ -109,7 +109,7 @@ class PlanSubject : public SweepSubject {
     return options_.go_on(runs - std::exchange(known_runs_, runs));
   }
 
-  ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) override {
+  ErrorOr<TrialResult> Try(const Trial& trial, const RunPosition& turn) override {
     const auto run = baseline_.RunWith(trial.faults, target_);
     if (!run) return Error(run.error());
     const Fault& last = trial.faults.back();
@@ -190,7 +190,7 @@ class PlanSubject : public SweepSubject {
   const std::string suffix_;  // behind the text of each fault
   Target& target_;
   const SweepOptions& options_;
-  UnitReport& report_;
+  LibrarySweepReport& report_;
   Sweeper sweeper_;
   PlanBaseline baseline_;
   std::optional<RepeatedPoints> repeated_;  // of a long plan
@@ -200,7 +200,7 @@ class PlanSubject : public SweepSubject {
 
 }  // namespace
 
-void UnitReport::Add(UnitReport other) {
+void LibrarySweepReport::Add(LibrarySweepReport other) {
   singles.Add(other.singles);
   pairs.Add(other.pairs);
   for (const auto& [name, counts] : other.classes) {
@@ -215,9 +215,9 @@ void UnitReport::Add(UnitReport other) {
   }
 }
 
-ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
-                              const SweepOptions& options) {
-  UnitReport report;
+ErrorOr<LibrarySweepReport> SweepUnit(const Scenario& scenario, Target& target,
+                                      const SweepOptions& options) {
+  LibrarySweepReport report;
   PlanSubject plain(scenario, Handler::kNone, target, options, report);
   plain.SweepSingles();
   for (const Handler handler : {Handler::kPlain, Handler::kRestarts}) {
@@ -229,12 +229,13 @@ ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
   return report;
 }
 
-ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
-                             const std::vector<Transport>& transports, const OpenTarget& open,
-                             const SweepOptions& options, int jobs,
-                             const std::function<void(int64_t done, int64_t total)>& progress) {
+ErrorOr<LibrarySweepReport> SweepAll(
+    const std::vector<Scenario>& scenarios, const std::vector<Transport>& transports,
+    const OpenTarget& open, const SweepOptions& options, int jobs,
+    const std::function<void(int64_t done, int64_t total)>& progress) {
   std::vector<std::unique_ptr<Target>> targets(static_cast<size_t>(jobs));
-  const auto sweep = [&](std::unique_ptr<Target>& target, size_t unit) -> ErrorOr<UnitReport> {
+  const auto sweep = [&](std::unique_ptr<Target>& target,
+                         size_t unit) -> ErrorOr<LibrarySweepReport> {
     const Transport transport = transports[unit / scenarios.size()];
     if (target == nullptr || target->info().transport != transport) {
       auto opened = open(transport);
@@ -243,7 +244,7 @@ ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
     }
     return SweepUnit(scenarios[unit % scenarios.size()], *target, options);
   };
-  std::vector<ErrorOr<UnitReport>> reports(scenarios.size() * transports.size());
+  std::vector<ErrorOr<LibrarySweepReport>> reports(scenarios.size() * transports.size());
   std::atomic<bool> failed = false;
   std::mutex mutex;
   int64_t done = 0;
@@ -260,8 +261,8 @@ ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
     good += reports[unit] ? 1 : 0;
     progress(++done, options.shard.Count(0, std::ssize(reports)));
   });
-  UnitReport all;
-  for (ErrorOr<UnitReport>& report : reports) {
+  LibrarySweepReport all;
+  for (ErrorOr<LibrarySweepReport>& report : reports) {
     if (!report && all.problem.empty()) all.problem = report.error();
     if (report) all.Add(std::move(*report));
   }

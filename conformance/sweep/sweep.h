@@ -7,7 +7,7 @@
 // With two faults, only an effect that neither has alone is a finding. An effect that one of them
 // had alone, at any occurrence, belongs to that one. Pairs have no signals, delays or clock jumps.
 //
-//   UnitReport report = *SweepUnit({"a.yaml", plan}, *target, {.pairs = false});
+//   LibrarySweepReport report = *SweepUnit({"a.yaml", plan}, *target, {.pairs = false});
 //   report.singles.Complete()     // nothing was left out
 //   report.found                  // by signature (judge_plan.h)
 #pragma once
@@ -62,24 +62,24 @@ struct ClassCounts {  // of "poll", "service.reply.error", ...
 };
 
 // The counts and findings of a sweep of one *unit* (a plan over one transport), or a sum of units.
-struct UnitReport : SweepResult {
+struct LibrarySweepReport : SweepResult {
   std::map<std::string, ClassCounts> classes;  // of single faults
   std::map<std::string, SweptFinding> found;   // by id
 
-  void Add(UnitReport other);
+  void Add(LibrarySweepReport other);
 };
 
 // Sweeps one plan on one target, over the target's transport. The error says why the plan cannot be
 // swept. It must have no faults of its own, and no tasks that switch at random.
-[[nodiscard]] ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
-                                            const SweepOptions& options);
+[[nodiscard]] ErrorOr<LibrarySweepReport> SweepUnit(const Scenario& scenario, Target& target,
+                                                    const SweepOptions& options);
 
 using OpenTarget = std::function<ErrorOr<std::unique_ptr<Target>>(Transport transport)>;
 
 // Sweeps all scenarios over these transports, `jobs` at a time. The report does not depend on
 // `jobs`. If the machine fails, for example because a worker is killed, the report has the
 // scenarios until then. It is an error if there are none.
-[[nodiscard]] ErrorOr<UnitReport> SweepAll(
+[[nodiscard]] ErrorOr<LibrarySweepReport> SweepAll(
     const std::vector<Scenario>& scenarios, const std::vector<Transport>& transports,
     const OpenTarget& open, const SweepOptions& options, int jobs,
     const std::function<void(int64_t done, int64_t total)>& progress);

@@ -20,7 +20,7 @@ inline namespace sweep {
 namespace {
 
 // Takes every fault at every point, and expects no new finding.
-ErrorOr<UnitReport> SweepResult(const std::vector<Scenario>& scenarios) {
+ErrorOr<LibrarySweepReport> SweepResult(const std::vector<Scenario>& scenarios) {
   const OpenTarget open = [](Transport transport) -> ErrorOr<std::unique_ptr<Target>> {
     return std::unique_ptr<Target>(OpenForTest(transport));
   };

@@ -29,12 +29,14 @@ inline namespace calls {
 }
 
 // Whether `t` is null or its tv_nsec is in range. The C library checks no more of a deadline.
-[[nodiscard]] inline bool HasNanos(const struct timespec* t) {
+[[nodiscard]] inline bool HasValidNanos(const struct timespec* t) {
   return t == nullptr || (t->tv_nsec >= 0 && t->tv_nsec < kSecond);
 }
 
 // Whether Linux accepts this time: it is not negative, and its tv_nsec is in range.
-[[nodiscard]] inline bool IsTime(const struct timespec& t) { return t.tv_sec >= 0 && HasNanos(&t); }
+[[nodiscard]] inline bool IsTime(const struct timespec& t) {
+  return t.tv_sec >= 0 && HasValidNanos(&t);
+}
 // Whether Linux accepts this timeout. Null is valid, and means no timeout.
 [[nodiscard]] inline bool IsTimeout(const struct timespec* t) { return t == nullptr || IsTime(*t); }
 

@@ -27,7 +27,7 @@ inline void SleepReally(Nanos duration_ns) {
 
 // Chooses a CPU for the parallel job with this index, round-robin among those that this thread may
 // use. Returns -1 if `job` is negative or the affinity cannot be read.
-[[nodiscard]] inline int ProcessorOf(int job) {
+[[nodiscard]] inline int CpuForJob(int job) {
   cpu_set_t allowed;
   if (job < 0 || sched_getaffinity(0, sizeof allowed, &allowed) != 0) return -1;
   int left = job % CPU_COUNT(&allowed);

@@ -317,7 +317,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   if (TheScheduler().top == 0) BeginWorld(pid);
   BecomeThread(IndexOfRunning(pid));
   Thread& me = Me();
-  ReturnMemory(me);
+  ResumeVforkParent(me);
   // Do for the world what exec does in Linux: delete POSIX timers and close descriptors.
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == pid && timer.tells) FreeTimer(timer);

@@ -34,8 +34,8 @@ SECTIONS {
     /* Datagrams */
     *(.text.*CallOnNetwork* .text.*ExchangeMessage* .text.*Datagram* .text.*Arriv* .text.*Deliver*
       .text.*Enqueue* .text.*ChargeOf* .text.*FindReceiver* .text.*AtPort* .text.*Accepts*
-      .text.*HasDescriptor* .text.*LinuxNameOf* .text.*BindIfUnbound* .text.*ReadPlace*
-      .text.*WritePlace* .text.*RouteE* .text.*HasAddress* .text.*NodeOf* .text.*IsAnyE*
+      .text.*HasDescriptor* .text.*LinuxNameOf* .text.*BindIfUnbound* .text.*ParseSockaddr*
+      .text.*WriteSockaddr* .text.*RouteE* .text.*HasAddress* .text.*NodeOf* .text.*IsAnyE*
       .text.*IsIpv4* .text.*IsLoopback* .text.*IsCut* .text.*LinkTo* .text.*MtuTo* .text.*HeadersTo*
       .text.*FragmentsOf* .text.*SendOverLink* .text.*Parts* .text.*ByteQueue* .text.*FreeBytes*)
     *(.text.*)

@@ -77,9 +77,9 @@ void NoteClosedDescriptors(int node);
 void AttendToNetwork();
 
 // Delivers the IP datagrams that are due: those of UDP and ICMP, and what the timers of TCP send.
-void BringDatagrams();
+void DeliverDueNetworkEvents();
 // When the next datagram arrives or TCP timer fires, or kNever.
-[[nodiscard]] Nanos NextDatagram();
+[[nodiscard]] Nanos NextNetworkEventTime();
 
 }  // namespace kernel
 }  // namespace cmapsim

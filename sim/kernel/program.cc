@@ -225,7 +225,7 @@ Text<128>& Preloaded() {
 }
 
 // Without privileges, PR_SET_MM sets only the whole map, and no single address.
-bool ShowWords() {
+bool PublishArgvAndEnvironment() {
   const auto heap = static_cast<uint64_t>(Syscall(SYS_brk, 0));
   const prctl_mm_map map = {.start_code = kKernelAddress,
                             .end_code = kKernelAddress + kPage,
@@ -265,7 +265,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   // Programs that change their title rely on this order: arguments, then variables, without a gap.
   uint64_t text = stack.Take(SizeOf(start.arguments) + SizeOf(start.variables));
   shown = {text, text + SizeOf(start.arguments), name};
-  ShowWords();
+  PublishArgvAndEnvironment();
   const uint64_t random = stack.Put(kRandomBytes.data(), sizeof kRandomBytes);
   const uint64_t platform = stack.Put("x86_64");
   constexpr size_t kMostOthers = 64;
@@ -308,7 +308,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   if (TheStops().request.is_for_debugger) {
     shown.auxiliary = reinterpret_cast<__u64*>(auxiliary);
     shown.auxiliary_size = static_cast<uint32_t>(word - auxiliary) * sizeof *word;
-    ShowWords();
+    PublishArgvAndEnvironment();
   }
   return {entry, reinterpret_cast<uint64_t>(begin)};
 }

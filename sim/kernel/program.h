@@ -30,7 +30,7 @@ struct LoadedProgram {
 // Maps the program and its dynamic linker, and builds its stack. Exits if the file is no program.
 [[nodiscard]] LoadedProgram LoadProgram(const ProgramStart& start);
 // Tells Linux where the program's argv and environment are, for /proc. False if Linux refuses.
-bool ShowWords();
+bool PublishArgvAndEnvironment();
 // Whether the program may run up to main before the service starts (snapshot/gate.h). False for a
 // counted program without our preloaded library: its first system call starts the service.
 [[nodiscard]] bool StopsAtMain();

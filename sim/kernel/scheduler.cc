@@ -57,7 +57,7 @@ void AwaitWhoLeft() {
   const Leaving leaving = std::exchange(TheScheduler().leaving, Leaving::kNobody);
   if (leaving == Leaving::kNobody) return;
   if (leaving == Leaving::kProcessEnds) return AwaitEndOf(pid);
-  if (leaving == Leaving::kProcessStops) return AwaitStopOf(pid);
+  if (leaving == Leaving::kProcessStops) return AwaitSuspensionOf(pid);
   // The first thread of a process stays as a zombie until the others have ended.
   while (tid == pid ? !IsOver(pid, tid) : Syscall(SYS_tgkill, pid, tid, 0) == 0) {
     Syscall(SYS_sched_yield);
@@ -191,7 +191,7 @@ void MoveForCalls() {
   TheClock().now = std::max(
       TheClock().now, std::min(until, TheClock().now + Nanos{kMostCalls} * TheProgram().call_cost));
   FireTimers();
-  BringDatagrams();
+  DeliverDueNetworkEvents();
   for (Thread& thread : UsedThreads()) {
     if (thread.state == State::kWaits && thread.deadline <= TheClock().now) MarkForPoll(thread);
   }
@@ -226,7 +226,7 @@ int Next(int from) {
     if (const int next = NextThatMayFind(from); next >= 0) return next;
     if (TheInit().program != 0 && UnlockGate()) continue;
     const auto [first, due] = Queue().FirstDue();
-    const Nanos timer = std::min(NextTimer(), NextDatagram());
+    const Nanos timer = std::min(NextTimer(), NextNetworkEventTime());
     // While the service starts, the first process has a bound of its own.
     const Nanos since = TheScheduler().policy.bound_follows_events ? TheProgram().last_event
                                                                    : TheInit().program_start;
@@ -240,7 +240,7 @@ int Next(int from) {
     MoveTo(std::min(timer, due));
     if (timer <= due) {
       FireTimers();
-      BringDatagrams();
+      DeliverDueNetworkEvents();
       continue;
     }
     return first;
@@ -356,7 +356,7 @@ bool IsOver(int pid, int tid) {
   return state == 'Z' || state == 'X';
 }
 
-Nanos NextDue() { return std::min({NextTimer(), NextDatagram(), Queue().FirstDue().at}); }
+Nanos NextDue() { return std::min({NextTimer(), NextNetworkEventTime(), Queue().FirstDue().at}); }
 
 bool IsHeld(const Thread& thread) { return Queue().IsHeld(thread); }
 
@@ -489,7 +489,7 @@ void AwaitService() {
   SwitchTo(next);
 }
 
-void ReturnMemory(Thread& borrower) {
+void ResumeVforkParent(Thread& borrower) {
   if (!std::exchange(borrower.borrows, false)) return;
   // The lender may have been killed meanwhile.
   Thread& lender = ThreadAt(borrower.lender);
@@ -503,7 +503,7 @@ void Forget(int pid) {
     Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
     ChangeState(thread, State::kFree);
-    ReturnMemory(thread);
+    ResumeVforkParent(thread);
     NoteClosedDescriptors(thread.node);
   }
   for (Timer& timer : UsedTimers()) {
@@ -517,7 +517,7 @@ void Leave(bool process, int status) {
   if (me.process != TheInit().program) KeepPeaks();  // for its parent
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);
-  ReturnMemory(me);
+  ResumeVforkParent(me);
   const auto is_own_one = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == me.pid;
   };
@@ -560,7 +560,7 @@ void AwaitEndOf(int pid) {
   Syscall(SYS_waitid, P_ALL, 0, &information, WEXITED | WNOHANG | WNOWAIT, 0);
 }
 
-void StopHere(int signal) {
+void SuspendOwnProcess(int signal) {
   Thread& me = Me();
   for (Thread& thread : UsedThreads()) {
     if (thread.pid != me.pid) continue;
@@ -577,7 +577,7 @@ void StopHere(int signal) {
   AwaitTurn();
 }
 
-void AwaitStopOf(int pid) {
+void AwaitSuspensionOf(int pid) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;

@@ -142,7 +142,7 @@ void WakeOn(int node, uint32_t awaited);
 // ends it. The next thread waits until it is gone. `status`: the process's, as from wait.
 void Leave(bool process, int status);
 // If `borrower` is a child of vfork(2), lets its parent run again.
-void ReturnMemory(Thread& borrower);
+void ResumeVforkParent(Thread& borrower);
 // Marks the threads of a process as free, and its timers.
 void Forget(int pid);
 // Whether Linux has ended this thread.
@@ -150,9 +150,9 @@ void Forget(int pid);
 // Returns when Linux has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
 // Stops this thread's process, for the stop signal `signal`, until it gets SIGCONT.
-void StopHere(int signal);
+void SuspendOwnProcess(int signal);
 // Waits in real time until Linux shows all threads of the process as stopped or ended.
-void AwaitStopOf(int pid);
+void AwaitSuspensionOf(int pid);
 
 // Ends the world for this reason: the outside kills all its processes. WorldEnd explains `detail`.
 [[noreturn]] void EndWorld(WorldEnd end, int detail);

@@ -104,7 +104,7 @@ void StopBy(int signal) {
   const SignalMask taken = MaskOf(signal);
   const timespec at_once = {};
   Syscall(SYS_rt_sigtimedwait, &taken, nullptr, &at_once, kMaskSize);
-  StopHere(signal);
+  SuspendOwnProcess(signal);
 }
 
 bool HasSeenAllSignals() { return Own().signals_seen == TheScheduler().signals + 1; }
@@ -431,7 +431,7 @@ long SendSignal(int pid, int signal) {
   const bool own = pid == Me().pid;
   RecordSignal(pid, signal);
   if (signal == SIGSTOP && own) {
-    StopHere(signal);
+    SuspendOwnProcess(signal);
     return 0;
   }
   if (signal == SIGKILL && own) Leave(true, signal);
@@ -447,7 +447,7 @@ long SendSignal(int pid, int signal) {
     AwaitEndOf(pid);
   }
   if (signal == SIGSTOP) {
-    AwaitStopOf(pid);
+    AwaitSuspensionOf(pid);
     for (Thread& thread : UsedThreads()) {
       if (thread.pid != pid) continue;
       thread.stopped = true;

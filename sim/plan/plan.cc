@@ -73,7 +73,7 @@ bool IsOnlySimulated(const Plan& plan) {
                              [](const Step* step) { return IsOnlySimulated(*step); });
 }
 
-bool FitsShortcut(ValueType type, const Value& value) {
+bool FitsTypedSetter(ValueType type, const Value& value) {
   if (value.type != type) return false;
   if (type == ValueType::kString) return value.bytes.find('\0') == std::string::npos;
   return value.bytes.size() == FixedValueSize(type);

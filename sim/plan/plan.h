@@ -144,7 +144,7 @@ struct Step {
   // Key, or prefix for iter_init. Nothing = NULL is passed.
   std::optional<std::string> key;
   // set: the value. Nothing = NULL is passed as the value, with length 0 and type uint8. Typed
-  // setters take only a value of their type (FitsShortcut). For them, nothing = NULL for
+  // setters take only a value of their type (FitsTypedSetter). For them, nothing = NULL for
   // set_string, and zero for numbers.
   std::optional<Value> value;
   // Get: size of the buffer in bytes, up to 16 MiB. Nothing = NULL as the value.
@@ -249,7 +249,7 @@ struct Plan {
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
 
 // Whether a typed setter for `type` can pass this value. A string must not contain zero bytes.
-[[nodiscard]] bool FitsShortcut(ValueType type, const Value& value);
+[[nodiscard]] bool FitsTypedSetter(ValueType type, const Value& value);
 
 // Gives each step its id. Whoever parses or makes a plan calls this last.
 void NumberSteps(Plan& plan);

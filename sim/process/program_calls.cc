@@ -79,7 +79,7 @@ cs_error_t CountConnections(std::string_view name, Real real) {
   if (name == "track_add") TheProgram().tracks = true;
   if (name == "dispatch") TheProgram().dispatches = true;
   const bool opens = name.starts_with("initialize");
-  if ((!opens && name != "finalize") || !IsFirstProcess()) return real();
+  if ((!opens && name != "finalize") || !IsMainProcessOfProgram()) return real();
   const bool before = std::exchange(t_in_library, true);  // one of them calls the other
   const cs_error_t result = real();
   t_in_library = before;

@@ -43,7 +43,7 @@ void OnInjection() {
 }
 
 void NoteEnd() {
-  if (!IsFirstProcess()) return;
+  if (!IsMainProcessOfProgram()) return;
   ProgramState& state = TheProgram();
   state.blocks = g_program_blocks;
   WriteEdges(&Note);
@@ -64,7 +64,7 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
     NoteStack("crashed ");
   }
   NoteEnd();
-  if (IsFirstProcess()) RecordFrames(g_world_client->shared, context);
+  if (IsMainProcessOfProgram()) RecordFrames(g_world_client->shared, context);
   Real().raise(signal);
 }
 
@@ -84,7 +84,7 @@ NamedProgram& OwnProgram() {
 
 // The plan of a run that begins here has other faults.
 void ReachFunction() {
-  if (!IsFirstProcess()) return;
+  if (!IsMainProcessOfProgram()) return;
   const UntimedCalls unnoticed;
   const uint64_t plans = TheScenario().plans;
   CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kFunction));
@@ -112,7 +112,7 @@ bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
   // If the command begins with env, the program that matters is the one that env starts.
-  if (IsFirstProcess() && !TheAdopted().expected &&
+  if (IsMainProcessOfProgram() && !TheAdopted().expected &&
       program_invocation_short_name != std::string_view("env")) {
     if (TheProgram().takes_notes) FindEdges();
     HookFunction();
@@ -134,14 +134,15 @@ void CountCalls() {
   client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
   // Each process generates other numbers for faults with a chance.
-  if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
+  if (!IsMainProcessOfProgram())
+    client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
   client.of_first.Begin(client.plan);
   client.of_program.Begin(client.plan, client.program.name);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
     injector->OnInjection(&OnInjection);
   }
-  if (IsFirstProcess()) {
+  if (IsMainProcessOfProgram()) {
     client.program.has_first = true;
     const CallCounts& counts = TheProgram().counts;
     client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
@@ -155,7 +156,7 @@ void CountCalls() {
   AtTrueEnd([](int /*status*/) {
     if (g_world_client == nullptr) return;  // a guest that has left its world
     NoteEnd();
-    if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
+    if (IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });
   if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
   Thread& me = RunningThread();

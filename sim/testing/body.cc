@@ -108,7 +108,7 @@ void Body::Run(void (*body)(void* context), void* context) {
     End("exit pthread_exit");
   }
   SetClient(Caller::kHarness);
-  if (!IsFirstProcess()) {
+  if (!IsMainProcessOfProgram()) {
     reports_.NoteCopy();
     _exit(0);
   }
@@ -123,19 +123,19 @@ void Body::Run(void (*body)(void* context), void* context) {
 // Ends of a body other than a return -------------------------------------------------------------
 
 bool Body::Leaves(uintptr_t stack) const {
-  return IsFirstProcess() && stack > body_frame_ && stack < stack_end_;
+  return IsMainProcessOfProgram() && stack > body_frame_ && stack < stack_end_;
 }
 
 void Body::End(std::string_view ending) {
   SetClient(Caller::kHarness);
-  if (IsFirstProcess()) NoteEnding(ending);
-  EndProcess(IsFirstProcess() ? 0 : 1);
+  if (IsMainProcessOfProgram()) NoteEnding(ending);
+  EndProcess(IsMainProcessOfProgram() ? 0 : 1);
 }
 
 void Body::EndProcess(int status) const {
   SetClient(Caller::kHarness);
   std::fflush(nullptr);
-  if (!forked() && IsFirstProcess()) Trap();
+  if (!forked() && IsMainProcessOfProgram()) Trap();
   _exit(status);
   __builtin_unreachable();
 }
@@ -302,7 +302,8 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
 void Body::UsePlan(const char* asker, std::string_view text, std::string_view name) {
   const AsHarness harness;
   if (plan_.text == text && !text.empty() && !used_) return;  // it has begun again, with this plan
-  if (used_ || !plan_.text.empty() || g_world_client->program.is_client || !IsFirstProcess()) {
+  if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
+      !IsMainProcessOfProgram()) {
     Misuse(asker, "call it before everything else in the body, and once");
   }
   auto plan = ParsePlan(text, name);

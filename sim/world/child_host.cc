@@ -62,7 +62,7 @@ std::shared_ptr<ChildHost> ChildHost::WithKeeper(const WorldFiles& files) {
 
 std::shared_ptr<ChildHost> ChildHost::InSandbox(const WorldFiles& files, int input, int job) {
   auto host = std::make_shared<ChildHost>();
-  host->facts_ = {.files = files, .has_namespaces = true, .processor = ProcessorOf(job)};
+  host->facts_ = {.files = files, .has_namespaces = true, .processor = CpuForJob(job)};
   host->input_ = input;
   fcntl(input, F_SETFD, FD_CLOEXEC);
   return host;

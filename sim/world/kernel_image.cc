@@ -55,7 +55,7 @@ ErrorOr<void> MapKernel(const std::string& path) {
   return {};
 }
 
-long VisitKernel(Visit visit) {
+long CallKernelForAdoption(Visit visit) {
   return kernel_entry(visit, reinterpret_cast<const char*>(getauxval(AT_SYSINFO_EHDR)));
 }
 

@@ -12,7 +12,7 @@ inline namespace world {
 // Maps the kernel's ELF file, unless this process has it already, perhaps from its parent.
 [[nodiscard]] ErrorOr<void> MapKernel(const std::string& path);
 // Calls the mapped kernel, so that this process enters or leaves its world. Returns 0 or -errno.
-[[nodiscard]] long VisitKernel(Visit visit);
+[[nodiscard]] long CallKernelForAdoption(Visit visit);
 
 }  // namespace world
 }  // namespace cmapsim

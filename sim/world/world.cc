@@ -347,7 +347,7 @@ ErrorOr<bool> World::Restore(const Plan& plan, const std::string& earlier, World
 ErrorOr<void> World::Enter() {
   for (const auto& [fd, number] : Descriptors()) dup2(fd, number);
   CloseDescriptors();
-  const long result = VisitKernel(Visit::kBegins);
+  const long result = CallKernelForAdoption(Visit::kBegins);
   if (result == 0) return {};
   memory_->end.detail = static_cast<int>(-result);
   memory_->end.how = WorldEnd::kRefused;
@@ -377,7 +377,7 @@ ErrorOr<void> World::Join() {
 
 ErrorOr<RunResult> World::Leave() {
   memory_->end.closed_at = memory_->clock.now;
-  static_cast<void>(VisitKernel(Visit::kEnds));
+  static_cast<void>(CallKernelForAdoption(Visit::kEnds));
   for (int fd = kFirstOwnFd; fd <= kMemoryFd; ++fd) close(fd);
   return Conclude({}, /*late=*/false);
 }

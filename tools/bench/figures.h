@@ -10,7 +10,7 @@ inline namespace tools {
 // Registered, and measured with the others. ------------------------------------------------------
 
 // Benchmarks of how long whole commands take: checks, sweeps, and clusters of several sizes.
-void RegisterWaits();
+void RegisterCommandBenchmarks();
 // Compares calls of libcmap, simulated and with corosync: whole scenarios, sets, pending events.
 void CompareScenarios();
 // Compares an errno, a failing allocation and an hour's wait with strace, libfiu and faketime.

@@ -38,7 +38,7 @@ int main(int argc, char** argv) {
   }
   if (benchmark::ReportUnrecognizedArguments(argc, argv)) return 2;
   GoToData();
-  cmapsim::RegisterWaits();
+  cmapsim::RegisterCommandBenchmarks();
   cmapsim::CompareScenarios();
   cmapsim::CompareFaults();
   cmapsim::ComparePrograms();

@@ -205,7 +205,7 @@ Rate RunsOfSweep(const std::string& words) {
   });
 }
 
-void RegisterWaits() {
+void RegisterCommandBenchmarks() {
   RegisterChecks();
   RegisterSweeps();
   RegisterClusters();

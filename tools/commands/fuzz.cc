@@ -164,7 +164,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   fuzz.seed = (*common.seed - 1) * shards + static_cast<uint64_t>(limits.shard.index) + 1;
   fuzz.runs = common.runs == 0 ? 0 : std::max<int64_t>(limits.shard.Count(0, common.runs), 1);
   fuzz.corpus = std::move(*cases);
-  TakeInterrupt();
+  InstallInterruptHandlers();
   if (fuzz.runs == 0 && limits.duration == 0) limits.duration = kDefault;
   Watch watch(corpus, screen, fuzz.runs, limits);
   auto report = FuzzProgram(search->plan, search->runners(), fuzz, watch);

@@ -128,7 +128,7 @@ class SweepWatch {
 };
 
 // Empty: each fault was injected at each point.
-std::string WhyNotComplete(const UnitReport& report) {
+std::string WhyNotComplete(const LibrarySweepReport& report) {
   if (report.stopped() || Interrupted()) return SearchLimits::WhyStopped();
   if (!report.problem.empty()) return report.problem;
   if (!report.singles.Complete() || !report.pairs.Complete())
@@ -162,7 +162,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   sweep.shard = search.limits.shard;
   const std::string& transport_word = options.of_program.transport;
   const std::vector<Transport> transports = TransportsOf(transport_word);
-  TakeInterrupt();
+  InstallInterruptHandlers();
   SweepWatch watch(scenarios->size() * transports.size(), search.limits);
   sweep.go_on = [&watch](int64_t more_runs) { return watch.GoOn(more_runs); };
   auto report = SweepAll(

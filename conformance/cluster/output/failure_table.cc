@@ -370,7 +370,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   }
   row.is_advisory = is_harsh && row.warns() && !stays_down;
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
-  FailureRow waiting = RowOfFailure(failure, BeforeLastStep(trace), glob);
+  FailureRow waiting = RowOfFailure(failure, UpToLastStep(trace), glob);
   if (!waiting.outage_lasts) return row;
   waiting.course += ", until that is undone";
   waiting.severity = Severity::kDown;
@@ -412,7 +412,7 @@ std::string FormatOutage(int64_t milliseconds, bool lasts) {
   return lasts ? "lasts" : milliseconds == 0 ? "none" : FormatTenths(milliseconds * kMillisecond);
 }
 
-ClusterTrace BeforeLastStep(ClusterTrace trace) {
+ClusterTrace UpToLastStep(ClusterTrace trace) {
   const auto last = std::find_if(trace.events.rbegin(), trace.events.rend(),
                                  [](auto& event) { return event.kind == EventKind::kStep; });
   if (last != trace.events.rend()) trace.events.erase(last.base(), trace.events.end());

@@ -36,7 +36,7 @@ struct RowRules {
 [[nodiscard]] std::string FormatOutage(int64_t milliseconds, bool lasts);
 
 // The trace without the events that follow its last step.
-[[nodiscard]] ClusterTrace BeforeLastStep(ClusterTrace trace);
+[[nodiscard]] ClusterTrace UpToLastStep(ClusterTrace trace);
 // The nodes that are quorate at the end of the trace.
 [[nodiscard]] NodeSet QuorateInEnd(const ClusterTrace& trace);
 

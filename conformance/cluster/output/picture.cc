@@ -461,7 +461,7 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
     page += "<h2>" + Html(run.title) + "</h2>\n";
     if (run.trace.is_real()) page += "<p>This run was in real time, without the simulator.</p>\n";
     page += FormatRemarks(run.trace);
-    if (const std::string away = FormatTimesAway(run.trace); !away.empty())
+    if (const std::string away = FormatDowntimes(run.trace); !away.empty())
       page += "<p>" + Html(away) + "</p>\n";
     const RenderedPicture picture = RenderPicture(run.trace);
     page += picture.figure + picture.events;

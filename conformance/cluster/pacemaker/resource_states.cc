@@ -147,7 +147,7 @@ int BusiestNode(const ClusterTrace& trace, NodeSet among) {
   return busiest;
 }
 
-std::string FormatTimesAway(const ClusterTrace& trace) {
+std::string FormatDowntimes(const ClusterTrace& trace) {
   if (trace.First(EventKind::kResource) == nullptr) return {};
   const ResourceStates states(trace);
   std::string text;

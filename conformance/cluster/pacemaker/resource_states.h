@@ -85,7 +85,7 @@ class ResourceStates {
 [[nodiscard]] int BusiestNode(const ClusterTrace& trace, NodeSet among);
 
 // The downtime of each resource: "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
-[[nodiscard]] std::string FormatTimesAway(const ClusterTrace& trace);
+[[nodiscard]] std::string FormatDowntimes(const ClusterTrace& trace);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -60,7 +60,7 @@ std::vector<ClusterFinding> ListOfIds(const ClusterTally& tally) {
 
 void ReadClusterLayout(const std::vector<ClusterFinding>& ids, RecordedTarget& record) {
   ClusterTally& tally = record.clusters;
-  for (const SituationMet& met : record.situations)
+  for (const SituationSummary& met : record.situations)
     tally.clauses[met.clause] = {met.cases, met.failing};
   for (const Result& result : record.results) {
     ClauseRuns& runs = tally.clauses[result.clause];

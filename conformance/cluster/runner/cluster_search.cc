@@ -30,7 +30,7 @@ class Searcher {
   Searcher(const ClusterSearchSettings& settings, const Builds& builds, const ClusterSearch& search)
       : settings_(settings), builds_(builds), search_(search) {}
 
-  ClusterSearchEnd Run() {
+  ClusterSearchResult Run() {
     for (int64_t first = 0;; first = last_ + 1) {
       RunFrom(first);
       const bool has_stopped = MustStop();
@@ -284,8 +284,8 @@ std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ende
   return done ? "" : done.error();
 }
 
-ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings, const Builds& builds,
-                                  const ClusterSearch& search) {
+ClusterSearchResult RunClusterSearch(const ClusterSearchSettings& settings, const Builds& builds,
+                                     const ClusterSearch& search) {
   return Searcher(settings, builds, search).Run();
 }
 

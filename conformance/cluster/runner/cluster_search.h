@@ -58,7 +58,7 @@ struct ClusterSearchSettings {
 };
 
 // The result of RunClusterSearch.
-struct ClusterSearchEnd {
+struct ClusterSearchResult {
   RecordedTarget results;          // the counts, findings and a problem
   int64_t begun = 0;               // a search of this many runs includes all that were made
   bool has_notes = false;          // of ClusterSearch::notes_on
@@ -76,8 +76,9 @@ struct ClusterSearchEnd {
                                    int64_t first = 0);
 
 // Runs the search, saves its findings, and prints its progress on standard error.
-[[nodiscard]] ClusterSearchEnd RunClusterSearch(const ClusterSearchSettings& settings,
-                                                const Builds& builds, const ClusterSearch& search);
+[[nodiscard]] ClusterSearchResult RunClusterSearch(const ClusterSearchSettings& settings,
+                                                   const Builds& builds,
+                                                   const ClusterSearch& search);
 
 // Makes the plan smaller while it shows a finding with this id.
 [[nodiscard]] ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan,

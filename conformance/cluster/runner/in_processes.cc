@@ -25,7 +25,7 @@ namespace {
 void TakeProcessor(int job, int jobs) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 || jobs < CPU_COUNT(&allowed)) return;
-  const int processor = ProcessorOf(job);
+  const int processor = CpuForJob(job);
   CPU_ZERO(&allowed);
   CPU_SET(processor, &allowed);
   sched_setaffinity(0, sizeof allowed, &allowed);

@@ -176,7 +176,8 @@ void RepairAfter(Nanos duration, PlannedRow& row) {
   row.steps.push_back({.verb = Verb::kRepair, .wait = duration, .part = row.steps[0].part});
 }
 
-// The resource crashes. Its next node is usually the same one; otherwise OnNextNode corrects it.
+// The resource crashes. Its next node is usually the same one; otherwise AimedAtActualStart
+// corrects it.
 void FailStart(const Subject& one, PlannedRow& row) {
   row.steps = {OnOperation(one, Verb::kFail, "start"), OnOperation(one, Verb::kFail, "")};
   row.rules.own_ban = one.resource->id;
@@ -422,7 +423,7 @@ bool MissesOperation(const PlannedRow& row, const ClusterTrace& first) {
          });
 }
 
-std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) {
+std::optional<PlannedRow> AimedAtActualStart(PlannedRow row, const ClusterTrace& first) {
   if (!MissesOperation(row, first) || row.steps[0].operation != "start") return std::nullopt;
   ClusterStep& fault = row.steps[0];
   const Nanos formed = first.formed();
@@ -439,13 +440,13 @@ std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first) 
   return row;
 }
 
-bool IsCrashOrHang(const std::string& id) {
+bool AlwaysCounts(const std::string& id) {
   return IsIdOfCrash(id) || NamesClause("program.crash,program.sanitizer,run.ends", ClauseOfId(id));
 }
 
-NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace) {
+NeedsWatchdog DependsOnWatchdog(const std::string& id, const ClusterTrace& trace) {
   if (MatchesId("fencing.*", id) || id == "quorum.split/unfenced") return NeedsWatchdog::kYes;
-  if (IsCrashOrHang(id)) return NeedsWatchdog::kNo;
+  if (AlwaysCounts(id)) return NeedsWatchdog::kNo;
   // Some findings stand at the end of the trace, with the time of their cause.
   std::optional<Nanos> reset;
   for (const ClusterEvent& event : trace.events) {

@@ -54,16 +54,17 @@ inline constexpr int64_t kMostRepeats = 100;
 [[nodiscard]] bool MissesOperation(const PlannedRow& row, const ClusterTrace& first);
 // If the row's fault has missed the start of its resource, which came on another node or later: a
 // copy of the row that is aimed at that start.
-[[nodiscard]] std::optional<PlannedRow> OnNextNode(PlannedRow row, const ClusterTrace& first);
+[[nodiscard]] std::optional<PlannedRow> AimedAtActualStart(PlannedRow row,
+                                                           const ClusterTrace& first);
 
 // Whether the finding is a crash, a sanitizer's report or `run.ends`. These always count.
-[[nodiscard]] bool IsCrashOrHang(const std::string& id);
+[[nodiscard]] bool AlwaysCounts(const std::string& id);
 
 // In a cluster that is fenced only by watchdogs: whether a finding occurs only because of them.
 // kPerhaps: it follows a reset, so only a run without them can tell.
 enum class NeedsWatchdog : uint8_t { kNo, kPerhaps, kYes };
 // Decides whether the run's finding with this id depends on the watchdogs.
-[[nodiscard]] NeedsWatchdog NeedOfFinding(const std::string& id, const ClusterTrace& trace);
+[[nodiscard]] NeedsWatchdog DependsOnWatchdog(const std::string& id, const ClusterTrace& trace);
 
 // Whether the row's outcome may depend on the moment of its failure, so that it is worth repeating.
 [[nodiscard]] bool MayRace(const PlannedRow& row, const ClusterTrace& first);

@@ -94,8 +94,8 @@ TEST(TableRows, FailAStartOnTheNodeThatPacemakerChooses) {
   EXPECT_EQ(row.steps[0].nodes, Only(1));
   const ClusterEvent moves = At(9, 2, ev::Resource{ResourceChange::kStarted, 0, 1, 0, "vip"});
   const ClusterEvent fails = At(5, 1, ev::OperationFails{"start", "vip", "error", "vip"});
-  EXPECT_FALSE(OnNextNode(row, TraceOf(shop.files, {}, {fails, moves})));
-  EXPECT_EQ(OnNextNode(row, TraceOf(shop.files, {}, {moves})).value_or(row).steps[0].nodes,
+  EXPECT_FALSE(AimedAtActualStart(row, TraceOf(shop.files, {}, {fails, moves})));
+  EXPECT_EQ(AimedAtActualStart(row, TraceOf(shop.files, {}, {moves})).value_or(row).steps[0].nodes,
             Only(2));
   EXPECT_TRUE(shop.PlanOfRow("the monitor of g hangs")
                   .ends_with("operation: monitor}\n  - {wait: 31s, repair: vip}\n"));
@@ -106,7 +106,7 @@ TEST(TableRows, BlameAWatchdogOnlyForFencingAndForWhatFollowsItsReset) {
   const ClusterEvent reset = At(60, 1, ev::Power{PowerCause::kWatchdog});
   const auto need = [&](const std::string& id, bool follows) {
     const ClusterEvent found = At(follows ? 60 : 59, 0, ev::Finding{0, id, ""});
-    return NeedOfFinding(id, TraceOf(shop.files, {}, {reset, found}));
+    return DependsOnWatchdog(id, TraceOf(shop.files, {}, {reset, found}));
   };
   EXPECT_EQ(need("fencing.all-off", true), NeedsWatchdog::kYes);
   EXPECT_EQ(need("quorum.split/unfenced", false), NeedsWatchdog::kYes);

@@ -170,14 +170,13 @@ Unit<int64_t> Share() {
 }
 
 Unit<int64_t> Rate() {
-  return {"RATE", R"({"type": "string", "pattern": "^[0-9]+[kmMG]bit$"})",
-          IgnoringPlan(ReadRate),
+  return {"RATE", R"({"type": "string", "pattern": "^[0-9]+[kmMG]bit$"})", IgnoringPlan(ReadRate),
           [](int64_t bits, auto&) { return std::to_string(bits / 1000) + "kbit"; }};
 }
 
 Unit<Nanos> Duration() {
-  return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern),
-          IgnoringPlan(ReadTime), IgnoringPlan(FormatDuration)};
+  return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern), IgnoringPlan(ReadTime),
+          IgnoringPlan(FormatDuration)};
 }
 
 Unit<Nanos> Instant() { return {"DURATION", Duration().schema, ReadInstant, Duration().format}; }
@@ -218,8 +217,7 @@ Unit<NodeSet> Nodes(Among among) {
 
 Unit<std::string> Text(const std::string& form, std::string_view what) {
   return {form, R"({"type": ["string", "number", "boolean"]})",
-          [what](auto& node, auto&) { return ReadText(node, what); },
-          IgnoringPlan(FormatScalar)};
+          [what](auto& node, auto&) { return ReadText(node, what); }, IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Sections() {
@@ -238,7 +236,7 @@ Unit<std::string> Calls() {
 Unit<std::string> Group() {
   const auto read = [](const YamlNode& node) {
     std::string name = ReadText(node, "the name of a CPG group");
-    if (const std::string_view right = MistakeOfGroup(name); !right.empty())
+    if (const std::string_view right = ExpectedOfGroupName(name); !right.empty())
       FailExpected(node, right);
     return name;
   };
@@ -248,8 +246,7 @@ Unit<std::string> Group() {
 
 Unit<std::string> Part() {
   return {"NAME", R"({"type": "string"})",
-          [](auto& node, auto& in) { return ReadPart(node, in.plan); },
-          IgnoringPlan(FormatScalar)};
+          [](auto& node, auto& in) { return ReadPart(node, in.plan); }, IgnoringPlan(FormatScalar)};
 }
 
 Unit<std::string> Operation() {

@@ -115,7 +115,7 @@ void AddFaultProperties(std::vector<Property>& out);
 // Operations that are repeated until counters wrap and tables fill up.
 void AddLongProperties(std::vector<Property>& out);
 // Legal but unusual clients, such as those that fork or have high descriptor numbers.
-void AddRudeProperties(std::vector<Property>& out);
+void AddUnusualClientProperties(std::vector<Property>& out);
 // Clients that make no call for minutes or days.
 void AddQuietProperties(std::vector<Property>& out);
 

@@ -82,7 +82,7 @@ void Forks(Script& s) {
 
 }  // namespace
 
-void AddRudeProperties(std::vector<Property>& out) {
+void AddUnusualClientProperties(std::vector<Property>& out) {
   const size_t first = out.size();
   AddForEachMode(out, "arguments-last", "a callback reads its arguments after calls of each kind",
                  CallbackClauses(), &CallsInCallbacks, {.promise = Promise::kNone});

@@ -95,7 +95,7 @@ const std::vector<Property>& AllProperties() {
     suite::AddThreadProperties(all);
     suite::AddFaultProperties(all);
     suite::AddAnswerProperties(all);
-    suite::AddRudeProperties(all);
+    suite::AddUnusualClientProperties(all);
     suite::AddQuietProperties(all);
     suite::AddLongProperties(all);
     return all;

@@ -13,7 +13,7 @@ inline namespace programs {
 // The intermediate results of one shard, which the merge of all shards needs.
 struct ProgramShare {
   std::vector<ProgramCause> causes = {};  // before SortOut
-  std::vector<FurtherRun> further = {};
+  std::vector<LateChangeRun> further = {};
   bool needs_further = true;  // false: the program is known not to react
 };
 

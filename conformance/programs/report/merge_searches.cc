@@ -48,15 +48,15 @@ void AddPart(SummedPart more, SummedParts& parts) {
 // Takes back the further trials that only shards have (further_reaction.h). Adds the points of
 // those that stay, because `of_whole` counts no further trial.
 void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
-  std::vector<FurtherRun>& further = sum.share.further;
+  std::vector<LateChangeRun>& further = sum.share.further;
   if (further.empty()) return;
-  const std::vector<FurtherRun> surplus =
+  const std::vector<LateChangeRun> surplus =
       sum.share.needs_further ? TakeSurplus(further) : std::exchange(further, {});
   SweepResult change;
-  change.singles.points = std::ranges::count(further, true, &FurtherRun::is_own_point);
+  change.singles.points = std::ranges::count(further, true, &LateChangeRun::is_own_point);
   change.singles.faults = change.singles.runs = change.singles.taken = -std::ssize(surplus);
   AddCounts(CountsOfSweep(change, /*not_in_sample=*/0), sum.counts);
-  for (const FurtherRun& run : surplus) {
+  for (const LateChangeRun& run : surplus) {
     const auto at = parts.find({run.cause, false});
     if (at == parts.end()) continue;
     ProgramCause& cause = at->second.cause;

@@ -97,7 +97,8 @@ void RecordShare(const ProgramShare& share, const KnownFindings& known, Recorded
     search.share.known.push_back({entry.id.text(), entry.reason});
 }
 
-void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search) {
+void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,
+                 RecordedSearch& search) {
   for (const auto& [id, found] : report.found) {
     ProgramCause& cause = search.findings.emplace_back();
     static_cast<Finding&>(cause) = found;

@@ -27,7 +27,8 @@ void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
 // Stores in the record what a merge of shards needs: intermediate results and known findings.
 void RecordShare(const ProgramShare& share, const KnownFindings& known, RecordedSearch& search);
 // Copies the findings of a library's sweep into the record, with what a merge of shards needs.
-void RecordSweep(const UnitReport& report, const TargetInfo& target, RecordedSearch& search);
+void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,
+                 RecordedSearch& search);
 // Returns the numbers of points, faults and runs, under the names that result files use.
 [[nodiscard]] NamedCounts CountsOfSweep(const SweepResult& swept, int64_t not_in_sample);
 

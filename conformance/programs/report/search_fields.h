@@ -67,7 +67,7 @@ inline constexpr auto kFieldsOfLibraryDefect = [](auto& field, ProgramCause& cau
 };
 
 // Lists the keys of a run that tested whether the program still reacts long after a disturbance.
-void Fields(auto& field, FurtherRun& run) {
+void Fields(auto& field, LateChangeRun& run) {
   field("way", run.way);
   field("order", run.order);
   field("fault", run.fault);

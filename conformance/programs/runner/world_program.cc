@@ -138,11 +138,9 @@ auto ErrorOf(const std::string& error, const MemoryFile& errors) {
 
 }  // namespace
 
-ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const PreparedWorld& prepared,
-                                                                      int jobs,
-                                                                      const ServedBounds& bounds,
-                                                                      const std::string& snapshot,
-                                                                      const std::string& check) {
+ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
+    const PreparedWorld& prepared, int jobs, const ProgramRunLimits& bounds,
+    const std::string& snapshot, const std::string& check) {
   std::vector<std::unique_ptr<WorldProgram>> programs;
   const auto shared = std::make_shared<WorldProgram::Jobs>();
   for (int job = 0; job < jobs; ++job) {

@@ -42,7 +42,7 @@ inline namespace programs {
 inline constexpr char kFirstCmapCall[] = "first-cmap-call";
 
 // The limits on time, output and memory for one run of the program.
-struct ServedBounds {
+struct ProgramRunLimits {
   int64_t cpu_seconds = 2;
   int64_t real_seconds = 60;
   int64_t output_bytes = 16 << 20;
@@ -66,7 +66,7 @@ class WorldProgram : public ProgramRunner {
 
  private:
   friend ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
-      const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+      const PreparedWorld& prepared, int jobs, const ProgramRunLimits& bounds,
       const std::string& snapshot, const std::string& check);
 
   struct Begin {
@@ -138,7 +138,7 @@ class WorldProgram : public ProgramRunner {
 // Makes one runner for each job. Call this while cmapsim has one thread. `snapshot` is the latest
 // place for a snapshot: "main", kFirstCmapCall, or a function. `check`: the command of --check.
 [[nodiscard]] ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
-    const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+    const PreparedWorld& prepared, int jobs, const ProgramRunLimits& bounds,
     const std::string& snapshot, const std::string& check = {});
 
 }  // namespace programs

@@ -83,7 +83,8 @@ using enum SnapshotPoint;
 
 std::unique_ptr<WorldProgram> Make(const std::string& program, std::vector<std::string> words,
                                    const std::string& snapshot = "main",
-                                   const ServedBounds& bounds = {}, const std::string& build = "") {
+                                   const ProgramRunLimits& bounds = {},
+                                   const std::string& build = "") {
   words.insert(words.begin(), program);
   WorldOptions options = {"", {}, words};
   if (!build.empty()) {

@@ -80,7 +80,7 @@ std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
 
 }  // namespace
 
-FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
+LateChangeTrials::LateChangeTrials(const Baseline& baseline) : baseline_(baseline) {
   if (baseline.signal_ns < 0 || baseline.waits) return;
   const auto values = LastValues(baseline.plan);
   for (const Response& response : baseline.responses) {
@@ -89,7 +89,7 @@ FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
   }
 }
 
-void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& run) {
+void LateChangeTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& run) {
   if (keys_.empty() || Repetitions(trial) > 0 || run.ending != baseline_.run.ending) return;
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.service_gone || meaning.service_waits || meaning.takes_time || meaning.signals ||
@@ -109,8 +109,8 @@ void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& 
   if (!fresh && index < at->second.first) at->second = {index, trial};
 }
 
-std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
-  std::vector<std::pair<FurtherRun, Trial>> all;
+std::vector<std::pair<LateChangeRun, Trial>> LateChangeTrials::Take() {
+  std::vector<std::pair<LateChangeRun, Trial>> all;
   for (const auto& [way, survived] : std::exchange(survived_, {})) {
     for (size_t i = 0; i < keys_.size(); ++i) {
       Trial trial = survived.second;
@@ -118,7 +118,7 @@ std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
       trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
       const auto order = static_cast<int64_t>(survived.first * kChangedKeysMost + i);
       all.emplace_back(
-          FurtherRun{way + " " + keys_[i], order, DisturbanceText(trial), trial.faults.empty()},
+          LateChangeRun{way + " " + keys_[i], order, DisturbanceText(trial), trial.faults.empty()},
           trial);
     }
   }
@@ -127,11 +127,11 @@ std::vector<std::pair<FurtherRun, Trial>> FurtherTrials::Take() {
   return all;
 }
 
-std::vector<FurtherRun> TakeSurplus(std::vector<FurtherRun>& of_all_shards) {
-  std::ranges::sort(of_all_shards, {}, &FurtherRun::order);
+std::vector<LateChangeRun> TakeSurplus(std::vector<LateChangeRun>& of_all_shards) {
+  std::ranges::sort(of_all_shards, {}, &LateChangeRun::order);
   std::set<std::string> ways;
-  std::vector<FurtherRun> surplus;
-  for (FurtherRun& run : std::exchange(of_all_shards, {})) {
+  std::vector<LateChangeRun> surplus;
+  for (LateChangeRun& run : std::exchange(of_all_shards, {})) {
     const bool is_needed = ways.size() < kTrialsMost && ways.insert(run.way).second;
     (is_needed ? of_all_shards : surplus).push_back(std::move(run));
   }

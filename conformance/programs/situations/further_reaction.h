@@ -2,7 +2,7 @@
 // ended unnoticed at its first error, so that the program reports an old value for ever. A *further
 // trial* repeats the disturbance, and changes a key long after it.
 //
-//   FurtherTrials further(baseline);
+//   LateChangeTrials further(baseline);
 //   further.Add(index, trial, run);       // each run without a finding, in any order
 //   for (const auto& [run, trial] : further.Take()) ...  // with a change long after
 //
@@ -27,7 +27,7 @@ namespace cmapsim {
 inline namespace programs {
 
 // A summary of the run of one further trial, with what the merge of shards must know of it.
-struct FurtherRun {
+struct LateChangeRun {
   std::string way;            // how the program went on, and the key that changes
   int64_t order = 0;          // in the whole sweep
   std::string fault;          // DisturbanceText
@@ -36,17 +36,17 @@ struct FurtherRun {
 };
 
 // Removes and returns the runs that an unsharded sweep would not make, such as duplicates of `way`.
-[[nodiscard]] std::vector<FurtherRun> TakeSurplus(std::vector<FurtherRun>& of_all_shards);
+[[nodiscard]] std::vector<LateChangeRun> TakeSurplus(std::vector<LateChangeRun>& of_all_shards);
 
 // Collects the trials that the program survived, and makes further trials from them.
-class FurtherTrials {
+class LateChangeTrials {
  public:
-  explicit FurtherTrials(const Baseline& baseline);
+  explicit LateChangeTrials(const Baseline& baseline);
 
   // Thread-safe.
   void Add(size_t index, const Trial& trial, const ProgramOutcome& run);
   // Returns one trial for each way in which the program went on.
-  [[nodiscard]] std::vector<std::pair<FurtherRun, Trial>> Take();
+  [[nodiscard]] std::vector<std::pair<LateChangeRun, Trial>> Take();
 
  private:
   const Baseline& baseline_;

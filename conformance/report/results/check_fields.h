@@ -107,7 +107,7 @@ void Fields(auto& field, Result& result) {
 }
 
 // Lists the keys of the verdicts and outcomes of one clause in one situation.
-void Fields(auto& field, SituationMet& met) {
+void Fields(auto& field, SituationSummary& met) {
   field("clause", met.clause);
   field("situation", met.situation);
   field("verdict", AsWord(met.verdict));
@@ -139,7 +139,7 @@ void Fields(auto& field, search::Lacking& lacking) {
 }
 
 // Lists the keys of a cell in the table of cmap_dispatch: one mode with one fault or error code.
-void Fields(auto& field, DispatchCellMet& cell) {
+void Fields(auto& field, DispatchCellSummary& cell) {
   field("row", cell.row);
   field("verdict", AsWord(cell.verdict));
   field("compatible", AsWord(cell.compatible));
@@ -149,7 +149,7 @@ void Fields(auto& field, DispatchCellMet& cell) {
 }
 
 // Lists the keys of what cmap_dispatch returned in one mode, such as CS_DISPATCH_ONE.
-void Fields(auto& field, DispatchModeMet& met) {
+void Fields(auto& field, DispatchModeSummary& met) {
   field("mode", met.mode);
   field("generated", met.generated);
   field("fixed", met.fixed);

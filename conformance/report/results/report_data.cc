@@ -201,7 +201,7 @@ class Data {
 
   void EnterSituations() {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      for (const SituationMet& met : columns_[i].report->situations) {
+      for (const SituationSummary& met : columns_[i].report->situations) {
         Json& cell = ClauseOf(met.clause)["cells"][i];
         if (cell.is_null()) continue;
         situations_.insert(met.situation);

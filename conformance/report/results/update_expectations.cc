@@ -33,7 +33,7 @@ struct SeenOutcomes {
 using ClauseInSituation = std::pair<std::string, std::string>;
 using ByClauseInSituation = std::map<ClauseInSituation, SeenOutcomes>;
 
-void Enter(const TargetReport& report, const SituationMet& met, SeenOutcomes& shown) {
+void Enter(const TargetReport& report, const SituationSummary& met, SeenOutcomes& shown) {
   const bool finding = IsBad(report, met);
   shown.mended = shown.mended || met.mended;
   for (const auto& [outcome, cases] : met.outcomes) {
@@ -55,7 +55,7 @@ void Enter(const TargetReport& report, const SituationMet& met, SeenOutcomes& sh
 ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
   ByClauseInSituation all;
   for (const TargetReport& report : reports) {
-    for (const SituationMet& met : report.situations) {
+    for (const SituationSummary& met : report.situations) {
       if (met.clause != kFunctionsClause) Enter(report, met, all[{met.clause, met.situation}]);
     }
   }
@@ -65,7 +65,7 @@ ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
 // Nothing: no report tells which functions the library lacks.
 std::optional<std::vector<std::string>> LacksIn(const std::vector<TargetReport>& reports) {
   for (const TargetReport& report : reports) {
-    if (std::ranges::count(report.situations, kFunctionsClause, &SituationMet::clause) > 0)
+    if (std::ranges::count(report.situations, kFunctionsClause, &SituationSummary::clause) > 0)
       return report.target.lacking_functions;
   }
   return {};
@@ -262,7 +262,7 @@ class Updating {
 std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) {
   std::set<const Expectation*> shown;  // in the order of the file
   for (const TargetReport& report : reports) {
-    for (const SituationMet& met : report.situations) {
+    for (const SituationSummary& met : report.situations) {
       // Beside a failure, a known outcome has no reason.
       if (met.known.empty() && met.verdict != Verdict::kFail) continue;
       const auto situation = ParseSituation(met.situation);

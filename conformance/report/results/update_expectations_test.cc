@@ -17,24 +17,24 @@ constexpr char kAll[] =
 constexpr char kOne[] =
     "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\"], reason: b, evidence: c}\n";
 
-SituationMet Met(const std::string& clause, const std::string& outcome, Verdict finding) {
+SituationSummary Met(const std::string& clause, const std::string& outcome, Verdict finding) {
   return {.clause = clause,
           .verdict = finding,
           .outcomes = {{outcome, 1}},
           .findings = {{outcome, finding}}};
 }
 
-TargetReport ReportOf(const std::vector<SituationMet>& met) {
+TargetReport ReportOf(const std::vector<SituationSummary>& met) {
   TargetReport report = Report({}, met);
   report.target.version = "1.4.2";
-  for (const SituationMet& one : met) {
+  for (const SituationSummary& one : met) {
     report.results.push_back(
         Of(one.clause, "p", one.verdict, kPass, "it \"fails\"", "found/" + one.clause + ".yaml"));
   }
   return report;
 }
 
-std::string Updated(const std::string& text, const std::vector<SituationMet>& met,
+std::string Updated(const std::string& text, const std::vector<SituationSummary>& met,
                     std::string* said = nullptr) {
   const auto update = UpdateExpectations(text, {ReportOf(met)}, "cmapsim check");
   if (!update) return update.error();
@@ -54,7 +54,7 @@ TEST(UpdateExpectationsTest, KeepsEntriesThatHoldOrWereNotMet) {
 }
 
 TEST(UpdateExpectationsTest, WritesACrashWithoutItsSignal) {
-  SituationMet met = Met("cmap_get.returns", "crash SIGSEGV", Verdict::kFail);
+  SituationSummary met = Met("cmap_get.returns", "crash SIGSEGV", Verdict::kFail);
   met.outcomes.emplace_back("crash SIGBUS", 1);
   met.findings["crash SIGBUS"] = Verdict::kFail;
   const std::string text = Updated(kHead + std::string(kAll), {met});

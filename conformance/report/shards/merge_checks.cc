@@ -21,7 +21,7 @@ Entry* FindOrInsert(const Entry& entry, std::string Entry::*name, std::vector<En
   return nullptr;
 }
 
-void AddSituation(const SituationMet& met, SituationMet& sum) {
+void AddSituation(const SituationSummary& met, SituationSummary& sum) {
   sum.verdict = Worse(sum.verdict, met.verdict);
   sum.compatible = Worse(sum.compatible, met.compatible);
   sum.cases += met.cases;
@@ -31,10 +31,10 @@ void AddSituation(const SituationMet& met, SituationMet& sum) {
   sum.mended = (sum.mended || met.mended) && sum.verdict == Verdict::kPass;
 }
 
-void AddMode(const DispatchModeMet& met, DispatchModeMet& sum) {
+void AddMode(const DispatchModeSummary& met, DispatchModeSummary& sum) {
   AddCounts(met.generated, sum.generated);
-  for (const DispatchCellMet& cell : met.cells) {
-    const auto same = std::ranges::find(sum.cells, cell.row, &DispatchCellMet::row);
+  for (const DispatchCellSummary& cell : met.cells) {
+    const auto same = std::ranges::find(sum.cells, cell.row, &DispatchCellSummary::row);
     same != sum.cells.end() ? same->Add(cell) : sum.cells.push_back(cell);
   }
 }
@@ -51,8 +51,8 @@ void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
     if (IsGraver(WorstOf(result), WorstOf(*same))) same->outcome = result.outcome;
     AddResult(result, *same);
   }
-  for (const SituationMet& met : shard.situations) {
-    if (auto* const same = FindOrInsert(met, &SituationMet::situation, sum.situations))
+  for (const SituationSummary& met : shard.situations) {
+    if (auto* const same = FindOrInsert(met, &SituationSummary::situation, sum.situations))
       AddSituation(met, *same);
   }
   for (const CheckCause& cause : shard.causes) {

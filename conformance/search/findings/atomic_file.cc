@@ -22,7 +22,7 @@ std::string& Unwritten() {
 }
 
 std::string Problem(const std::string& path, int error) {
-  return NoteUnwritten(path + ": cannot be written: " + std::strerror(error));
+  return NoteWriteError(path + ": cannot be written: " + std::strerror(error));
 }
 
 // Returns the mode that open(2) gives a new file.
@@ -66,13 +66,13 @@ int StandardStreamAt(const std::string& path) {
   return -1;
 }
 
-std::string NoteUnwritten(const std::string& error) {
+std::string NoteWriteError(const std::string& error) {
   const std::lock_guard lock(g_unwritten_mutex);
   if (Unwritten().empty()) Unwritten() = error;
   return error;
 }
 
-std::string FirstUnwritten() {
+std::string FirstWriteError() {
   const std::lock_guard lock(g_unwritten_mutex);
   return Unwritten();
 }

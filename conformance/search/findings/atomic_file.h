@@ -21,9 +21,9 @@ inline namespace search {
 
 // Remembers the first failed write of the process for its exit status, and returns `error`. A
 // command goes on after such a failure, to save what it can.
-std::string NoteUnwritten(const std::string& error);
-// Returns the first error that NoteUnwritten got. Empty: there was none.
-[[nodiscard]] std::string FirstUnwritten();
+std::string NoteWriteError(const std::string& error);
+// Returns the first error that NoteWriteError got. Empty: there was none.
+[[nodiscard]] std::string FirstWriteError();
 
 }  // namespace search
 }  // namespace cmapsim

@@ -54,7 +54,7 @@ TEST_F(AtomicFile, OnADeviceIsWrittenInPlace) {
   EXPECT_TRUE(WriteFileAtomically("/dev/null", "text"));
   EXPECT_FALSE(fs::is_regular_file("/dev/null"));
   EXPECT_FALSE(WriteFileAtomically("/dev/full", "text"));
-  EXPECT_NE(FirstUnwritten(), "");
+  EXPECT_NE(FirstWriteError(), "");
 }
 
 TEST_F(AtomicFile, ThatIsALinkToStandardOutputStays) {

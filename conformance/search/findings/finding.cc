@@ -85,7 +85,7 @@ ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
   if (error)
-    return Error(NoteUnwritten(directory + ": cannot create this directory: " + error.message()));
+    return Error(NoteWriteError(directory + ": cannot create this directory: " + error.message()));
   return WriteFileAtomically(path, text);
 }
 

@@ -43,7 +43,7 @@ bool IsLikelier(const CheckCause& a, const CheckCause& b) {
 // Answers questions about a clause from the situations that were met.
 class Met {
  public:
-  explicit Met(const std::vector<SituationMet>& situations) : situations_(situations) {}
+  explicit Met(const std::vector<SituationSummary>& situations) : situations_(situations) {}
 
   // Some situations are named only by departures, so nobody knows how many cases kept the promise
   // there. For them all cases of the clause count.
@@ -51,7 +51,7 @@ class Met {
     const bool any = situation.row().of_departures;
     const std::string id = situation.Id();
     int64_t cases = 0;
-    for (const SituationMet& met : situations_) {
+    for (const SituationSummary& met : situations_) {
       if (met.clause == clause && (any || met.situation == id)) cases += met.cases;
     }
     return cases;
@@ -59,7 +59,7 @@ class Met {
 
   // Returns the number of cases with the result's clause, situation and outcome.
   [[nodiscard]] int64_t CasesLike(const Result& result) const {
-    for (const SituationMet& met : situations_) {
+    for (const SituationSummary& met : situations_) {
       if (met.clause != result.clause || met.situation != result.situation) continue;
       for (const auto& [outcome, cases] : met.outcomes) {
         if (outcome == result.outcome) return cases;
@@ -72,7 +72,7 @@ class Met {
   [[nodiscard]] double FailingShare(std::string_view clause) const {
     int64_t failing = 0;
     int64_t cases = 0;
-    for (const SituationMet& met : situations_) {
+    for (const SituationSummary& met : situations_) {
       if (met.clause != clause) continue;
       failing += met.failing;
       cases += met.cases;
@@ -84,7 +84,7 @@ class Met {
   [[nodiscard]] std::string OnlyFunction(std::string_view clause) const {
     std::string only;
     bool holds = false;
-    for (const SituationMet& met : situations_) {
+    for (const SituationSummary& met : situations_) {
       if (met.clause != clause) continue;
       holds = holds || met.failing == 0;
       if (met.failing == 0) continue;
@@ -96,7 +96,7 @@ class Met {
   }
 
  private:
-  const std::vector<SituationMet>& situations_;
+  const std::vector<SituationSummary>& situations_;
 };
 
 // The clause that names a cause: the one that went wrong first. If a value comes back different, no
@@ -171,7 +171,7 @@ void PutItsFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
 
 std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                  const std::vector<const Result*>& failing,
-                                 const std::vector<SituationMet>& situations) {
+                                 const std::vector<SituationSummary>& situations) {
   const Met met(situations);
   std::vector<CauseTally> tallies;
   for (const SearchJob& job : jobs) {

@@ -20,7 +20,7 @@ inline namespace search {
 // its clause or gets one of its own.
 [[nodiscard]] std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                                const std::vector<const Result*>& failing,
-                                               const std::vector<SituationMet>& situations);
+                                               const std::vector<SituationSummary>& situations);
 
 }  // namespace search
 }  // namespace cmapsim

@@ -13,7 +13,7 @@ Result Failing(const std::string& clause) {
           "usual", "expected this, got that"};
 }
 
-SituationMet Met(std::string clause, int64_t cases) {
+SituationSummary Met(std::string clause, int64_t cases) {
   return {.clause = std::move(clause), .cases = cases};
 }
 
@@ -34,7 +34,7 @@ class Causes : public testing::Test {
   }
 
   std::vector<CheckCause> Of(const std::vector<Result>& failing,
-                             const std::vector<SituationMet>& met = {}) {
+                             const std::vector<SituationSummary>& met = {}) {
     std::vector<const Result*> results;
     results.reserve(failing.size());
     for (const Result& result : failing) results.push_back(&result);
@@ -50,7 +50,7 @@ class Causes : public testing::Test {
 
 TEST_F(Causes, HaveTheUsualOutcomeAsTheirExample) {
   Case({"cmap_dispatch.all"});
-  SituationMet met = Met("cmap_dispatch.all", 100);
+  SituationSummary met = Met("cmap_dispatch.all", 100);
   met.outcomes = {{"rare", 3}, {"usual", 40}};
   std::vector<Result> failing;
   for (const auto& [outcome, steps] : {std::pair("rare", 2), {"usual", 9}, {"usual", 5}}) {
@@ -111,9 +111,9 @@ TEST_F(Causes, AreNamedByTheSuspectThatNearlyAlwaysFails) {
                                        Failing("cmap_set.types.int8")};
   for (int i = 0; i < 4; ++i) Case({"cmap_get.types.int8", "cmap_set.types.int8"});
   const auto named = [&](int64_t gets, int64_t sets) {
-    std::vector<SituationMet> met = {Met("cmap_get.types.int8", gets),
-                                     Met("cmap_set.types.int8", sets)};
-    for (SituationMet& one : met) one.failing = 4;
+    std::vector<SituationSummary> met = {Met("cmap_get.types.int8", gets),
+                                         Met("cmap_set.types.int8", sets)};
+    for (SituationSummary& one : met) one.failing = 4;
     return Of(failing, met).at(0).clause;
   };
   EXPECT_EQ(named(40, 4), "cmap_set.types.int8");
@@ -136,9 +136,9 @@ TEST_F(Causes, InASituationThatOnlyDeparturesNameAreWeighedByAllCases) {
   for (int i = 0; i < 8; ++i) Case({"cmap_track_add.notify_fn"});
   situation_ = {};
   for (int i = 0; i < 9; ++i) Case({"cmap_dec.decreases"});
-  std::vector<SituationMet> met = {Met("cmap_track_add.notify_fn", 8),
-                                   Met("cmap_track_add.notify_fn", 900),
-                                   Met("cmap_dec.decreases", 24)};
+  std::vector<SituationSummary> met = {Met("cmap_track_add.notify_fn", 8),
+                                       Met("cmap_track_add.notify_fn", 900),
+                                       Met("cmap_dec.decreases", 24)};
   met[0].situation = Situation(SituationId::kSeveralTasks).Id();
   EXPECT_EQ(
       Of({Failing("cmap_track_add.notify_fn"), Failing("cmap_dec.decreases")}, met).at(0).clause,
@@ -151,8 +151,8 @@ TEST_F(Causes, OfOneFunctionAreNamedByIt) {
   for (int i = 0; i < 3; ++i) Case({reused});
   Case({"cmap_context_get.returns"});
   const std::vector<Result> failing = {Failing(reused), Failing("cmap_context_get.returns")};
-  std::vector<SituationMet> met = {Met(reused, 3), Met(reused, 50),
-                                   Met("cmap_context_get.returns", 100)};
+  std::vector<SituationSummary> met = {Met(reused, 3), Met(reused, 50),
+                                       Met("cmap_context_get.returns", 100)};
   met[0].situation = Situation(SituationId::kFunction, "cmap_context_get").Id();
   met[0].failing = 3;
   met[1].situation = Situation(SituationId::kFunction, "cmap_get").Id();

@@ -34,7 +34,7 @@ bool AsksForDispatchErrors(std::string_view clause_glob) {
 
 // The plan of an error code is judged by its last dispatch.
 void AddWitnessed(const std::vector<FixedCase>& cases, DispatchErrorTally& tally) {
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     for (const ErrorWitness& witness : pair.witnesses) {
       const auto one = std::ranges::find(cases, witness.path, &FixedCase::plan);
@@ -58,9 +58,10 @@ NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
 
 }  // namespace
 
-std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
-                                              const FixedCases& fixed, std::string_view clause_glob,
-                                              const ObservationJudge& observation_judge) {
+std::vector<DispatchModeSummary> DispatchModesMet(const std::vector<SearchJob>& jobs,
+                                                  const FixedCases& fixed,
+                                                  std::string_view clause_glob,
+                                                  const ObservationJudge& observation_judge) {
   if (!AsksForDispatchErrors(clause_glob)) return {};
   DispatchErrorTally of_generated;
   DispatchTable table;
@@ -78,12 +79,12 @@ std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs
   for (const DispatchCell& cell : fixed.dispatch_cells) {
     ++of_fixed[{cell.mode, DispatchErrorIn(cell.outcome.result)}].count;
   }
-  std::vector<DispatchModeMet> modes;
+  std::vector<DispatchModeSummary> modes;
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
-    DispatchModeMet met = {.mode = DispatchModeName(mode),
-                           .generated = CountsOfMode(mode, of_generated),
-                           .fixed = CountsOfMode(mode, of_fixed),
-                           .cells = table.CellsOf(mode)};
+    DispatchModeSummary met = {.mode = DispatchModeName(mode),
+                               .generated = CountsOfMode(mode, of_generated),
+                               .fixed = CountsOfMode(mode, of_fixed),
+                               .cells = table.CellsOf(mode)};
     for (const DispatchCell& cell : fixed.dispatch_cells) {
       if (cell.mode != mode || cell.of_corosync == nullptr) continue;
       ++met.errnos;
@@ -94,10 +95,10 @@ std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs
   return modes;
 }
 
-std::vector<std::string> DispatchDepartures(const std::vector<SituationMet>& met,
+std::vector<std::string> DispatchDepartures(const std::vector<SituationSummary>& met,
                                             const Expectations& known) {
   std::set<std::string> effects;
-  for (const SituationMet& one : met) {
+  for (const SituationSummary& one : met) {
     const auto situation = ParseSituation(one.situation);
     if (!situation || !one.clause.starts_with("cmap_dispatch.")) continue;
     if (Worse(one.verdict, Verdict::kExpectedFail) != one.verdict) continue;

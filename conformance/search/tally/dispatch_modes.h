@@ -16,13 +16,13 @@ inline namespace search {
 
 // Returns the summary of each dispatch mode. Empty: the glob selects neither an error code of
 // cmap_dispatch nor the errno matrix.
-[[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(
+[[nodiscard]] std::vector<DispatchModeSummary> DispatchModesMet(
     const std::vector<SearchJob>& jobs, const FixedCases& fixed, std::string_view clause_glob,
     const ObservationJudge& observation_judge);
 
 // Returns the effect of each known departure of cmap_dispatch that these situations have shown,
 // sorted.
-[[nodiscard]] std::vector<std::string> DispatchDepartures(const std::vector<SituationMet>& met,
+[[nodiscard]] std::vector<std::string> DispatchDepartures(const std::vector<SituationSummary>& met,
                                                           const Expectations& known);
 
 }  // namespace search

@@ -62,11 +62,11 @@ TEST_P(DispatchModes, GeneratedCasesReachEachPossibleCodeAndNoOther) {
     EXPECT_FALSE(IsBad(report)) << seed;
     ASSERT_EQ(report.dispatch_modes.size(), 4U);
     int32_t mode = kDispatchOne;
-    for (const DispatchModeMet& met : report.dispatch_modes) {
+    for (const DispatchModeSummary& met : report.dispatch_modes) {
       const std::set<std::string> possible = PossibleCodes(mode++);
       EXPECT_EQ(CodesIn(met.generated), possible) << met.mode << ", seed " << seed;
       for (const std::string& code : possible) {
-        const auto cell = std::ranges::find(met.cells, code, &DispatchCellMet::row);
+        const auto cell = std::ranges::find(met.cells, code, &DispatchCellSummary::row);
         EXPECT_TRUE(cell != met.cells.end() && cell->cases > 0) << met.mode << " " << code;
       }
       EXPECT_TRUE(met.fixed.empty());
@@ -78,7 +78,7 @@ TEST_P(DispatchModes, TheErrnoMatrixReachesEachPossibleCodeAndNoOther) {
   const TargetReport report = Check(1, "undocumented.dispatch_errno", &RunFixedCases);
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
   int32_t mode = kDispatchOne;
-  for (const DispatchModeMet& met : report.dispatch_modes) {
+  for (const DispatchModeSummary& met : report.dispatch_modes) {
     EXPECT_EQ(CodesIn(met.fixed), PossibleCodes(mode++)) << met.mode;
     EXPECT_GT(met.errnos, 50);
     EXPECT_EQ(met.errnos_differing, 0);
@@ -88,7 +88,7 @@ TEST_P(DispatchModes, TheErrnoMatrixReachesEachPossibleCodeAndNoOther) {
 TEST_P(DispatchModes, ThePlanOfOneCodeShowsOnlyItsOwnCell) {
   const TargetReport report = Check(1, "cmap_dispatch.errors.CS_ERR_ACCESS", &RunFixedCases);
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
-  for (const DispatchModeMet& met : report.dispatch_modes) {
+  for (const DispatchModeSummary& met : report.dispatch_modes) {
     const NamedCounts own = {{"CS_ERR_ACCESS", 1}};
     EXPECT_EQ(met.fixed, met.mode == "ONE_NONBLOCKING" ? own : NamedCounts()) << met.mode;
   }
@@ -99,7 +99,7 @@ INSTANTIATE_TEST_SUITE_P(Transports, DispatchModes, BothTransports());
 
 TEST(DispatchErrorCodes, AreThoseOfTheClauses) {
   std::vector<std::string_view> codes;
-  for (const ErrorPair& pair : ErrorPairs()) {
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (pair.function == "cmap_dispatch") codes.emplace_back(pair.code);
   }
   EXPECT_EQ(codes, std::vector(kDispatchErrorCodes.begin(), kDispatchErrorCodes.end()));

@@ -32,9 +32,9 @@ bool IsMended(const SituationTally& tally, const Expectation& known, const Teste
       tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
 }
 
-SituationMet MetOf(const Clause& clause, const SituationTally& tally,
-                   const ObservationJudge& observation_judge, const TargetInfo& target) {
-  SituationMet met = {
+SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
+                       const ObservationJudge& observation_judge, const TargetInfo& target) {
+  SituationSummary met = {
       clause.id,         tally.situation.Id(), tally.worst.documented, tally.worst.compatible,
       tally.cases.count, tally.failing.count};
   for (const OutcomeTally& one : tally.outcomes) {
@@ -63,10 +63,10 @@ Judgement JudgementOf(const FixedCase& fixed, const ObservationJudge& observatio
           known ? Verdict::kExpectedFail : Verdict::kFail};
 }
 
-std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
-                                        const std::vector<FixedCase>& fixed,
-                                        const ObservationJudge& observation_judge,
-                                        const TargetInfo& target) {
+std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
+                                            const std::vector<FixedCase>& fixed,
+                                            const ObservationJudge& observation_judge,
+                                            const TargetInfo& target) {
   std::map<std::string_view, std::vector<SituationTally>> by_clause;
   for (const SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
@@ -82,7 +82,7 @@ std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
     TallyOf(one.seen->situation, by_clause[one.clause])
         .Add(number++, *one.seen, judgement, observation_judge.Fails(judgement));
   }
-  std::vector<SituationMet> all;
+  std::vector<SituationSummary> all;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     const std::ptrdiff_t first = std::ssize(all);
     for (const SituationTally& tally : by_clause[clause.id]) {

@@ -1,6 +1,6 @@
 // Collects what all properties of a check saw of each situation of each clause.
 //
-//   for (const SituationMet& met : SituationsMet(jobs, fixed, observation_judge, info)) ...
+//   for (const SituationSummary& met : SituationsMet(jobs, fixed, observation_judge, info)) ...
 #pragma once
 
 #include <vector>
@@ -19,10 +19,10 @@ inline namespace search {
 
 // Returns a summary of each situation in which a clause was judged, sorted by clause in the
 // register's order, then by situation id. Fixed cases without an observation are left out.
-[[nodiscard]] std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
-                                                      const std::vector<FixedCase>& fixed,
-                                                      const ObservationJudge& observation_judge,
-                                                      const TargetInfo& target);
+[[nodiscard]] std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
+                                                          const std::vector<FixedCase>& fixed,
+                                                          const ObservationJudge& observation_judge,
+                                                          const TargetInfo& target);
 
 }  // namespace search
 }  // namespace cmapsim

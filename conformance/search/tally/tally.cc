@@ -55,7 +55,7 @@ OutcomeTally* SlotFor(const std::string& outcome, std::vector<OutcomeTally>& out
   constexpr size_t kWithFindings = 128;
   const auto at = std::ranges::find(outcomes, outcome, &OutcomeTally::outcome);
   if (at != outcomes.end()) return &*at;
-  if (outcomes.size() >= (fails ? kWithFindings : SituationMet::kOutcomes)) return nullptr;
+  if (outcomes.size() >= (fails ? kWithFindings : SituationSummary::kOutcomes)) return nullptr;
   return &outcomes.emplace_back(OutcomeTally{outcome});
 }
 
@@ -170,8 +170,8 @@ void DispatchTable::Merge(const DispatchTable& later) {
   }
 }
 
-std::vector<DispatchCellMet> DispatchTable::CellsOf(int32_t mode) const {
-  std::vector<DispatchCellMet> met;
+std::vector<DispatchCellSummary> DispatchTable::CellsOf(int32_t mode) const {
+  std::vector<DispatchCellSummary> met;
   for (const auto& [place, cell] : cells_) {
     if (place.first != mode) continue;
     met.push_back({std::string(DispatchRowName(place.second)), cell.worst.documented,

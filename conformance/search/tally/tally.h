@@ -149,7 +149,7 @@ class DispatchTable {
   // `later` has cases that come after these.
   void Merge(const DispatchTable& later);
   // Returns the cells of the mode that a case has reached.
-  [[nodiscard]] std::vector<DispatchCellMet> CellsOf(int32_t mode) const;
+  [[nodiscard]] std::vector<DispatchCellSummary> CellsOf(int32_t mode) const;
 
  private:
   struct Cell {

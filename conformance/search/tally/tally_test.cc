@@ -94,7 +94,7 @@ TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
   for (int i = 0; i < 100; ++i)
     tally.Add(i, Seen(kClause, Conformity::kConforms, std::to_string(i)), observation_judge_);
   const SituationTally& met = tally.clauses().at(kClause).situations.at(0);
-  EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
+  EXPECT_EQ(met.outcomes.size(), SituationSummary::kOutcomes);
   EXPECT_EQ(met.outcomes.front().outcome, "0");
   EXPECT_EQ(met.cases.count, 100);
   tally.Add(100, Seen(kClause, Conformity::kDeparts, "wrong"), observation_judge_);

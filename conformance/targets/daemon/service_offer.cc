@@ -7,7 +7,7 @@
 namespace cmapsim {
 inline namespace targets {
 
-std::string WhyBeyond(const Plan& plan, const std::vector<std::string>& not_offered) {
+std::string WhyServiceCannotRun(const Plan& plan, const std::vector<std::string>& not_offered) {
   if (not_offered.empty()) return {};
   bool statistics = false;
   bool read_only = plan.keys && std::ranges::any_of(*plan.keys, &FirstKey::read_only);

@@ -1,6 +1,6 @@
 // Features that plans use and that a service other than corosync may lack.
 //
-//   const std::string why = WhyBeyond(plan, info.not_offered());   // "not offered: the statistics"
+//   const std::string why = WhyServiceCannotRun(plan, info.not_offered());   // "not offered: the statistics"
 #pragma once
 
 #include <string>
@@ -26,7 +26,8 @@ inline constexpr std::string_view kReadOnlyKey = "runtime.config.totem.token";
 inline constexpr std::string_view kByCommand = "command ";
 
 // Returns why the plan cannot test a service that lacks the features `not_offered`. Empty: it can.
-[[nodiscard]] std::string WhyBeyond(const Plan& plan, const std::vector<std::string>& not_offered);
+[[nodiscard]] std::string WhyServiceCannotRun(const Plan& plan,
+                                              const std::vector<std::string>& not_offered);
 
 }  // namespace targets
 }  // namespace cmapsim

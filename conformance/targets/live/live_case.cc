@@ -261,7 +261,7 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
                      .now = &ClientNow,
                      .faults = !plan.faults.empty(),
                      .ends_waits = !options_.in_world,
-                     .livelock = [] { StopCalling(*g_state); },
+                     .livelock = [] { HaltAsLivelocked(*g_state); },
                      .take_turns = options_.in_world ? &TakeTurns : nullptr});
       g_turns.Begin(plan);
       task.Reset();

@@ -55,7 +55,7 @@ class LiveEnvironment::Waiting {
 
 Nanos MonotonicNow() { return RealNow(CLOCK_BOOTTIME); }
 
-void StopCalling(LiveState& state) {
+void HaltAsLivelocked(LiveState& state) {
   state.activity = LiveActivity::kLivelock;
   for (;;) pause();
 }

@@ -86,7 +86,7 @@ class LiveEnvironment : public ClientEnvironment {
 
 // Called in the client after too many calls: marks it as livelocked, and sleeps until the worker
 // ends the case.
-[[noreturn]] void StopCalling(LiveState& state);
+[[noreturn]] void HaltAsLivelocked(LiveState& state);
 
 // Formats a finished step of the peer or the service for its "@" line in the trace: "<step>
 // <operation> <result>".

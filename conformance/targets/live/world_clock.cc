@@ -81,7 +81,7 @@ class WorldEnvironment final : public LiveEnvironment {
   };
 
   void BeforeCall() override {
-    if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) StopCalling(state_);
+    if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) HaltAsLivelocked(state_);
     LetOthersFinish();
     OfferStopAtCall();
   }

@@ -103,13 +103,13 @@ void AwaitReplyToSetup(int fd) {
 int EndOfWaitSignal() { return SIGRTMAX; }
 
 void AllowEndOfWaits() {
-  HearEndOfWait(false);
+  UnblockEndOfWaitSignal(false);
   struct sigaction action = {};
   action.sa_handler = [](int) { g_wait_ended = 1; };
   Real().sigaction(EndOfWaitSignal(), &action, nullptr);
 }
 
-bool HearEndOfWait(bool hear) {
+bool UnblockEndOfWaitSignal(bool hear) {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, EndOfWaitSignal());

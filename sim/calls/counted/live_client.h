@@ -62,7 +62,7 @@ void AwaitReplyToSetup(int fd);
 // Installs the handler of EndOfWaitSignal, and blocks it. Call this once, in the client's process.
 void AllowEndOfWaits();
 // Unblocks (`hear`) or blocks EndOfWaitSignal. Returns whether it has come; blocking resets that.
-bool HearEndOfWait(bool hear);
+bool UnblockEndOfWaitSignal(bool hear);
 
 // Sleeps for the whole time, whatever signals come.
 void DelayReally(Nanos delay_ns);

@@ -16,10 +16,10 @@ namespace {
 template <typename Wait>
 int WaitEndably(int time_is_up, Wait wait) {
   if (!InClient() || !g_real_client.ends_waits) return wait();
-  HearEndOfWait(true);
+  UnblockEndOfWaitSignal(true);
   const int result = wait();
   const int error = errno;
-  const bool ended = HearEndOfWait(false);
+  const bool ended = UnblockEndOfWaitSignal(false);
   errno = error;
   if (result >= 0 || error != EINTR || !ended) return result;
   errno = ETIMEDOUT;

@@ -95,7 +95,8 @@ TraceWriter* HostLine() {
   const Thread& me = RunningThread();
   if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
   TraceWriter& line = WorldLine('|');
-  return IsFirstProcess() ? &line : &line.Word("in").Word(g_world_client->program.name.data());
+  return IsMainProcessOfProgram() ? &line
+                                  : &line.Word("in").Word(g_world_client->program.name.data());
 }
 
 void PayCall() {
@@ -112,7 +113,7 @@ void CountWork(LibcCall call) {
   Thread& me = RunningThread();
   PayCall();
   if (me.work.idle > kMostIdleCalls) ++TheProgram().untraced;
-  if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
+  if (client.last_task > 0 && IsMainProcessOfProgram() && OwnTurns().armed()) TakeTurns();
   if (client.trace.full() && !TheStops().request.only_counts_lines) CallKernel(kTraceIsFull);
   ++client.shared.calls;
   me.libc_call = static_cast<int>(call) + 1;
@@ -166,7 +167,7 @@ void* RunThread(void* given) {
 
 }  // namespace
 
-bool IsFirstProcess() { return RunningThread().process == TheInit().program; }
+bool IsMainProcessOfProgram() { return RunningThread().process == TheInit().program; }
 
 UntimedCalls::UntimedCalls() {
   if (g_world_client == nullptr) return;
@@ -186,7 +187,7 @@ void SetCounted(int fd, bool counted) {
   auto& all = g_world_client->counted_fds;
   if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
   const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
-  if (before != counted && IsFirstProcess()) TheProgram().open_fds += counted ? 1 : -1;
+  if (before != counted && IsMainProcessOfProgram()) TheProgram().open_fds += counted ? 1 : -1;
 }
 
 TraceWriter& WorldLine(char mark) {
@@ -205,7 +206,9 @@ TraceWriter* WorldLine(LibcCall call) {
   return line == nullptr ? nullptr : &line->Word(LibcCallName(call));
 }
 
-int32_t WorldTask() { return IsFirstProcess() ? RunningThread().task : RunningThread().number; }
+int32_t WorldTask() {
+  return IsMainProcessOfProgram() ? RunningThread().task : RunningThread().number;
+}
 
 void AwaitUnlock(pthread_spinlock_t* lock) {
   int& spinners = TheProgram().spinners;
@@ -226,7 +229,7 @@ InjectedFaults CountInWorld(LibcCall call) {
   WorldClient& client = *g_world_client;
   ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);
-  const bool first = IsFirstProcess();
+  const bool first = IsMainProcessOfProgram();
   const int before = errno;
   if (!Allocates(call)) EndCall();  // one without a line
   SetClient(Caller::kHarness);
@@ -347,7 +350,7 @@ int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*st
     if (error != 0 || each.state == State::kFree || each.number != TheProcesses().last_number)
       continue;
     each.task = ++g_world_client->last_task;
-    if (IsFirstProcess() && OwnTurns().RunsAtCreation(each.task))
+    if (IsMainProcessOfProgram() && OwnTurns().RunsAtCreation(each.task))
       SwitchTo(each, Switch::kAtCreation);
     break;
   }

@@ -67,7 +67,7 @@ struct WorldClient {
 inline int64_t g_program_blocks = 0;
 
 // Whether this is the process of the program under test itself, and not one of its children.
-[[nodiscard]] bool IsFirstProcess();
+[[nodiscard]] bool IsMainProcessOfProgram();
 
 // While it exists, system calls take no time, and the thread keeps its turn. For what cmapsim does
 // only in some runs of a plan.
@@ -86,7 +86,7 @@ class UntimedCalls {
 
 // Records that the program's exit handlers and destructors are about to run.
 inline void NoteExit() {
-  if (InWorld() && IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kExits;
+  if (InWorld() && IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kExits;
 }
 
 // Whether the virtual host would carry out calls on this descriptor. Only such calls are counted.

@@ -66,7 +66,7 @@ std::vector<std::string> WordsOfCall(std::string_view text) {
 // What the argument should have been. Empty: it is right.
 std::string_view MistakeOfArgument(std::string_view kind, const std::string& word) {
   if (kind == "KEY") return word.size() < 256 ? "" : "at most 255 bytes";
-  if (kind == "GROUP") return MistakeOfGroup(word);
+  if (kind == "GROUP") return ExpectedOfGroupName(word);
   if (kind == "NAME") return word.size() < 128 ? "" : "at most 127 bytes";
   if (kind == "VALUE") return ParseValue(word) ? "" : "a value with its type, such as uint32:7";
   if (kind == "DURATION") {
@@ -114,7 +114,7 @@ std::vector<std::string> CallFunctions() {
   return functions;
 }
 
-std::string_view MistakeOfGroup(std::string_view name) {
+std::string_view ExpectedOfGroupName(std::string_view name) {
   if (name == "cmapsim") return "another group than that of `talk`";
   if (name.find_first_of(" \t\r\n") != name.npos) return "one word";
   return name.size() < 128 ? "" : "at most 127 bytes";

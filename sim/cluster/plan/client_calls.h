@@ -31,7 +31,7 @@ struct ClientCall {
 [[nodiscard]] std::vector<std::string> CallFunctions();
 
 // Checks the name of a CPG group. Returns what was expected, such as "one word"; empty if valid.
-[[nodiscard]] std::string_view MistakeOfGroup(std::string_view name);
+[[nodiscard]] std::string_view ExpectedOfGroupName(std::string_view name);
 
 // Parses the text into its calls. A semicolon or the end of a line ends a call.
 [[nodiscard]] ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text);

@@ -21,7 +21,7 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
 
 Nanos Deadline::On(VirtualHost& host) const {
   if (time == nullptr) return kForever;
-  if (!IsWaitClock(clock) || !HasNanos(time)) host.NeedWorld("a wait with an invalid time");
+  if (!IsWaitClock(clock) || !HasValidNanos(time)) host.NeedWorld("a wait with an invalid time");
   return ToNanos(*time) - (clock == CLOCK_REALTIME ? host.time().RealtimeStart() : kMonotonicStart);
 }
 

@@ -59,7 +59,7 @@ pid_t fork() noexcept {
   HostCall call(LibcCall::fork);
   if (call.injected.error != 0) return static_cast<pid_t>(call.Return(0, -call.injected.error));
   if (TraceWriter* const line = call.host.lines().Line("fork")) line->End();
-  NoteNearStack();
+  PrefaultNearStack();
   const pid_t child = Real().fork();
   return child == 0 ? 0 : static_cast<pid_t>(call.Leave(child < 0 ? -errno : child));
 }

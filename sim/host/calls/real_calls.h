@@ -17,14 +17,14 @@ namespace cmapsim {
 inline namespace host {
 
 // A pointer to the C library's own function for each interposed call.
-struct LibraryCalls {
+struct RealLibcCalls {
 #define INTERPOSED(how, name, ...) decltype(&::name) name = NextFunction{#name};
 #include "sim/host/calls/interposed.inc"
 #undef INTERPOSED
 };
 
 // The functions that bypass the virtual host.
-[[nodiscard]] inline const LibraryCalls& Real() { return RealOf<LibraryCalls>(); }
+[[nodiscard]] inline const RealLibcCalls& Real() { return RealOf<RealLibcCalls>(); }
 
 }  // namespace host
 }  // namespace cmapsim

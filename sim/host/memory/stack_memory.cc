@@ -70,7 +70,7 @@ StackMemory* StackOf(const void* address) {
 
 void ForgetNearStack() { ForgetShallow(); }
 
-void NoteNearStack() {
+void PrefaultNearStack() {
   if (g_stacks[0] != nullptr) ForgetShallow();
 }
 

@@ -98,7 +98,7 @@ class StackMemory {
 void ForgetNearStack();
 // Calls ForgetNearStack if the first task has a StackMemory, which makes those pages writable. Call
 // this before a C library call that blocks all signals, because SIGSEGV cannot be handled in it.
-void NoteNearStack();
+void PrefaultNearStack();
 
 }  // namespace host
 }  // namespace cmapsim

@@ -207,7 +207,7 @@ ImportClass ClassifyImport(std::string_view symbol) {
   return at == classes.end() ? ImportClass::kUnknown : at->second;
 }
 
-tl::expected<std::vector<Missing>, std::string> MissingCalls(
+tl::expected<std::vector<Missing>, std::string> UnknownImports(
     const std::vector<std::string>& files) {
   std::vector<DynamicSymbols> symbols;
   std::set<std::string_view> own;

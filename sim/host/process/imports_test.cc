@@ -33,13 +33,13 @@ TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
     if (!std::filesystem::exists(path)) GTEST_SKIP() << path << " is not installed";
     files.push_back(path);
   }
-  const auto missing = MissingCalls(files);
+  const auto missing = UnknownImports(files);
   ASSERT_TRUE(missing.has_value()) << missing.error();
   for (const Missing& one : *missing) ADD_FAILURE() << one.file << " " << one.symbol;
 }
 
 TEST(ImportsTest, OnlyACallWithoutARowIsReported) {
-  const auto missing = MissingCalls({kCallsWithoutRow});
+  const auto missing = UnknownImports({kCallsWithoutRow});
   ASSERT_TRUE(missing.has_value()) << missing.error();
   ASSERT_EQ(missing->size(), 1U);
   EXPECT_EQ((*missing)[0].symbol, "process_vm_readv");

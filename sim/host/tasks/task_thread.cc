@@ -42,7 +42,7 @@ TaskThread::~TaskThread() {
 }
 
 bool TaskThread::Start() {
-  NoteNearStack();
+  PrefaultNearStack();
   lives_ =
       (stack_ ? stack_->Start(id_, Main, this) : pthread_create(&id_, nullptr, Main, this)) == 0;
   if (lives_) AwaitPost(ended_);  // memory that it allocates at its start is the harness's

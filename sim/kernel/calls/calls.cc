@@ -154,7 +154,7 @@ long Call::Pass() const {
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
   const int signal = std::exchange(Me().raises, 0);
   if (signal == SIGSTOP) {
-    StopHere(signal);  // Linux would stop the thread while it has the turn
+    SuspendOwnProcess(signal);  // Linux would stop the thread while it has the turn
     return Me().closes;
   }
   if (signal != 0) {

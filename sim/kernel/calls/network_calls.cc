@@ -30,7 +30,7 @@ namespace {
 
 long Bind(const Call& call, NetworkSocket& socket) {
   SocketAddress place = {};
-  long error = ReadPlace(socket, call.Pointer<void>(1), call.arguments[2], place);
+  long error = ParseSockaddr(socket, call.Pointer<void>(1), call.arguments[2], place);
   if (error != 0) return error;
   if (socket.family == AF_NETLINK) {
     const auto own = static_cast<uint32_t>(Me().process);
@@ -82,8 +82,8 @@ long Shutdown(const Call& call, NetworkSocket& socket) {
 long NameOf(const Call& call, const NetworkSocket& socket) {
   const bool own = call.number == SYS_getsockname;
   if (!own && !socket.connected && socket.tcp.state != TcpState::kOpen) return -ENOTCONN;
-  WritePlace(socket.family, own ? socket.local : socket.peer, call.Pointer<void>(1),
-             call.Pointer<socklen_t>(2));
+  WriteSockaddr(socket.family, own ? socket.local : socket.peer, call.Pointer<void>(1),
+                call.Pointer<socklen_t>(2));
   return 0;
 }
 

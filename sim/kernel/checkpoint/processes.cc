@@ -38,7 +38,7 @@ void RestoreProcessFacts(const SavedProcess& process) {
   Syscall(SYS_umask, process.umask);
   Must(Syscall(SYS_chdir, process.directory), "chdir");
   Syscall(SYS_prctl, PR_SET_CHILD_SUBREAPER, process.is_subreaper);
-  if (!ShowWords()) Refuse("the command line of a program cannot be restored");
+  if (!PublishArgvAndEnvironment()) Refuse("the command line of a program cannot be restored");
 }
 
 // Returns the process that the caller is to become: `process`, or one that descends from it.

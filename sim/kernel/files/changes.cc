@@ -96,7 +96,7 @@ long RenameInLayer(Call& call, int flags) {
     HideMachinesBelow(target);
   }
   if (result == 0 && source.is_layered())
-    exchanges ? HideMachinesBelow(source) : HideMachines(source);
+    exchanges ? HideMachinesBelow(source) : AddWhiteout(source);
   return result;
 }
 
@@ -192,7 +192,7 @@ long RemoveInWorld(Call& call) {
   long result = BeginRemoval(entry, status);
   if (result == 0 && of_directory) result = EmptyDirectory(entry);
   if (result == 0 && entry.place == FileEntry::kWorld) result = PassWithNames(call);
-  if (result == 0) HideMachines(entry);
+  if (result == 0) AddWhiteout(entry);
   return result;
 }
 

@@ -351,10 +351,10 @@ long BeginCreation(FileEntry& entry) {
 }
 
 void EndCreation(FileEntry& entry, long result) {
-  if (result < 0 && entry.place == FileEntry::kRemoved) HideMachines(entry);
+  if (result < 0 && entry.place == FileEntry::kRemoved) AddWhiteout(entry);
 }
 
-void HideMachines(const FileEntry& entry) {
+void AddWhiteout(const FileEntry& entry) {
   Pair pair(entry);
   if (Exists(pair.lower()) && !pair.InParent([&] { return IsOpaque(pair.upper()); }))
     MakeWhiteout(pair);

@@ -44,7 +44,7 @@ enum class Copy : uint8_t { kWithoutData, kWithData, kWithTree };
 [[nodiscard]] long BeginCreation(FileEntry& entry);
 void EndCreation(FileEntry& entry, long result);
 // After the entry was removed: hides the machine's file of that name with a whiteout.
-void HideMachines(const FileEntry& entry);
+void AddWhiteout(const FileEntry& entry);
 // After a directory was created or moved here: hides the machine's files below that name.
 void HideMachinesBelow(const FileEntry& entry);
 // Removes the whiteouts of a directory. -ENOTEMPTY: it has other entries.

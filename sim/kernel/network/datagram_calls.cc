@@ -46,7 +46,7 @@ class Controls {
   void AddPlace(int level, int type, int family, const SocketAddress& place) {
     sockaddr_in6 address = {};
     socklen_t size = sizeof address;
-    WritePlace(family, place, &address, &size);
+    WriteSockaddr(family, place, &address, &size);
     Add(level, type, address, size);
   }
 
@@ -108,7 +108,7 @@ void AddError(const NetworkSocket& socket, const DatagramHead& head, Controls& c
     data.error.ee_type = ipv4 ? ICMP_DEST_UNREACH : ICMP6_DST_UNREACH;
     data.error.ee_code = ipv4 ? ICMP_PORT_UNREACH : ICMP6_DST_UNREACH_NOPORT;
     socklen_t size = sizeof data.offender;
-    WritePlace(socket.family, {head.to.ip, 0}, &data.offender, &size);
+    WriteSockaddr(socket.family, {head.to.ip, 0}, &data.offender, &size);
   }
   if (socket.family == AF_INET6) return controls.Add(IPPROTO_IPV6, IPV6_RECVERR, data);
   controls.Add(IPPROTO_IP, IP_RECVERR, data, sizeof data.error + sizeof(sockaddr_in));
@@ -123,7 +123,8 @@ long Deliver(NetworkSocket& socket, ByteQueue& queue, msghdr& message, int flags
   Peek(queue, sizeof head, to, size);
   if (is_error || (flags & MSG_PEEK) == 0) DropFirst(socket, queue);
   message.msg_flags = (size < head.size ? MSG_TRUNC : 0) | (is_error ? MSG_ERRQUEUE : 0);
-  WritePlace(socket.family, is_error ? head.to : head.from, message.msg_name, &message.msg_namelen);
+  WriteSockaddr(socket.family, is_error ? head.to : head.from, message.msg_name,
+                &message.msg_namelen);
   if (message.msg_name == nullptr) message.msg_namelen = 0;
   Controls controls(message);
   AddTime(socket, head, controls);
@@ -178,7 +179,7 @@ long SendToNetlink(NetworkSocket& socket, Parts& bytes) {
 long SendOverUdp(NetworkSocket& socket, const msghdr& message, Parts& bytes, int flags) {
   SocketAddress to = socket.corked ? socket.corked_to : socket.peer;
   if (!socket.corked && message.msg_name != nullptr && message.msg_namelen != 0) {
-    const long error = ReadPlace(socket, message.msg_name, message.msg_namelen, to);
+    const long error = ParseSockaddr(socket, message.msg_name, message.msg_namelen, to);
     if (error != 0) return error;
     if (to.port == 0) return -EINVAL;
   } else if (!socket.corked && !socket.connected) {
@@ -221,7 +222,7 @@ long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message, i
     return 0;
   });
   // Delivers what is due: work moves the clock too, and a reader that never waits would miss it.
-  if (result >= 0 && (flags & MSG_PEEK) == 0) BringDatagrams();
+  if (result >= 0 && (flags & MSG_PEEK) == 0) DeliverDueNetworkEvents();
   return result;
 }
 

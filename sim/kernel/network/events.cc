@@ -35,9 +35,9 @@ void AttendToNetwork() {
   for (NetworkSocket& socket : UsedSockets()) Advance(socket);
 }
 
-Nanos NextDatagram() { return std::min(NextArrival(), NextTcpTimer()); }
+Nanos NextNetworkEventTime() { return std::min(NextArrival(), NextTcpTimer()); }
 
-void BringDatagrams() {
+void DeliverDueNetworkEvents() {
   while (NextArrival() <= TheClock().now) {
     Datagram datagram = TakeArrival();
     Arrive(datagram.node, datagram.head, datagram.bytes);

@@ -17,8 +17,8 @@ uint16_t Swapped(uint16_t port) { return static_cast<uint16_t>(port << 8 | port 
 
 }  // namespace
 
-long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
-               SocketAddress& place) {
+long ParseSockaddr(const NetworkSocket& socket, const void* address, uint64_t size,
+                   SocketAddress& place) {
   sockaddr_storage given = {};
   if (address == nullptr || size < sizeof(sa_family_t)) return -EINVAL;
   std::memcpy(&given, address, std::min(size, sizeof given));
@@ -44,7 +44,7 @@ long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
   return 0;
 }
 
-void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size) {
+void WriteSockaddr(int family, const SocketAddress& place, void* address, socklen_t* size) {
   if (address == nullptr || size == nullptr) return;
   sockaddr_storage whole = {};
   whole.ss_family = static_cast<sa_family_t>(family);
@@ -68,7 +68,7 @@ void WritePlace(int family, const SocketAddress& place, void* address, socklen_t
 
 long ChoosePeer(const Call& call, NetworkSocket& socket) {
   SocketAddress to = {};
-  long error = ReadPlace(socket, call.Pointer<void>(1), call.arguments[2], to);
+  long error = ParseSockaddr(socket, call.Pointer<void>(1), call.arguments[2], to);
   if (error != 0 || socket.family == AF_NETLINK) return error;
   error = Route(socket, to);
   if (error == 0) error = BindIfUnbound(socket);

@@ -18,10 +18,10 @@ inline namespace kernel {
 // --- socket_addresses.cc
 
 // Parses a program's sockaddr for this socket into `place`. Returns 0 or -errno.
-[[nodiscard]] long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
-                             SocketAddress& place);
+[[nodiscard]] long ParseSockaddr(const NetworkSocket& socket, const void* address, uint64_t size,
+                                 SocketAddress& place);
 // Writes `place` to a program's sockaddr. `size` has the capacity, and gets the untruncated size.
-void WritePlace(int family, const SocketAddress& place, void* address, socklen_t* size);
+void WriteSockaddr(int family, const SocketAddress& place, void* address, socklen_t* size);
 // Sets the peer for connect(2), and the local address and port if unset. Returns 0 or -errno.
 [[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);
 

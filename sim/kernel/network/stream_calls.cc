@@ -119,7 +119,7 @@ long AcceptStream(const Call& call, NetworkSocket& listener) {
     --listener.tcp.waiting;
     InheritOptions(call.Int(0), fd);
     SettleTokens(static_cast<int>(fd), socket);
-    WritePlace(socket.family, socket.peer, call.Pointer<void>(1), call.Pointer<socklen_t>(2));
+    WriteSockaddr(socket.family, socket.peer, call.Pointer<void>(1), call.Pointer<socklen_t>(2));
     return fd;
   });
 }

@@ -80,10 +80,10 @@ void CheckValue(const YamlNode& node, const Step& step) {
   const auto type = TypeSetBy(step.op);
   if (!type) return;
   if (*type == ValueType::kString) {
-    if (step.value && !FitsShortcut(*type, *step.value)) {
+    if (step.value && !FitsTypedSetter(*type, *step.value)) {
       FailExpected(node, "a value of type string without zero bytes, or null");
     }
-  } else if (!step.value || !FitsShortcut(*type, *step.value)) {
+  } else if (!step.value || !FitsTypedSetter(*type, *step.value)) {
     FailExpected(node, "a value of type " + std::string(ValueTypeName(*type)) + " and its size");
   }
 }

@@ -86,7 +86,7 @@ void NotePlace(LibcCall call) {
     state.Note(word);
   }
   for (const int64_t number :
-       {known->site, program.counts[index], IsFirstProcess() ? state.counts[index] : 0,
+       {known->site, program.counts[index], IsMainProcessOfProgram() ? state.counts[index] : 0,
         next(FaultKind::kServiceReplyError), next(FaultKind::kServiceAcceptRefuse),
         next(FaultKind::kServiceMulticastRefuse)}) {
     std::array<char, 24> text = {' '};

@@ -185,7 +185,7 @@ void GuestCase::EnterClient() {
 
 void GuestCase::LeaveClient() {
   SetClient(Caller::kHarness);
-  if (!IsFirstProcess()) _exit(0);  // a copy that client code has forked
+  if (!IsMainProcessOfProgram()) _exit(0);  // a copy that client code has forked
   ExpectWait(0);
   RunningThread().keeps_turn = true;  // while it writes lines
 }

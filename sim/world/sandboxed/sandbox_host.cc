@@ -38,7 +38,7 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job, WorldFiles file
   if (!isolation) return Error(isolation.error());
   host->isolation_ = std::move(*isolation);
   facts.has_namespaces = host->isolation_->namespaces() != NamespaceKind::kNone;
-  facts.processor = ProcessorOf(job);
+  facts.processor = CpuForJob(job);
   facts.name_of_call = &NameOfCall;
   return host;
 }

@@ -162,7 +162,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   const bool found = verdict == Verdict::kFail;
   if (const std::string outages = FormatOutages(trace); !outages.empty())
     Inform("cmapsim: " + outages);
-  if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
+  if (const std::string away = FormatDowntimes(trace); !away.empty()) Inform("cmapsim: " + away);
   if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
     Inform("cmapsim: what happened: " + RowOfFailure("", trace, "*").course);
   SayDebugCommands(options, trace, replay);
@@ -372,7 +372,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
                         .source = file.source,
                         .plan_of = plan_of,
                         .notes_on = std::bind_front(&NotesOnRun, file.plan, file.source)};
-  ClusterSearchEnd end = RunClusterSearch(settings, builds, runs);
+  ClusterSearchResult end = RunClusterSearch(settings, builds, runs);
   RecordedTarget& results = end.results;
   SayNotes(NotesOnUnmatched(search.clause, file.plan, end.ids));
   if (!options.trace.empty() && !end.last_trace.empty()) {
@@ -453,7 +453,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
   const bool has_unused =
       SayNotes(*file, *builds, is_table ? of_table : ClusterPlanUse::kAsWritten);
   plan.seed = search.seed.value_or(plan.seed);
-  TakeInterrupt();
+  InstallInterruptHandlers();
   if (is_table) return TryEachFailure(*file, *builds, search, options.table, has_unused);
   return is_one_run ? RunOnce(options, *file, *builds, has_unused)
                     : RunSeveral(options, *file, *builds, has_unused);

@@ -174,8 +174,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   settings.compare = [&](ClusterFinding& finding) { repeater.Compare(finding); };
   if (*reference) settings.reference = (*reference)->builds;
   settings.names_old_findings = options.verbose;
-  TakeInterrupt();
-  ClusterSearchEnd end = RunClusterSearch(settings, builds, search);
+  InstallInterruptHandlers();
+  ClusterSearchResult end = RunClusterSearch(settings, builds, search);
   SayNotes(NotesOnUnmatched(options.clause, plan, end.ids));
   RecordedTarget& results = end.results;
   for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);

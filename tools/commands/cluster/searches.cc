@@ -161,7 +161,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
-  TakeInterrupt();
+  InstallInterruptHandlers();
   const auto baseline = FirstRun(options, *file, *builds);
   if (!baseline) return Error(baseline.error());
   std::vector<ClusterPlan> plans = SweptPlans(plan, *baseline);
@@ -221,7 +221,7 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
   const std::vector<ev::Finding> findings = trace->findings(options.clause);
   if (findings.empty()) return Error(plan + ": shows no finding; there is nothing to shrink");
   const std::string& id = findings.front().id;
-  TakeInterrupt();
+  InstallInterruptHandlers();
   const auto runs = static_cast<int>(options.runs == 0 ? kShrinkingRuns : options.runs);
   const ClusterPlan small = ShrinkFor(id, file->plan, *builds, runs);
   const auto written = WriteOutput(options.output, "# " + id + "\n" + FormatClusterPlan(small));

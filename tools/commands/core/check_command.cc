@@ -65,7 +65,7 @@ ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions
   if (!compare) return Error(compare.error());
   options.check.is_brief =
       Glob::Parse(search.clause) && HasSummary(search.clause) && !search.verbose;
-  TakeInterrupt();
+  InstallInterruptHandlers();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);
   if (!outcome) return Error(outcome.error());

@@ -223,7 +223,7 @@ class Check {
       runner.clause_glob = search_.clause;
       // Ignores cases that need a feature that the service does not offer.
       runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
-        const bool beyond = !WhyBeyond(plan, setup_.service.not_offered).empty();
+        const bool beyond = !WhyServiceCannotRun(plan, setup_.service.not_offered).empty();
         return beyond ? std::vector<Observation>() : Judge(plan, trace, options);
       };
       runner.shrink_limit =

@@ -29,7 +29,7 @@ void Note(int signal) {
 
 }  // namespace
 
-void TakeInterrupt() {
+void InstallInterruptHandlers() {
   for (const int signal : {SIGINT, SIGTERM}) {
     struct sigaction action = {};
     // If the caller started the command with the signal ignored, it stays ignored.

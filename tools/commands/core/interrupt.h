@@ -1,7 +1,7 @@
 // Ctrl-C or SIGTERM during long work. The first one ends the work and keeps the results so far. The
 // second one ends the command at once.
 //
-//   TakeInterrupt();
+//   InstallInterruptHandlers();
 //   while (!Interrupted()) ...
 #pragma once
 
@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // Installs handlers for SIGINT and SIGTERM. From now on the first signal only sets Interrupted().
-void TakeInterrupt();
+void InstallInterruptHandlers();
 [[nodiscard]] bool Interrupted();
 // Returns `status` for main to return. After SIGTERM it ends the process by that signal instead, as
 // its sender expects.

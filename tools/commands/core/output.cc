@@ -54,7 +54,7 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
 ErrorOr<void> WriteOutput(const std::string& path, std::string_view text) {
   if (!path.empty()) return WriteFileAtomically(path, text);
   if (WriteAll(STDOUT_FILENO, text) || errno == EPIPE) return {};
-  return Error(NoteUnwritten(std::string("standard output: ") + std::strerror(errno)));
+  return Error(NoteWriteError(std::string("standard output: ") + std::strerror(errno)));
 }
 
 int StatusAfterOutput(int status) {
@@ -62,8 +62,8 @@ int StatusAfterOutput(int status) {
   const bool has_reader =
       fstat(STDOUT_FILENO, &out) == 0 && (S_ISFIFO(out.st_mode) || S_ISSOCK(out.st_mode));
   if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && !has_reader)
-    NoteUnwritten("standard output: cannot be written");
-  const std::string unwritten = FirstUnwritten();
+    NoteWriteError("standard output: cannot be written");
+  const std::string unwritten = FirstWriteError();
   if (unwritten.empty() || (status != kConforms && status != kFinding)) return status;
   return FailWith("the results are not complete: " + unwritten);
 }

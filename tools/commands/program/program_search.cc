@@ -32,8 +32,8 @@ namespace {
 
 constexpr int64_t kMostSeconds = 3600;
 
-ErrorOr<ServedBounds> BoundsOf(const ProgramLine& options) {
-  ServedBounds bounds;
+ErrorOr<ProgramRunLimits> BoundsOf(const ProgramLine& options) {
+  ProgramRunLimits bounds;
   const auto cpu_ns = ParseDuration(options.cpu_limit);
   if (!cpu_ns || *cpu_ns < kSecond || *cpu_ns > kMostSeconds * kSecond) {
     return Error("--cpu-limit=" + options.cpu_limit +

@@ -113,7 +113,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto trials = ReadTrials(options.again, search->plan.transport);
   if (!trials) return Error(trials.error());
   sweep.trials = std::move(*trials);
-  TakeInterrupt();
+  InstallInterruptHandlers();
   StatusScreen screen(stderr, "sweep " + search->command.Name());
   const auto go_on = [&](const SweepState& state) {
     screen.Update({.runs = state.done,

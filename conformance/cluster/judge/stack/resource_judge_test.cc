@@ -58,7 +58,7 @@ TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
   ClusterWithVip frozen(2);
   frozen.Event(1, "a", ev::Held{50 * kSecond, true});
   frozen.Vip(9, "b", kStarted);
-  EXPECT_EQ(FormatTimesAway(frozen.Judged(40)), "downtime: vip 8.0 s");
+  EXPECT_EQ(FormatDowntimes(frozen.Judged(40)), "downtime: vip 8.0 s");
   EXPECT_EQ(frozen.Ids("resource.", 40), "");
   EXPECT_EQ(frozen.Ids("resource.", 60), "resource.once/running");
 }

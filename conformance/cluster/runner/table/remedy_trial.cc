@@ -141,8 +141,7 @@ std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan
                                  const ClusterTrace& trace, bool must_serve,
                                  const std::set<std::string>& subjects) {
   std::vector<Changes> found = Diagnose(files, plan, trace, subjects);
-  return found.empty() && must_serve ? Diagnose(files, plan, BeforeLastStep(trace), subjects)
-                                     : found;
+  return found.empty() && must_serve ? Diagnose(files, plan, UpToLastStep(trace), subjects) : found;
 }
 
 Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, const Builds& builds,

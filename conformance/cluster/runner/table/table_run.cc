@@ -134,7 +134,7 @@ class TableRun {
   TableRun(const TableSettings& settings, const UserFiles& files, const Builds& builds)
       : settings_(settings), files_(files), builds_(builds) {}
 
-  ErrorOr<TableEnd> Run() {
+  ErrorOr<TableResult> Run() {
     AddRow({"none"});
     const ClusterPlan plain = PlanOf(rows_[0]);
     const auto first =
@@ -286,7 +286,7 @@ class TableRun {
     std::vector<PendingRun> moved;
     for (RowRuns& row : rows_) {
       const auto next =
-          row.kept.empty() ? std::nullopt : OnNextNode(row.planned, row.kept[0].trace);
+          row.kept.empty() ? std::nullopt : AimedAtActualStart(row.planned, row.kept[0].trace);
       if (!next) continue;
       row.planned = *next;
       if (row.is_dispensable()) row = {row.planned, row.node, row.name, row.file};
@@ -367,7 +367,7 @@ class TableRun {
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
-      if (NeedOfFinding(finding.id, run.trace) == NeedsWatchdog::kNo)
+      if (DependsOnWatchdog(finding.id, run.trace) == NeedsWatchdog::kNo)
         runs.certain_ids.insert(finding.id);
     }
     if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
@@ -413,7 +413,7 @@ class TableRun {
     bool has_excused = false;
     bool has_counting = false;
     for (ClusterFinding found : runs.findings) {
-      const bool is_excused = runs.needs_trial() && !runs.is_remedied && !IsCrashOrHang(found.id) &&
+      const bool is_excused = runs.needs_trial() && !runs.is_remedied && !AlwaysCounts(found.id) &&
                               !runs.guessed_ids.contains(found.id);
       has_excused |= is_excused;
       has_counting |= !is_excused && !runs.guessed_ids.contains(found.id);
@@ -444,7 +444,8 @@ class TableRun {
     };
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       if (runs.certain_ids.contains(finding.id)) continue;
-      if (NeedOfFinding(finding.id, run.trace) == NeedsWatchdog::kYes || holds_without(finding.id))
+      if (DependsOnWatchdog(finding.id, run.trace) == NeedsWatchdog::kYes ||
+          holds_without(finding.id))
         guessed.insert(finding.id);
     }
     return guessed;
@@ -554,7 +555,7 @@ class TableRun {
   std::vector<RowRuns> rows_;  // by number; those of other shards have no runs
   InOrder<std::string, Diagnosed> diagnosed_;
   std::set<std::string> subjects_;  // the subjects of all changes in `diagnosed_`
-  TableEnd end_ = {NewClusterRecord(files_.plan.seed, settings_.clause)};
+  TableResult end_ = {NewClusterRecord(files_.plan.seed, settings_.clause)};
   RecordedTarget& results_ = end_.results;
 };
 
@@ -570,8 +571,8 @@ ErrorOr<UserFiles> FilesOfTable(const ClusterPlan& plan, bool lacks_plan, const 
   });
 }
 
-ErrorOr<TableEnd> RunTable(const TableSettings& settings, const UserFiles& files,
-                           const Builds& builds) {
+ErrorOr<TableResult> RunTable(const TableSettings& settings, const UserFiles& files,
+                              const Builds& builds) {
   return TableRun(settings, files, builds).Run();
 }
 

@@ -34,7 +34,7 @@ struct SavedRun {
 };
 
 // The result of RunTable.
-struct TableEnd {
+struct TableResult {
   RecordedTarget results;
   std::vector<SavedRun> saved = {};
   // Why the cluster is not judged even without a failure. The table then has no rows.
@@ -49,8 +49,8 @@ struct TableEnd {
                                               const Builds& builds);
 
 // Makes all runs of the table, and prints its progress on standard error.
-[[nodiscard]] ErrorOr<TableEnd> RunTable(const TableSettings& settings, const UserFiles& files,
-                                         const Builds& builds);
+[[nodiscard]] ErrorOr<TableResult> RunTable(const TableSettings& settings, const UserFiles& files,
+                                            const Builds& builds);
 
 }  // namespace cluster
 }  // namespace cmapsim
