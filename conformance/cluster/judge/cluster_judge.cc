@@ -56,7 +56,11 @@ void ClusterJudge::Read(std::string_view lines) {
 }
 
 void ClusterJudge::Take(const ClusterEvent& event) {
-  if (event.kind != EventKind::kKeys && !IsSchedulerQuery(event.If<ev::Output>())) Keep(event);
+  if (IsSchedulerQuery(event.If<ev::Output>())) {
+    scheduler_output_ += event.As<ev::Output>().line;
+  } else if (event.kind != EventKind::kKeys) {
+    Keep(event);
+  }
   all_.recoveries.Take(event, all_.cluster);
   for (const auto& judge : judges_) judge->Before(event);
   all_.cluster.Take(event);

@@ -41,6 +41,8 @@ class ClusterJudge {
   // grows.
   [[nodiscard]] const ClusterTrace& trace() const { return trace_; }
   [[nodiscard]] std::optional<ClusterProblem> problem() const;
+  // What the DC has answered at the end of the run (scheduler_answer.h). No trace has it.
+  [[nodiscard]] const std::string& scheduler_output() const { return scheduler_output_; }
 
  private:
   void Take(const ClusterEvent& event);
@@ -52,6 +54,7 @@ class ClusterJudge {
   ClusterTrace& trace_ = all_.trace;
   Verdicts& verdicts_ = all_.verdicts;
   std::vector<std::unique_ptr<EventJudge>> judges_;
+  std::string scheduler_output_;
   Nanos now_ = 0;
   bool is_over_ = false;
 };

@@ -23,6 +23,10 @@ void AddMissingNode(const ClusterPlan& plan, const Cib& cib, int node, MissingPa
   const auto listed = std::ranges::find_if(cib.nodes, has_name);
   const auto states =
       cib.status.All("node_state", "uname", listed == cib.nodes.end() ? name : listed->name);
+  for (const XmlElement* const element : cib.root.All("node", "uname", name)) {
+    if (IsTrueInCib(ValueInSets(*element, "instance_attributes", "standby")))
+      missing.in_standby |= Only(node);
+  }
   const bool is_unlisted = !cib.nodes.empty() && listed == cib.nodes.end();
   // A CIB from the disk has no status at all.
   const bool is_unseen = states.empty() && !cib.status.All("node_state").empty();
@@ -37,6 +41,17 @@ void AddMissingNode(const ClusterPlan& plan, const Cib& cib, int node, MissingPa
       plan.cib, name, is_unlisted ? "is only in corosync.conf" : "is offline in the status"));
 }
 
+// Whether a location constraint may add to the resource's promotion scores.
+bool HasLocationForPromotion(const Cib& cib, const PlannedResource& resource) {
+  return std::ranges::any_of(cib.root.All("rsc_location"), [&](const XmlElement* location) {
+    bool is_for_promotion = false;
+    XmlElement(*location).ForEach(
+        [&](const XmlElement& one) { is_for_promotion |= IsPromotedRole(one.Get("role")); });
+    return is_for_promotion &&
+           (location->Get("rsc").empty() || resource.IsNamedBy(location->Get("rsc")));
+  });
+}
+
 void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedResource& resource,
                         MissingParts& missing) {
   const std::string name = "master-" + resource.id;
@@ -45,7 +60,9 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
     for (const XmlElement* const element : cib.root.All("node", "uname", plan.NameOf(node))) {
       for (const XmlElement* const pair : element->All("nvpair")) {
         if (ResourceOfInstance(pair->Get("name")) != name) continue;
-        const bool forbids = pair->Get("value").starts_with('-');
+        const bool forbids =
+            pair->Get("value") == "-INFINITY" ||
+            (pair->Get("value").starts_with('-') && !HasLocationForPromotion(cib, resource));
         if (forbids) missing.unpromotable[resource.id] |= Only(node);
         missing.notes.push_back(fmt::format(
             "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own; a "
@@ -60,8 +77,10 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
 
 void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResource& resource,
                     MissingParts& missing) {
-  const auto enabled = cib.root.All("nvpair", "name", "stonith-enabled");
-  if (enabled.empty() || IsTrueInCib(enabled[0]->Get("value"))) return;
+  const auto sections = cib.root.All("crm_config");
+  const std::string enabled =
+      sections.empty() ? "" : ValueInSets(*sections[0], "cluster_property_set", "stonith-enabled");
+  if (enabled.empty() || IsTrueInCib(enabled)) return;
   const XmlElement& primitive = *cib.root.All("primitive", "id", resource.id).at(0);
   const bool starts =
       IsTrueInCib(ValueInSets(primitive, "instance_attributes", "allow_stonith_disabled"));
@@ -70,7 +89,7 @@ void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResour
       "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} goes on, so the rows are "
       "wrong "
       "for all resources that need the DLM",
-      plan.cib, enabled[0]->line,
+      plan.cib, primitive.line,
       starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
       resource.id));
 }

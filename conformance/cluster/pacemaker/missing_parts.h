@@ -14,6 +14,7 @@ inline namespace cluster {
 struct MissingParts {
   NodeSet nodes = 0;   // the CIB does not list them, or its status has their pacemaker as offline
   NodeSet voters = 0;  // those of `nodes` whose corosync is no member either
+  NodeSet in_standby = 0;  // the simulation has that too, so it gets no note
   // By the id of a promotable resource: the nodes on which its permanent score is negative.
   std::map<std::string, NodeSet> unpromotable = {};
   std::vector<std::string> unfenced_dlms = {};  // the ids of resources

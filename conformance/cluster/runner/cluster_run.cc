@@ -276,7 +276,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());
-  ClusterRun run = {judge.trace(), judge.problem(), world ? world->log : "", start};
+  ClusterRun run = {judge.trace(), judge.problem(), world ? world->log : "", start,
+                    judge.scheduler_output()};
   std::ranges::stable_sort(run.trace.events, {}, &ClusterEvent::at);
   return run;
 }

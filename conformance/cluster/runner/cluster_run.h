@@ -53,6 +53,7 @@ struct ClusterRun {
   std::optional<ClusterProblem> problem;
   std::string log = {};
   StartTaken start = {};
+  std::string scheduler_output = {};  // as in ClusterJudge
 };
 
 // Runs and judges the plan. After Ctrl-C, the result has the events up to then.

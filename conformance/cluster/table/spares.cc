@@ -6,7 +6,6 @@
 #include <bit>
 
 #include "conformance/cluster/judge/votequorum/demand.h"
-#include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -75,14 +74,14 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
   const int spare = NodesToSpare(voting, files.plan.members(), present);
   const std::string missing = NamesOfNodes(files.plan, files.missing.voters);
   if (spare < 0) return "to spare: no node; there is no quorum without " + missing;
-  // A node whose pacemaker is offline votes, but cannot be the one that is left.
-  const int working = std::popcount(files.plan.members() & ~files.missing.nodes);
+  // A node in standby or without pacemaker votes, but cannot be the one that is left.
+  const NodeSet idle = (files.missing.nodes | files.missing.in_standby) & present;
+  const int working = all - std::popcount(idle);
   std::string text =
       fmt::format("to spare: {} of {}", std::clamp(working - 1, 0, spare), Count(all, "node"));
   if (!missing.empty()) text += " without " + missing;
-  if (working < all && working - 1 <= spare)
-    return text + "; pacemaker is offline on " +
-           NamesOfNodes(files.plan, files.missing.nodes & present);
+  if (idle != 0 && working - 1 <= spare)
+    return text + "; no resource can run on " + NamesOfNodes(files.plan, idle);
   if (voting.features.device) text += " while the quorum device votes";
   if (spare + 1 == all)
     return text + (spare > 0 && voting.waits_for_all()
@@ -94,13 +93,8 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
                             spare == 0 ? "a" : "another", WithoutQuorum(files));
 }
 
-void AddSingleNodes(const UserFiles& files, const ClusterTrace& at_rest, std::string& text) {
+void AddSingleNodes(const UserFiles& files, const SchedulerAnswer& answer, std::string& text) {
   const ClusterPlan& plan = files.plan;
-  std::string output;
-  for (const ClusterEvent& event : at_rest.events) {
-    if (IsSchedulerQuery(event.If<ev::Output>())) output += event.As<ev::Output>().line;
-  }
-  const SchedulerAnswer answer(output);
   InOrder<std::string, std::vector<std::string>> by_place;
   for (const PlannedResource& resource : plan.resources) {
     if (resource.is_fence_device() || answer.NodesOf(resource.id).empty()) continue;
@@ -145,14 +139,14 @@ void AddSingleDevices(const UserFiles& files, std::string& text) {
 
 }  // namespace
 
-std::vector<std::string> SparesOf(const UserFiles& files, const ClusterTrace& at_rest) {
+std::vector<std::string> SparesOf(const UserFiles& files, const SchedulerAnswer& answer) {
   const ClusterPlan& plan = files.plan;
   std::vector<std::string> lines;
   if (files.voting) lines.push_back(SpareVotes(files, *files.voting));
   if (std::has_single_bit(plan.members())) return lines;
   std::string single = plan.links().size() == 1 ? "corosync has only one link" : "";
   AddSingleDevices(files, single);
-  AddSingleNodes(files, at_rest, single);
+  AddSingleNodes(files, answer, single);
   if (const auto& dlms = files.missing.unfenced_dlms; !dlms.empty())
     AddListed(single, Few(dlms, kMostSpareNames) + " cannot work without fencing", "; ");
   if (!single.empty()) lines.push_back("no spare: " + single);

@@ -15,7 +15,7 @@ TEST(Spares, FollowFromTheVotes) {
     UserFiles files =
         FilesWith("nodes: " + std::to_string(voting.votes.size()), CibWith(Monitored("vip")));
     files.voting = voting;
-    return SparesOf(files, TraceOf(files, {})).at(0);
+    return SparesOf(files, {}).at(0);
   };
   const std::string stop = " node goes, the rest stop their resources";
   EXPECT_EQ(with({{1, 1}}), "to spare: 0 of 2 nodes; if a" + stop);
@@ -42,9 +42,8 @@ std::string SparesWith(const std::string& nodes, const std::string& status,
       "<r><node name='a' online='true'/><node name='b' online='true'/><resources><resource "
       "id='db'><node name='a'/></resource></resources></r><s/><configuration>" +
       resources + "</configuration>";
-  const ev::Output output = {Source::kService, static_cast<int>(Service::kSimulation), answer};
   return fmt::format("{}\n{}", fmt::join(files.missing.notes, "\n"),
-                     fmt::join(SparesOf(files, TraceOf(files, {At(0, 0, output)})), "\n"));
+                     fmt::join(SparesOf(files, SchedulerAnswer(answer)), "\n"));
 }
 
 TEST(Spares, LeaveOutNodesThatTheCibLacksOrHasAsOffline) {
@@ -60,6 +59,11 @@ TEST(Spares, LeaveOutNodesThatTheCibLacksOrHasAsOffline) {
   EXPECT_THAT(SparesWith(three, ""), HasSubstr("to spare: 0 of 3 nodes without d;"));
   const std::string offline =
       SparesWith(four, two_online + "<node_state uname='c' in_ccm='0' crmd='0'/>");
+  const std::string standby = SetOf("instance", Pair("standby", "on")) + "</node>";
+  EXPECT_THAT(SparesWith("<node uname='a'/><node uname='b'>" + standby + "<node uname='c'>" +
+                             standby + "<node uname='d'>" + standby,
+                         ""),
+              HasSubstr("to spare: 0 of 4 nodes; no resource can run on b, c, d"));
   EXPECT_THAT(offline, HasSubstr("c is offline in the status"));
   EXPECT_THAT(offline, HasSubstr("there is no quorum without c, d"));
 }
@@ -90,10 +94,7 @@ TEST(Spares, NameWhatReliesOnOneLinkDeviceOrNode) {
         "weight='-1000000'/></s><configuration>" +
         resources + "<constraints><rsc_colocation rsc='vip' with-rsc='g' score='" + score +
         "'/></constraints></configuration>";
-    return SparesOf(
-        files, TraceOf(files, {At(0, 0,
-                                  ev::Output{Source::kService,
-                                             static_cast<int>(Service::kSimulation), answer})}));
+    return SparesOf(files, SchedulerAnswer(answer));
   };
   EXPECT_EQ(with("", Boards(), "INFINITY").at(0),
             "no spare: corosync has only one link; only one fence device for each node; vip can "

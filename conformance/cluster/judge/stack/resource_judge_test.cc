@@ -299,7 +299,7 @@ TEST(FailureTable, CallsNoLastingSplitBrainOk) {
   };
   EXPECT_EQ(verdict(""), "degraded");
   EXPECT_EQ(verdict("watchdog: 60s"), "quorum.split");
-  EXPECT_EQ(verdict("watchdog: 60s", FenceEffect::kStorageOff), "ok");
+  EXPECT_EQ(verdict("watchdog: 60s", FenceEffect::kStorageOff), "degraded");
 }
 
 TEST(FailureTable, CountsAHarshRowOnlyIfAResourceStaysDown) {

@@ -156,7 +156,7 @@ class TableRun {
       Take(rows_[0], std::move(*run));
     results_.clusters.table.cluster = files_.Setting("totem.cluster_name");
     if (is_sound) {
-      results_.clusters.table.spares = SparesOf(files_, first->trace);
+      results_.clusters.table.spares = SparesOf(files_, SchedulerAnswer(first->scheduler_output));
       const std::vector<PlannedRow> planned = RowsOfTable(files_, first->trace);
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
