@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 
-#include <vector>
+#include <algorithm>
+#include <initializer_list>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/finding_ids.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 
@@ -28,18 +30,23 @@ std::string WhetherToAct(const FailureRow& row, const PlannedRow& planned) {
 }  // namespace
 
 std::string WhoseDefect(const std::string& id, const FailureRow& row) {
-  if (!row.remedies.empty()) return "no trial has shown that a change of your files ends this";
-  return NamesClause("resource.once,program.*", ClauseOfId(id))
-             ? "this is most likely a defect of pacemaker, and not of your files"
-             : "this is most likely a defect of corosync on links that work only in part, and not "
-               "of your files";
+  const auto is = [&](std::initializer_list<const char*> globs) {
+    return row.remedies.empty() &&
+           std::ranges::any_of(globs, [&](const char* glob) { return MatchesId(glob, id); });
+  };
+  if (is({"resource.once", "resource.nowhere/blocked", "program.exit/pacemakerd"}))
+    return "this is most likely a defect of pacemaker, and not of your files";
+  if (is({"resource.nowhere/unstable", "members.*", "quorum.*", "group.*", "daemon.*", "links.*"}))
+    return "this is most likely a defect of corosync on such links, and not of your files";
+  return "no trial has shown that a change of your files ends this";
 }
 
-std::string AdviceOn(const FailureRow& row, const PlannedRow& planned) {
+std::string AdviceOn(const FailureRow& row, const PlannedRow& planned,
+                     const std::vector<std::string>& ids) {
   std::vector<std::string> owners;
-  for (const std::string& clause : row.clauses) {
+  for (const std::string& id : ids) {
     if (row.needs_strict)
-      AddIfNew(WhoseDefect(clause, row) + ", so it counts only with --strict", owners);
+      AddIfNew(WhoseDefect(id, row) + ", so it counts only with --strict", owners);
   }
   std::string lines = fmt::format("{}", fmt::join(owners, "\n"));
   if (const std::string act = WhetherToAct(row, planned); !act.empty()) AddListed(lines, act, "\n");

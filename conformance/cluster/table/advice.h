@@ -3,18 +3,20 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "conformance/cluster/table/rows.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-// For a finding that counts only with --strict: a sentence on whether pacemaker or corosync, and
-// not the user's files, is likely at fault. `id` may also be a clause.
+// A sentence on whose defect a finding is that counts only with --strict.
 [[nodiscard]] std::string WhoseDefect(const std::string& id, const FailureRow& row);
 
 // Returns those lines for one row, each command on its own. Empty: there is nothing to say.
-[[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned);
+// `ids` are those of the findings of all its runs.
+[[nodiscard]] std::string AdviceOn(const FailureRow& row, const PlannedRow& planned,
+                                   const std::vector<std::string>& ids);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "conformance/cluster/report/failure_rows.h"
+#include "conformance/cluster/table/advice.h"
 #include "conformance/cluster/table/table_for_test.h"
 
 namespace cmapsim {
@@ -47,6 +48,17 @@ TEST(TableRows, AreForTheDcAndForTheBusiestOtherNode) {
             "resources:\n  ipmi-a: {host: a}\n"
             "allow: [quorum.split, fencing.fails, resource.nowhere/fencing, resource.outage]\n"
             "steps:\n  - {after: 1s, kill: a}\n");
+}
+
+TEST(TableRows, SayWhoseDefectAFindingOnAPartialLinkIs) {
+  const auto blames = [](const std::string& id, const std::string& program) {
+    const FailureRow row = {.severity = Severity::kFinding, .needs_strict = true};
+    return AdviceOn(row, {}, {id}).find("a defect of " + program) != std::string::npos;
+  };
+  EXPECT_TRUE(blames("resource.once/running", "pacemaker"));
+  EXPECT_TRUE(blames("resource.nowhere/unstable", "corosync"));
+  for (const char* const own : {"resource.outage/vip", "program.exit/mine", "fencing.fails"})
+    EXPECT_FALSE(blames(own, "")) << own;
 }
 
 TEST(TableRows, AreOnceForEachGroupOrClone) {

@@ -51,7 +51,7 @@ programs: ['while ping -c1 -W1 10.0.0.2 >/dev/null; do sleep 1; done; exit 3']
 END
 partial=(--each-failure "$work/partial.yaml" --json="$work/partial.json" --junit="$work/partial.xml")
 row 0 10 "${partial[@]}"
-in_order 'alpha loses beta' program.exit 'a defect of' 'only with --strict'
+in_order 'alpha loses beta' program.exit 'no trial has shown' 'only with --strict'
 grep -q '<system-out>program.exit' "$work/partial.xml" || fail "$last" 'JUnit lacks the finding'
 [[ $(jq '.[0].rows[0] | .has_finding and .needs_strict' "$work/partial.json") == true ]] ||
   fail "$last" 'JSON lacks the finding'
@@ -84,6 +84,15 @@ says 'beta stays fenced from the storage'
 cib "$(device fence_apc_snmp)$vip"
 plan 0 'resources: {fence: {host: alpha}, vip: {runs_on: beta}}
 steps: [{after: 1s, kill: alpha}, {settled: true, run: stonith_admin --confirm=alpha, on: beta}]'
+
+# beta's permanent score forbids its promotion.
+cib "<clone id='both'><meta_attributes id='m'>$(pairs promotable=true)</meta_attributes>${vip/vip/db}</clone>" \
+  stonith-enabled=false
+sed -i "s|<nodes/>|<nodes><node id='1' uname='alpha'/><node id='2' uname='beta'><instance_attributes \
+  id='n'>$(pairs master-db=-1)</instance_attributes></node></nodes>|" "$work/cib.xml"
+row 0 99 "${two[@]}"
+says 'beta has the promotion score master-db=-1'
+prints 'db can be promoted only on alpha'
 
 # --- causes
 

@@ -425,7 +425,7 @@ class TableRun {
     // A finding outranks a missing verdict in the row, even one that does not count.
     if ((row.needs_guess || row.needs_strict) && runs.lacks_verdict)
       Stop(runs.name + ": a run is not judged in full");
-    row.advice = AdviceOn(row, runs.planned);
+    row.advice = AdviceOn(row, runs.planned, runs.ids);
   }
 
   // The ids of the run's findings that need the guessed watchdog.
