@@ -54,8 +54,8 @@ const FailureRow* WorstRowOf(const FailureTable& table) {
     const std::set<size_t> harms = HarmsOf(row);
     const bool has_finding = row.severity == Severity::kFinding;
     return std::tuple(has_finding || (row.warns() && !row.is_allowed), row.always_fails(),
-                      row.needs_guess, row.fails_if_strict() && row.severity == Severity::kDown,
-                      has_finding, !row.is_advisory, row.severity,
+                      row.needs_guess, row.fails_if_strict() && row.severity > Severity::kUnstable,
+                      !row.is_advisory, row.severity,
                       harms.empty() ? 0 : std::size(kClausesInWords) - *harms.begin(),
                       !row.remedies.empty(), row.outage_lasts);
   };
@@ -63,7 +63,8 @@ const FailureRow* WorstRowOf(const FailureTable& table) {
   return worst != table.rows.end() && std::get<0>(rank(*worst)) ? &*worst : nullptr;
 }
 
-std::string FormatProblem(const FailureRow& row) {
+// `has_helping_remedy`: that remedy follows, and takes the place of the row's remarks and advice.
+std::string FormatProblem(const FailureRow& row, bool has_helping_remedy) {
   const std::string words = FindingsInWords(row);
   const std::string_view warning =
       row.severity == Severity::kUnstable   ? "the membership is unstable"
@@ -75,7 +76,7 @@ std::string FormatProblem(const FailureRow& row) {
       ", " + (words.empty() ? std::string(warning) : words) + (row.needs_guess ? ", with HA" : "") +
       "\n  what happened: " + row.course + "\n";
   std::vector<std::string> told;
-  return row.remedies.empty() ? text + LinesBelow(row, told) : text;
+  return has_helping_remedy ? text : text + LinesBelow(row, told);
 }
 
 }  // namespace
@@ -91,13 +92,15 @@ std::string FormatRemediesAndWorstProblem(const FailureTable& table,
   const FailureRow* const worst = WorstRowOf(table);
   std::string others;
   std::string own;
+  bool helps = false;
   for (const Remedy& remedy : table.remedies) {
-    (worst != nullptr && IsListed(remedy.id, worst->remedies) ? own : others) +=
-        "\n" + FormatRemedy(remedy, RowsOfRemedy(table, remedy.id), fit);
+    const bool is_own = worst != nullptr && IsListed(remedy.id, worst->remedies);
+    helps |= is_own && remedy.helps() && !worst->needs_strict;
+    (is_own ? own : others) += "\n" + FormatRemedy(remedy, RowsOfRemedy(table, remedy.id), fit);
   }
   if (const std::string rows = RowsOfRemedy(table, ""); !rows.empty())
     others += "\n" + fit("no remedy is known for: " + rows + "\n");
-  return worst == nullptr ? others : others + "\n" + fit(FormatProblem(*worst)) + own;
+  return worst == nullptr ? others : others + "\n" + fit(FormatProblem(*worst, helps)) + own;
 }
 
 }  // namespace cluster

@@ -77,11 +77,13 @@ std::string AssumedTimes(const ClusterPlanFile& file) {
         plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
   }
   if (file.source.assumes_msgwait) {
-    AddListed(text,
-              fmt::format("sbd's msgwait is assumed to be {} s, unless you add a file with the "
-                          "output of `sbd{} dump`",
-                          plan.OfSbd(kSbdMsgwait), OptionsForSbdDisks(plan)),
-              "; ");
+    const std::string dump = fmt::format("`sbd{} dump`", OptionsForSbdDisks(plan));
+    AddListed(
+        text,
+        fmt::format("sbd's msgwait is assumed to be {} s, unless {}", plan.OfSbd(kSbdMsgwait),
+                    file.lacks_plan ? "you add a file with the output of " + dump
+                                    : "the plan's `sbd` has the `msgwait` that " + dump + " shows"),
+        "; ");
   }
   return text;
 }

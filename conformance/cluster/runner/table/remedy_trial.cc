@@ -40,7 +40,7 @@ struct RemedyTrial {
             const std::vector<std::string>& applied) {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.rules);
     const bool fails = run.Fails(row.severity, trace);
-    if (run.control != nullptr && !fails) {
+    if (run.control != nullptr && !fails && row.severity != Severity::kNotJudged) {
       if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
       return;
     }
