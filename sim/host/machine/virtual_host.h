@@ -50,7 +50,7 @@ inline namespace host {
 inline constexpr uint64_t kIdleCallsMax = 50'000;
 inline constexpr uint64_t kStillCallsMax = 2'000'000;
 
-// The kind of code that the virtual host runs.
+// Whether the virtual host runs a library with a plan's calls, or a user's fuzz target.
 enum class ClientCode : uint8_t {
   kLibrary,     // its memory is restored after each run
   kFuzzTarget,  // its memory lasts, and it must not wait busily (sim/fuzz)

@@ -27,7 +27,9 @@ inline constexpr uint64_t kShortcutsAddress = kFirstMapping - kShortcutsSize;
 void MapShortcuts();
 // Counts a call that came by a signal, and patches its call site if that is used often.
 void CountPlace(const Call& call);
-// If a shortcut made `call` only to get a signal frame, restores the original call and its result.
+// A shortcut that has carried out a call, but needs a signal frame to return from it, makes a
+// second call to get one. If `call` is that one, this function replaces it with the first call,
+// sets `result`, and returns true.
 [[nodiscard]] bool TakeUnfinished(Call& call, long& result);
 
 }  // namespace kernel
