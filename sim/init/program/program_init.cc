@@ -48,13 +48,13 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .tells_last_keys = adopts || TheConfig().wants_keys,
        .surroundings = &trace,
        .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
-  const auto begun = leader.Begin();
+  const auto begun = service.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
   // The service writes to the leader only in answer to a step or a request.
   RunningThread().only_listens = !adopts && plan.steps.empty();
-  if (!leader.Run(TheInit().program_start)) _exit(1);
-  if (TheConfig().wants_keys) leader.TellLastKeys();
+  if (!service.Run(TheInit().program_start)) _exit(1);
+  if (TheConfig().wants_keys) service.TellLastKeys();
   _exit(0);
 }
 
