@@ -36,7 +36,7 @@ void Has(const std::string& text, const std::string& part) {
 
 TEST(DeparturesTest, SayTheClauseWhatHappensWhereAndWhy) {
   const std::string text = Text();
-  Has(text, "2 departures from clauses, in 1 situations.\n\n### a handle never issued\n\n");
+  Has(text, "2 departures from clauses, in 1 situation.\n\n### a handle never issued\n\n");
   Has(text,
       "- **`cmap_inc.returns`** (cmap_inc(3), RETURN VALUE) promises: It returns CS_OK if it "
       "succeeds, and an error if it fails.\n"

@@ -59,7 +59,7 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
             "    0 = finished | \n"
             "\n"
             "0 newly failing, 0 fixed, 0 known departures gone, 0 known departures new, "
-            "0 newly not reached, 0 changed outcomes, 1 changed traces\n");
+            "0 newly not reached, 0 changed outcomes, 1 changed trace\n");
 }
 
 TEST(Compare, FindsNoChangeInEqualResults) {
