@@ -43,11 +43,13 @@ two=("$work/two.conf" "$work/cib.xml")
 
 # --- the status
 
-# An invariant that fails only while alpha does not reach beta stands for a defect on such links.
+# A program that ends when a link is down stands for a defect on such links.
 cat >"$work/partial.yaml" <<'END'
 cmapsim: 1
-configuration: three.conf
-programs: ['while ping -c1 -W1 10.0.0.2 >/dev/null; do sleep 1; done; exit 3']
+nodes: [alpha, beta, gamma]
+talk: none
+corosync: {totem.token: 1000}
+programs: ['sleep 5; until corosync-cfgtool -s | grep -q disconnected; do sleep 1; done; exit 3']
 END
 partial=(--each-failure "$work/partial.yaml" --json="$work/partial.json" --junit="$work/partial.xml")
 row 0 10 "${partial[@]}"
