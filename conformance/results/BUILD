@@ -1,6 +1,6 @@
 # After a change to schemas.cc or to the keys of a record, run `bazel run //docs:write_schemas`.
 
-load("//tools/bazel:component.bzl", "cc_library", "cc_component", "cc_component_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_library")
 
 # Reads, compares and shows the result files of checks, clusters and programs together.
 cc_component(

@@ -2,8 +2,8 @@
 # client must cope with.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:parts.bzl", "test_in_parts")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
+load("//tools/bazel:parts.bzl", "test_in_parts")
 
 embed_texts(
     name = "known_texts",

@@ -2,7 +2,7 @@
 # because users store corpora.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
-load("//tools/bazel:component.bzl", "cc_binary", "cc_library", "cc_component_tests")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component_tests", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -2,7 +2,7 @@
 # service/, and its memory in memory/. calls/ writes the host level of a trace.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
-load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_component_tests")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_component_tests", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -3,9 +3,9 @@
 # for gdb. Each directory has the topic of its name.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
+load("//tools/bazel:component.bzl", "cc_library", "cc_test")
 load("//tools/bazel:consumer.bzl", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
-load("//tools/bazel:component.bzl", "cc_library", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 

@@ -2,7 +2,7 @@
 # ending/run_ending.h, the initial keys in fresh_corosync_3_1_7.inc, and the versions of corosync in
 # corosync/releases.cc.
 
-load("//tools/bazel:component.bzl", "cc_library", "cc_component", "cc_component_tests")
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_library")
 
 cc_component(
     name = "plan",

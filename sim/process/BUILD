@@ -1,5 +1,5 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_component")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_component", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 

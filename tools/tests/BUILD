@@ -2,8 +2,8 @@
 
 load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:parts.bzl", "test_in_parts")
 load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "cc_test")
+load("//tools/bazel:parts.bzl", "test_in_parts")
 
 exports_files(["run_testing.sh"])
 

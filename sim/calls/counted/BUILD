@@ -1,4 +1,4 @@
-load("//tools/bazel:component.bzl", "cc_library", "cc_component")
+load("//tools/bazel:component.bzl", "cc_component", "cc_library")
 
 DEFINITIONS = [
     "descriptors.cc",
