@@ -1,7 +1,7 @@
 // The table of error codes. For every function and every code on its page, it has the plans that
 // make an unmodified libcmap return the code, or the reason why no plan can.
 //
-//   for (const FunctionErrorCode& pair : ErrorPairs()) ...   // cmap_set, CS_ERR_TRY_AGAIN, two plans
+//   for (const FunctionErrorCode& pair : ErrorPairs()) ...   // cmap_set, CS_ERR_TRY_AGAIN
 //
 // The plans are the files of fixtures/plans/errors, which are compiled in. Their names are like
 // "cmap_set.CS_ERR_TRY_AGAIN.yaml". If there are several ways to a code, the name has the way too:

@@ -12,8 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// At most two lines for the user: on spare votes, and on single points of failure. `answer` comes from a
-// run without any failure.
+// At most two lines for the user: on spare votes, and on single points of failure. `answer` comes
+// from a run without any failure.
 [[nodiscard]] std::vector<std::string> SparesOf(const UserFiles& files,
                                                 const SchedulerAnswer& answer);
 

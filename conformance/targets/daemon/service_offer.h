@@ -1,6 +1,6 @@
 // Features that plans use and that a service other than corosync may lack.
 //
-//   const std::string why = WhyServiceCannotRun(plan, info.not_offered());   // "not offered: the statistics"
+//   const std::string why = WhyServiceCannotRun(plan, info.not_offered());
 #pragma once
 
 #include <string>
