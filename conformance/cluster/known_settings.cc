@@ -31,12 +31,12 @@ struct KnownNames {
 constexpr KnownNames kKnownNames[] = {
     {"totem", kNoTruth,
      "version nodeid cluster_name cluster_uuid config_version transport ip_version link_mode "
-     "rrp_mode netmtu "
-     "crypto_model crypto_hash crypto_cipher keyfile key threads token token_warning "
-     "token_coefficient token_retransmit token_retransmits_before_loss_const hold join send_join "
-     "consensus merge downcheck fail_recv_const seqno_unchanged_const heartbeat_failures_allowed "
-     "max_network_delay window_size max_messages miss_count_const knet_pmtud_interval knet_mtu "
-     "knet_compression_model knet_compression_threshold knet_compression_level"},
+     "rrp_mode netmtu crypto_model crypto_hash crypto_cipher keyfile key threads token "
+     "token_warning token_coefficient token_retransmit token_retransmits_before_loss_const hold "
+     "join send_join consensus merge downcheck fail_recv_const seqno_unchanged_const "
+     "heartbeat_failures_allowed max_network_delay window_size max_messages miss_count_const "
+     "knet_pmtud_interval knet_mtu knet_compression_model knet_compression_threshold "
+     "knet_compression_level"},
     {"totem", kYesNo, "clear_node_high_bit block_unlisted_ips cancel_token_hold_on_retransmit"},
     {"totem", kOnOff, "secauth"},
     {"totem.interface", kNoTruth,

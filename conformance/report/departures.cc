@@ -133,8 +133,7 @@ std::string Silences(const Expectations& all) {
 std::string FormatUnderFaults(const KnownFindings& known) {
   std::string out =
       "\n## Under faults\n\nWhat `cmapsim sweep` finds under one fault of the client's host, and "
-      "the "
-      "fault does not excuse.\n"
+      "the fault does not excuse.\n"
       "A finding names what goes wrong, the function, the fault and the transport; * stands for "
       "any.\n"
       "Each was simulated, unless [observed.md](observed.md) says more.\n\n| finding | why | plan "

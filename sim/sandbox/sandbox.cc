@@ -38,8 +38,7 @@ std::string Remedy(const std::string& refusal) {
     return "too many namespaces, or nested too deeply: see user.max_*_namespaces in sysctl -a";
   }
   return "in a container, allow unshare and mount, as with docker run --security-opt "
-         "seccomp=unconfined "
-         "--cap-add SYS_ADMIN";
+         "seccomp=unconfined --cap-add SYS_ADMIN";
 }
 
 tl::unexpected<std::string> Refused(const std::string& refusal) {

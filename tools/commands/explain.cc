@@ -227,10 +227,10 @@ Command AddExplain(CommandLine& line) {
   auto word = std::make_shared<std::string>();
   CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
   explain
-      .AddOption("clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
-                 "Id of a clause or a situation, or name of a fault, a finding, a remedy or a "
-                 "cluster's step; a "
-                 "glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
+      .AddOption(
+          "clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
+          "Id of a clause or a situation, or name of a fault, a finding, a remedy or a cluster's "
+          "step; a glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
       .Required();
   explain.SetFooter(
       "Examples:\n"

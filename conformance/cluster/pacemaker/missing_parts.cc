@@ -66,8 +66,7 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
         if (forbids) missing.unpromotable[resource.id] |= Only(node);
         missing.notes.push_back(fmt::format(
             "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own; a "
-            "plan "
-            "can set `scores`",
+            "plan can set `scores`",
             plan.cib, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
             forbids ? "which forbids a promotion there, " : "", resource.id));
       }
@@ -87,8 +86,7 @@ void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResour
   missing.unfenced_dlms.push_back(resource.id);
   missing.notes.push_back(fmt::format(
       "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} goes on, so the rows are "
-      "wrong "
-      "for all resources that need the DLM",
+      "wrong for all resources that need the DLM",
       plan.cib, primitive.line,
       starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
       resource.id));

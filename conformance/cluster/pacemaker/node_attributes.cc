@@ -141,18 +141,16 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   }
   for (const auto& [name, line] : AttributesInRules(cib.root)) {
     if (IsListed(name, of_status)) {
-      notes.push_back(
-          fmt::format("{}:{}: a rule reads the node attribute {}, which keeps its value from the "
-                      "status; if an agent "
-                      "changes it, the rows in which its resource moves may be wrong",
-                      plan.cib, line, name));
+      notes.push_back(fmt::format(
+          "{}:{}: a rule reads the node attribute {}, which keeps its value from the status; if an "
+          "agent changes it, the rows in which its resource moves may be wrong",
+          plan.cib, line, name));
     }
     if (set.contains(name)) continue;
-    notes.push_back(
-        fmt::format("{}:{}: a rule reads the node attribute {}, which no stand-in and no file "
-                    "sets, so the rows in "
-                    "which its resource moves may be wrong; a plan can set it in `attributes`",
-                    plan.cib, line, name));
+    notes.push_back(fmt::format(
+        "{}:{}: a rule reads the node attribute {}, which no stand-in and no file sets, so the "
+        "rows in which its resource moves may be wrong; a plan can set it in `attributes`",
+        plan.cib, line, name));
   }
   return notes;
 }

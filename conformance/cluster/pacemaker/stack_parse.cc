@@ -166,8 +166,7 @@ class StackReader {
     Fail(map_.Needed("configuration"),
          plan_.configuration + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
              ": has no nodelist, since corosync 2 found its nodes by multicast; add one with the "
-             "name, nodeid and "
-             "ring0_addr of each node");
+             "name, nodeid and ring0_addr of each node");
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
@@ -261,8 +260,7 @@ class StackReader {
     }
     source_.notes.emplace_back(
         "sbd runs with Debian's settings, such as SBD_WATCHDOG_TIMEOUT=5; if yours differ, the "
-        "rows "
-        "with fencing are wrong, so add its /etc/default/sbd or /etc/sysconfig/sbd");
+        "rows with fencing are wrong, so add its /etc/default/sbd or /etc/sysconfig/sbd");
   }
 
   // Reads lines such as "Timeout (msgwait)  : 120", of the first disk.

@@ -280,11 +280,10 @@ std::vector<std::string> NotesOnReplacing(const ClusterPlan& plan) {
   };
   if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
       device != plan.resources.end()) {
-    notes.push_back(
-        fmt::format("fence devices without `host` answer here even if their node is dead; for one "
-                    "that loses its "
-                    "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
-                    device->id));
+    notes.push_back(fmt::format(
+        "fence devices without `host` answer here even if their node is dead; for one that loses "
+        "its power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
+        device->id));
   }
   return notes;
 }

@@ -414,8 +414,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
     if (changes.sbd.empty()) return {};
     return fmt::format(
         "SBD_DELAY_START waits {} s, but systemd's start timeout is assumed to be {}; if "
-        "sbd.service "
-        "has a longer one, a plan can say so with `sbd: {{TimeoutStartSec: N}}`",
+        "sbd.service has a longer one, a plan can say so with `sbd: {{TimeoutStartSec: N}}`",
         delay, FormatDuration(late->As<ev::SbdTimesOut>().timeout));
   }
   std::map<int, Nanos> off_since;
@@ -579,8 +578,7 @@ constexpr RemedyRow kRemedyRows[] = {
      FenceRace},
     {"remedy.fence-loop", "fencing.loop", "a fence loop",
      "A fenced node boots, cannot reach the other one, and fences it. With wait_for_all, and "
-     "without "
-     "no-quorum-policy=ignore, it waits instead.",
+     "without no-quorum-policy=ignore, it waits instead.",
      FenceLoop},
     {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
      "One of two nodes has no majority. With fence devices they need two_node. With only "
@@ -594,8 +592,7 @@ constexpr RemedyRow kRemedyRows[] = {
      SecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
      "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
-     "not "
-     "fail over.",
+     "not fail over.",
      NoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
      "pcmk_host_list or pcmk_host_map names no node of the cluster. Both take the names that "
@@ -612,8 +609,7 @@ constexpr RemedyRow kRemedyRows[] = {
     {"remedy.early-boot", "program.exit", "a node that stays out",
      "A node that boots before its fencing has ended hears that it was fenced, and pacemaker stops "
      "there. SBD_DELAY_START must outlast the fencing, and systemd's TimeoutStartSec of "
-     "sbd.service "
-     "must outlast that.",
+     "sbd.service must outlast that.",
      EarlyBoot},
     {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
      "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
@@ -629,8 +625,7 @@ constexpr RemedyRow kRemedyRows[] = {
      ShortWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
-     "promotable "
-     "one needs a monitor for each role, with different intervals.",
+     "promotable one needs a monitor for each role, with different intervals.",
      NoMonitor},
 };
 

@@ -127,8 +127,7 @@ std::string NoteOnCorosync2(const std::string& text) {
   if (AsCorosync3(text)) {
     note =
         "is a file of corosync 2, and runs as its equivalent with knet and the old default of "
-        "`token`; "
-        "its times may differ a little";
+        "`token`; its times may differ a little";
     if (keys.contains("totem.interface.1.bindnetaddr") &&
         !HasSetting(file, {"ring1_addr", "memberaddr"}))
       note += "; its second ring is left out, so add each node's ring1_addr";
@@ -140,8 +139,7 @@ std::string NoteOnCorosync2(const std::string& text) {
                           (lacks_names && keys["totem.transport"].starts_with("udp")));
   if (!looks_old || !keys["totem.token"].empty()) return note;
   return "may be a file of corosync 2, but gets the `token` of corosync 3, which is 3000; if it "
-         "is, "
-         "add `token: 1000` to its `totem`, or each row with a pause or a cut may be wrong";
+         "is, add `token: 1000` to its `totem`, or each row with a pause or a cut may be wrong";
 }
 
 }  // namespace cluster

@@ -494,9 +494,7 @@ class Maker {
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
           "it prints and logs nothing, writes no file and sets no key when a key changes, so that "
-          "it is not "
-          "judged whether "
-          "it still reacts");
+          "it is not judged whether it still reacts");
     }
     return true;
   }

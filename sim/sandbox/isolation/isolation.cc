@@ -23,8 +23,7 @@ namespace {
 
 constexpr char kRemedy[] =
     "; expected namespaces or seccomp's user notification (Linux 5.5): in a container allow one of "
-    "them, as "
-    "with docker run --security-opt seccomp=unconfined";
+    "them, as with docker run --security-opt seccomp=unconfined";
 
 // Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.

@@ -88,8 +88,7 @@ void GdbSession::Open(const GdbTarget& target, const std::string& message) {
     if (target.stack.has_left_main)
       Inform(
           "cmapsim: main has returned; to step through it, set a breakpoint, `rewind` to an "
-          "earlier time, and "
-          "`continue`");
+          "earlier time, and `continue`");
     if (attached_ == 0) Inform("cmapsim: in gdb, `rewind` goes back; `help rewind` says how");
     attached_ = target.pid;
     return gdb_.Attach(target);

@@ -144,8 +144,7 @@ class PlanDebugger : public WorkerDebugger {
     session_.Open(stop, ServiceIn(stop),
                   Where() +
                       "\ncmapsim: with corosync's symbols, `rbreak ^message_handler_req_lib_cmap` "
-                      "and `continue` lead to "
-                      "the request; process=client chooses the library");
+                      "and `continue` lead to the request; process=client chooses the library");
   }
 
   GdbSession& session_;
