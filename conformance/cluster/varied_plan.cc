@@ -26,7 +26,7 @@ void ShiftSteps(ClusterPlan& plan, Nanos shift) {
 
 ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
   if (run == 0) return plan;
-  Random random(Random(Random(plan.seed).Next() + static_cast<uint64_t>(run)).Next());
+  Random random(NthRandom(plan.seed, static_cast<uint64_t>(run)).Next());
   const auto time_below = [&random](Nanos most) {
     return static_cast<Nanos>(random.Below(static_cast<uint64_t>(most / kMillisecond))) *
            kMillisecond;

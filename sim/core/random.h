@@ -41,5 +41,8 @@ class Random {
   uint64_t state_;
 };
 
+// The generator for the nth item of a series, such as a run. It does not depend on earlier items.
+inline Random NthRandom(uint64_t seed, uint64_t nth) { return Random(Random(seed).Next() + nth); }
+
 }  // namespace core
 }  // namespace cmapsim

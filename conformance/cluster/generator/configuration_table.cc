@@ -188,7 +188,7 @@ ConfigurationTable::ConfigurationTable(uint64_t seed, const GeneratorOptions& op
 
 ConfigurationRow ConfigurationTable::Nth(size_t nth) const {
   if (nth < rows_.size()) return rows_[nth];
-  for (Random random(Random(seed_).Next() + nth);;) {
+  for (Random random = NthRandom(seed_, nth);;) {
     // Two nodes are cheaper than three.
     const ChosenValue nodes = {1, random.Below(4) == 0 ? 1U : 0U};
     const size_t transport = random.Below(VariedSettings()[0].values.size());

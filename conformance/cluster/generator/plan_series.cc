@@ -13,7 +13,7 @@ PlanSeries::PlanSeries(uint64_t seed, GeneratorOptions options)
 }
 
 uint64_t PlanSeries::SeedOf(int64_t nth) const {
-  return Random(Random(seed_).Next() + static_cast<uint64_t>(nth)).Next();
+  return NthRandom(seed_, static_cast<uint64_t>(nth)).Next();
 }
 
 ClusterPlan PlanSeries::Nth(int64_t run) const {
