@@ -1,14 +1,11 @@
 #include "conformance/cluster/runner/node_environment.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <string_view>
 
 #include "conformance/search/lists.h"
-#include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/environment.h"
@@ -42,12 +39,9 @@ bool HasOwnCommands(const ClusterPlan& plan) {
 
 // Whether the first program of this name in the directories is the file `wanted`.
 bool FindsFirst(std::string_view directories, std::string_view name, const std::string& wanted) {
-  while (!directories.empty()) {
-    const auto path = std::filesystem::path(TakeTo(directories, ":")) / name;
-    if (std::error_code error; IsFile(path, X_OK))
-      return std::filesystem::equivalent(path, wanted, error);
-  }
-  return false;
+  const auto first = FindInDirectories(name, directories);
+  std::error_code error;
+  return first && std::filesystem::equivalent(*first, wanted, error);
 }
 
 // The PATH of systemd, behind those directories of the caller's that have another program of the

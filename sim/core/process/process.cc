@@ -98,15 +98,18 @@ std::optional<std::string> OutputOf(std::vector<std::string> command,
   return std::move(ended->output);
 }
 
-std::optional<std::string> FindInPath(const std::string& name, std::string_view more) {
-  const char* const variable = std::getenv("PATH");
-  const std::string all = std::string(variable == nullptr ? "" : variable).append(more);
-  for (std::string_view directories = all; !directories.empty();) {
+std::optional<std::string> FindInDirectories(std::string_view name, std::string_view directories) {
+  while (!directories.empty()) {
     const std::string directory(TakeTo(directories, ":"));
     std::string path = std::string(directory).append("/").append(name);
     if (!directory.empty() && IsFile(path, X_OK)) return path;
   }
   return std::nullopt;
+}
+
+std::optional<std::string> FindInPath(const std::string& name, std::string_view more) {
+  const char* const variable = std::getenv("PATH");
+  return FindInDirectories(name, std::string(variable == nullptr ? "" : variable).append(more));
 }
 
 }  // namespace core

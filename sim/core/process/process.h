@@ -57,6 +57,10 @@ struct EndedProcess {
 [[nodiscard]] std::optional<std::string> OutputOf(std::vector<std::string> command,
                                                   std::vector<std::string> changes = {});
 
+// Returns the path of the first program of this name in the directories, which colons separate.
+[[nodiscard]] std::optional<std::string> FindInDirectories(std::string_view name,
+                                                           std::string_view directories);
+
 // Looks for a program in PATH, and then in the directories of `more`, which begins with a colon.
 [[nodiscard]] std::optional<std::string> FindInPath(const std::string& name, std::string_view more);
 
