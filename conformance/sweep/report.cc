@@ -66,8 +66,10 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
   if (counts.left_out > 0) text += fmt::format("; {} left out because of hangs", counts.left_out);
   if (counts.repeated > 0)
     text += "; " + Count(counts.repeated, "repeated point") + " left out (--every-point)";
-  if (counts.ended_early > 0)
-    text += "; the program made no further call after " + Count(counts.ended_early, "first fault");
+  if (counts.ended_early > 0) {
+    text += "; no second fault was tried after " + Count(counts.ended_early, "first fault") +
+            ", because the run did not finish";
+  }
   if (counts.of_one > 0) text += "; one fault alone causes " + Count(counts.of_one, "finding");
   if (!counts.Complete()) return text + ": NOT COMPLETE\n";
   return text + (is_sample ? ": a sample\n" : ": complete\n");
