@@ -52,7 +52,7 @@ def cc_library(name, **kwargs):
     _quick(_cc_library, name, "standard", **kwargs)
 
 def cc_binary(name, linkopts = [], **kwargs):
-    # A space brings the shared libraries of all its sources: load only those that are called.
+    # A component brings the shared libraries of all its sources: load only those that are called.
     _quick(_cc_binary, name, "standard", linkopts = ["-Wl,--as-needed"] + linkopts, **kwargs)
 
 def cc_test(name, **kwargs):

@@ -4,7 +4,7 @@
 //   #include <cmapsim/gtest.hpp>
 //
 //   CMAPSIM_TEST(Thermostat, FollowsTheTarget) {
-//     cmapsim::Set("capacity.target", uint32_t{21});
+//     cmapsim::Set("room.target", uint32_t{21});
 //     Thermostat thermostat;
 //     EXPECT_EQ(thermostat.target(), 21);
 //   }

@@ -3,9 +3,9 @@
 //   using namespace std::chrono_literals;
 //
 //   const cmapsim::Result result = cmapsim::Run("follows the target", [] {
-//     cmapsim::Set("capacity.target", uint32_t{21});
+//     cmapsim::Set("room.target", uint32_t{21});
 //     Thermostat thermostat;                                       // the code under test
-//     cmapsim::After(1h, [] { cmapsim::Set("capacity.target", uint32_t{18}); });
+//     cmapsim::After(1h, [] { cmapsim::Set("room.target", uint32_t{18}); });
 //     CMAPSIM_CHECK(thermostat.Wait() == 18);
 //   });
 //   if (!result.passed) std::cerr << result.message;
