@@ -8,6 +8,7 @@
 
 #include "conformance/spec/part_words.h"
 #include "conformance/spec/statistics.h"
+#include "sim/core/text.h"
 #include "sim/core/value.h"
 
 namespace cmapsim {
@@ -69,7 +70,7 @@ void RefusedLength(const Observation&, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
   const size_t length = step->key->size();
   if (length > kLongestName + 1) return show("more");
-  show(std::to_string(length) + (length == 1 ? " character" : " characters"));
+  show(Count(length, "character"));
 }
 
 Names Limits() { return {"3 characters", "255 characters"}; }
@@ -77,7 +78,7 @@ void LimitOfLength(const Observation& seen, const Step* step, const Sink& show) 
   if (step == nullptr || !step->key) return;
   const size_t length = step->key->size();
   if (length != kShortestName && length != kLongestName) return;
-  if (seen.conformity == Conformity::kConforms) show(std::to_string(length) + " characters");
+  if (seen.conformity == Conformity::kConforms) show(Count(length, "character"));
 }
 void LimitOfLengthTaken(const Observation& seen, const Step* step, const Sink& show) {
   if (seen.outcome == kOk) LimitOfLength(seen, step, show);

@@ -19,6 +19,7 @@
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
+#include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/occurrences.h"
 #include "sim/trace/trace.h"
@@ -162,8 +163,8 @@ class ProgramSubject : public SweepSubject {
     std::ranges::move(TrialsOfSituations(baseline_), std::back_inserter(trials));
     if (const int64_t alike =
             AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
-      baseline_.told.push_back("it does the same again and again: " + std::to_string(alike) +
-                               " points are like others before them, and are left out" +
+      baseline_.told.push_back("it does the same again and again, so the sweep leaves out " +
+                               Count(alike, "repeated point") +
                                (baseline_.daemon ? "" : "; --every-point takes all"));
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {

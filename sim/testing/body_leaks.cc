@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/calls/counted/world_client.h"
+#include "sim/core/text.h"
 #include "sim/fairness/leaks.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
@@ -92,8 +93,7 @@ std::string LeftOpen() {
 std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads, bool is_forked) {
   std::vector<std::string> leaks;
   if (const int64_t threads = ThreadsLeft(own_threads); threads > 0) {
-    leaks.push_back("the body left " + std::to_string(threads) +
-                    (threads == 1 ? " thread" : " threads") + " running; join them");
+    leaks.push_back("the body left " + Count(threads, "thread") + " running; join them");
   }
   if (LeavesProcess(is_forked)) {
     leaks.emplace_back(

@@ -15,6 +15,7 @@
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/text.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -119,8 +120,8 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   const auto printed = options.dump_keys ? PrintKeys(run) : ErrorOr<void>();
   const std::string why = ExplainEnding(run, bounds, !options.plan.empty());
   Inform("cmapsim: " + run.ending.text + " after " + RoundedDuration(run.end_ns) +
-         " of virtual time, " + std::to_string(run.calls) +
-         (run.counts_system_calls ? " system" : " interposed") + " calls" +
+         " of virtual time, " +
+         Count(run.calls, run.counts_system_calls ? "system call" : "interposed call") +
          (why.empty() ? "" : "; " + why));
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");

@@ -22,7 +22,7 @@ namespace {
 constexpr int64_t kFilesOfConnection = 6;
 
 std::string SizeText(std::string_view type, std::string_view size) {
-  return std::string(type) + ", " + std::string(size) + " bytes";
+  return std::string(type) + ", " + Count(ParseNumber<int64_t>(size).value_or(0), "byte");
 }
 
 // Adds the forms in which traces show a value. cmap_get returns a string with its final NUL.

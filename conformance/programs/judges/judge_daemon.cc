@@ -13,6 +13,7 @@
 #include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
+#include "sim/core/text.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -325,11 +326,11 @@ class DaemonJudge {
   [[nodiscard]] MaybeFinding JudgeDescriptors() const {
     constexpr int64_t kMany = 10;
     if (life_.connections > kMany + 2 * usual_.connections) {
-      return ProgramFinding{
-          FindingKind::kLeftOpen,
-          "it connects again and again, and has " + std::to_string(life_.connections) +
-              " connections in the end, not " + std::to_string(usual_.connections),
-          "connections"};
+      return ProgramFinding{FindingKind::kLeftOpen,
+                            "it connects again and again, and has " +
+                                Count(life_.connections, "connection") + " in the end, not " +
+                                std::to_string(usual_.connections),
+                            "connections"};
     }
     const auto open = [](const ProgramOutcome& run) {
       return NumberIn(SummaryIn(run.trace, "left"), "fds");

@@ -30,6 +30,11 @@ export function withoutRuns(text) {
   return text.replace(/(.)\1{23,}/gs, (run, one) => `${one.repeat(3)}… (${run.length} times)`);
 }
 
+// "1 case", "2 cases"
+export function countOf(number, noun) {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}
+
 // The text with a capital letter first, unless it begins with a name such as cmap_get.
 export function sentence(text) {
   return text.replace(/^[a-z](?=[a-z]*(?:[ ,]|: |$))/, (letter) => letter.toUpperCase());

@@ -2,7 +2,7 @@
 // clause is open stands in the address, so that it can be sent to somebody, and Back closes it.
 
 import {fillClause} from './clause.mjs';
-import {h} from './dom.mjs';
+import {countOf, h} from './dom.mjs';
 import {functionOf, isFiltered, MODES, NO_FILTER, select} from './filter.mjs';
 import {matrix} from './matrix.mjs';
 import {hasSeveralFiles} from './names.mjs';
@@ -45,7 +45,7 @@ function showClauses() {
   const shown = select(data.clauses, data.targets, filter);
   const openAll = isFiltered(filter) && shown.length <= MOST_OPEN;
   document.getElementById('count').textContent = isFiltered(filter)
-    ? `${shown.length} of ${data.clauses.length} clauses` : `${data.clauses.length} clauses`;
+    ? `${shown.length} of ${countOf(data.clauses.length, 'clause')}` : countOf(data.clauses.length, 'clause');
   document.getElementById('matrix').replaceChildren(
     shown.length > 0 ? matrix(shown, data.targets, openClause, openAll) : h('p', {}, 'No clause matches.'));
 }

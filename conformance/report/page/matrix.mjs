@@ -1,7 +1,7 @@
 // Clauses by targets. Each page of the manual is a group of rows that opens and closes; its own row
 // has the sums. What is wrong is there in a closed group too. Within the table the arrow keys move, so that one Tab leaves it.
 
-import {breakable, h} from './dom.mjs';
+import {breakable, countOf, h} from './dom.mjs';
 import {fileName, shortName} from './names.mjs';
 import {describe, isBad, VERDICT_NAMES, worstOf} from './verdicts.mjs';
 
@@ -56,7 +56,7 @@ function group(page, clauses, targets, open, isOpen) {
   const rows = new Map();  // by clause
   const body = h('tbody', {});
   const toggle = h('button', {
-    type: 'button', class: 'page', tabindex: -1, 'aria-expanded': 'false', 'aria-label': `${page}, ${clauses.length} clauses`, onclick: flip,
+    type: 'button', class: 'page', tabindex: -1, 'aria-expanded': 'false', 'aria-label': `${page}, ${countOf(clauses.length, 'clause')}`, onclick: flip,
   }, h('span', {}, breakable(page), h('span', {class: 'muted'}, ` ${clauses.length}`)));
   body.append(h('tr', {class: 'group'}, h('th', {scope: 'rowgroup'}, toggle),
     targets.map((target, column) => h('td', {}, sums(clauses, column, target)))));

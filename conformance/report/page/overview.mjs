@@ -1,7 +1,7 @@
 // What a release manager reads first: what was tested, does it conform, what is wrong, what has changed.
 
 import {forReader} from './commands.mjs';
-import {breakable, h, sentence, withOptions, withoutRuns} from './dom.mjs';
+import {breakable, countOf, h, sentence, withOptions, withoutRuns} from './dom.mjs';
 import {columnTitle, hasSeveralFiles} from './names.mjs';
 import {programHeadline, programPanel} from './programs.mjs';
 import {tested} from './tested.mjs';
@@ -106,7 +106,7 @@ function wrong(data, open) {
       promiseOf(clauses.get(cause.clause)),
       h('small', {class: 'muted'}, [
         cause.clause,
-        `wrong in ${cause.cases} of ${cause.of} cases`,
+        `wrong in ${cause.cases} of ${countOf(cause.of, 'case')}`,
         cause.also.size > 0 && `${cause.also.size} more ${cause.also.size === 1 ? 'clause fails' : 'clauses fail'} by the same cause`,
         cause.columns.length < data.targets.length && cause.columns.map((column) => columnTitle(data.targets, column)).join('; '),
       ].filter(Boolean).join(' · ')))));

@@ -1,11 +1,10 @@
 // What a sweep or a fuzzing of a program found: what was seen, why it is wrong, and how to see it again.
 
 import {forReader, withPlan} from './commands.mjs';
-import {breakable, copyable, h, sentence, withoutRuns} from './dom.mjs';
+import {breakable, copyable, countOf, h, sentence, withoutRuns} from './dom.mjs';
 import {sequence} from './sequence.mjs';
 import {fileRow, testedList} from './tested.mjs';
 
-const countOf = (number, one) => `${number} ${one}${number === 1 ? '' : 's'}`;
 const freshOf = (search) => search.findings.filter((finding) => !finding.known);
 const programName = (search) => search.program[0].split('/').at(-1);
 

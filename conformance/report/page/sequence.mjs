@@ -1,7 +1,7 @@
 // A trace as a sequence diagram that can be stepped through. It is a list: who cannot see the arrows
 // hears the same events in the same order.
 
-import {h, withoutRuns} from './dom.mjs';
+import {countOf, h, withoutRuns} from './dom.mjs';
 import {diagramOf, formatTime} from './trace.mjs';
 
 const percent = (part) => `${part * 100}%`;
@@ -33,7 +33,7 @@ export function sequence(lines, planText, operations, name) {
   const {actors, events} = diagramOf(lines, planText, operations);
   let current = -1;  // none yet
   const rows = events.map((event, i) => row(event, events[i - 1], actors.length, () => go(i)));
-  const said = h('p', {class: 'step-said', role: 'status'}, `${events.length} events. Step through them with the arrow keys.`);
+  const said = h('p', {class: 'step-said', role: 'status'}, `${countOf(events.length, 'event')}. Step through them with the arrow keys.`);
   const slider = h('input', {type: 'range', min: 0, max: events.length, value: 0,
     'aria-label': 'Event', oninput: () => go(Number(slider.value) - 1)});
   const button = (label, sign, move) =>
@@ -48,7 +48,7 @@ export function sequence(lines, planText, operations, name) {
     slider.setAttribute('aria-valuetext', event ? event.words : 'none');
     said.textContent = event
       ? `${current + 1} of ${events.length}, at ${formatTime(event.at)}: ${withoutRuns(event.words)}`
-      : `${events.length} events.`;
+      : `${countOf(events.length, 'event')}.`;
     if (!event) return;
     rows[current].setAttribute('aria-current', 'step');
     rows[current].scrollIntoView({block: 'nearest'});

@@ -58,7 +58,7 @@ void show(const char *name, cmap_value_types_t type, const void *data, size_t le
   const int shown = len < 64 ? (int)len : 64;
   if (type == CMAP_VALUETYPE_STRING) printf("\"%.*s\"", shown, (const char *)data);
   else for (int i = 0; i < shown; ++i) printf("%02x", ((const unsigned char *)data)[i]);
-  printf(", %zu bytes\n", len);
+  printf(", %zu %s\n", len, len == 1 ? "byte" : "bytes");
 }
 )";
 

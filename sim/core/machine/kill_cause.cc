@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "sim/core/process/proc.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace core {
@@ -33,8 +34,7 @@ int64_t OutOfMemoryKills() { return AllOutOfMemoryKills() - KillsAtTheNote(); }
 std::string CauseOfKill() {
   const int64_t kills = OutOfMemoryKills();
   if (kills > 0) {
-    return "the kernel's out-of-memory killer ran " + std::to_string(kills) +
-           (kills == 1 ? " time" : " times") +
+    return "the kernel's out-of-memory killer ran " + Count(kills, "time") +
            " meanwhile: free memory, or raise the limit of this control group";
   }
   return "the kernel names no reason: look for who ends processes here (a time limit, a limit of "

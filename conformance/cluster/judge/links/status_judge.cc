@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/search/lists.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -56,8 +57,10 @@ class StatusJudge : public EventJudge {
       if ((down_ & named) != 0) change(event.at + case_.rules.timing.patience);
       down_ &= ~named;
     }
-    if (step.changes_links()) longest_delay_ = std::max(longest_delay_, step.duration);
-    if (step.changes_links()) change(event.at + 2 * longest_delay_);
+    if (step.changes_links()) {
+      longest_delay_ = std::max(longest_delay_, step.duration);
+      change(event.at + 2 * longest_delay_);
+    }
     is_known_ = is_known_ && !step.changes_nodelist() &&
                 (step.sections.empty() || HasOnlyOwnAddresses(step.sections));
   }
@@ -145,13 +148,12 @@ class StatusJudge : public EventJudge {
                 HasOnlyAddress(cluster_.SettingsOf(event.node), answer.peer)
             ? "listed-twice"
             : "addresses";
-    verdicts_.Find(
-        event, std::string("links.status/") + how,
-        fmt::format("for {}, corosync_cfg_get_node_addrs has {} addresses, those of these "
-                    "links: {}; the nodelist has {}",
-                    plan_.NameOf(answer.peer), answer.count, NumbersIn(named),
-                    NumbersIn(configured)),
-        Only(answer.peer));
+    verdicts_.Find(event, std::string("links.status/") + how,
+                   fmt::format("for {}, corosync_cfg_get_node_addrs has {}, those of these "
+                               "links: {}; the nodelist has {}",
+                               plan_.NameOf(answer.peer), Count(answer.count, "address"),
+                               NumbersIn(named), NumbersIn(configured)),
+                   Only(answer.peer));
   }
 
   void JudgeStatistics(const ClusterEvent& event, const ev::Link& link) {

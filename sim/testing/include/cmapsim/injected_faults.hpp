@@ -63,8 +63,8 @@ class InjectedFaults {
 
   void Print() {
     if (cases_ == rc::detail::configuration().testParams.maxSuccess || (cases_ > 0 && !has_failed_)) {
-      std::cerr << "cmapsim: faults that were injected, in how many of " << cases_ << " cases:"
-                << (cases_with_.empty() ? " none" : "") << "\n";
+      std::cerr << "cmapsim: faults that were injected, in how many of " << cases_
+                << (cases_ == 1 ? " case:" : " cases:") << (cases_with_.empty() ? " none" : "") << "\n";
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
     }
     Forget();
