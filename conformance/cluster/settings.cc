@@ -149,9 +149,9 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
     if (!MayDiffer(key)) rules.uneven_keys.insert(key);
   }
   if (!are_even()) rules.even_steps = even_steps;
-  const bool weighs = values.contains("nodelist.node.quorum_votes") || has("votes");
+  const bool has_weighted_votes = values.contains("nodelist.node.quorum_votes") || has("votes");
   const bool expects =
-      has("expected_votes") && (weighs || values.count("quorum.expected_votes") > 1 ||
+      has("expected_votes") && (has_weighted_votes || values.count("quorum.expected_votes") > 1 ||
                                 Greatest(values, "quorum.expected_votes", 0) != nodes);
   const bool device = values.contains("quorum.device.model");
   const auto model = first.find("quorum.device.model");
@@ -171,8 +171,8 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const bool lists_more = std::cmp_greater(values.count("nodelist.node.ring0_addr"), nodes);
   rules.one_verdict = !device && !by_hand;
   rules.whole_quorate = !device && !by_hand && !expects && !lists_more;
-  rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
-                      !rules.waits_for_all && !has("allow_downscale");
+  rules.by_majority = rules.whole_quorate && !has_weighted_votes && rules.options.empty() &&
+                      !has("two_node") && !rules.waits_for_all && !has("allow_downscale");
   return rules;
 }
 

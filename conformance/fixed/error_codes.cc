@@ -90,7 +90,7 @@ struct ErrorTable {
 
 }  // namespace
 
-bool ErrorWitness::IsOf(Transport transport) const {
+bool ErrorWitness::AppliesTo(Transport transport) const {
   return way != TransportName(transport == Transport::kShm ? Transport::kSocket : Transport::kShm);
 }
 

@@ -28,7 +28,7 @@ struct ErrorWitness {
   // Whether a correct kernel and a correct service can do this. False: it tests robustness.
   bool possible = true;
 
-  [[nodiscard]] bool IsOf(Transport transport) const;
+  [[nodiscard]] bool AppliesTo(Transport transport) const;
 };
 
 // A function and an error code of its manual page, with the plans that make it return the code.

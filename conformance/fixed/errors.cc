@@ -167,7 +167,7 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
     if (!glob.Matches(pair.clause->id)) continue;
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {
-      if (!witness.IsOf(target.info().transport)) continue;
+      if (!witness.AppliesTo(target.info().transport)) continue;
       const std::string why = CannotInject(witness.plan, target.info());
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));

@@ -45,7 +45,7 @@ TEST(ErrorCodes, HaveAPlanForBothTransportsOrNone) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
       const bool shown = std::any_of(pair.witnesses.begin(), pair.witnesses.end(),
-                                     [&](const ErrorWitness& w) { return w.IsOf(transport); });
+                                     [&](const ErrorWitness& w) { return w.AppliesTo(transport); });
       EXPECT_EQ(shown, !pair.witnesses.empty()) << pair.clause->id;
     }
   }
@@ -65,7 +65,7 @@ std::vector<Run> Runs() {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const ErrorWitness& witness : pair.witnesses) {
       for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-        if (witness.IsOf(transport)) runs.push_back({&pair, &witness, transport});
+        if (witness.AppliesTo(transport)) runs.push_back({&pair, &witness, transport});
       }
     }
   }

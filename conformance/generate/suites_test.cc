@@ -72,7 +72,7 @@ TEST(Suites, EveryPlanSurvivesItsText) {
   }
 }
 
-TEST(Suites, EveryPlanIsOfTheTransportThatWasAskedFor) {
+TEST(Suites, EveryPlanUsesTheTransportThatWasAskedFor) {
   for (const Property& property : AllProperties()) {
     EXPECT_EQ(PlansOf(property, kSimulated, 1)[0].transport, Transport::kShm) << property.name;
     EXPECT_EQ(PlansOf(property, kLive, 1)[0].transport, Transport::kSocket) << property.name;

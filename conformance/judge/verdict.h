@@ -1,4 +1,4 @@
-// Weighs observations, and gives them verdicts.
+// Gives observations their verdicts.
 //
 // Every clause and property gets two verdicts: `documented` (does the target keep the clause?) and
 // `compatible` (does it do what corosync 3.1 does?).

@@ -59,8 +59,8 @@ std::string Witnessed(const FunctionErrorCode& pair) {
   std::string out = "\nplans that show it:\n";
   for (const ErrorWitness& witness : pair.witnesses) {
     out += "  " + witness.path;
-    if (!witness.IsOf(Transport::kShm)) out += " (socket only)";
-    if (!witness.IsOf(Transport::kSocket)) out += " (shm only)";
+    if (!witness.AppliesTo(Transport::kShm)) out += " (socket only)";
+    if (!witness.AppliesTo(Transport::kSocket)) out += " (shm only)";
     out += "\n" + Wrapped(witness.means, 4);
   }
   return out;

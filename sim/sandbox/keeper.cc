@@ -37,25 +37,25 @@ std::string Hear(int link) {
   return size > 0 ? std::string(text.data(), static_cast<size_t>(size)) : std::string();
 }
 
-// Reaps orphans until `tenant` or the caller has ended. SIGCHLD tells of both.
-void KeepUntilEnd(pid_t tenant, pid_t caller, int link) {
+// Reaps orphans until `child` or the caller has ended. SIGCHLD tells of both.
+void KeepUntilEnd(pid_t child, pid_t caller, int link) {
   sigset_t ends;
   sigemptyset(&ends);
   sigaddset(&ends, SIGCHLD);
   for (; getppid() == caller; sigwaitinfo(&ends, nullptr)) {
     int status = 0;
     for (pid_t ended = 0; (ended = waitpid(-1, &status, WNOHANG)) > 0;) {
-      if (ended != tenant) continue;
+      if (ended != child) continue;
       Say(link, std::to_string(status));
       return;
     }
   }
-  kill(tenant, SIGKILL);
+  kill(child, SIGKILL);
 }
 
 // Returns only in its child. So the parent of a program is never process 1, which some daemons take
 // for a sign.
-void BecomeKeeper(SandboxPurpose tenant, NamespaceKind kind, int link) {
+void BecomeKeeper(SandboxPurpose purpose, NamespaceKind kind, int link) {
   // If the caller dies, SIGKILL ends a pid namespace with all in it, whatever the keeper is doing.
   // Without one the keeper must survive to end the processes itself.
   prctl(PR_SET_PDEATHSIG, HasOwnProcesses(kind) ? SIGKILL : SIGCHLD);
@@ -63,7 +63,7 @@ void BecomeKeeper(SandboxPurpose tenant, NamespaceKind kind, int link) {
   const pid_t caller = getppid();
   // This also notices a caller that died before the kernel was told to watch it.
   if (!Say(link, std::to_string(OwnProcId())) || Hear(link) != kDone) _exit(1);
-  ErrorOr<void> ready = SetUpNamespaces(tenant, kind);
+  ErrorOr<void> ready = SetUpNamespaces(purpose, kind);
   // Signals of a terminal reach all processes in its foreground. The keeper must stay.
   sigset_t all;
   sigset_t blocked;
@@ -90,17 +90,17 @@ void BecomeKeeper(SandboxPurpose tenant, NamespaceKind kind, int link) {
   _exit(0);
 }
 
-ErrorOr<void> AwaitReady(SandboxPurpose tenant, const Sandbox& sandbox) {
+ErrorOr<void> AwaitReady(SandboxPurpose purpose, const Sandbox& sandbox) {
   const std::string proc_id = Hear(sandbox.link);
   if (!proc_id.empty() && HasOwnUsers(sandbox.namespaces)) {
-    if (auto mapped = MapUsers(tenant, std::atoi(proc_id.c_str())); !mapped) return mapped;
+    if (auto mapped = MapUsers(purpose, std::atoi(proc_id.c_str())); !mapped) return mapped;
   }
   const std::string answer = Say(sandbox.link, kDone) ? Hear(sandbox.link) : "";
   if (answer == kDone) return {};
   return Error(answer.empty() ? "the process in them ended" : answer);
 }
 
-ErrorOr<Sandbox> ForkInto(SandboxPurpose tenant, NamespaceKind kind) {
+ErrorOr<Sandbox> ForkInto(SandboxPurpose purpose, NamespaceKind kind) {
   std::array<int, 2> link;
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link.data()) != 0) {
     return SystemError("socketpair");
@@ -109,13 +109,13 @@ ErrorOr<Sandbox> ForkInto(SandboxPurpose tenant, NamespaceKind kind) {
       static_cast<pid_t>(syscall(SYS_clone, NamespaceFlags(kind) | SIGCHLD, 0, 0, 0, 0));
   if (keeper == 0) {
     close(link[0]);
-    BecomeKeeper(tenant, kind, link[1]);
+    BecomeKeeper(purpose, kind, link[1]);
     return Sandbox{.namespaces = kind};
   }
   const auto refusal = SystemError("clone");
   close(link[1]);
   const Sandbox sandbox = {.namespaces = kind, .keeper = keeper, .link = link[0]};
-  const ErrorOr<void> ready = keeper < 0 ? refusal : AwaitReady(tenant, sandbox);
+  const ErrorOr<void> ready = keeper < 0 ? refusal : AwaitReady(purpose, sandbox);
   if (ready) return sandbox;
   close(link[0]);
   if (keeper > 0) {
@@ -127,16 +127,16 @@ ErrorOr<Sandbox> ForkInto(SandboxPurpose tenant, NamespaceKind kind) {
 
 }  // namespace
 
-ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose tenant, bool or_without) {
+ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose purpose, bool or_without) {
   std::string refusal;
-  for (const NamespaceKind kind : KindsFor(tenant)) {
-    auto sandbox = ForkInto(tenant, kind);
+  for (const NamespaceKind kind : KindsFor(purpose)) {
+    auto sandbox = ForkInto(purpose, kind);
     if (sandbox) return sandbox;
     // Report why the last kind with a user namespace failed, because it needs the fewest rights.
     if (HasOwnUsers(kind)) refusal = sandbox.error();
   }
   if (!or_without) return Error(refusal);
-  auto sandbox = ForkInto(tenant, NamespaceKind::kNone);
+  auto sandbox = ForkInto(purpose, NamespaceKind::kNone);
   if (sandbox) sandbox->no_namespaces = refusal;
   return sandbox;
 }

@@ -33,7 +33,7 @@ struct Sandbox {
 
 // Forks a process into a new sandbox, and returns twice, like fork(2). The caller must have one
 // thread. With `or_without` it goes on with only the keeper if the machine refuses namespaces.
-[[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose tenant, bool or_without = false);
+[[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose purpose, bool or_without = false);
 
 // Waits until all processes are gone. Returns the status of the one inside, as from wait.
 int AwaitSandbox(const Sandbox& sandbox);

@@ -1,4 +1,4 @@
-// No process of a sandbox stays, whoever its tenant is, with and without namespaces.
+// No process of a sandbox stays, whatever its purpose is, with and without namespaces.
 #include "sim/sandbox/keeper.h"
 
 #include <gtest/gtest.h>
@@ -29,12 +29,12 @@ bool RefuseNamespaces() {
 }
 
 // A process in a session of its own holds a pipe. If it stays, this never returns.
-std::string LeaveAnOrphan(SandboxPurpose tenant, bool has_namespaces, bool kill_caller) {
+std::string LeaveAnOrphan(SandboxPurpose purpose, bool has_namespaces, bool kill_caller) {
   std::array<int, 2> alive;
   if (pipe(alive.data()) != 0) return "no pipe";
   const pid_t caller = fork();
   if (caller == 0) {
-    const auto sandbox = ForkIntoSandbox(tenant, /*or_without=*/true);
+    const auto sandbox = ForkIntoSandbox(purpose, /*or_without=*/true);
     if (!sandbox || (sandbox->namespaces != NamespaceKind::kNone) != has_namespaces) _exit(1);
     if (!sandbox->inside()) _exit(WEXITSTATUS(AwaitSandbox(*sandbox)));
     if (fork() == 0) {
@@ -53,12 +53,12 @@ std::string LeaveAnOrphan(SandboxPurpose tenant, bool has_namespaces, bool kill_
   return status == (kill_caller ? 128 + SIGKILL : 7) ? "" : "status " + std::to_string(status);
 }
 
-TEST(Keeper, EndsOrphansWhenTheTenantOrTheCallerEnds) {
+TEST(Keeper, EndsOrphansWhenTheChildOrTheCallerEnds) {
   if (const auto missing = SandboxUnavailable()) GTEST_SKIP() << *missing;
   for (const bool kill_caller : {false, true}) {
-    for (const SandboxPurpose tenant :
+    for (const SandboxPurpose purpose :
          {SandboxPurpose::kProgram, SandboxPurpose::kDaemonInWorld, SandboxPurpose::kDaemon}) {
-      EXPECT_EQ(LeaveAnOrphan(tenant, true, kill_caller), "");
+      EXPECT_EQ(LeaveAnOrphan(purpose, true, kill_caller), "");
     }
     const auto without = RunInSandbox([kill_caller] {
       return RefuseNamespaces() ? LeaveAnOrphan(SandboxPurpose::kProgram, false, kill_caller) : "";

@@ -131,13 +131,13 @@ ErrorOr<void> HideSockets() {
   return {};
 }
 
-ErrorOr<void> MountFor(SandboxPurpose tenant) {
+ErrorOr<void> MountFor(SandboxPurpose purpose) {
   // Mounts that are made here must not appear outside. A program sees later mounts from outside.
-  const unsigned long spread = tenant == SandboxPurpose::kProgram ? MS_SLAVE : MS_PRIVATE;
+  const unsigned long spread = purpose == SandboxPurpose::kProgram ? MS_SLAVE : MS_PRIVATE;
   if (mount("none", "/", nullptr, MS_REC | spread, nullptr) != 0) {
     return SystemError("making the mounts private");
   }
-  if (tenant == SandboxPurpose::kProgram) {
+  if (purpose == SandboxPurpose::kProgram) {
     if (auto done = OwnSharedMemory(); !done) return done;
     return HideSockets();
   }
@@ -145,25 +145,25 @@ ErrorOr<void> MountFor(SandboxPurpose tenant) {
   if (auto done = MountTmpfs("/run", "mode=755"); !done) return done;
   // Each connection over shared memory makes rings of 3 MB there. With large folios, if the kernel
   // has them, that takes a sixth of the time.
-  if (tenant == SandboxPurpose::kDaemon && MountTmpfs(kShm, "mode=1777,huge=within_size"))
+  if (purpose == SandboxPurpose::kDaemon && MountTmpfs(kShm, "mode=1777,huge=within_size"))
     return {};
   return MountTmpfs(kShm, "mode=1777");
 }
 
 }  // namespace
 
-std::vector<NamespaceKind> KindsFor(SandboxPurpose tenant) {
+std::vector<NamespaceKind> KindsFor(SandboxPurpose purpose) {
   using enum NamespaceKind;
   // A privileged process needs no user namespace, and in one root would lose access to other users'
   // files.
-  if (tenant == SandboxPurpose::kProgram)
+  if (purpose == SandboxPurpose::kProgram)
     return {kAll, kAllButProcesses, kOfUser, kOfUserButProcesses};
-  if (tenant == SandboxPurpose::kCluster) return {kOfUser};
+  if (purpose == SandboxPurpose::kCluster) return {kOfUser};
   // A daemon is better without root's real rights. But a privileged container may refuse user
   // namespaces, and allow root the others.
   std::vector kinds = {kOfUser, kOfUserButProcesses};
   if (geteuid() == 0) kinds.insert(kinds.end(), {kAll, kAllButProcesses});
-  if (tenant == SandboxPurpose::kDaemon) std::erase_if(kinds, std::not_fn(&HasOwnProcesses));
+  if (purpose == SandboxPurpose::kDaemon) std::erase_if(kinds, std::not_fn(&HasOwnProcesses));
   return kinds;
 }
 
@@ -182,8 +182,8 @@ bool HasOwnProcesses(NamespaceKind kind) {
 }
 
 // A program gets all of the caller's users if the caller may give them, and else only its own.
-ErrorOr<void> MapUsers(SandboxPurpose tenant, pid_t proc_id) {
-  const bool of_program = tenant == SandboxPurpose::kProgram;
+ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id) {
+  const bool of_program = purpose == SandboxPurpose::kProgram;
   const auto own = [of_program](unsigned id) {
     return std::to_string(of_program ? id : 0) + " " + std::to_string(id) + " 1";
   };
@@ -198,11 +198,11 @@ ErrorOr<void> MapUsers(SandboxPurpose tenant, pid_t proc_id) {
   return WriteOfProcess(proc_id, "gid_map", own(getegid()));
 }
 
-ErrorOr<void> SetUpNamespaces(SandboxPurpose tenant, NamespaceKind kind) {
+ErrorOr<void> SetUpNamespaces(SandboxPurpose purpose, NamespaceKind kind) {
   if (kind == NamespaceKind::kNone) return {};
-  if (auto done = MountFor(tenant); !done) return done;
+  if (auto done = MountFor(purpose); !done) return done;
   if (auto done = BringUpLoopback(); !done) return done;
-  if (HasOwnProcesses(kind) && tenant != SandboxPurpose::kDaemon &&
+  if (HasOwnProcesses(kind) && purpose != SandboxPurpose::kDaemon &&
       mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) {
     return SystemError("mounting /proc");
   }

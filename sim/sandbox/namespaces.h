@@ -37,7 +37,7 @@ enum class NamespaceKind {
 };
 
 // The kinds to try for this purpose, the best first. kNone is not among them.
-[[nodiscard]] std::vector<NamespaceKind> KindsFor(SandboxPurpose tenant);
+[[nodiscard]] std::vector<NamespaceKind> KindsFor(SandboxPurpose purpose);
 
 [[nodiscard]] int NamespaceFlags(NamespaceKind kind);  // of clone(2)
 // Whether this kind includes a user namespace.
@@ -47,10 +47,10 @@ enum class NamespaceKind {
 
 // Writes uid_map and gid_map of a process in a new user namespace. Call this outside of it.
 // `proc_id` is the process's directory in /proc.
-[[nodiscard]] ErrorOr<void> MapUsers(SandboxPurpose tenant, pid_t proc_id);
+[[nodiscard]] ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id);
 
 // Makes the sandbox's mounts and brings up lo. Call this in the new process, after MapUsers.
-[[nodiscard]] ErrorOr<void> SetUpNamespaces(SandboxPurpose tenant, NamespaceKind kind);
+[[nodiscard]] ErrorOr<void> SetUpNamespaces(SandboxPurpose purpose, NamespaceKind kind);
 
 }  // namespace sandbox
 }  // namespace cmapsim

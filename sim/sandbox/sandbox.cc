@@ -57,15 +57,15 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
 
 // Sends the result of `body`, and ends the process.
 [[noreturn]] void AnswerFromInside(int answer, const std::function<std::string()>& body,
-                                   SandboxPurpose tenant) {
-  const auto entered = EnterSandbox(tenant);
+                                   SandboxPurpose purpose) {
+  const auto entered = EnterSandbox(purpose);
   _exit(WriteAll(answer, entered ? "." + body() : "!" + entered.error()) ? 0 : 1);
 }
 
 }  // namespace
 
-ErrorOr<void> EnterSandbox(SandboxPurpose tenant) {
-  auto sandbox = ForkIntoSandbox(tenant);
+ErrorOr<void> EnterSandbox(SandboxPurpose purpose) {
+  auto sandbox = ForkIntoSandbox(purpose);
   if (!sandbox) return Refused(sandbox.error());
   if (sandbox->inside()) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -75,19 +75,20 @@ ErrorOr<void> EnterSandbox(SandboxPurpose tenant) {
   EndLike(AwaitSandbox(*sandbox));
 }
 
-std::optional<std::string> SandboxUnavailable(SandboxPurpose tenant) {
-  if (auto run = RunInSandbox([] { return std::string(); }, tenant); !run) return run.error();
+std::optional<std::string> SandboxUnavailable(SandboxPurpose purpose) {
+  if (auto run = RunInSandbox([] { return std::string(); }, purpose); !run) return run.error();
   return std::nullopt;
 }
 
-ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body, SandboxPurpose tenant) {
+ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body,
+                                  SandboxPurpose purpose) {
   std::array<int, 2> answer;
   if (pipe2(answer.data(), O_CLOEXEC) != 0) return Refused(SystemError("pipe").value());
   const pid_t pid = fork();
   if (pid < 0) return Refused(SystemError("fork").value());
   if (pid == 0) {
     close(answer[0]);
-    AnswerFromInside(answer[1], body, tenant);
+    AnswerFromInside(answer[1], body, purpose);
   }
   close(answer[1]);
   const std::string text = ReadAll(answer[0]).value_or("");

@@ -77,7 +77,7 @@ PlannedService::PlannedService(PlannedServiceOptions options)
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
                 .tells_last_keys = options_.tells_last_keys,
-                .surroundings = options_.surroundings,
+                .environment = options_.environment,
                 .spare_directory = options_.spare_directory}),
       others_([this](const std::string& service) { TellRefused(service); }) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
@@ -98,7 +98,7 @@ void PlannedService::Say(const std::string& line) const {
 }
 
 void PlannedService::TellRefused(const std::string& service) const {
-  if (options_.surroundings != nullptr) return options_.surroundings->OnRefused(service);
+  if (options_.environment != nullptr) return options_.environment->OnRefused(service);
   Say("a client was refused corosync's " + service +
       ": of corosync's services only cmap is served");
 }
@@ -242,14 +242,14 @@ void PlannedService::Act(ServiceAction action) {
 }
 
 void PlannedService::CarryOut(const Step& step, int user) {
-  ServerEnvironment* const around = options_.surroundings;
+  ServerEnvironment* const environment = options_.environment;
   if (user < 0 || step.op == Op::kService) Trace(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
     if (user < 0) AwaitAnswers();
-    if (around != nullptr) around->OnStep(step, "CS_OK");
+    if (environment != nullptr) environment->OnStep(step, "CS_OK");
   }
   if (step.op == Op::kSignal || step.op == Op::kInput) {
-    if (around != nullptr) around->Reach(step);
+    if (environment != nullptr) environment->Reach(step);
     return;
   }
   if (step.op == Op::kService) {
@@ -291,10 +291,10 @@ void PlannedService::Tell(const Question& question, std::string_view answer) {
   }
   const std::string name = CsErrorName(result);
   if (question.step != nullptr) {
-    if (options_.surroundings != nullptr) {
+    if (options_.environment != nullptr) {
       // Report the result only if the service died. A living one has reported it itself, before its
       // clients could act on it.
-      if (answer.empty()) options_.surroundings->OnStep(*question.step, name);
+      if (answer.empty()) options_.environment->OnStep(*question.step, name);
     } else if (result != static_cast<int32_t>(cmap::CsError::kOk)) {
       Say(NameOf(*question.step) + ": " + name);
       Trace(*question.step, name);

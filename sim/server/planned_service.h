@@ -50,7 +50,7 @@ struct PlannedServiceOptions {
   Plan plan;
   std::string name = "cmap";
   std::string control = {};  // path of the socket; empty: there is none
-  // The leader has a network namespace of its own, so it also takes the names of corosync's other
+  // The service has a network namespace of its own, so it also takes the names of corosync's other
   // services.
   bool alone = false;
   // Gets a line for everything that did not go as planned.
@@ -62,9 +62,10 @@ struct PlannedServiceOptions {
   bool has_guest = false;   // it takes orders
   // The guest is the client of a plan: statistics show it as they do on the virtual host.
   bool has_plan_client = false;
-  bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
+  bool tells_last_keys =
+      false;  // to the ServerEnvironment, before the service is stopped or killed
   // Gets the results of the plan's steps and the injections of its faults, in place of `say`.
-  ServerEnvironment* surroundings = nullptr;
+  ServerEnvironment* environment = nullptr;
   std::string spare_directory = {};  // for SpareRings
 };
 
@@ -82,7 +83,7 @@ class PlannedService {
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
-  // Gives the surroundings the service's keys when Run has returned, unless the service is dead.
+  // Gives the ServerEnvironment the service's keys when Run has returned, unless the service is dead.
   void TellLastKeys();
 
  private:

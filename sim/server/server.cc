@@ -71,7 +71,7 @@ Server::Server(ServerOptions options)
       state_(options_.state != nullptr ? *options_.state : own_state_),
       faults_(options_.faults, options_.seed, state_),
       inject_([this](FaultKind kind, int64_t nth, const wire::Changes& changes) {
-        if (options_.surroundings != nullptr) options_.surroundings->OnPoint(kind, nth);
+        if (options_.environment != nullptr) options_.environment->OnPoint(kind, nth);
         return faults_.Inject(kind, nth, changes);
       }),
       endpoint_(*this, inject_, state_.counts),
@@ -84,7 +84,7 @@ Server::Server(ServerOptions options)
   cmap::StartAfter(service_, options_.reloads);
   if (options_.plan != nullptr) cmap::SetFirstStatistics(service_, *options_.plan);
   // In a world the plan's peer is there before the program, as on the virtual host.
-  if (options_.surroundings != nullptr) {
+  if (options_.environment != nullptr) {
     service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
   }
 }
@@ -125,8 +125,9 @@ tl::expected<void, std::string> Server::Bind() {
   Watch(listener_, kListener, 0);
   Watch(signals_, kSignals, 0);
   if (options_.control >= 0) Watch(options_.control, kControl, 0);
-  if (ServerEnvironment* const around = options_.surroundings) {
-    faults_.OnInjection([around](size_t fault, int64_t nth) { around->OnInjection(fault, nth); });
+  if (ServerEnvironment* const environment = options_.environment) {
+    faults_.OnInjection(
+        [environment](size_t fault, int64_t nth) { environment->OnInjection(fault, nth); });
   }
   // Count the descriptors that belong to no client: the inherited ones and those opened above.
   other_descriptors_ = static_cast<size_t>(signals_) + 1;
@@ -155,7 +156,7 @@ void Server::Run() {
   while (!ending_) {
     const int count = Wait(events);
     const bool had_clients = !clients_.empty();
-    if (tells_keys) options_.surroundings->OnKeysHold(false);
+    if (tells_keys) options_.environment->OnKeysHold(false);
     now_ns_ = RealNow();
     TakeNewFaults();
     // Statistics that count with time would keep a plan without a clock from ending.
@@ -178,14 +179,14 @@ void Server::Run() {
     }
     DisconnectDoomed();
     if (tells_keys && had_clients && clients_.empty() && last_id_ == 1) {
-      options_.surroundings->OnLastKeys(EncodedKeys());
-      options_.surroundings->OnKeysHold(true);
+      options_.environment->OnLastKeys(EncodedKeys());
+      options_.environment->OnKeysHold(true);
     }
   }
 }
 
 void Server::TakeNewFaults() {
-  const auto* const faults = options_.surroundings ? options_.surroundings->NewFaults() : nullptr;
+  const auto* const faults = options_.environment ? options_.environment->NewFaults() : nullptr;
   if (faults == nullptr) return;
   options_.faults.clear();
   for (const Fault& fault : *faults) options_.faults.push_back({fault});
@@ -195,7 +196,7 @@ void Server::TakeNewFaults() {
 // Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for
 // space whenever the client has made a call.
 int Server::Wait(std::span<epoll_event> events) const {
-  if (options_.has_guest) options_.surroundings->OnBacklog(!full_.empty());
+  if (options_.has_guest) options_.environment->OnBacklog(!full_.empty());
   Nanos next_ns =
       full_.empty() || options_.has_guest ? INT64_MAX : now_ns_ + retry_ms_ * kMillisecond;
   if (!due_.empty()) next_ns = std::min(next_ns, due_.begin()->first);
@@ -238,7 +239,7 @@ void Server::ReadSignals() {
 void Server::ReadStream(Client& client) {
   // Like corosync, answer first and read the byte while the client wakes up. Do not if a fault may
   // be injected: a service that dies with an unread byte gives its client another error.
-  if (client.channel->wakes_by_stream() && faults_.empty() && options_.surroundings == nullptr) {
+  if (client.channel->wakes_by_stream() && faults_.empty() && options_.environment == nullptr) {
     const cmap::ConnectionId id = client.id;
     ReadRequests(client);
     if (!clients_.contains(id)) return;
@@ -285,8 +286,8 @@ void Server::ReadRequests(Client& client) {
     const wire::Request request = wire::ParseRequest(request_);
     if (request.id == wire::kDisconnect) return Disconnect(client);
     if (!endpoint_.Admit(client.id)) return;
-    if (options_.surroundings != nullptr) {
-      options_.surroundings->OnRequest(client.id - 1, request, endpoint_.request());
+    if (options_.environment != nullptr) {
+      options_.environment->OnRequest(client.id - 1, request, endpoint_.request());
     }
     endpoint_.CarryOut(client.id, request.id, [&] {
       const size_t largest = client.channel->largest_message();

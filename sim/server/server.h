@@ -41,9 +41,9 @@
 #include "sim/plan/plan.h"
 #include "sim/server/channel.h"
 #include "sim/server/endpoint.h"
+#include "sim/server/server_environment.h"
 #include "sim/server/server_faults.h"
 #include "sim/server/spare_rings.h"
-#include "sim/server/surroundings.h"
 #include "sim/wire/message_faults.h"
 
 namespace cmapsim::server {
@@ -63,7 +63,7 @@ struct ServerOptions {
   bool has_guest = false;          // as in PlannedServiceOptions
   bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
-  ServerEnvironment* surroundings = nullptr;
+  ServerEnvironment* environment = nullptr;
   std::string spare_directory = {};  // for SpareRings
 };
 
@@ -191,7 +191,7 @@ class Server : private Endpoint::Below {
 //   'P' + the first step's number, 8 bytes + EncodePlan: carry out its steps and arm its faults;
 //       see also kAtOnce
 //   'D': return all keys
-//   'L': give all keys to the surroundings
+//   'L': give all keys to the ServerEnvironment
 // The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for.
 [[nodiscard]] std::string Framed(std::string_view bytes);
 // Takes the first frame off `buffer` and returns its content. Nothing if it is still incomplete.

@@ -56,8 +56,8 @@ void Server::ReadCommands() {
 }
 
 void Server::Tell(const Step& step, cmap::CsError result) {
-  if (options_.surroundings == nullptr) return;
-  options_.surroundings->OnStep(step, CsErrorName(static_cast<int32_t>(result)));
+  if (options_.environment == nullptr) return;
+  options_.environment->OnStep(step, CsErrorName(static_cast<int32_t>(result)));
 }
 
 std::vector<FirstKey> Server::Keys() const {
@@ -77,7 +77,7 @@ std::string Server::Obey(std::string_view command) {
   cmap::CsError result = cmap::CsError::kOk;
   std::vector<FirstKey> told;
   if (command.starts_with('D')) told = Keys();
-  if (command.starts_with('L')) options_.surroundings->OnLastKeys(EncodedKeys());
+  if (command.starts_with('L')) options_.environment->OnLastKeys(EncodedKeys());
   int64_t first = 0;
   std::optional<Plan> plan;
   if (command.starts_with('P') && command.size() > sizeof first) {

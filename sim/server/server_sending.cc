@@ -31,7 +31,7 @@ bool Server::Raise(int signal, std::optional<Nanos> undone_after_ns) {
     Nanos& after_ns = signal == SIGKILL ? state_.restart_after_ns : state_.continue_after_ns;
     after_ns = std::max<Nanos>(*undone_after_ns, 1);
   }
-  if (options_.tells_last_keys) options_.surroundings->OnLastKeys(EncodedKeys());
+  if (options_.tells_last_keys) options_.environment->OnLastKeys(EncodedKeys());
   raise(signal);
   return true;
 }
@@ -42,7 +42,7 @@ void Server::SendReply(Endpoint::ClientId id, std::string_view bytes) {
 
 void Server::Notify(Client& client, const cmap::Notification& notification) {
   if (client.channel == nullptr) return;
-  if (options_.surroundings != nullptr) options_.surroundings->OnEvent();
+  if (options_.environment != nullptr) options_.environment->OnEvent();
   wire::EncodeNotification(notification, head_);
   endpoint_.Event(client.id, {head_, notification.new_value.bytes, notification.old_value.bytes});
   if (endpoint_.queued_bytes() <= kMostQueuedBytes) return;

@@ -61,11 +61,11 @@ class Generator {
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);
     if (!udpu_ && opening_ != &Generator::StartWithOtherCrypto && Chance(35)) GenerateEncryption();
-    const bool weighs = !has_options_ && Chance(20);
+    const bool has_weighted_votes = !has_options_ && Chance(20);
     const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
-    if (weighs) GenerateVotes();
+    if (has_weighted_votes) GenerateVotes();
     if (relists) ChangeNodelist();
-    GenerateCalls(random_.Next(), !has_options_ && !weighs && !relists, plan_);
+    GenerateCalls(random_.Next(), !has_options_ && !has_weighted_votes && !relists, plan_);
     return std::move(plan_);
   }
 

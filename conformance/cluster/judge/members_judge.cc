@@ -100,11 +100,11 @@ class MembersJudge : public EventJudge {
 
   [[nodiscard]] bool BreaksTiesOfWeights(int node) const {
     const Settings& settings = cluster_.SettingsOf(node);
-    const auto weighs = [](const auto& one) {
+    const auto is_weight = [](const auto& one) {
       return one.first.ends_with(".quorum_votes") && one.second != "1";
     };
     return SettingIn(settings, "quorum.auto_tie_breaker", "0") != "0" &&
-           std::ranges::any_of(settings, weighs);
+           std::ranges::any_of(settings, is_weight);
   }
   [[nodiscard]] bool HasStaleTwoNode(int node) const {
     return std::popcount(plan_.members()) > 2 &&

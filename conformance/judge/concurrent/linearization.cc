@@ -107,13 +107,13 @@ bool Linearization::Apply(const Operation& operation) {
 }
 
 bool Linearization::ApplyChange(const Operation& operation) {
-  const RefusalReason objection = map_.ObjectionTo(*operation.step);
+  const RefusalReason refusal = map_.RefusalOf(*operation.step);
   if (!operation.Ok()) {
     const bool absent = operation.result == "CS_ERR_NOT_EXIST";
-    if (absent && objection == RefusalReason::kUnknown) map_.Learn(*operation.step->key, {});
-    return objection != RefusalReason::kNone;
+    if (absent && refusal == RefusalReason::kUnknown) map_.Learn(*operation.step->key, {});
+    return refusal != RefusalReason::kNone;
   }
-  if (HasToFail(objection)) return false;
+  if (HasToFail(refusal)) return false;
   Change(operation);
   return true;
 }
@@ -195,7 +195,7 @@ bool Linearization::CarryOut(const Operation& operation) {
     case OpEffect::kSets:
     case OpEffect::kDeletes:
     case OpEffect::kCounts:
-      return !HasToFail(map_.ObjectionTo(step)) && Change(operation);
+      return !HasToFail(map_.RefusalOf(step)) && Change(operation);
     case OpEffect::kTracks:
       if (step.null_notify || (step.track & ~kAllMasks) != 0) return false;
       trackers_[operation.index] = {

@@ -154,7 +154,7 @@ bool LacksArgument(const Step& step) {
   return !step.key || (EffectOf(step.op) == OpEffect::kSets && !step.value);
 }
 
-RefusalReason MapModel::ObjectionTo(const Step& step) const {
+RefusalReason MapModel::RefusalOf(const Step& step) const {
   const bool sets = EffectOf(step.op) == OpEffect::kSets;
   if (LacksArgument(step)) return RefusalReason::kNull;
   const std::string& key = *step.key;

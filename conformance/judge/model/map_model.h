@@ -2,7 +2,7 @@
 // describe it. It shares no code with sim/cmap.
 //
 //   MapModel map(plan, /*live=*/false);
-//   map.ObjectionTo(set)                   // kNone: the set has to succeed
+//   map.RefusalOf(set)                   // kNone: the set has to succeed
 //   const KeyChange change = map.Carry(set);
 //   change.event == kTrackAdd              // what trackers of the key are told
 //   map.Carry(set).unchanged               // the same value again is no change
@@ -85,8 +85,8 @@ enum class RefusalReason : uint8_t {
   kUnusualName,  // the key does not exist, and no key can have this name
   kNotInteger,
 };
-[[nodiscard]] constexpr bool HasToFail(RefusalReason objection) {
-  return objection >= RefusalReason::kNull;
+[[nodiscard]] constexpr bool HasToFail(RefusalReason refusal) {
+  return refusal >= RefusalReason::kNull;
 }
 
 // Tells whether the key, or the value to set, is NULL.
@@ -135,7 +135,7 @@ class MapModel {
   [[nodiscard]] bool MayHoldOthers(std::string_view prefix) const;
 
   // Returns why the step, which changes a key, may fail or must fail.
-  [[nodiscard]] RefusalReason ObjectionTo(const Step& step) const;
+  [[nodiscard]] RefusalReason RefusalOf(const Step& step) const;
   // Applies a successful step, and returns the change. Requires a key and, for a set, a value.
   KeyChange Carry(const Step& step);
   void NoteCause(const Step& step) { entries_[*step.key].cause = &step; }

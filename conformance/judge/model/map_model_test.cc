@@ -41,7 +41,7 @@ TEST(MapModelTest, TheServicesOwnKeysAreUnknownUntilTheyAreTouched) {
   MapModel map(plan, false);
   EXPECT_EQ(map.Find("totem.token").presence, MapModel::Presence::kUnknown);
   EXPECT_EQ(map.Find("test.a").presence, MapModel::Presence::kAbsent);
-  EXPECT_EQ(map.ObjectionTo(Set("totem.token", UInt8(1))), RefusalReason::kUnknown);
+  EXPECT_EQ(map.RefusalOf(Set("totem.token", UInt8(1))), RefusalReason::kUnknown);
   EXPECT_FALSE(map.Carry(Set("totem.token", UInt8(1))).certain);
   EXPECT_TRUE(map.Carry(Set("totem.token", UInt8(1))).unchanged);
 }

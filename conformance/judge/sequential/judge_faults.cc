@@ -32,7 +32,7 @@ void AssumeEffect(RunState& state, const Call& call) {
     return DoubtTracking(state, call);
   if (effect == OpEffect::kIterates) return DoubtIteration(state, call);
   if (!ChangesKey(step.op) || LacksArgument(step) || !call.connection->modelled) return;
-  if (state.service.SurelyDead() || HasToFail(state.map.ObjectionTo(step))) return;
+  if (state.service.SurelyDead() || HasToFail(state.map.RefusalOf(step))) return;
   if (state.assumed.Choose(2) == 0) return;
   // A stopped service makes the change when it goes on.
   if (state.service.PerhapsStopped()) state.map.Doubt(*step.key);

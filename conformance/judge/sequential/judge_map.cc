@@ -247,9 +247,9 @@ void JudgeChange(RunState& state, const Call& call) {
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   if (JudgedWithoutService(state, call)) return;
   NoteRace(state, step);
-  const RefusalReason objection = state.map.ObjectionTo(step);
+  const RefusalReason refusal = state.map.RefusalOf(step);
   const MapModel::Entry& entry = state.map.Find(*step.key);
-  switch (objection) {
+  switch (refusal) {
     case RefusalReason::kNone:
       JudgeDueChange(call, entry);
       break;
@@ -281,8 +281,8 @@ void JudgeChange(RunState& state, const Call& call) {
   }
   if (!call.Ok()) return;
   // After a call that should have been refused, it is unknown what the map holds.
-  if (objection == RefusalReason::kReadOnly || objection == RefusalReason::kLength ||
-      objection == RefusalReason::kNotExist) {
+  if (refusal == RefusalReason::kReadOnly || refusal == RefusalReason::kLength ||
+      refusal == RefusalReason::kNotExist) {
     return state.map.Forget(*step.key);
   }
   state.Change(step, call.outputs->at_ns);

@@ -131,7 +131,7 @@ TEST_F(Causes, OfFunctionsWeighMoreThanThoseOfStatistics) {
 }
 
 // Only failing cases meet such a situation.
-TEST_F(Causes, InASituationThatOnlyDeparturesNameAreWeighedByAllCases) {
+TEST_F(Causes, InASituationThatOnlyDeparturesNameAreJudgedByAllCases) {
   situation_ = SituationId::kSeveralTasks;
   for (int i = 0; i < 8; ++i) Case({"cmap_track_add.notify_fn"});
   situation_ = {};

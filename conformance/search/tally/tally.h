@@ -1,7 +1,7 @@
 // Sums up the observations of many cases, for each clause.
 //
 //   Tally tally;                       // for some consecutive cases of one property
-//   tally.Add(case_index, observation, weigh);
+//   tally.Add(case_index, observation, judgement);
 //   whole.Merge(std::move(tally));     // of later cases
 //
 // A tally stays small, however many cases there are. It has counts, the worst verdicts and the

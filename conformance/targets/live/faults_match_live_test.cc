@@ -143,7 +143,7 @@ TEST_P(FaultsMatchLiveTest, DispatchMakesTheSameOfEveryErrnoInEveryMode) {
 }
 
 // A plan for only one transport names it in its text or in its file name.
-bool IsOf(const std::string& path, Transport transport) {
+bool UsesTransport(const std::string& path, Transport transport) {
   const std::string other(
       TransportName(transport == Transport::kShm ? Transport::kSocket : Transport::kShm));
   return path.find("." + other + ".yaml") == path.npos &&
@@ -196,7 +196,7 @@ TEST_P(FaultsMatchLiveTest, PlansComeToTheSame) {
   int compared = 0;
   for (const std::string& path : PlanFiles()) {
     const bool wanted = path.find("/errors/") != path.npos || path.find("/faults/") != path.npos;
-    if (!wanted || !IsOf(path, GetParam())) continue;
+    if (!wanted || !UsesTransport(path, GetParam())) continue;
     const Plan plan = ReadPlan(path);
     std::string simulated = WithSortedInjections(Comparable(Simulated(plan)));
     std::string live = WithSortedInjections(Comparable(Live(plan)));

@@ -46,7 +46,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .has_guest = adopts,
        .has_plan_client = TheAdopted().is_plan_client,
        .tells_last_keys = adopts || TheConfig().wants_keys,
-       .surroundings = &trace,
+       .environment = &trace,
        .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
   const auto begun = service.Begin();
   if (!begun) GiveUp(begun.error());

@@ -3,7 +3,7 @@
 //
 //   ServiceTrace trace(plan, input);         // `input`: the writing end of the program's standard
 //                                            // input, or -1
-//   server::PlannedService service({.plan = plan, .surroundings = &trace});
+//   server::PlannedService service({.plan = plan, .environment = &trace});
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 #include "sim/client/trace_writer.h"
 #include "sim/plan/plan.h"
-#include "sim/server/surroundings.h"
+#include "sim/server/server_environment.h"
 
 namespace cmapsim {
 inline namespace init {

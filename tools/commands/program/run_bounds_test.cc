@@ -56,7 +56,7 @@ TEST(RunBounds, StatusTellsTheCause) {
   EXPECT_EQ(StatusOf("limit real-time"), kProblem);
 }
 
-TEST(RunBounds, DurationsAreRoundedToWhatIsOfInterest) {
+TEST(RunBounds, DurationsAreRounded) {
   EXPECT_EQ(RoundedDuration(0), "0");
   EXPECT_EQ(RoundedDuration(41 * kMicrosecond), "0");
   EXPECT_EQ(RoundedDuration(10 * kMillisecond + 7), "10ms");

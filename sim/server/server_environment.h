@@ -1,7 +1,7 @@
 // Callbacks from a service to the code that runs a program under test. They record in the trace
 // what the service does, and deliver a plan's signals and input to the program.
 //
-//   PlannedService service({.plan = plan, .surroundings = &trace});
+//   PlannedService service({.plan = plan, .environment = &trace});
 //
 // All but Reach are called in the service's own process, too, so only shared memory can keep
 // what they note.
