@@ -21,8 +21,9 @@ namespace {
 // In shared memory: a header and data for each of three rings.
 constexpr int64_t kFilesOfConnection = 6;
 
+// `size` stays the text of the trace, so that a size that is no number equals no known one.
 std::string SizeText(std::string_view type, std::string_view size) {
-  return std::string(type) + ", " + Count(ParseNumber<int64_t>(size).value_or(0), "byte");
+  return std::string(type) + ", " + std::string(size) + (size == "1" ? " byte" : " bytes");
 }
 
 // Adds the forms in which traces show a value. cmap_get returns a string with its final NUL.
