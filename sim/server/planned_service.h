@@ -83,7 +83,7 @@ class PlannedService {
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
-  // Gives the ServerEnvironment the service's keys when Run has returned, unless the service is dead.
+  // Gives the ServerEnvironment the keys when Run has returned, unless the service is dead.
   void TellLastKeys();
 
  private:
