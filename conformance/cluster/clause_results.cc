@@ -47,9 +47,9 @@ std::vector<ClauseResult> ResultsOfClauses(const ClusterTrace& trace, const std:
     if (const auto* allowed = event.If<ev::Allowed>(); allowed && MatchesId(glob, allowed->id))
       give(ClauseOfId(allowed->id), Verdict::kExpectedFail, 0, {});
     if (const auto* left = event.If<ev::LeftOut>()) {
-      const Verdict verdict = left->omission == Omission::kAsked     ? Verdict::kSkipped
-                              : left->omission == Omission::kPartial ? Verdict::kInconclusive
-                                                                     : Verdict::kNotReached;
+      const Verdict verdict = left->omission == NotJudgedReason::kAsked     ? Verdict::kSkipped
+                              : left->omission == NotJudgedReason::kPartial ? Verdict::kInconclusive
+                                                                            : Verdict::kNotReached;
       give(left->clauses, verdict, event.at - trace.formed(), left->why);
     }
   }

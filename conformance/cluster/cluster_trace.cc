@@ -29,7 +29,7 @@ std::string RemarkIn(const ClusterEvent& event) {
                        idle->step + 1, idle->why);
   }
   const auto* const left = event.If<ev::LeftOut>();
-  if (left == nullptr || left->omission == Omission::kInapplicable) return {};
+  if (left == nullptr || left->omission == NotJudgedReason::kInapplicable) return {};
   return left->what + " is not judged: " + left->why;
 }
 

@@ -103,7 +103,7 @@ void DropNodesAndSettings(Shrinker<ClusterPlan>& shrinker) {
   while (shrinker.Try(&RemoveLastNode)) {
   }
   shrinker.Try([](ClusterPlan& plan) { plan.turns = 0; });
-  shrinker.Try([](ClusterPlan& plan) { plan.talk = std::min(plan.talk, Talk::kLittle); });
+  shrinker.Try([](ClusterPlan& plan) { plan.talk = std::min(plan.talk, ProbeTraffic::kLittle); });
   DropSettings(shrinker);
 }
 

@@ -58,7 +58,7 @@ Conformity JudgeOtherOutcome(const Plan& plan, std::string_view trace, const Ope
   bool is_explained =
       lied || call.Ok() || (ChangesKey(call.step->op) && call.result == "CS_ERR_ACCESS");
   for (const Observation& seen : Judge(plan, trace, {})) {
-    if (seen.step != call.step->id || seen.aspect != Aspect::kResult) continue;
+    if (seen.step != call.step->id || seen.aspect != ObservationTopic::kResult) continue;
     is_explained = is_explained || !call.step->key || seen.outcome == call.result ||
                    seen.clause == FunctionClauses(call.step->op).returns;
     if (seen.conformity == Conformity::kDeparts) return seen.conformity;

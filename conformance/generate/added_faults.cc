@@ -50,20 +50,21 @@ std::vector<size_t> Targets(const Plan& plan) {
   return places;
 }
 
-std::vector<Aim> AimAnywhere(Script& s, const Plan& plan) {
+std::vector<AimedFault> AimAnywhere(Script& s, const Plan& plan) {
   using enum DispatchRow;
   const std::vector<size_t> places = Targets(plan);
-  std::vector<Aim> aims;
+  std::vector<AimedFault> aims;
   if (places.empty()) return aims;
   const size_t wanted = s.Pick<size_t>({1, 1, 1, 2, 2, 3, 4, 5});
   while (aims.size() < wanted && aims.size() + plan.faults.size() < kMostFaults) {
     const bool here = !aims.empty() && s.OneIn(2);
-    Aim aim = {.kind = s.Pick({kSignal, kSignal, kSignal, kError, kError, kError, kDelay, kDeath})};
+    AimedFault aim = {
+        .kind = s.Pick({kSignal, kSignal, kSignal, kError, kError, kError, kDelay, kDeath})};
     aim.step = here ? aims.back().step : s.Pick(places);
     if (here && s.OneIn(2)) aim.kind = aims.back().kind;
     aims.push_back(aim);
   }
-  std::ranges::stable_sort(aims, {}, &Aim::step);
+  std::ranges::stable_sort(aims, {}, &AimedFault::step);
   return aims;
 }
 
@@ -91,7 +92,7 @@ std::vector<Step> WithRetry(const Step& step, bool iterates) {
   return steps;
 }
 
-void AddRetries(Plan& plan, std::vector<Aim>& aims) {
+void AddRetries(Plan& plan, std::vector<AimedFault>& aims) {
   const bool iterates = Has(plan, Op::kIterInit);
   std::vector<Step> steps;
   auto aim = aims.begin();
@@ -100,23 +101,24 @@ void AddRetries(Plan& plan, std::vector<Aim>& aims) {
       steps.push_back(std::move(plan.steps[i]));
       continue;
     }
-    const auto others = std::find_if(aim, aims.end(), [i](const Aim& a) { return a.step != i; });
+    const auto others =
+        std::find_if(aim, aims.end(), [i](const AimedFault& a) { return a.step != i; });
     for (; aim != others; ++aim) aim->step = steps.size();
     std::ranges::move(WithRetry(plan.steps[i], iterates), std::back_inserter(steps));
   }
   plan.steps = std::move(steps);
 }
 
-void Insert(Plan& plan, size_t at, const std::vector<Step>& steps, std::vector<Aim>& aims) {
+void Insert(Plan& plan, size_t at, const std::vector<Step>& steps, std::vector<AimedFault>& aims) {
   plan.steps.insert(plan.steps.begin() + static_cast<ptrdiff_t>(at), steps.begin(), steps.end());
-  for (Aim& aim : aims) aim.step += aim.step >= at ? steps.size() : 0;
+  for (AimedFault& aim : aims) aim.step += aim.step >= at ? steps.size() : 0;
 }
 
-void SetHandler(Script& s, Plan& plan, std::vector<Aim>& aims) {
+void SetHandler(Script& s, Plan& plan, std::vector<AimedFault>& aims) {
   const auto is_set = [](const Step& step) {
     return step.op == Op::kSigaction && step.signal == kEmptySignal;
   };
-  if (std::ranges::count(aims, DispatchRow::kSignal, &Aim::kind) == 0) return;
+  if (std::ranges::count(aims, DispatchRow::kSignal, &AimedFault::kind) == 0) return;
   if (std::ranges::none_of(plan.steps, is_set)) Insert(plan, 0, {EmptyHandler(s.OneIn(2))}, aims);
 }
 
@@ -158,7 +160,7 @@ void GoOn(Script& s, Plan& plan, size_t last, size_t first_fault) {
 void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
   using namespace suite;  // NOLINT(google-build-using-namespace): it is all about scripts
   if (!script.options().rehearse) return;
-  std::vector<Aim> aims = script.aims();
+  std::vector<AimedFault> aims = script.aims();
   if (aims.empty() && anywhere) {
     aims = AimAnywhere(script, plan);
     if (!IsConcurrent(plan)) AddRetries(plan, aims);
@@ -167,7 +169,7 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
   SetHandler(script, plan, aims);
   const size_t first_fault = plan.faults.size();
   std::optional<Rehearsal> before;
-  for (const Aim& aim : aims) {
+  for (const AimedFault& aim : aims) {
     // Each fault changes the calls after it, so each needs a rehearsal of its own.
     if (&aim == aims.data() || (&aim - 1)->step != aim.step) {
       before = RehearseSteps(plan, aim.step, script.options());

@@ -100,7 +100,7 @@ void Script::AddFault(FaultKind kind, int64_t nth, Nanos delay_ns) {
   plan_.faults.push_back({.kind = kind, .nth = nth, .delay_ns = delay_ns});
 }
 
-void Script::Inject(Aim aim) {
+void Script::Inject(AimedFault aim) {
   aim.step = plan_.steps.size() - 1;
   aims_.push_back(aim);
 }

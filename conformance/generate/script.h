@@ -40,7 +40,7 @@ inline constexpr Nanos kLongestDelay = 50 * kDay;
 
 // A fault that is to be injected into one of the first task's steps, or in the callbacks of that
 // step.
-struct Aim {
+struct AimedFault {
   DispatchRow kind = DispatchRow::kSignal;  // kDelay, kSignal, kError or kDeath
   // The fault, without its occurrence. Without a call, an errno goes to one that waits or receives;
   // errno 0 stands for any errno of any call, and malloc for any allocation. Nothing: any fault of
@@ -118,8 +118,8 @@ class Script : public Choices {
   void AddTimes(size_t times, const Step& step);
   void AddFault(FaultKind kind, int64_t nth, Nanos delay_ns = 0);
   // Aims a fault at the step that was added last (added_faults.h).
-  void Inject(Aim aim);
-  [[nodiscard]] const std::vector<Aim>& aims() const { return aims_; }
+  void Inject(AimedFault aim);
+  [[nodiscard]] const std::vector<AimedFault>& aims() const { return aims_; }
   // Opens a connection that End dispatches and finalizes. End leaves Add(Initialize()) alone.
   void Connect(int32_t connection = 0);
   void ConnectTo(int32_t map, int32_t connection);
@@ -182,7 +182,7 @@ class Script : public Choices {
   enum class Ending : uint8_t { kNever, kFinalizeInCallback, kKill };
 
   GenerateOptions options_;
-  std::vector<Aim> aims_;
+  std::vector<AimedFault> aims_;
   int32_t mode_;
   Plan plan_;
   std::map<std::string_view, Value> keys_;

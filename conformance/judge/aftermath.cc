@@ -108,7 +108,7 @@ class Aftermath {
              (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
-    if (seen.aspect == Aspect::kMissingEvent && !StaysMissing(seen))
+    if (seen.aspect == ObservationTopic::kMissingEvent && !StaysMissing(seen))
       outcomes.emplace_back("event late");
     if (std::ranges::any_of(history_.operations, is_slow))
       outcomes.emplace_back("wrong after a slow reply");
@@ -211,9 +211,9 @@ class Aftermath {
   }
 
   [[nodiscard]] std::string HarmOf(const FailedCall& failed, const Observation& seen) const {
-    if (seen.aspect == Aspect::kCallback) return "wrong callback";
-    if (seen.aspect == Aspect::kMissingEvent) return "event lost";
-    if (seen.aspect == Aspect::kLeftovers) return "left open";
+    if (seen.aspect == ObservationTopic::kCallback) return "wrong callback";
+    if (seen.aspect == ObservationTopic::kMissingEvent) return "event lost";
+    if (seen.aspect == ObservationTopic::kLeftovers) return "left open";
     const Operation* const call = CallOf(history_, seen);
     if (call != nullptr && call->returned == kNotReturned) {
       const bool died =
@@ -264,10 +264,10 @@ DispatchRows InjectedBefore(const History& history, const Operation& call) {
 
 DispatchRows RowsOf(const History& history, const Operation& dispatch, const Observation& seen) {
   const bool departs = seen.conformity == Conformity::kDeparts;
-  const bool of_result =
-      seen.aspect == Aspect::kResult && (seen.clause.starts_with(ClauseOf(*dispatch.step)) ||
-                                         seen.clause.starts_with(kDispatchErrorClauses) ||
-                                         seen.clause == FunctionClauses(Op::kDispatch).returns);
+  const bool of_result = seen.aspect == ObservationTopic::kResult &&
+                         (seen.clause.starts_with(ClauseOf(*dispatch.step)) ||
+                          seen.clause.starts_with(kDispatchErrorClauses) ||
+                          seen.clause == FunctionClauses(Op::kDispatch).returns);
   // An invalid handle is refused before the mode matters.
   const bool of_handle = seen.situation.row().parameter == SituationParameter::kMaybeFunction;
   if (of_handle || (!of_result && !departs)) return 0;
@@ -351,7 +351,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
       }
     } else if (!causes.empty() && !is_known_anyway(seen)) {
       if (const auto harm = known_harm(causes, seen)) {
-        if (seen.aspect == Aspect::kResult) wrong.insert(CallOf(history, seen));
+        if (seen.aspect == ObservationTopic::kResult) wrong.insert(CallOf(history, seen));
         if (!harms[harm->first].insert(harm->second).second) continue;
         Restate(*harm->first, harm->second, seen);
       } else {

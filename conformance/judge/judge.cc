@@ -105,7 +105,7 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
            .step = history.operations[moment.operation].step->id,
            .detail = "at its end the callback read other bytes than at its beginning",
            .adds_to_outcome = true,
-           .aspect = Aspect::kCallback,
+           .aspect = ObservationTopic::kCallback,
            .operation = static_cast<int32_t>(moment.operation.number())});
     }
   }
@@ -115,7 +115,7 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
 std::vector<Observation> JudgeOnce(RunState& state, History& history, std::string_view trace) {
   state.observations.Reserve(2 * history.moments.size());
   if (!WalkFollows(state.plan)) return JudgeRest(state, history, 0);
-  Walk walk(state, history);
+  SequentialJudge walk(state, history);
   size_t lines = 0;
   for (const Moment& moment : history.moments) {
     ++lines;
@@ -132,8 +132,9 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
     if (state.derailed) return state.observations.Take();
   }
   if (!history.ending) return NotATrace(-1, "the trace has no ending");
-  state.observations.Of(Aspect::kMissingEvent, [&] { state.lost.Judge(); });
-  state.observations.Of(Aspect::kLeftovers, [&] { JudgeLeftovers(state, history, trace); });
+  state.observations.Of(ObservationTopic::kMissingEvent, [&] { state.lost.Judge(); });
+  state.observations.Of(ObservationTopic::kLeftovers,
+                        [&] { JudgeLeftovers(state, history, trace); });
   return state.observations.Take();
 }
 

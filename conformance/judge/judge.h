@@ -41,7 +41,7 @@ enum class Conformity {
 };
 
 // What an observation is about.
-enum class Aspect : uint8_t { kResult, kCallback, kMissingEvent, kLeftovers };
+enum class ObservationTopic : uint8_t { kResult, kCallback, kMissingEvent, kLeftovers };
 
 // The judgement of one step by one clause: the situation, the outcome, and whether that conforms.
 struct Observation {
@@ -55,7 +55,7 @@ struct Observation {
   // The part of the clause that this observation is about, if the step alone does not show it
   // (parts.h).
   std::string part = {};
-  Aspect aspect = Aspect::kResult;
+  ObservationTopic aspect = ObservationTopic::kResult;
   int32_t operation = -1;     // the judged call, in the history (history.h); -1: the whole run
   int32_t tracker = -1;       // of an event that never came: the step that added its tracker
   DispatchRows injected = 0;  // the kinds of faults that were injected into that call

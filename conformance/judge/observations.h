@@ -27,7 +27,7 @@ class Observations {
   void Add(Observation&& seen);
   // Calls `judge`, and gives the aspect to the observations that it makes.
   template <typename JudgeFunction>
-  void Of(Aspect aspect, const JudgeFunction& judge) {
+  void Of(ObservationTopic aspect, const JudgeFunction& judge) {
     const size_t first = seen_.size();
     judge();
     for (size_t i = first; i < seen_.size(); ++i) seen_[i].aspect = aspect;

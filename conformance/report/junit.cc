@@ -141,7 +141,8 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
   }
   if (!failures.empty()) return failures;
   if (!errors.empty()) return errors;
-  const auto lacking = std::ranges::find(report.lacking, clause.sum.clause, &Lacking::clause);
+  const auto lacking =
+      std::ranges::find(report.lacking, clause.sum.clause, &ClauseLackingEvidence::clause);
   if (report.evidence_owed && lacking != report.lacking.end()) {
     const std::string message = "inconclusive: " + DescribeLacking(*lacking, 0);
     return JunitElement("error", {{"message", message}, {"type", "evidence"}});

@@ -61,7 +61,7 @@ size_t CountLacking(Reports reports, bool owed) {
   std::set<std::string_view> lacking;
   for (const TargetReport& report : reports) {
     if (report.evidence_owed != owed) continue;
-    for (const search::Lacking& one : report.lacking) lacking.insert(one.clause);
+    for (const search::ClauseLackingEvidence& one : report.lacking) lacking.insert(one.clause);
   }
   return lacking.size();
 }
@@ -198,7 +198,7 @@ std::string ShorterWaits(const TargetReport& report) {
              : "The library keeps waking, so it got shorter waits: at most " + waits + ".\n";
 }
 
-std::string DescribeLacking(const search::Lacking& lacking, size_t parts) {
+std::string DescribeLacking(const search::ClauseLackingEvidence& lacking, size_t parts) {
   if (lacking.parts.empty()) {
     return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);
   }
@@ -208,7 +208,7 @@ std::string DescribeLacking(const search::Lacking& lacking, size_t parts) {
 
 std::string ListLacking(const TargetReport& report, std::string_view indent, size_t clauses,
                         size_t parts) {
-  const std::vector<search::Lacking>& all = report.lacking;
+  const std::vector<search::ClauseLackingEvidence>& all = report.lacking;
   std::string text;
   for (size_t i = 0; i < std::min(all.size(), clauses); ++i) {
     text += fmt::format("{}{}\n", indent, DescribeLacking(all[i], parts));

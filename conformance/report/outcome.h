@@ -69,7 +69,8 @@ struct Outcome {
 
 // Describes a clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen
 // too rarely: 3 characters". Names at most `parts` of its parts (0: all), and counts the others.
-[[nodiscard]] std::string DescribeLacking(const search::Lacking& lacking, size_t parts);
+[[nodiscard]] std::string DescribeLacking(const search::ClauseLackingEvidence& lacking,
+                                          size_t parts);
 
 // A line for each of the first `clauses` that lack evidence, and one that counts the others.
 [[nodiscard]] std::string ListLacking(const TargetReport& report, std::string_view indent,

@@ -9,7 +9,8 @@ inline namespace report {
 namespace made_up {
 namespace {
 
-TargetReport Judged(Verdict verdict, int64_t cases, std::vector<search::Lacking> lacking = {}) {
+TargetReport Judged(Verdict verdict, int64_t cases,
+                    std::vector<search::ClauseLackingEvidence> lacking = {}) {
   TargetReport report = Report({Of("cmap_set.stores", "p/a", verdict, verdict)});
   report.results[0].cases = cases;
   report.lacking = std::move(lacking);
@@ -20,8 +21,9 @@ Outcome Sum(const std::vector<TargetReport>& reports, const CheckScope& scope = 
   return OutcomeOf(reports, scope);
 }
 
-const search::Lacking kFew = {"cmap_get.value", 1, {}};
-const search::Lacking kParts = {"cmap_set.key_limits", 9, {"3 characters", "255 characters"}};
+const search::ClauseLackingEvidence kFew = {"cmap_get.value", 1, {}};
+const search::ClauseLackingEvidence kParts = {
+    "cmap_set.key_limits", 9, {"3 characters", "255 characters"}};
 
 TEST(Outcome, SaysConformsIfEvidenceIsEnough) {
   const Outcome outcome = Sum({Judged(kPass, 9), Judged(kKnown, 9)});

@@ -104,8 +104,8 @@ void AddAnyRun(uint64_t seed, int64_t number, RecordedTarget& record) {
         TimeAndNode(), ev::Finding{1, AnyOf(random, {"group.order", "group.gap/a", "group.gap/b"}),
                                    "in run " + std::to_string(number)});
   if (random.Below(4) == 0)
-    trace.events.emplace_back(
-        TimeAndNode(), ev::LeftOut{Omission::kInapplicable, "links.*", "", "it has one link"});
+    trace.events.emplace_back(TimeAndNode(), ev::LeftOut{NotJudgedReason::kInapplicable, "links.*",
+                                                         "", "it has one link"});
   AddClusterRun(trace, record);
   for (ClusterFinding& finding :
        FindingsOfRun(trace, "*", "plan " + std::to_string(number), "replay")) {

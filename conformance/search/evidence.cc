@@ -37,9 +37,10 @@ struct Want {
   }
 };
 
-std::vector<Want> WantsOf(const std::vector<Lacking>& lacking, const std::vector<SearchJob>& jobs) {
+std::vector<Want> WantsOf(const std::vector<ClauseLackingEvidence>& lacking,
+                          const std::vector<SearchJob>& jobs) {
   std::vector<Want> wants;
-  for (const Lacking& one : lacking) {
+  for (const ClauseLackingEvidence& one : lacking) {
     if (one.parts.empty()) wants.push_back({one.clause});
     const std::vector<std::string>& parts = PartsOf(one.clause);
     for (size_t i = 0; i < parts.size(); ++i) {
@@ -76,9 +77,10 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 
 }  // namespace
 
-std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const ClauseFilter& asked,
-                                 const TargetInfo& target, bool live,
-                                 const std::vector<FixedCase>& fixed, bool hopes) {
+std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& jobs,
+                                               const ClauseFilter& asked, const TargetInfo& target,
+                                               bool live, const std::vector<FixedCase>& fixed,
+                                               bool hopes) {
   std::set<std::string_view> exercised;
   // The clauses of properties whose cases call only functions that the target has.
   std::set<std::string_view> offered;
@@ -93,7 +95,7 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
   for (const FixedCase& one : fixed) {
     if (one.seen) shown.insert(one.clause);
   }
-  std::vector<Lacking> all;
+  std::vector<ClauseLackingEvidence> all;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     if (!exercised.contains(clause.id) || !asked.Needs(clause.id)) continue;
     if (clause.level == ClauseLevel::kUndocumented) continue;
@@ -104,7 +106,7 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
       for (const ClauseTally* tally : of_clause) sum += EvidenceIn(*tally, part);
       return sum;
     };
-    Lacking lacking = {clause.id, evidence({}), {}};
+    ClauseLackingEvidence lacking = {clause.id, evidence({}), {}};
     const auto is_beyond = [&](Part part) {
       return !offered.contains(clause.id) && evidence(part) == 0;
     };
@@ -125,12 +127,12 @@ std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const Claus
 }
 
 ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch,
-                       const std::function<std::vector<Lacking>()>& lacking,
+                       const std::function<std::vector<ClauseLackingEvidence>()>& lacking,
                        const std::function<ErrorOr<void>(std::vector<SearchJob>&)>& run,
                        const FindingFn& found) {
   std::vector<int64_t> generated(jobs.size());
   for (int64_t cases_run = 0;;) {
-    const std::vector<Lacking> now = lacking();
+    const std::vector<ClauseLackingEvidence> now = lacking();
     std::vector<SearchJob> round;
     // For each job of the round, the index of the job in `jobs` that it continues.
     std::vector<size_t> places;

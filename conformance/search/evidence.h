@@ -37,10 +37,9 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // Returns the clauses with too little evidence, in the register's order. It looks at those that the
 // user asked for, and those that they are judged as. `live`: the target runs beside a real daemon.
 // `hopes`: also return what seems to need a function that the target lacks.
-[[nodiscard]] std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs,
-                                               const ClauseFilter& asked, const TargetInfo& target,
-                                               bool live, const std::vector<FixedCase>& fixed = {},
-                                               bool hopes = false);
+[[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
+    const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
+    bool live, const std::vector<FixedCase>& fixed = {}, bool hopes = false);
 
 // Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated.
 // Adds their tallies to those of `jobs`, and returns the number of cases that ran.
@@ -51,7 +50,7 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // and all earlier cases, never on threads or on time.
 [[nodiscard]] ErrorOr<int64_t> Steer(
     std::vector<SearchJob>& jobs, int64_t most, int64_t batch,
-    const std::function<std::vector<Lacking>()>& lacking,
+    const std::function<std::vector<ClauseLackingEvidence>()>& lacking,
     const std::function<ErrorOr<void>(std::vector<SearchJob>& round)>& run, const FindingFn& found);
 
 }  // namespace search

@@ -328,7 +328,7 @@ class CheckRun {
   // Tells whether the finding had to be seen again, and was.
   static bool WasRepeated(const ClauseTally& tally) {
     return std::ranges::count(tally.to_repeat.first, tally.first_failing->case_index,
-                              &Failing::case_index) > 0;
+                              &FailingCase::case_index) > 0;
   }
 
   // Announces findings that had to be seen again first.
@@ -345,7 +345,7 @@ class CheckRun {
     }
   }
 
-  void AnnounceFlaky(const SearchJob& job, std::string_view clause, const Failing& failing) {
+  void AnnounceFlaky(const SearchJob& job, std::string_view clause, const FailingCase& failing) {
     CaseFinding flaky(job.property->name, failing);
     if (!Note(directory_.WriteGenerated(flaky, CaseOf(job, failing.case_index)))) return;
     Note(WriteBeside(flaky, ".trace", failing.trace));
@@ -426,15 +426,15 @@ class CheckRun {
   }
 
   void MakeSmaller(Clock::time_point deadline) {
-    std::vector<ToShrink> findings;
+    std::vector<FindingToShrink> findings;
     for (const SearchJob& job : jobs_) {
       for (const auto& [clause, tally] : job.tally.clauses()) {
         if (!tally.first_failing || !asked_.Needs(clause)) continue;
         findings.push_back({&job, &*tally.first_failing});
       }
     }
-    const Shrinking shrinking = {
-        .generate = [this](const ToShrink& one) -> rc::Shrinkable<Plan> {
+    const ShrinkCallbacks shrinking = {
+        .generate = [this](const FindingToShrink& one) -> rc::Shrinkable<Plan> {
           if (one.job->enumeration)
             return rc::shrinkable::just(CaseOf(*one.job, one.failing->case_index));
           return GenerateShrinkableCase(*one.job->property, options_.generate, options_.seed,
@@ -444,7 +444,7 @@ class CheckRun {
                         const Observation& seen) { return FailsAgain(plan, seen); },
         .interrupted = options_.interrupted};
     ShrinkFindings(findings, shrinking, deadline, [this](const ShrunkFinding& shrunk) {
-      Failing failing = *shrunk.finding.failing;
+      FailingCase failing = *shrunk.finding.failing;
       const SearchJob& job = *shrunk.finding.job;
       // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
       // first few findings run again for their trace.

@@ -97,7 +97,7 @@ struct CheckCause {
 };
 
 // A clause that can be judged and has less evidence than it needs (evidence.h).
-struct Lacking {
+struct ClauseLackingEvidence {
   std::string clause;
   int64_t cases = 0;               // cases that told something about the clause
   std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
@@ -147,7 +147,8 @@ struct TargetReport {
   std::vector<Result> results;               // by clause in the register's order, then by property
   std::vector<SituationSummary> situations;  // those that were met, by clause
   std::vector<CheckCause> causes;            // of the failures; the likeliest first
-  std::vector<Lacking> lacking;     // clauses that need more evidence; only in the first shard
+  std::vector<ClauseLackingEvidence>
+      lacking;                      // clauses that need more evidence; only in the first shard
   bool evidence_owed = true;        // false: fewer cases were asked for than are usual
   std::vector<std::string> tables;  // of fixed cases, for people
   std::vector<PlanTrace> traces;    // of the project's plans; simulated targets only

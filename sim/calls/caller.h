@@ -23,12 +23,12 @@ inline thread_local constinit Caller t_client __attribute__((tls_model("initial-
 inline void SetClient(Caller caller) { t_client = caller; }
 
 // As long as this object exists, its thread counts as the harness.
-class AsHarness {
+class HarnessScope {
  public:
-  AsHarness() { SetClient(Caller::kHarness); }
-  ~AsHarness() { SetClient(before_); }
-  AsHarness(const AsHarness&) = delete;
-  AsHarness& operator=(const AsHarness&) = delete;
+  HarnessScope() { SetClient(Caller::kHarness); }
+  ~HarnessScope() { SetClient(before_); }
+  HarnessScope(const HarnessScope&) = delete;
+  HarnessScope& operator=(const HarnessScope&) = delete;
 
  private:
   const Caller before_ = t_client;

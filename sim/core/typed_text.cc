@@ -148,7 +148,7 @@ bool BeginsSection(std::string_view line) {
 }
 
 // A value that YAML takes apart, because it has no quotes around it.
-std::optional<Mistyped> BrokenValue(std::string_view line) {
+std::optional<TypingMistake> BrokenValue(std::string_view line) {
   constexpr std::string_view kField = "value: ";
   const size_t field = line.find(kField);
   if (field == line.npos) return std::nullopt;
@@ -161,9 +161,9 @@ std::optional<Mistyped> BrokenValue(std::string_view line) {
   const int column = static_cast<int>(begin) + 1;
   if (payload.starts_with(' ')) {
     const std::string advice = Advice(*type, payload.substr(0, payload.find_first_of(",}#")));
-    return Mistyped{0, column,
-                    "a blank after the colon of a value; expected " +
-                        (advice.empty() ? "none, " + std::string(kValues) : advice)};
+    return TypingMistake{0, column,
+                         "a blank after the colon of a value; expected " +
+                             (advice.empty() ? "none, " + std::string(kValues) : advice)};
   }
   const size_t end = payload.find('"', 1);
   if (!payload.starts_with('"') || end == payload.npos) return std::nullopt;
@@ -173,16 +173,17 @@ std::optional<Mistyped> BrokenValue(std::string_view line) {
     return std::nullopt;
   }
   const std::string advice = Advice(*type, text);
-  return Mistyped{0, column,
-                  "YAML ends this value within its text; expected single quotes around the whole "
-                  "value" +
-                      (advice.empty() ? "" : ", or " + advice)};
+  return TypingMistake{
+      0, column,
+      "YAML ends this value within its text; expected single quotes around the whole "
+      "value" +
+          (advice.empty() ? "" : ", or " + advice)};
 }
 
-std::optional<Mistyped> MistakeIn(std::string_view line) {
+std::optional<TypingMistake> MistakeIn(std::string_view line) {
   const size_t begin = line.find_first_not_of(kBlanks);
   const auto at = [](size_t index, std::string message) {
-    return Mistyped{0, static_cast<int>(index) + 1, std::move(message)};
+    return TypingMistake{0, static_cast<int>(index) + 1, std::move(message)};
   };
   if (BeginsSection(line)) {
     return at(begin,
@@ -235,7 +236,7 @@ std::string ValueProblem(std::string_view text) {
          (advice.empty() ? "a value " + std::string(kValues) : advice);
 }
 
-std::optional<Mistyped> MistypedLine(std::string_view text, int line) {
+std::optional<TypingMistake> MistypedLine(std::string_view text, int line) {
   constexpr size_t kLinesLookedAt = 3;
   std::vector<std::pair<int, std::string_view>> near;
   for (int number = 1; number <= line && !text.empty(); ++number) {

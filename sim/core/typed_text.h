@@ -19,7 +19,7 @@ inline namespace core {
 [[nodiscard]] std::string ValueProblem(std::string_view text);
 
 // The position and description of a typing mistake in YAML text.
-struct Mistyped {
+struct TypingMistake {
   int line;    // from 1
   int column;  // from 1, in bytes
   std::string message;
@@ -28,7 +28,7 @@ struct Mistyped {
 // Looks for the cause of an error that the YAML parser reported in `line`: a tab, a value that
 // lacks quotes, text of corosync-cmapctl or corosync.conf. A parser notices these late, so the
 // lines just before are looked at too. Returns nothing if there is no such cause.
-[[nodiscard]] std::optional<Mistyped> MistypedLine(std::string_view text, int line);
+[[nodiscard]] std::optional<TypingMistake> MistypedLine(std::string_view text, int line);
 
 // Names the first character of `text` if it looks blank or is invisible, but YAML takes it for a
 // letter; otherwise returns "". Web pages and chats put such characters into text.

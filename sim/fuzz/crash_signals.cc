@@ -36,7 +36,7 @@ bool IsHandler(const struct sigaction& action) {
 }
 
 void PassOn(int signal, siginfo_t* info, void* context) {
-  const AsHarness harness;
+  const HarnessScope harness;
   if (signal == SIGALRM && IsStuck(signal))
     Running()->Report("the fuzzer's timeout is near, and the client makes no call");
   if (std::ranges::count(kCrashes, signal) > 0 && Running() != nullptr)

@@ -79,7 +79,7 @@ void cmapsim_fuzz_report_1(const char* finding) {
 }
 
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
-  const AsHarness harness;
+  const HarnessScope harness;
   function(a, b, c);
 }
 
@@ -90,7 +90,7 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 }
 
 const char* cmapsim_get(const char* key) {
-  const AsHarness harness;
+  const HarnessScope harness;
   return FuzzerFor(__func__).ValueOf(key);
 }
 

@@ -44,7 +44,7 @@ std::vector<int> g_wakeups;  // of GLib
 
 template <typename Fields>
 void WriteLine(char mark, int64_t call, Fields fields) {
-  const AsHarness harness;
+  const HarnessScope harness;
   TraceWriter& line = Fuzzer::Current()->trace().Begin(g_host->Now(), mark);
   fields(line.By(g_host->RunningTask()).Int(call));
   line.End();

@@ -127,7 +127,7 @@ void Node::PowerOff(bool loses_unsynced) {
   Backend().KillAll(index_);
   machine().frozen_until = 0;
   DevicesAt(index_).watchdog = {};
-  DevicesAt(index_).halt = Halt::kNone;
+  DevicesAt(index_).halt = ShutdownRequest::kNone;
   const OnNode here(index_);
   for (const Mount& mount : TheConfig().mounts) {
     if (mount.kind == Mount::kVolatile) EmptyMount(mount);

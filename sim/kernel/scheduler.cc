@@ -54,10 +54,10 @@ char StateOf(int pid, int tid) {
 void AwaitWhoLeft() {
   const int pid = TheScheduler().leaving_pid;
   const int tid = TheScheduler().leaving_tid;
-  const Leaving leaving = std::exchange(TheScheduler().leaving, Leaving::kNobody);
-  if (leaving == Leaving::kNobody) return;
-  if (leaving == Leaving::kProcessEnds) return AwaitEndOf(pid);
-  if (leaving == Leaving::kProcessStops) return AwaitSuspensionOf(pid);
+  const PendingExit leaving = std::exchange(TheScheduler().leaving, PendingExit::kNobody);
+  if (leaving == PendingExit::kNobody) return;
+  if (leaving == PendingExit::kProcessEnds) return AwaitEndOf(pid);
+  if (leaving == PendingExit::kProcessStops) return AwaitSuspensionOf(pid);
   // The first thread of a process stays as a zombie until the others have ended.
   while (tid == pid ? !IsOver(pid, tid) : Syscall(SYS_tgkill, pid, tid, 0) == 0) {
     Syscall(SYS_sched_yield);
@@ -138,7 +138,7 @@ int Close(WorldEnd end, int from) {
   return NextToClose();
 }
 
-bool AwaitsOutside(const Thread& thread, Awaited way) {
+bool AwaitsOutside(const Thread& thread, WaitReason way) {
   return thread.state == State::kWaits && (thread.awaits & way) != 0 && !IsHeld(thread);
 }
 
@@ -523,7 +523,8 @@ void Leave(bool process, int status) {
   };
   process = process || std::ranges::none_of(UsedThreads(), is_own_one);
   if (process && me.process == kFirstNumber) return;  // the world ends with it
-  if (!parked) TheScheduler().leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
+  if (!parked)
+    TheScheduler().leaving = process ? PendingExit::kProcessEnds : PendingExit::kThreadEnds;
   TheScheduler().leaving_pid = me.pid;
   TheScheduler().leaving_tid = me.tid;
   if (process) {
@@ -568,7 +569,7 @@ void SuspendOwnProcess(int signal) {
     thread.stop_signal = signal;
   }
   ChangeState(me, State::kReady);
-  TheScheduler().leaving = Leaving::kProcessStops;
+  TheScheduler().leaving = PendingExit::kProcessStops;
   TheScheduler().leaving_pid = me.pid;
   ++TheScheduler().signals;
   Wake(kAnything);

@@ -69,7 +69,7 @@ class CallLine {
 
  private:
   TraceWriter& line_;
-  const AsHarness harness_;
+  const HarnessScope harness_;
 };
 
 // Nobody else knows at the end which connections the program has closed, and whether it

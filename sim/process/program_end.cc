@@ -24,13 +24,13 @@ void End(int status, void* /*unused*/) {
 // The C library runs first the function that was registered last. So End must be registered first.
 void EndAtExit() {
   if (std::exchange(g_at_exit, true)) return;
-  const AsHarness harness;
+  const HarnessScope harness;
   NextOnExit()(&End, nullptr);
 }
 
 void EndAtQuickExit() {
   if (std::exchange(g_at_quick_exit, true)) return;
-  const AsHarness harness;
+  const HarnessScope harness;
   NextAtQuickExit()([](void*) { End(0, nullptr); }, nullptr);
 }
 

@@ -33,7 +33,7 @@ bool IsInMulticast(const void* caller) {
 extern "C" ssize_t qb_ipcc_sendv(void* connection, const iovec* parts, size_t count) {
   void* const caller = __builtin_return_address(0);
   static const auto real = [caller] {
-    const AsHarness harness;
+    const HarnessScope harness;
     const UntimedCalls unnoticed;
     return reinterpret_cast<decltype(&qb_ipcc_sendv)>(FindFunction("qb_ipcc_sendv", caller));
   }();

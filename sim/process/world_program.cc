@@ -89,7 +89,7 @@ void ReachFunction() {
   const uint64_t plans = TheScenario().plans;
   CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kFunction));
   if (plans == TheScenario().plans) return;
-  const AsHarness harness;
+  const HarnessScope harness;
   const int error = errno;
   g_world_client->plan.faults = FaultsOf(TheMemory()).faults;
   g_world_client->faults_size = TheScenario().faults_size;
@@ -103,7 +103,7 @@ void HookFunction() {
   const std::string_view name = snapshot.function.data();
   if (name.empty() || name == kAtStart || HookEntry({snapshot.function.data()}, &ReachFunction))
     return;
-  snapshot.obstacle = Obstacle::kNoFunction;
+  snapshot.obstacle = SnapshotObstacle::kNoFunction;
 }
 
 }  // namespace

@@ -202,7 +202,7 @@ void PlannedService::AwaitAnswers() {
 }
 
 void PlannedService::LookAtService() {
-  LastingState& state = service_.state();
+  PersistentCounters& state = service_.state();
   const ServiceProcess::Change change = service_.Look();
   if (change == ServiceProcess::Change::kNone) return;
   if (change == ServiceProcess::Change::kStopped) {
@@ -388,7 +388,7 @@ void PlannedService::ObeyOrder(int user, std::string_view order) {
   std::memcpy(&number, order.data(), sizeof number);
   if (!plan->faults.empty()) return Arm(user, *plan, number == kAtOnce);
   if (plan->steps.empty()) {
-    const LastingState& state = service_.state();
+    const PersistentCounters& state = service_.state();
     return TellUser(user,
                     "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
   }

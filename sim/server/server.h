@@ -53,7 +53,7 @@ struct ServerOptions {
   Transport transport = Transport::kShm;
   // Both must outlive the server.
   const cmap::KeyTable* first_keys = &cmap::FreshCorosyncKeys();
-  LastingState* state = nullptr;  // null: its own
+  PersistentCounters* state = nullptr;  // null: its own
   std::vector<ArmedFault> faults = {};
   uint64_t seed = 0;
   const Plan* plan = nullptr;      // has the first statistics, and must outlive the server
@@ -154,8 +154,8 @@ class Server : private Endpoint::Below {
 
   ServerOptions options_;
   SpareRings spare_;
-  LastingState own_state_;
-  LastingState& state_;
+  PersistentCounters own_state_;
+  PersistentCounters& state_;
   ServerFaults faults_;
   wire::InjectFn inject_;
   Endpoint endpoint_;

@@ -3,7 +3,7 @@
 namespace cmapsim::server {
 
 ServerFaults::ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed,
-                           LastingState& state)
+                           PersistentCounters& state)
     : faults_(faults), seed_(seed), state_(state) {
   Replaced();
 }

@@ -4,7 +4,7 @@
 //   if (const Fault* f = faults.Inject(FaultKind::kServiceReplyDelay, request)) ...
 //
 // Occurrences are counted as on the virtual host. Counting goes on when the service's process is
-// replaced, because LastingState is shared memory and outlives the process. But which request is
+// replaced, because PersistentCounters is shared memory and outlives the process. But which request is
 // the nth depends on the speed of the clients.
 #pragma once
 
@@ -26,7 +26,7 @@ inline constexpr size_t kMostFaults = 4096;
 
 // Counters in shared memory that survive a restart of the service's process. All are zero at first.
 // Only one process at a time writes them.
-struct LastingState {
+struct PersistentCounters {
   Endpoint::Counts counts;
   // When to restart or continue a process that a fault has killed or stopped; 0: never.
   Nanos restart_after_ns = 0;
@@ -46,7 +46,7 @@ struct ArmedFault {
 class ServerFaults {
  public:
   // `faults` and `state` must outlive this object.
-  ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed, LastingState& state);
+  ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed, PersistentCounters& state);
 
   [[nodiscard]] bool empty() const { return faults_.empty(); }
   // The fault that hits this occurrence and changes something, or null. Counts the injection.
@@ -66,7 +66,7 @@ class ServerFaults {
 
   const std::vector<ArmedFault>& faults_;
   uint64_t seed_;
-  LastingState& state_;
+  PersistentCounters& state_;
   std::vector<Random> chances_;  // by fault
   std::function<void(size_t, int64_t)> told_;
 };

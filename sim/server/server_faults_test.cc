@@ -27,7 +27,7 @@ std::string InjectedFaults(ServerFaults& faults, int64_t first, int64_t last) {
 }
 
 TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
-  LastingState state;
+  PersistentCounters state;
   std::vector<ArmedFault> armed = {{OfReplies(2, 0), 0}};
   ServerFaults faults(armed, 1, state);
   EXPECT_EQ(InjectedFaults(faults, 1, 10), "2 ");
@@ -40,10 +40,10 @@ TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
 
 TEST(ServerFaults, ChancesGoOnInTheNextProcess) {
   const std::vector<ArmedFault> armed = {{OfReplies(0, 3), 0}};
-  LastingState whole_state;
+  PersistentCounters whole_state;
   ServerFaults whole(armed, 7, whole_state);
   const std::string expected = InjectedFaults(whole, 1, 60);
-  LastingState state;
+  PersistentCounters state;
   ServerFaults first(armed, 7, state);
   const std::string before = InjectedFaults(first, 1, 25);
   ServerFaults second(armed, 7, state);

@@ -52,11 +52,11 @@ void RemoveFilesOf(pid_t service) {
 }  // namespace
 
 ServiceProcess::ServiceProcess(ServerOptions options) : options_(std::move(options)) {
-  void* const memory = mmap(nullptr, sizeof(LastingState), PROT_READ | PROT_WRITE,
+  void* const memory = mmap(nullptr, sizeof(PersistentCounters), PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) throw std::bad_alloc();
   // The mapping is all zeros. Leave it untouched, so that a snapshot need not restore its pages.
-  state_ = static_cast<LastingState*>(memory);
+  state_ = static_cast<PersistentCounters*>(memory);
   options_.state = state_;
 }
 

@@ -38,7 +38,7 @@ class ServiceProcess {
 
   [[nodiscard]] bool alive() const { return pid_ > 0; }
   [[nodiscard]] bool stopped() const { return stopped_; }
-  [[nodiscard]] LastingState& state() const { return *state_; }
+  [[nodiscard]] PersistentCounters& state() const { return *state_; }
   // Arms a fault for processes that start later. A running one must get a command.
   void Arm(const Fault& fault);
   [[nodiscard]] const std::vector<ArmedFault>& faults() const { return options_.faults; }
@@ -59,7 +59,7 @@ class ServiceProcess {
   void Forget();
 
   ServerOptions options_;
-  LastingState* state_;
+  PersistentCounters* state_;
   pid_t pid_ = -1;
   bool stopped_ = false;
   int link_ = -1;

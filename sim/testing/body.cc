@@ -160,7 +160,7 @@ void Body::Misuse(const char* asker, const std::string& problem) {
 }
 
 void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
-  const AsHarness harness;
+  const HarnessScope harness;
   reports_.Add(kind, file, line, message);
 }
 
@@ -181,7 +181,7 @@ std::string Body::Read(const std::string& key) {
 }
 
 cmapsim_service_state Body::State() {
-  const AsHarness harness;
+  const HarnessScope harness;
   return StateIn(Read("totem.version"));
 }
 
@@ -227,17 +227,17 @@ void Body::Change(const char* asker, const std::string& key, const Value* value)
 }
 
 void Body::Set(const char* asker, const char* key, const Value& value) {
-  const AsHarness harness;
+  const HarnessScope harness;
   Change(asker, key, &value);
 }
 
 void Body::Delete(const char* key) {
-  const AsHarness harness;
+  const HarnessScope harness;
   Change("cmapsim_delete", key, nullptr);
 }
 
 const char* Body::Get(const char* key) {
-  const AsHarness harness;
+  const HarnessScope harness;
   const std::string name = key;
   if (HasCorosync() && MapOfKey(name) != kIcmap) {
     Misuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
@@ -267,7 +267,7 @@ const char* Body::Get(const char* key) {
 }
 
 void Body::Act(ServiceAction action) {
-  const AsHarness harness;
+  const HarnessScope harness;
   Step step;
   step.op = Op::kService;
   step.action = action;
@@ -278,7 +278,7 @@ void Body::Act(ServiceAction action) {
 // Faults and plans -------------------------------------------------------------------------------
 
 void Body::Inject(const char* fault, int64_t nth, bool at_once) {
-  const AsHarness harness;
+  const HarnessScope harness;
   used_ = true;
   if (nth < 0)
     Misuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
@@ -300,7 +300,7 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
 }
 
 void Body::UsePlan(const char* asker, std::string_view text, std::string_view name) {
-  const AsHarness harness;
+  const HarnessScope harness;
   if (plan_.text == text && !text.empty() && !used_) return;  // it has begun again, with this plan
   if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
       !IsMainProcessOfProgram()) {
@@ -326,7 +326,7 @@ void Body::UsePlan(const char* asker, std::string_view text, std::string_view na
 }
 
 const char* Body::TraceText() {
-  const AsHarness harness;
+  const HarnessScope harness;
   trace_answer_ = TraceOf(TheMemory());
   return trace_answer_.c_str();
 }
@@ -336,14 +336,14 @@ const char* Body::TraceText() {
 int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
 
 void Body::Advance(int64_t duration_ns) {
-  const AsHarness harness;
+  const HarnessScope harness;
   used_ = true;
   if (duration_ns < 0) Misuse("cmapsim_advance", "time does not go back");
   SleepInWorld(duration_ns);
 }
 
 void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
-  const AsHarness harness;
+  const HarnessScope harness;
   used_ = true;
   if (delay_ns < 0) Misuse("cmapsim_after", "time does not go back");
   ExpectWait(delay_ns);

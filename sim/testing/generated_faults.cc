@@ -108,7 +108,7 @@ struct GeneratedFaults {
 }  // namespace
 
 const cmapsim_fault_row* GeneratedFault(size_t index) {
-  const AsHarness harness;
+  const HarnessScope harness;
   static const auto* const all = new GeneratedFaults;
   return index < all->rows.size() ? &all->rows[index] : nullptr;
 }

@@ -10,11 +10,11 @@ namespace cmapsim {
 inline namespace world {
 
 // Who has set the bound of virtual time, RunBounds::until_ns.
-enum class UntilBy : uint8_t { kDefault, kPlan, kUser };
+enum class TimeBoundSource : uint8_t { kDefault, kPlan, kUser };
 
 struct RunBounds {
   Nanos until_ns = 0;
-  UntilBy until_by = UntilBy::kDefault;
+  TimeBoundSource until_by = TimeBoundSource::kDefault;
   uint64_t call_limit = 0;    // calls without a wait; 0: none
   Nanos cpu_limit_ns = 0;     // without a call; 0: none
   Nanos real_limit_ns = 0;    // 0: none

@@ -141,7 +141,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   memory.program.takes_notes = spec.recording.notes;
   memory.adopted.is_plan_client = adopt != nullptr && adopt->is_plan_client;
   memory.snapshot.place = spec.snapshot.place;
-  memory.snapshot.obstacle = Obstacle::kNeverThere;
+  memory.snapshot.obstacle = SnapshotObstacle::kNeverThere;
   Put(spec.snapshot.function, memory.snapshot.function);
   return spec.corosync ? PutCorosync(*spec.corosync, host.directory, memory) : ErrorOr<void>();
 }

@@ -30,7 +30,7 @@ bool IsIdle(const Thread& thread) {
 
 // With --until, a daemon that waits for others is not in a deadlock.
 bool IdlesUntilBound(const WorldMemory& world, const RunBounds& bounds) {
-  return world.end.closing == WorldEnd::kDeadlock && bounds.until_by == UntilBy::kUser &&
+  return world.end.closing == WorldEnd::kDeadlock && bounds.until_by == TimeBoundSource::kUser &&
          world.end.stopping_signal == 0 &&
          std::any_of(world.scheduler.threads.begin(),
                      world.scheduler.threads.begin() + world.scheduler.top, &IsIdle);
@@ -40,7 +40,7 @@ ErrorOr<std::string> EndingOfProgram(const WorldMemory& world, const RunBounds& 
                                      CallNamer name) {
   // A run can be a stall only if the service's last event came this soon after the program's start.
   constexpr Nanos kStart = 10 * kMillisecond;
-  const bool stalls = bounds.until_by != UntilBy::kUser && !HasCorosync(world) &&
+  const bool stalls = bounds.until_by != TimeBoundSource::kUser && !HasCorosync(world) &&
                       world.program.last_event - world.init.program_start < kStart;
   if (IdlesUntilBound(world, bounds)) return "until";
   return EndingOf(world, status, stalls, name);

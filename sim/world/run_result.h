@@ -35,7 +35,7 @@ struct RunResult {
   bool corosync_failed = false;  // it has crashed, or ended with an error
   // The world has paused for its snapshot, and nothing else is set. If not, `obstacle` says why.
   bool paused = false;
-  Obstacle obstacle = {};
+  SnapshotObstacle obstacle = {};
   // The world has ended in saving or restoring a checkpoint, and nothing else is set.
   bool saved = false;
   std::string checkpoint_obstacle;  // why either has failed

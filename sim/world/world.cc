@@ -47,10 +47,10 @@ ErrorOr<void> CheckLimitsForWorld() {
   return {};
 }
 
-SnapshotNews AwaitNews(SnapshotState& snapshot, int most_ms) {
+SnapshotStage AwaitNews(SnapshotState& snapshot, int most_ms) {
   const timespec patience = {.tv_sec = 0, .tv_nsec = most_ms * kMillisecond};
-  syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotNews::kNone, &patience);
-  return snapshot.news.exchange(SnapshotNews::kNone);
+  syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotStage::kNone, &patience);
+  return snapshot.news.exchange(SnapshotStage::kNone);
 }
 
 // Until a step or a delay of the plan is over, something is still to come.
@@ -213,11 +213,11 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
     guard.emplace(memory.scheduler, spec_.bounds.cpu_limit_ns);
   IsolatedEnd end;
   bool late = false;
-  for (auto news = SnapshotNews::kNone; lives_;) {
-    const bool tells = spec_.snapshot.place != SnapshotPoint::kNone && news == SnapshotNews::kNone;
+  for (auto news = SnapshotStage::kNone; lives_;) {
+    const bool tells = spec_.snapshot.place != SnapshotPoint::kNone && news == SnapshotStage::kNone;
     if (tells) news = AwaitNews(memory.snapshot, spec_.watcher == nullptr ? kLookMs : 0);
-    if (news == SnapshotNews::kBack) break;
-    if (news == SnapshotNews::kTaken) {
+    if (news == SnapshotStage::kBack) break;
+    if (news == SnapshotStage::kTaken) {
       snapshot_ = std::make_unique<WorldSnapshot>(memory, host_->facts().directory,
                                                   std::vector{spec_.output, spec_.errors});
       RunResult result;

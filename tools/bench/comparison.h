@@ -4,7 +4,7 @@
 //
 //   Compare({.figure = "whole scenario, shm",
 //            .instead = "with corosync",
-//            .open = [] { return Sides{.ours = ..., .instead = ...}; }});
+//            .open = [] { return ComparedRates{.ours = ..., .instead = ...}; }});
 //   ...
 //   benchmark::RunSpecifiedBenchmarks(&reporter);    // a ComparisonReporter
 //
@@ -33,7 +33,7 @@ inline bool brief_benchmark = false;
 using Rate = ErrorOr<double>;
 
 // The two measurements of a comparison: with cmapsim, and with the alternative.
-struct Sides {
+struct ComparedRates {
   std::function<Rate()> ours;
   std::function<Rate()> instead;
 };
@@ -43,7 +43,7 @@ struct Comparison {
   std::string figure;
   std::string instead;
   // Called once, directly before the first pair. The two functions own what they need.
-  std::function<ErrorOr<Sides>()> open;
+  std::function<ErrorOr<ComparedRates>()> open;
 };
 
 // Registers the comparison with the benchmark library, under the name of its figure.

@@ -28,7 +28,7 @@ Plan GetOneKey(const char* fault_name, int error_number) {
 }
 
 // Measures how often per second a worker runs the plan. Every ending counts.
-ErrorOr<Sides> Against(const Plan& plan, std::function<Rate()> instead) {
+ErrorOr<ComparedRates> Against(const Plan& plan, std::function<Rate()> instead) {
   constexpr uint32_t kRepeat = 20'000;
   auto opened = OpenSimulated(Transport::kShm);
   if (!opened) return Error(opened.error());
@@ -42,10 +42,10 @@ ErrorOr<Sides> Against(const Plan& plan, std::function<Rate()> instead) {
     if (!ended) return Error("a run has no ending");
     return PerSecond(kRepeat, seconds);
   };
-  return Sides{.ours = ours, .instead = std::move(instead)};
+  return ComparedRates{.ours = ours, .instead = std::move(instead)};
 }
 
-ErrorOr<Sides> AnErrno() {
+ErrorOr<ComparedRates> AnErrno() {
   if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
   return Against(GetOneKey("host.send.errno", EPIPE), [] {
     return CommandsBesideCorosync(std::string("strace -qq --seccomp-bpf -f -e trace=sendto "
@@ -55,7 +55,7 @@ ErrorOr<Sides> AnErrno() {
   });
 }
 
-ErrorOr<Sides> AFailingAllocation() {
+ErrorOr<ComparedRates> AFailingAllocation() {
   if (auto there = Needs("fiu-run", "fiu-utils"); !there) return Error(there.error());
   return Against(GetOneKey("host.malloc.errno", ENOMEM), [] {
     return CommandsBesideCorosync(
@@ -63,7 +63,7 @@ ErrorOr<Sides> AFailingAllocation() {
   });
 }
 
-ErrorOr<Sides> AnHour() {
+ErrorOr<ComparedRates> AnHour() {
   if (auto there = Needs("faketime", "faketime"); !there) return Error(there.error());
   Plan plan = ReadPlan("event-after-a-day.yaml");
   for (Step& step : plan.steps) {

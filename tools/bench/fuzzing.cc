@@ -55,17 +55,17 @@ class FuzzedPrograms {
   std::string directory_ = std::filesystem::temp_directory_path() / "cmapsim-bench-XXXXXX";
 };
 
-ErrorOr<Sides> BesideTheCommand() {
+ErrorOr<ComparedRates> BesideTheCommand() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
-    return Sides{.ours = [programs] { return programs->Executions("values"); },
-                 .instead = [programs] { return programs->RunsOfCommand(); }};
+    return ComparedRates{.ours = [programs] { return programs->Executions("values"); },
+                         .instead = [programs] { return programs->RunsOfCommand(); }};
   });
 }
 
-ErrorOr<Sides> WithSettled() {
+ErrorOr<ComparedRates> WithSettled() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
-    return Sides{.ours = [programs] { return programs->Executions("limit"); },
-                 .instead = [programs] { return programs->Executions("values"); }};
+    return ComparedRates{.ours = [programs] { return programs->Executions("limit"); },
+                         .instead = [programs] { return programs->Executions("values"); }};
   });
 }
 

@@ -10,22 +10,22 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-Sides ARun() {
+ComparedRates ARun() {
   constexpr int kRuns = 20;
   return {.ours = [] { return Commands(std::string(kCmapsim) + " run -- " + kGet, kRuns); },
           .instead = [] { return CommandsBesideCorosync(kGet, kRuns); }};
 }
 
 // The kernel does next to nothing for this call.
-ErrorOr<Sides> CaughtCalls() {
+ErrorOr<ComparedRates> CaughtCalls() {
   if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
   const auto under = [](const std::string& tool, int calls) {
     const Rate runs =
         Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1);
     return runs ? Rate(*runs * calls) : runs;
   };
-  return Sides{.ours = [=] { return under(std::string(kCmapsim) + " run --", 400'000); },
-               .instead = [=] { return under("strace -o /dev/null", 20'000); }};
+  return ComparedRates{.ours = [=] { return under(std::string(kCmapsim) + " run --", 400'000); },
+                       .instead = [=] { return under("strace -o /dev/null", 20'000); }};
 }
 
 // Injects errnos that a sweep injects too, each in a run of its own. None of them makes the client
@@ -43,10 +43,10 @@ Rate Traced() {
   return rounds ? Rate(*rounds * kErrnos.size()) : rounds;
 }
 
-ErrorOr<Sides> ASweep() {
+ErrorOr<ComparedRates> ASweep() {
   if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
-  return Sides{.ours = [] { return RunsOfSweep(std::string("--jobs=1 -- ") + kGet); },
-               .instead = Traced};
+  return ComparedRates{.ours = [] { return RunsOfSweep(std::string("--jobs=1 -- ") + kGet); },
+                       .instead = Traced};
 }
 
 }  // namespace

@@ -71,12 +71,12 @@ void CompareRequests() {
     Compare({.figure = "requests to cmapsim serve, " + name,
              .instead = "to corosync",
              .open = [transport] {
-               return Sides{.ours = [=] { return BareLoop(kServedService, transport); },
-                            .instead = [=] { return BareLoop(kCorosync, transport); }};
+               return ComparedRates{.ours = [=] { return BareLoop(kServedService, transport); },
+                                    .instead = [=] { return BareLoop(kCorosync, transport); }};
              }});
     Compare({.figure = "requests as steps of a live plan, " + name,
              .instead = "in a bare loop",
-             .open = [transport]() -> ErrorOr<Sides> {
+             .open = [transport]() -> ErrorOr<ComparedRates> {
                auto opened = OpenLive(transport);
                if (!opened) return Error(opened.error());
                const std::shared_ptr<LiveTarget> live = std::move(*opened);
@@ -85,8 +85,8 @@ void CompareRequests() {
                  if (!trace) return Error(trace.error());
                  return RateOf(*trace);
                };
-               return Sides{.ours = as_steps,
-                            .instead = [=] { return BareLoop(kCorosync, transport); }};
+               return ComparedRates{.ours = as_steps,
+                                    .instead = [=] { return BareLoop(kCorosync, transport); }};
              }});
   }
 }

@@ -55,7 +55,7 @@ ErrorOr<Targets> OnEachCore(Transport transport) {
 
 // Runs whole scenarios with one worker on each core, as `check` does. Beside corosync there is one
 // client, and the daemon has the other core.
-ErrorOr<Sides> Scenarios(Transport transport) {
+ErrorOr<ComparedRates> Scenarios(Transport transport) {
   constexpr uint32_t kSimulated = 10'000;
   constexpr uint32_t kLive = 200;
   auto targets = OnEachCore(transport);
@@ -82,7 +82,7 @@ ErrorOr<Sides> Scenarios(Transport transport) {
     if (!seconds) return Error(seconds.error());
     return PerSecond(kLive, *seconds);
   };
-  return Sides{.ours = simulate, .instead = run_live};
+  return ComparedRates{.ours = simulate, .instead = run_live};
 }
 
 // The number of events in a batch, for which the ring of events has space.
@@ -157,7 +157,7 @@ Rate LiveRate(Transport transport, Timed timed) {
 }
 
 // The time of events is what their dispatch adds to a run.
-ErrorOr<Sides> Batches(Timed timed, Transport transport) {
+ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
   auto opened = OpenSimulated(transport);
   if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
@@ -181,14 +181,14 @@ ErrorOr<Sides> Batches(Timed timed, Transport transport) {
     }
     return PerSecond(kBatch * kAtOnce, Median(differences));
   };
-  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, timed); }};
+  return ComparedRates{.ours = simulate, .instead = [=] { return LiveRate(transport, timed); }};
 }
 
 }  // namespace
 
 void CompareScenarios() {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-    const auto add = [transport](const char* figure, std::function<ErrorOr<Sides>()> open) {
+    const auto add = [transport](const char* figure, std::function<ErrorOr<ComparedRates>()> open) {
       Compare({figure + std::string(TransportName(transport)), "with corosync", std::move(open)});
     };
     add("whole scenarios, ", [=] { return Scenarios(transport); });

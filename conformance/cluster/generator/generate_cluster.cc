@@ -170,11 +170,11 @@ class Generator {
 
   void GenerateCluster() {
     GenerateOpening();
-    const Needs needs = reloaded_.needs;
-    const bool has_links = needs == Needs::kLinks || opening_ == &Generator::CutLink;
-    const bool needs_knet =
-        has_links || needs == Needs::kKnet || opening_ == &Generator::StartWithOtherCrypto;
-    const int nodes = needs == Needs::kTwoNodes ? 2
+    const ClusterRequirement needs = reloaded_.needs;
+    const bool has_links = needs == ClusterRequirement::kLinks || opening_ == &Generator::CutLink;
+    const bool needs_knet = has_links || needs == ClusterRequirement::kKnet ||
+                            opening_ == &Generator::StartWithOtherCrypto;
+    const int nodes = needs == ClusterRequirement::kTwoNodes ? 2
                       : opening_ != nullptr
                           ? Pick({2, 3, 3, needs_knet ? 2 : 4})
                           : Pick({2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 6});
@@ -195,12 +195,13 @@ class Generator {
     if (Chance(10)) totem += fmt::format("  max_messages: {}\n", Pick({2, 25}));
     plan_.corosync = "totem {\n" + totem + "}\n";
     if (has_links || (!udpu_ && Chance(10))) GenerateLinks();
-    const bool reloads_quorum = needs == Needs::kPlainQuorum || needs == Needs::kTwoNodes;
+    const bool reloads_quorum =
+        needs == ClusterRequirement::kPlainQuorum || needs == ClusterRequirement::kTwoNodes;
     const std::string quorum = reloads_quorum ? "" : GenerateQuorum(nodes);
     has_options_ = reloads_quorum || !quorum.empty();
     if (!quorum.empty()) plan_.corosync += "quorum {\n" + quorum + "}\n";
     plan_.latency = Pick({200, 500, 1000, 2000, 5000, has_links ? 1000 : 20'000}) * kMicrosecond;
-    if (Chance(15)) plan_.talk = Talk::kMuch;
+    if (Chance(15)) plan_.talk = ProbeTraffic::kMuch;
     if (Chance(10)) plan_.turns = 20'000;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
     wait_ = Between(0, 2 * kSecond);
@@ -238,7 +239,7 @@ class Generator {
   }
 
   void Add(ClusterStep step) {
-    if (plan_.talk == Talk::kNone && step.has(StepRow::kNeedsTalk)) return;
+    if (plan_.talk == ProbeTraffic::kNone && step.has(StepRow::kNeedsTalk)) return;
     if (IsListed(step.verb, options_.left_out)) {
       when_ = Phase::kNone;
       at_ = 0;
@@ -509,8 +510,8 @@ class Generator {
       AddReload(reloaded_.key, before, 0);
       WaitLong();
     }
-    using enum ShownBy;
-    const ShownBy fault = reloaded_.fault;
+    using enum RevealingFault;
+    const RevealingFault fault = reloaded_.fault;
     if (fault == kRestart) MaybeSay();
     if (fault == kDeath || fault == kRestart) End(Verb::kKill, One());
     if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = Part()});

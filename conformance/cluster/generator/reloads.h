@@ -9,9 +9,17 @@ namespace cmapsim {
 inline namespace cluster {
 
 // What a cluster must have so that a plan can change a setting in it.
-enum class Needs : uint8_t { kNothing, kKnet, kLinks, kPlainQuorum, kTwoNodes };
+enum class ClusterRequirement : uint8_t { kNothing, kKnet, kLinks, kPlainQuorum, kTwoNodes };
 // The fault that reveals a daemon that has missed the change.
-enum class ShownBy : uint8_t { kNone, kDeath, kPartition, kRestart, kLoss, kOneWayCut, kLinkCut };
+enum class RevealingFault : uint8_t {
+  kNone,
+  kDeath,
+  kPartition,
+  kRestart,
+  kLoss,
+  kOneWayCut,
+  kLinkCut
+};
 
 // A key of corosync.conf that a generated plan may reload, with two values to choose from.
 struct ReloadedSetting {
@@ -19,26 +27,47 @@ struct ReloadedSetting {
   // {0} and {1} stand for the least and the most expected votes that exceed the number of nodes,
   // and still let the whole cluster be quorate.
   std::string_view values[2];
-  Needs needs = Needs::kNothing;
-  ShownBy fault = ShownBy::kNone;
+  ClusterRequirement needs = ClusterRequirement::kNothing;
+  RevealingFault fault = RevealingFault::kNone;
 };
 
 // Cipher and hash are left to a fixed plan, because a reload of them can split a genuine cluster
 // (docs/corosync/findings.md).
 inline constexpr ReloadedSetting kSettingsWithFault[] = {
-    {"totem.token", {"1500", "2500"}, Needs::kNothing, ShownBy::kDeath},
-    {"totem.token_coefficient", {"0", "1000"}, Needs::kNothing, ShownBy::kDeath},
-    {"totem.consensus", {"7000", "9000"}, Needs::kNothing, ShownBy::kDeath},
-    {"totem.token_retransmits_before_loss_const", {"6", "10"}, Needs::kNothing, ShownBy::kLoss},
-    {"totem.max_messages", {"5", "25"}, Needs::kNothing, ShownBy::kLoss},
-    {"totem.fail_recv_const", {"50", "500"}, Needs::kNothing, ShownBy::kOneWayCut},
-    {"totem.window_size", {"20", "300"}, Needs::kNothing, ShownBy::kLoss},
+    {"totem.token", {"1500", "2500"}, ClusterRequirement::kNothing, RevealingFault::kDeath},
+    {"totem.token_coefficient",
+     {"0", "1000"},
+     ClusterRequirement::kNothing,
+     RevealingFault::kDeath},
+    {"totem.consensus", {"7000", "9000"}, ClusterRequirement::kNothing, RevealingFault::kDeath},
+    {"totem.token_retransmits_before_loss_const",
+     {"6", "10"},
+     ClusterRequirement::kNothing,
+     RevealingFault::kLoss},
+    {"totem.max_messages", {"5", "25"}, ClusterRequirement::kNothing, RevealingFault::kLoss},
+    {"totem.fail_recv_const",
+     {"50", "500"},
+     ClusterRequirement::kNothing,
+     RevealingFault::kOneWayCut},
+    {"totem.window_size", {"20", "300"}, ClusterRequirement::kNothing, RevealingFault::kLoss},
     // corosync refuses `none`, and a build of knet need not have the other models.
-    {"totem.knet_compression_model", {"zlib", "zlib"}, Needs::kKnet, ShownBy::kRestart},
-    {"totem.interface.1.knet_link_priority", {"20", "1"}, Needs::kLinks, ShownBy::kLinkCut},
-    {"quorum.expected_votes", {"{0}", "{1}"}, Needs::kPlainQuorum, ShownBy::kPartition},
-    {"quorum.two_node", {"1", "0"}, Needs::kTwoNodes, ShownBy::kDeath},
-    {"nodelist.node.0.quorum_votes", {"3", "2"}, Needs::kPlainQuorum, ShownBy::kPartition},
+    {"totem.knet_compression_model",
+     {"zlib", "zlib"},
+     ClusterRequirement::kKnet,
+     RevealingFault::kRestart},
+    {"totem.interface.1.knet_link_priority",
+     {"20", "1"},
+     ClusterRequirement::kLinks,
+     RevealingFault::kLinkCut},
+    {"quorum.expected_votes",
+     {"{0}", "{1}"},
+     ClusterRequirement::kPlainQuorum,
+     RevealingFault::kPartition},
+    {"quorum.two_node", {"1", "0"}, ClusterRequirement::kTwoNodes, RevealingFault::kDeath},
+    {"nodelist.node.0.quorum_votes",
+     {"3", "2"},
+     ClusterRequirement::kPlainQuorum,
+     RevealingFault::kPartition},
 };
 
 // Settings that only `reload.keys` judges. A cluster works even if only some nodes reload them.

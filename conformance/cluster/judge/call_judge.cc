@@ -40,10 +40,10 @@ class CallJudge : public EventJudge {
       if (!whole || caller.answered == caller.calls.size()) continue;
       const ClientCall& call = caller.calls[caller.answered];
       if (!caller.owes()) {
-        verdicts_.LeaveOut({now}, Omission::kPartial, {}, "a part of " + Quoted(call.text()),
+        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, "a part of " + Quoted(call.text()),
                            "it has not returned");
       } else if (call.function == "sleep" || call.function.ends_with("_dispatch")) {
-        verdicts_.LeaveOut({now}, Omission::kAsked, "command.expected", Quoted(call.text()),
+        verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected", Quoted(call.text()),
                            "the run ends before it does");
       } else {
         verdicts_.Find({now, key.first}, "command.expected/ends",
@@ -74,7 +74,7 @@ class CallJudge : public EventJudge {
     for (auto& [key, caller] : callers_) {
       if (key.first != event.node) continue;
       if (caller.owes()) {
-        verdicts_.LeaveOut(event, Omission::kAsked, "command.expected",
+        verdicts_.LeaveOut(event, NotJudgedReason::kAsked, "command.expected",
                            Quoted(caller.calls[caller.answered].text()),
                            "its node is killed before it returns");
       }

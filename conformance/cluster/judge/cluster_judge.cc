@@ -20,7 +20,8 @@ ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
         MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakeLinkJudge, MakeStatusJudge,
         MakeJoinJudge, MakePowerJudge, MakeGrowthJudge})
     judges_.push_back(make(all_));
-  if (plan.talk == Talk::kNone) verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");
+  if (plan.talk == ProbeTraffic::kNone)
+    verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");
   if (plan.cib.empty()) {
     verdicts_.Suspend(0,
                       plan.once.empty()
@@ -90,9 +91,9 @@ void ClusterJudge::Finish(const RunEnding& ending) {
         {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
   }
   for (const auto& judge : judges_) judge->Finish(now_, whole && !problem());
-  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
+  if (case_.plan.talk != ProbeTraffic::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
   const auto leave_rest = [&](const std::string& why) {
-    verdicts_.LeaveOut({now_}, Omission::kAsked, "*", "the rest", why);
+    verdicts_.LeaveOut({now_}, NotJudgedReason::kAsked, "*", "the rest", why);
   };
   if (problem()) {
     leave_rest(problem()->line);

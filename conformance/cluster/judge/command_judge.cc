@@ -111,11 +111,12 @@ class CommandJudge : public EventJudge {
         verdicts_.Find({now, key.node}, "command.expected/ends",
                        Quoted(TextOf(key)) + " does not end");
       } else {
-        verdicts_.LeaveOut({now}, Omission::kPartial, {}, PartOf(TextOf(key)), "it has not ended");
+        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, PartOf(TextOf(key)),
+                           "it has not ended");
       }
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
-      verdicts_.LeaveOut({now}, Omission::kAsked, "command.expected", "what the oracles say",
+      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected", "what the oracles say",
                          "the cluster does not recover before the end");
     }
   }
@@ -199,7 +200,7 @@ class CommandJudge : public EventJudge {
       Report(key, command.sanitizer.Finish(), command);
       command.excused = true;
       if (std::exchange(command.running, 0) == 0 || !HasExpectation(key)) continue;
-      verdicts_.LeaveOut(event, Omission::kAsked, "command.expected", Quoted(TextOf(key)),
+      verdicts_.LeaveOut(event, NotJudgedReason::kAsked, "command.expected", Quoted(TextOf(key)),
                          "its node is killed before it ends");
     }
   }
@@ -220,16 +221,16 @@ class CommandJudge : public EventJudge {
   void OnMessage(const ClusterEvent& event, const Key& key, const std::string& line) {
     const std::optional<MissingProgram> missing = MissingProgramIn(line);
     if (!missing || ExpectsMissing(key)) return;
-    const Handling handling = HandlingOf(*missing, TextOf(key), case_.read_script);
+    const FailureHandling handling = HandlingOf(*missing, TextOf(key), case_.read_script);
     // Programs such as resource agents try tools that they can do without, and hide the message.
-    if (handling == Handling::kUnrelated &&
+    if (handling == FailureHandling::kUnrelated &&
         (event.kind != EventKind::kOutput || !missing->surely)) {
       return;
     }
     commands_[key].missing = missing;
-    if (handling == Handling::kNone) return GiveUp(key, *missing);
-    if (handling == Handling::kTested) return;
-    verdicts_.LeaveOut({event.at}, Omission::kPartial, {}, PartOf(TextOf(key)),
+    if (handling == FailureHandling::kNone) return GiveUp(key, *missing);
+    if (handling == FailureHandling::kTested) return;
+    verdicts_.LeaveOut({event.at}, NotJudgedReason::kPartial, {}, PartOf(TextOf(key)),
                        WhatIsWrong(*missing));
   }
 

@@ -147,7 +147,7 @@ class JoinJudge : public EventJudge {
     const bool is_interrupted = recoveries_.interrupted_at() <= now;
     if (is_interrupted || busy_at_ + kLogDelay > cluster_.looked_at()) {
       return verdicts_.LeaveOut(
-          {now}, Omission::kPartial, "group.ghost,group.absent,group.flow",
+          {now}, NotJudgedReason::kPartial, "group.ghost,group.absent,group.flow",
           "the members of the groups of `join`",
           is_interrupted ? "a synchronisation was interrupted" : "they still change in the end");
     }

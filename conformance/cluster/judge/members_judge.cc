@@ -255,7 +255,7 @@ class MembersJudge : public EventJudge {
                        : when != JudgedWhen::kAlways)
         AddListed(clauses, id, ",");
     }
-    verdicts_.LeaveOut(at, Omission::kPartial, clauses,
+    verdicts_.LeaveOut(at, NotJudgedReason::kPartial, clauses,
                        knows_return ? "a part of the end" : "the end", why);
   }
 

@@ -55,7 +55,7 @@ struct SimpleCommand {
   std::vector<std::string> words;  // without assignments in front
   int line = 0;
   std::string function;  // the function that contains it; empty: there is none
-  Handling handling = Handling::kNone;
+  FailureHandling handling = FailureHandling::kNone;
   bool quiet = false;  // it runs in the foreground, with 2>/dev/null
 };
 
@@ -91,11 +91,11 @@ class CodeReader {
     } else if (rest_.starts_with('#')) {
       rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
     } else if (Take("||")) {
-      Continue(Handling::kTested);
+      Continue(FailureHandling::kTested);
     } else if (Take("&&")) {
-      Continue(Handling::kUnclear);
+      Continue(FailureHandling::kUnclear);
     } else if (Take("|")) {
-      Continue(Handling::kNone);
+      Continue(FailureHandling::kNone);
     } else if (Take("\n")) {
       ++line_;
       if (!continues_) EndList();
@@ -138,7 +138,8 @@ class CodeReader {
         word += c;
       }
     }
-    if (Contains(word, "$?")) Mark(blocks_.back().previous, blocks_.back().list, Handling::kTested);
+    if (Contains(word, "$?"))
+      Mark(blocks_.back().previous, blocks_.back().list, FailureHandling::kTested);
     if (!word.empty() && (in_command_ || !TakeKeyword(word))) Add(word);
   }
 
@@ -176,8 +177,10 @@ class CodeReader {
     if (!std::exchange(in_command_, true)) {
       const bool tested = std::ranges::any_of(
           blocks_, [](const Block& block) { return block.tested || block.negated; });
-      commands_.push_back(
-          {{}, line_, blocks_.back().function, tested ? Handling::kTested : Handling::kNone});
+      commands_.push_back({{},
+                           line_,
+                           blocks_.back().function,
+                           tested ? FailureHandling::kTested : FailureHandling::kNone});
     }
     SimpleCommand& command = commands_.back();
     command.words.push_back(word);
@@ -187,15 +190,15 @@ class CodeReader {
     if (code_follows_) in_command_ = false;
   }
 
-  void Mark(size_t from, size_t to, Handling handling) {
+  void Mark(size_t from, size_t to, FailureHandling handling) {
     for (size_t i = from; i < to; ++i) {
       commands_[i].handling = std::min(commands_[i].handling, handling);
     }
   }
 
-  void Continue(Handling handling) {
+  void Continue(FailureHandling handling) {
     Mark(blocks_.back().list, commands_.size(), handling);
-    if (handling != Handling::kNone) blocks_.back().negated = false;
+    if (handling != FailureHandling::kNone) blocks_.back().negated = false;
     in_command_ = false;
     continues_ = true;
   }
@@ -241,7 +244,7 @@ class Code {
       : commands_(CodeReader(text).Read()), is_script_(is_script) {}
 
   // If several commands may have started the program, the best of them counts.
-  [[nodiscard]] Handling Of(std::string_view program, int line) const {
+  [[nodiscard]] FailureHandling Of(std::string_view program, int line) const {
     std::vector<const SimpleCommand*> found;
     for (const auto starts : {&IsFirstWord, &IsArgument, &IsVariable}) {
       for (const SimpleCommand& command : commands_) {
@@ -250,10 +253,10 @@ class Code {
       }
       if (!found.empty()) break;
     }
-    if (found.empty()) return Handling::kUnrelated;
+    if (found.empty()) return FailureHandling::kUnrelated;
     const auto elsewhere = [line](const SimpleCommand* command) { return command->line != line; };
     if (!std::ranges::all_of(found, elsewhere)) std::erase_if(found, elsewhere);
-    Handling best = Handling::kNone;
+    FailureHandling best = FailureHandling::kNone;
     for (const SimpleCommand* command : found) best = std::min(best, WithCallers(*command, 0));
     return best;
   }
@@ -302,9 +305,10 @@ class Code {
   }
 
   // A command in a function also counts as handled if a caller tests the function's result.
-  [[nodiscard]] Handling WithCallers(const SimpleCommand& command, int depth) const {
+  [[nodiscard]] FailureHandling WithCallers(const SimpleCommand& command, int depth) const {
     constexpr int kDeepest = 4;
-    Handling best = is_script_ && command.quiet ? Handling::kTested : command.handling;
+    FailureHandling best =
+        is_script_ && command.quiet ? FailureHandling::kTested : command.handling;
     if (command.function.empty() || depth == kDeepest) return best;
     for (const SimpleCommand& caller : commands_) {
       if (caller.words.front() != command.function) continue;
@@ -318,17 +322,19 @@ class Code {
 };
 
 // How `code` handles the failure of a script that it starts, itself or through other scripts.
-Handling OfScript(const Code& code, std::string_view script, const ScriptReader& read, int depth) {
+FailureHandling OfScript(const Code& code, std::string_view script, const ScriptReader& read,
+                         int depth) {
   constexpr int kDeepest = 3;
-  const Handling direct = code.Of(script, 0);
-  if (direct != Handling::kUnrelated || depth == kDeepest) return direct;
+  const FailureHandling direct = code.Of(script, 0);
+  if (direct != FailureHandling::kUnrelated || depth == kDeepest) return direct;
   for (const std::string& path : code.Scripts()) {
     const std::optional<std::string> text = read(path);
     if (!text || text->find('\0') != text->npos) continue;
-    const Handling inner = OfScript(Code(*text, /*is_script=*/true), script, read, depth + 1);
-    if (inner != Handling::kUnrelated) return std::min(inner, code.Of(path, 0));
+    const FailureHandling inner =
+        OfScript(Code(*text, /*is_script=*/true), script, read, depth + 1);
+    if (inner != FailureHandling::kUnrelated) return std::min(inner, code.Of(path, 0));
   }
-  return Handling::kUnrelated;
+  return FailureHandling::kUnrelated;
 }
 
 }  // namespace
@@ -358,14 +364,14 @@ std::optional<MissingProgram> MissingProgramIn(std::string_view message) {
                         IsShell(parts[0]) ? "" : std::string(parts[0]), *line, surely};
 }
 
-Handling HandlingOf(const MissingProgram& missing, std::string_view command,
-                    const ScriptReader& read) {
+FailureHandling HandlingOf(const MissingProgram& missing, std::string_view command,
+                           const ScriptReader& read) {
   const Code own(command, /*is_script=*/false);
   if (missing.script.empty()) {
     // The message may come from the shell of any program that calls system(3). So it counts only if
     // the command names the missing program.
     return Contains(command, BaseNameOf(missing.name)) ? own.Of(missing.name, missing.line)
-                                                       : Handling::kUnrelated;
+                                                       : FailureHandling::kUnrelated;
   }
   const ScriptReader find = [&](const std::string& path) {
     std::optional<std::string> text = read(path);
@@ -374,12 +380,12 @@ Handling HandlingOf(const MissingProgram& missing, std::string_view command,
     }
     return text;
   };
-  const Handling of_script = OfScript(own, missing.script, find, 0);
-  if (of_script == Handling::kUnrelated) return of_script;
+  const FailureHandling of_script = OfScript(own, missing.script, find, 0);
+  if (of_script == FailureHandling::kUnrelated) return of_script;
   const std::optional<std::string> text = find(missing.script);
-  if (!text) return std::min(of_script, Handling::kUnclear);
-  const Handling inner = Code(*text, /*is_script=*/true).Of(missing.name, missing.line);
-  return of_script == Handling::kTested ? std::min(of_script, inner) : inner;
+  if (!text) return std::min(of_script, FailureHandling::kUnclear);
+  const FailureHandling inner = Code(*text, /*is_script=*/true).Of(missing.name, missing.line);
+  return of_script == FailureHandling::kTested ? std::min(of_script, inner) : inner;
 }
 
 }  // namespace cluster

@@ -2,7 +2,7 @@
 // whether its author has provided for that.
 //
 //   const auto missing = MissingProgramIn("sh: 1: tool: not found");
-//   HandlingOf(*missing, "if tool; then echo yes; fi", read) == Handling::kTested
+//   HandlingOf(*missing, "if tool; then echo yes; fi", read) == FailureHandling::kTested
 #pragma once
 
 #include <functional>
@@ -26,7 +26,7 @@ struct MissingProgram {
 [[nodiscard]] std::optional<MissingProgram> MissingProgramIn(std::string_view message);
 
 // Whether the shell code provides for the failure of a missing program. kNone: it does not.
-enum class Handling {
+enum class FailureHandling {
   kUnrelated,  // neither the command nor one of its scripts starts this program
   kTested,     // its status is tested by `if`, `!`, `||` or `$?`
   kUnclear,    // the program stands before `&&`, or in code that cannot be read
@@ -37,8 +37,8 @@ enum class Handling {
 using ScriptReader = std::function<std::optional<std::string>(const std::string& path)>;
 
 // Finds out how the plan's `command`, and the scripts that it starts, handle the missing program.
-[[nodiscard]] Handling HandlingOf(const MissingProgram& missing, std::string_view command,
-                                  const ScriptReader& read);
+[[nodiscard]] FailureHandling HandlingOf(const MissingProgram& missing, std::string_view command,
+                                         const ScriptReader& read);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -6,22 +6,22 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-using enum Handling;
+using enum FailureHandling;
 
 std::string NameIn(std::string_view message) {
   return MissingProgramIn(message).value_or(MissingProgram{"nothing"}).name;
 }
 
 // `script`: the text of bin/w.sh, which ./outer.sh starts.
-Handling Of(std::string_view command, std::string_view message = "sh: 1: x: not found",
-            const std::string& script = "") {
+FailureHandling Of(std::string_view command, std::string_view message = "sh: 1: x: not found",
+                   const std::string& script = "") {
   return HandlingOf(MissingProgramIn(message).value(), command, [&](const std::string& path) {
     if (path == "./outer.sh") return std::optional<std::string>("bin/w.sh; y");
     return path == "bin/w.sh" ? std::optional(script) : std::nullopt;
   });
 }
 
-Handling InLine2(const std::string& script, std::string_view command = "bin/w.sh") {
+FailureHandling InLine2(const std::string& script, std::string_view command = "bin/w.sh") {
   return Of(command, "bin/w.sh: 2: x: not found", script);
 }
 

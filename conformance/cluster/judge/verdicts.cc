@@ -14,7 +14,7 @@ void Verdicts::Find(TimeAndNode at, const std::string& id, const std::string& te
   if (std::ranges::any_of(allowed_, [&](auto& glob) { return MatchesId(glob.text, id); })) {
     events_.emplace_back(at, ev::Allowed{id, "allowed: " + id + " " + text});
   } else if (const auto doubt = doubts_.find(ClauseOfId(id)); doubt != doubts_.end()) {
-    return LeaveOut(at, Omission::kAsked, std::string(doubt->first), id + " (" + text + ")",
+    return LeaveOut(at, NotJudgedReason::kAsked, std::string(doubt->first), id + " (" + text + ")",
                     doubt->second);
   } else {
     events_.emplace_back(at,
@@ -58,7 +58,8 @@ void Verdicts::Suspend(Nanos at, const std::string& clauses, const std::string& 
     if (NamesClause(clauses, clause.id)) suspended_.insert(clause.id);
   }
   if (suspended_.size() == before) return;
-  LeaveOut({at}, what.empty() ? Omission::kInapplicable : Omission::kPartial, clauses, what, why);
+  LeaveOut({at}, what.empty() ? NotJudgedReason::kInapplicable : NotJudgedReason::kPartial, clauses,
+           what, why);
 }
 
 void Verdicts::Doubt(std::string_view clauses, const std::string& why) {

@@ -73,7 +73,7 @@ class Verdicts {
   void Remark(TimeAndNode at, const std::string& text) { Note({at, ev::Remark{text}}); }
 
   // Something is not judged, but the clauses (a list for NamesClause) can still be broken.
-  void LeaveOut(TimeAndNode at, Omission omission, const std::string& clauses,
+  void LeaveOut(TimeAndNode at, NotJudgedReason omission, const std::string& clauses,
                 const std::string& what, const std::string& why) {
     Note({at, ev::LeftOut{omission, clauses, what, why}});
   }

@@ -193,7 +193,7 @@ class StackReader {
     if (!cib) Fail(node, cib.error());
     cib_ = std::move(*cib);
     plan_.resources = cib_->resources;
-    plan_.talk = Talk::kNone;
+    plan_.talk = ProbeTraffic::kNone;
     // A nodelist without names leaves them to the machines.
     const std::vector<std::string> ids = ValuesOf("nodelist.node.nodeid");
     const std::vector<std::string> addresses = ValuesOf("nodelist.node.ring0_addr");

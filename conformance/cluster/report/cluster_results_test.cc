@@ -50,7 +50,7 @@ TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
 }
 
 TEST(ClusterResults, SayWhatAShippedPlanHasLeftUnjudged) {
-  const auto after = [](Omission omission) {
+  const auto after = [](NotJudgedReason omission) {
     ClusterTrace trace;
     trace.events.emplace_back(TimeAndNode(), ev::LeftOut{omission, "daemon.growth", "it", "so"});
     RecordedTarget results = NewClusterRecord(1, "*");
@@ -58,10 +58,10 @@ TEST(ClusterResults, SayWhatAShippedPlanHasLeftUnjudged) {
     const Outcome outcome = OutcomeOfClusters(results);
     return std::to_string(outcome.status) + " " + outcome.line;
   };
-  EXPECT_EQ(after(Omission::kInapplicable), "0 nothing found in 0 runs");
-  EXPECT_EQ(after(Omission::kPartial),
+  EXPECT_EQ(after(NotJudgedReason::kInapplicable), "0 nothing found in 0 runs");
+  EXPECT_EQ(after(NotJudgedReason::kPartial),
             "0 nothing found in 0 runs; the daemons' memory is not judged");
-  EXPECT_EQ(after(Omission::kAsked),
+  EXPECT_EQ(after(NotJudgedReason::kAsked),
             "2 nothing found in 0 runs; not complete: daemon.growth is not judged in cut.yaml: so");
 }
 

@@ -262,7 +262,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   for (PlannedNode& node : scenario.plan.nodes)
     loaded = loaded.and_then([&] { return LoadFiles(node.files, spec); });
   if (!loaded) return Error(loaded.error());
-  StartTaken start;
+  CheckpointUse start;
   const auto world = RunFromCommonStart(options.start, plan, spec, scenario, follow, start);
   if (auto saved = coverage ? coverage->Save() : ErrorOr<void>(); !saved)
     judge.GiveUp(saved.error());

@@ -52,7 +52,7 @@ struct ClusterRun {
   ClusterTrace trace;
   std::optional<ClusterProblem> problem;
   std::string log = {};
-  StartTaken start = {};
+  CheckpointUse start = {};
   std::string scheduler_output = {};  // as in ClusterJudge
 };
 

@@ -79,7 +79,7 @@ std::optional<int> CommonCheckpoint(const ClusterPlan& plan, const ClusterPlan& 
 
 ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPlan& plan,
                                       WorldSpec spec, const ClusterScenario& scenario,
-                                      const World::Follower& follows, StartTaken& taken) {
+                                      const World::Follower& follows, CheckpointUse& taken) {
   WithholdUntypedDescriptors();
   const EncodedScenario encoded = Encoded(scenario);
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {

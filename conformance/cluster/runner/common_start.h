@@ -28,7 +28,7 @@ struct CommonStart {
 };
 
 // How one run has used the checkpoints.
-struct StartTaken {
+struct CheckpointUse {
   std::optional<int> place = {};  // the place from which the run resumed
   std::string obstacle = {};      // why a checkpoint could not be saved or restored
 };
@@ -39,7 +39,7 @@ struct StartTaken {
                                                     const ClusterPlan& plan, WorldSpec spec,
                                                     const ClusterScenario& scenario,
                                                     const World::Follower& follows,
-                                                    StartTaken& taken);
+                                                    CheckpointUse& taken);
 
 }  // namespace cluster
 }  // namespace cmapsim

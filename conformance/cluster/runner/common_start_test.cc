@@ -40,7 +40,7 @@ class CommonStartTest : public testing::Test {
  protected:
   struct Outcome {
     std::string trace;
-    StartTaken start;
+    CheckpointUse start;
     int64_t switches;
   };
 

@@ -31,7 +31,7 @@ int NodesToSpare(const Voting& voting, NodeSet all, NodeSet present) {
                           .was_quorate = true,
                           .has_device = true};
   const auto is_quorate = [&] {
-    return rest.members != 0 && DemandOn(voting, rest).value_or(Demand()).quorate;
+    return rest.members != 0 && DemandOn(voting, rest).value_or(RequiredQuorum()).quorate;
   };
   if (present != all && !is_quorate()) return -1;
   int gone = 0;

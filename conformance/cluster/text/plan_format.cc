@@ -191,7 +191,7 @@ std::string FormatUsage(const StepRow& row) {
 
 std::string FormatClusterPlan(const ClusterPlan& plan) {
   ClusterPlan usual;
-  if (!plan.cib.empty()) usual.talk = Talk::kNone;
+  if (!plan.cib.empty()) usual.talk = ProbeTraffic::kNone;
   std::string text = "cmapsim: 1\n";
   const auto add = [&](std::string_view name, const std::string& value) {
     if (!value.empty()) text += fmt::format("{}:{}{}\n", name, value[0] == '\n' ? "" : " ", value);

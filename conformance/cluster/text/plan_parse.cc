@@ -34,7 +34,7 @@ uint32_t ReadMode(const YamlNode& node) {
 
 class ClusterReader {
  public:
-  ClusterReader(std::string_view text, const NamesIn& names_in, PlanSource& source)
+  ClusterReader(std::string_view text, const NodeNameReader& names_in, PlanSource& source)
       : names_in_(names_in), reading_{text, source} {}
 
   ClusterPlan Read(const YamlNode& root) {
@@ -315,7 +315,7 @@ class ClusterReader {
     reading_.earliest = std::min(reading_.earliest + step.wait, kLongestTime);
     ReadFields(map, row.fields);
     if (step.has(StepRow::kIsCommand) && step.nodes == 0) step.nodes = Only(0);
-    if (step.has(StepRow::kNeedsTalk) && plan_.talk == Talk::kNone)
+    if (step.has(StepRow::kNeedsTalk) && plan_.talk == ProbeTraffic::kNone)
       Fail(*map[row.name()], "nobody is in the CPG group; expected `talk: little` or `talk: much`");
     const auto has_program = [&](int i) { return std::ssize(plan_.ProgramsOf(i)) >= step.program; };
     if (const NodeSet with = plan_.Where(has_program) & plan_.members();
@@ -353,7 +353,7 @@ class ClusterReader {
     for (const YamlNode& step : ReadList(node, "a list of steps")) ReadStep(step, names);
   }
 
-  const NamesIn& names_in_;
+  const NodeNameReader& names_in_;
   PlanReading reading_;
   PlanSource& source_ = reading_.source;
   ClusterPlan& plan_ = reading_.plan;
@@ -362,7 +362,7 @@ class ClusterReader {
 }  // namespace
 
 ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& file,
-                                      const NamesIn& names_in, PlanSource* source) {
+                                      const NodeNameReader& names_in, PlanSource* source) {
   PlanSource own;
   if (source == nullptr) source = &own;
   source->file = file;

@@ -16,7 +16,7 @@ using enum CallKind;
 
 class Chooser {
  public:
-  Chooser(Script& script, const Plan& plan, const Aim& aim, const StepPoints& points)
+  Chooser(Script& script, const Plan& plan, const AimedFault& aim, const StepPoints& points)
       : s_(script), plan_(plan), aim_(aim), step_(plan.steps[aim.step]), points_(points) {}
 
   ChosenFaults Choose() {
@@ -192,7 +192,7 @@ class Chooser {
 
   Script& s_;
   const Plan& plan_;
-  const Aim& aim_;
+  const AimedFault& aim_;
   const Step& step_;
   const StepPoints& points_;
   ChosenFaults chosen_;
@@ -218,7 +218,7 @@ std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
   return options.rehearse(part);
 }
 
-ChosenFaults ChooseFault(Script& script, const Plan& plan, const Aim& aim,
+ChosenFaults ChooseFault(Script& script, const Plan& plan, const AimedFault& aim,
                          const StepPoints& points) {
   return Chooser(script, plan, aim, points).Choose();
 }

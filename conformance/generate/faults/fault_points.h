@@ -36,7 +36,7 @@ struct ChosenFaults {
 };
 
 // Generates faults of the kind that `aim` asks for, at fault points of the aim's step.
-[[nodiscard]] ChosenFaults ChooseFault(Script& script, const Plan& plan, const Aim& aim,
+[[nodiscard]] ChosenFaults ChooseFault(Script& script, const Plan& plan, const AimedFault& aim,
                                        const StepPoints& points);
 
 // Returns each error that the service can answer. Those common to the manual pages come first.

@@ -14,13 +14,13 @@ namespace {
 constexpr char kKey[] = "test.a";
 constexpr size_t kAnswersPerCase = 4;
 
-Aim HostFails(LibcCall call, int number) {
+AimedFault HostFails(LibcCall call, int number) {
   return {.kind = DispatchRow::kError,
           .fault = Fault{.kind = FaultKind::kHostErrno, .call = call, .number = number}};
 }
 
 // It comes last in its case, because an errno may break the connection.
-Aim OtherFault(Script& s) {
+AimedFault OtherFault(Script& s) {
   switch (s.plan().seed % 5) {
     case 0:
       return {.kind = DispatchRow::kDelay,
@@ -39,19 +39,19 @@ Aim OtherFault(Script& s) {
 }
 
 // The same fault several times, which a library that tries again meets at each try.
-void InjectRepeatedly(Script& s, Aim aim) {
+void InjectRepeatedly(Script& s, AimedFault aim) {
   aim.at_first = true;
   for (int times = s.Pick({2, 3, 5, 5}); times > 0; --times) s.Inject(aim);
 }
 
-Aim Answer(int32_t code) {
+AimedFault Answer(int32_t code) {
   return {.kind = DispatchRow::kError,
           .fault = Fault{.kind = FaultKind::kServiceReplyError, .number = code}};
 }
 
-Aim WorthARetry(Script& s) {
+AimedFault WorthARetry(Script& s) {
   if (s.OneIn(4))
-    return s.Pick({HostFails(LibcCall::malloc, ENOMEM), Aim{.kind = DispatchRow::kSignal}});
+    return s.Pick({HostFails(LibcCall::malloc, ENOMEM), AimedFault{.kind = DispatchRow::kSignal}});
   return Answer(*ParseCsError(s.OneIn(3)
                                   ? s.Pick({"CS_ERR_BUSY", "CS_ERR_INTERRUPT", "CS_ERR_NO_MEMORY"})
                                   : "CS_ERR_TRY_AGAIN"));

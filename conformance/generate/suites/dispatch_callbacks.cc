@@ -95,7 +95,7 @@ void AddCallbackSituations(std::vector<Property>& out) {
   AddForEachMode(out, "callback-finalizes", "a callback finalizes",
                  CallbackClauses({"cmap_finalize.no_more_callbacks",
                                   "undocumented.dispatch.finalize_in_callback"}),
-                 &CallbackFinalizes, {.promise = Promise::kNone});
+                 &CallbackFinalizes, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "callback-deletes-its-tracker", "a callback deletes its own tracker",
                  CallbackClauses({"cmap_track_delete.removes"}), &CallbackDeletesItsTracker);
   AddForEachMode(out, "callback-deletes-another-tracker",

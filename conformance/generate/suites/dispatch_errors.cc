@@ -9,14 +9,14 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-Aim Failing(int32_t number) {
+AimedFault Failing(int32_t number) {
   return {.kind = DispatchRow::kError,
           .fault = Fault{.kind = FaultKind::kHostErrno, .number = number}};
 }
 
 // Adds some events, now and later, and dispatches that get a fault. If the mode waits, there is a
 // dispatch for each event and for each fault that may end one.
-void InjectIntoDispatches(Script& s, const std::function<Aim()>& aim) {
+void InjectIntoDispatches(Script& s, const std::function<AimedFault()>& aim) {
   const size_t now = s.Changes(s.waits() ? 0 : 1, 4, {.by = Actor::kPeer});
   const size_t events = now + (s.waits() ? s.LaterChanges(1, 3) : 0);
   if (s.waits() && s.OneIn(s.live() ? 8 : 3)) s.ServiceLater(ServiceAction::kKill, s.AnyDelay());
@@ -45,7 +45,7 @@ void ReceiveFails(Script& s) {
   for (size_t i = 0; i < kPerCase; ++i) {
     s.Changes(1, 2, {.by = Actor::kPeer});
     s.Dispatch(1);
-    Aim aim = Failing(kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
+    AimedFault aim = Failing(kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
     aim.at_first = true;
     s.Inject(aim);
   }
@@ -58,7 +58,7 @@ void Signalled(Script& s) {
   // The signal comes while the callback sleeps, or when the library goes on.
   if (s.OneIn(3))
     s.React(s.AnyCallback(2), {EmptySignal(), s.OneIn(2) ? Sleep(kMillisecond) : FdGet()});
-  InjectIntoDispatches(s, [] { return Aim{.kind = DispatchRow::kSignal}; });
+  InjectIntoDispatches(s, [] { return AimedFault{.kind = DispatchRow::kSignal}; });
 }
 
 // The callback makes a request, so that faults of the service can be injected within the dispatch.
@@ -70,8 +70,8 @@ void InjectAnyFault(Script& s) {
   // The first cases have one kind each.
   constexpr DispatchRow kKinds[] = {kDelay, kError, kDeath, kSignal};
   const uint64_t number = s.plan().seed;
-  InjectIntoDispatches(s,
-                       [&] { return Aim{.kind = number < 3 ? kKinds[number] : s.Pick(kKinds)}; });
+  InjectIntoDispatches(
+      s, [&] { return AimedFault{.kind = number < 3 ? kKinds[number] : s.Pick(kKinds)}; });
 }
 
 }  // namespace

@@ -75,11 +75,11 @@ void AddInvalidSituations(std::vector<Property>& out) {
       {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &InvalidTypeOnBadHandle);
   AddForEachMode(out, "bad-handle", "the handle never was one",
                  {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &DispatchOnBadHandle,
-                 {.promise = Promise::kNone});
+                 {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "finalized-handle", "the handle has been finalized",
                  {"cmap_finalize.no_more_callbacks", "cmap_finalize.handle_not_reused",
                   "undocumented.invalid_handle"},
-                 &DispatchOnFinalized, {.promise = Promise::kNone});
+                 &DispatchOnFinalized, {.promise = DispatchPromise::kNone});
 }
 
 }  // namespace suite

@@ -99,9 +99,9 @@ void EventsNowAndLater(Script& s) {
 void AddPendingSituations(std::vector<Property>& out) {
   AddForEachMode(out, "nothing-tracked", "no tracker was ever added",
                  {"cmap_dispatch.tracking_needed"}, &NothingTracked,
-                 {.promise = Promise::kNothing});
+                 {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "nothing-pending", "a tracker has nothing to report", {}, &NothingPending,
-                 {.promise = Promise::kNothing});
+                 {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "one-pending", "one event is pending", CallbackClauses(), &OnePending);
   AddForEachMode(out, "many-pending", "several events are pending",
                  CallbackClauses({"cmap_delete.returns", "cmap_inc.returns", "cmap_dec.returns",

@@ -107,19 +107,19 @@ void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = "cmap_dispatch.errors.CS_ERR_LIBRARY";
   const std::string waiting = "undocumented.dispatch.waiting_when_service_died";
   AddForEachMode(out, "killed-before", "the service was killed before", {gone}, &KilledBefore,
-                 {.promise = Promise::kNone});
+                 {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-with-events-pending",
                  "the service was killed while events were pending", {gone, waiting},
-                 &KilledWithEventsPending, {.promise = Promise::kNone});
+                 &KilledWithEventsPending, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-during",
                  "the service is killed while a dispatch waits, or between two", {gone},
-                 &KilledDuring, {.promise = Promise::kNone});
+                 &KilledDuring, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
                  {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
                   "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
-                 &KilledAtRequest, {.promise = Promise::kNone});
+                 &KilledAtRequest, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
-                 CallbackClauses({gone}), &KilledInCallback, {.promise = Promise::kNone});
+                 CallbackClauses({gone}), &KilledInCallback, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "stopped-and-continued", "the service is stopped, and may go on",
                  CallbackClauses({"undocumented.stopped_service"}), &StoppedAndContinued);
   AddForEachMode(out, "killed-and-started", "the service is killed and started again",

@@ -86,7 +86,8 @@ void CallbackArguments(Script& s) {
 
 void AddTrackerSituations(std::vector<Property>& out) {
   AddForEachMode(out, "deleted-tracker", "all that is pending is for a tracker deleted meanwhile",
-                 {"cmap_track_delete.removes"}, &DeletedTracker, {.promise = Promise::kNothing});
+                 {"cmap_track_delete.removes"}, &DeletedTracker,
+                 {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "deleted-among-live",
                  "some of what is pending is for trackers deleted meanwhile",
                  CallbackClauses({"cmap_track_delete.removes"}), &DeletedAmongLive);

@@ -24,7 +24,7 @@ using Clauses = std::vector<std::string>;
 [[nodiscard]] Clauses CallbackClauses(Clauses more = {});
 
 // The promise of the dispatch mode that a situation tests.
-enum class Promise {
+enum class DispatchPromise {
   kDispatch,  // what the mode does
   kNothing,   // what it does if nothing is pending
   kNone,      // none: other clauses judge the situation
@@ -32,7 +32,7 @@ enum class Promise {
 
 // The clauses of a situation that depend on the mode.
 struct ModeClauses {
-  Promise promise = Promise::kDispatch;
+  DispatchPromise promise = DispatchPromise::kDispatch;
   Clauses in_one = {};  // also exercised in ONE
   Clauses in_all = {};  // also exercised in ALL
 };

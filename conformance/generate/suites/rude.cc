@@ -85,9 +85,9 @@ void Forks(Script& s) {
 void AddUnusualClientProperties(std::vector<Property>& out) {
   const size_t first = out.size();
   AddForEachMode(out, "arguments-last", "a callback reads its arguments after calls of each kind",
-                 CallbackClauses(), &CallsInCallbacks, {.promise = Promise::kNone});
+                 CallbackClauses(), &CallsInCallbacks, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "high-descriptors", "all descriptors are above 1,024", CallbackClauses(),
-                 &HighDescriptors, {.promise = Promise::kNone});
+                 &HighDescriptors, {.promise = DispatchPromise::kNone});
   PropertyAdder(out, "connections")(
       "fork", "a child of the client exits while connections are open",
       {"cmap_dispatch.one", "cmap_set.returns", "cmap_iter_next.next"}, &Forks);

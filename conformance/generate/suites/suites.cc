@@ -44,7 +44,7 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
     std::string clause;
     Clauses more = {};
   };
-  const bool nothing = modes.promise == Promise::kNothing;
+  const bool nothing = modes.promise == DispatchPromise::kNothing;
   const ModeRow rows[] = {
       {kDispatchOne, "one", "cmap_dispatch.one", modes.in_one},
       {kDispatchAll, "all", "cmap_dispatch.all", modes.in_all},
@@ -53,7 +53,7 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
        nothing ? "cmap_dispatch.one_nonblocking.try_again" : "cmap_dispatch.one_nonblocking"}};
   for (const ModeRow& row : rows) {
     Clauses clauses = in_each;
-    if (modes.promise != Promise::kNone) clauses.insert(clauses.begin(), row.clause);
+    if (modes.promise != DispatchPromise::kNone) clauses.insert(clauses.begin(), row.clause);
     clauses.insert(clauses.end(), row.more.begin(), row.more.end());
     out.push_back({.name = "dispatch/" + row.word + "/" + std::string(name),
                    .clauses = std::move(clauses),

@@ -67,7 +67,7 @@ class HistoryJudge {
       case Moment::Kind::kReturn:
         return OnReturn(At(moment.operation));
       case Moment::Kind::kCallback:
-        return observations_.Of(Aspect::kCallback, [&] { OnCallback(moment); });
+        return observations_.Of(ObservationTopic::kCallback, [&] { OnCallback(moment); });
       case Moment::Kind::kOther:
         return OnOther(At(moment.operation));
       case Moment::Kind::kFault:
@@ -348,7 +348,7 @@ class HistoryJudge {
               const std::string& why) {
     const Operation* cause = UntrueCause(dispatch);
     if (cause == nullptr) {
-      return observations_.Of(Aspect::kMissingEvent,
+      return observations_.Of(ObservationTopic::kMissingEvent,
                               [&] { Departs(clause_id, std::move(outcome), dispatch, why); });
     }
     Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,

@@ -51,13 +51,13 @@ bool WalkFollows(const Plan& plan) {
          std::ranges::none_of(StepsById(plan), &IsBeyond);
 }
 
-Walk::Walk(RunState& state, History& history)
+SequentialJudge::SequentialJudge(RunState& state, History& history)
     : state_(state), history_(history), steps_left_(state.plan.steps) {
   state_.delivery.SetRest(history.rest_ns);
   Reach(steps_left_);
 }
 
-bool Walk::Next(const Moment& moment) {
+bool SequentialJudge::Next(const Moment& moment) {
   const Nanos now_ns = moment.event->at_ns;
   Call* const running = state_.Running();
   if (running != nullptr && !state_.options.live) running->waited_ns += now_ns - last_ns_;
@@ -103,12 +103,12 @@ bool Walk::Next(const Moment& moment) {
 
 // corosync tries every 50 ms to send what it holds back. Only in a world does a pause of the client
 // prove that the daemon has run, and only if no fault can block the daemon.
-bool Walk::DaemonHasCaughtUp(Nanos now_ns) const {
+bool SequentialJudge::DaemonHasCaughtUp(Nanos now_ns) const {
   return state_.options.in_world && now_ns - last_ns_ >= kSecond && state_.plan.faults.empty() &&
          !state_.service.PerhapsStopped();
 }
 
-void Walk::Reach(std::span<const Step> steps) {
+void SequentialJudge::Reach(std::span<const Step> steps) {
   for (const Step& step : steps) {
     if (!state_.options.live || !IsOtherStep(step)) return;
     if (step.after_ns && step.op != Op::kSignal) BeginUnderWay(state_, step);
@@ -116,7 +116,7 @@ void Walk::Reach(std::span<const Step> steps) {
 }
 
 // Each top-level step comes once, in order. A reaction's steps come within its tracker's callback.
-std::optional<std::span<const Step>> Walk::StepsAfter(const Operation& call) {
+std::optional<std::span<const Step>> SequentialJudge::StepsAfter(const Operation& call) {
   const Step& step = *call.step;
   if (state_.calls.empty() || StartsOrJoins(&step)) {
     std::span<const Step>& left = call.task == 0 ? steps_left_ : task_steps_left_;
@@ -136,14 +136,14 @@ std::optional<std::span<const Step>> Walk::StepsAfter(const Operation& call) {
 }
 
 // The first task does nothing between the two, so the other task's calls stand in their place.
-bool Walk::OnStartOrJoin(const Operation& call) {
+bool SequentialJudge::OnStartOrJoin(const Operation& call) {
   if (call.step->op == Op::kStart) {
     task_steps_left_ = std::ranges::find(state_.plan.tasks, call.step->task, &Task::task)->steps;
   }
   return StepsAfter(call).has_value();
 }
 
-bool Walk::OnCall(Operation& operation, Nanos now_ns) {
+bool SequentialJudge::OnCall(Operation& operation, Nanos now_ns) {
   const auto steps_after = StepsAfter(operation);
   if (!steps_after) return false;
   Call& call = state_.calls.emplace_back(state_.observations, operation, now_ns);
@@ -155,7 +155,7 @@ bool Walk::OnCall(Operation& operation, Nanos now_ns) {
   return true;
 }
 
-void Walk::NoteBeginning(Call& call) {
+void SequentialJudge::NoteBeginning(Call& call) {
   const Step& step = *call.step;
   const ServiceModel& service = state_.service;
   call.perhaps_stopped = service.PerhapsStopped();
@@ -186,7 +186,7 @@ void Walk::NoteBeginning(Call& call) {
   }
 }
 
-void Walk::NoteDelays(const Call& call, Nanos now_ns) const {
+void SequentialJudge::NoteDelays(const Call& call, Nanos now_ns) const {
   Hits& hits = call.hits();
   if (call.step->op == Op::kDispatch) {
     const bool waited = now_ns > call.begun_ns && call.callbacks > 0 &&
@@ -199,7 +199,7 @@ void Walk::NoteDelays(const Call& call, Nanos now_ns) const {
            now_ns - call.begun_ns, hits);
 }
 
-void Walk::JudgeReturn(Call& call) {
+void SequentialJudge::JudgeReturn(Call& call) {
   if (call.handle_unknown) {
     // A failed cmap_initialize left an unknown handle in the slot. If the call succeeded with it,
     // it may have acted on another connection.
@@ -252,7 +252,7 @@ void Walk::JudgeReturn(Call& call) {
   }
 }
 
-void Walk::OnFault(const Moment& moment) {
+void SequentialJudge::OnFault(const Moment& moment) {
   const Fault& fault = *moment.fault;
   const FaultMeaning meaning = MeaningOf(fault.kind);
   const Nanos now_ns = moment.event->at_ns;
@@ -286,7 +286,7 @@ void Walk::OnFault(const Moment& moment) {
 }
 
 // The fault may have hit a thread of the library, which may work for any connection.
-void Walk::HoldUpThreads(const Fault& fault, Nanos now_ns) {
+void SequentialJudge::HoldUpThreads(const Fault& fault, Nanos now_ns) {
   const Nanos held_ns = TimeToRecover(fault);
   if (held_ns == 0) return;
   state_.delivery.HoldUp(now_ns, now_ns + held_ns);
@@ -295,12 +295,12 @@ void Walk::HoldUpThreads(const Fault& fault, Nanos now_ns) {
 }
 
 // A stopped service does not send the events that it or a fault has delayed.
-void Walk::DoubtLateEvents(Nanos now_ns) {
+void SequentialJudge::DoubtLateEvents(Nanos now_ns) {
   if (!has_delayed_events_ && history_.rest_ns == 0) return;
   state_.delivery.Doubt([now_ns](const Event& e) { return e.due_ns > now_ns; });
 }
 
-void Walk::OnReturn() {
+void SequentialJudge::OnReturn() {
   Call call = std::move(state_.calls.back());
   state_.calls.pop_back();
   if (call.step->op == Op::kInitializeMap && !call.Ok()) state_.map_failed = true;
@@ -335,11 +335,12 @@ void Walk::OnReturn() {
   Reach(call.steps_after);
 }
 
-bool Walk::OnCallback(const Moment& moment) {
+bool SequentialJudge::OnCallback(const Moment& moment) {
   const Step* const tracked = moment.step;
   Call* const call = state_.Running();
   if (call == nullptr || (tracked == nullptr && moment.event->step >= 0)) return false;
-  state_.observations.Of(Aspect::kCallback, [&] { JudgeCallback(state_, *call, *moment.event); });
+  state_.observations.Of(ObservationTopic::kCallback,
+                         [&] { JudgeCallback(state_, *call, *moment.event); });
   call->in_callback = true;
   call->tracked = tracked;
   if (tracked == nullptr) return true;
@@ -350,7 +351,7 @@ bool Walk::OnCallback(const Moment& moment) {
   return true;
 }
 
-void Walk::Carry(const Operation& other) {
+void SequentialJudge::Carry(const Operation& other) {
   const Step& step = *other.step;
   const Nanos now_ns = other.outputs->at_ns;
   if (EndUnderWay(state_, step, other.Ok(), now_ns) || !other.Ok()) return;
@@ -369,7 +370,7 @@ void Walk::Carry(const Operation& other) {
   if (step.action == ServiceAction::kStart) state_.map.Reset();
 }
 
-void Walk::OnOther(const Operation& operation) {
+void SequentialJudge::OnOther(const Operation& operation) {
   if (operation.step->op == Op::kSignal) return;
   Call* const call = state_.Running();
   if (call == nullptr || !AsksService(call->step->op)) return Carry(operation);
@@ -377,7 +378,7 @@ void Walk::OnOther(const Operation& operation) {
   call->others.push_back(&operation);
 }
 
-bool Walk::OnEnding() {
+bool SequentialJudge::OnEnding() {
   if (!state_.calls.empty()) {
     for (const Operation* other : std::exchange(state_.calls.back().others, {})) Carry(*other);
     NoteDelays(state_.calls.back(), last_ns_);

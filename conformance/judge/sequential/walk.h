@@ -1,7 +1,7 @@
 // Walks through the history of one task, and has the rules (rules.h) judge each line. It knows the
 // open call, the running callback, and all changes with their times.
 //
-//   Walk walk(state, history);
+//   SequentialJudge walk(state, history);
 //   for (const Moment& m : history.moments) if (!walk.Next(m)) ...   // it does not fit the plan
 #pragma once
 
@@ -26,10 +26,10 @@ inline namespace judge {
 [[nodiscard]] bool WalkFollows(const Plan& plan);
 
 // The sequential judge: one pass over a history, line by line.
-class Walk {
+class SequentialJudge {
  public:
   // It adds to the hits of the history what only its model knows, such as a dead service.
-  Walk(RunState& state, History& history);
+  SequentialJudge(RunState& state, History& history);
 
   // Returns false if the line cannot follow the lines before it, or fits no step.
   [[nodiscard]] bool Next(const Moment& moment);

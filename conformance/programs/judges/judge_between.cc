@@ -64,7 +64,7 @@ bool CouldLearn(const ProgramOutcome& run, const Step& change) {
   return false;
 }
 
-MaybeFinding JudgeTracked(const Baseline& baseline, const Between& moment,
+MaybeFinding JudgeTracked(const Baseline& baseline, const RacingChange& moment,
                           const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
   if (CouldLearn(run, moment.change())) return {};
@@ -77,7 +77,7 @@ MaybeFinding JudgeTracked(const Baseline& baseline, const Between& moment,
       kReadsBeforeTracks};
 }
 
-std::string What(const Between& moment) {
+std::string What(const RacingChange& moment) {
   const std::string& key = *moment.change().key;
   if (moment.change().op == Op::kDelete) return key + " is deleted";
   const size_t size = moment.change().value->bytes.size();
@@ -98,7 +98,7 @@ bool IsPadded(std::string_view line, std::string_view right, std::string_view ta
          (!tail.empty() && more.ends_with(tail));
 }
 
-MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
+MaybeFinding JudgeReads(const Baseline& baseline, const RacingChange& moment,
                         const ProgramOutcome& run) {
   const LineCounts output = baseline.OutputLines(run);
   const std::string when =
@@ -150,8 +150,8 @@ bool Same(const Step& a, const Step& b) {
          a.action == b.action;
 }
 
-const Between* MomentOf(const Baseline& baseline, const Trial& trial) {
-  for (const Between& one : baseline.between) {
+const RacingChange* MomentOf(const Baseline& baseline, const Trial& trial) {
+  for (const RacingChange& one : baseline.between) {
     if (one.faults == trial.faults && std::ranges::equal(one.steps, trial.steps, Same)) return &one;
   }
   return nullptr;
@@ -165,7 +165,7 @@ bool ConnectedAfter(Nanos at_ns, const ProgramOutcome& run) {
 }
 
 // Finds a program that tracks the whole name of a key as a prefix, and takes a longer name for it.
-MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
+MaybeFinding JudgeNeighbour(const Baseline& baseline, const RacingChange& moment,
                             const ProgramOutcome& run) {
   const LineCounts quiet = baseline.OutputLines(baseline.run);
   const LineCounts output = baseline.OutputLines(run);
@@ -184,7 +184,7 @@ MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
 }
 
 // Judges a program that follows a key. The last change must reach it, however it hears of it.
-MaybeFinding JudgeFollowed(const Baseline& baseline, const Between& moment,
+MaybeFinding JudgeFollowed(const Baseline& baseline, const RacingChange& moment,
                            const ProgramOutcome& run) {
   const Step& change = moment.change();
   const std::string& key = *change.key;
@@ -243,7 +243,7 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
 
 MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                           bool told) {
-  const Between* const moment = MomentOf(baseline, trial);
+  const RacingChange* const moment = MomentOf(baseline, trial);
   if (moment == nullptr || moment->calls == BetweenCalls::kRaces) return {};
   if (moment->calls == BetweenCalls::kWaits && !moment->old_text.empty()) {
     if (auto finding = JudgeNeighbour(baseline, *moment, run)) return finding;
@@ -257,7 +257,7 @@ MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const Pr
 
 MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                             const ControlRunner& control_runs) {
-  const Between* const moment = MomentOf(baseline, trial);
+  const RacingChange* const moment = MomentOf(baseline, trial);
   if (moment == nullptr || run.ending != baseline.run.ending || baseline.SaysMore(run)) return {};
   if (moment->calls != BetweenCalls::kRaces && moment->calls != BetweenCalls::kTracked) return {};
   const Step& change = moment->change();
@@ -295,7 +295,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   }
   // A program that ends by itself may wait for less time, unless it watches a key.
   const bool watches = std::ranges::any_of(
-      baseline.between, [](const Between& one) { return one.calls == BetweenCalls::kWaits; });
+      baseline.between, [](const RacingChange& one) { return one.calls == BetweenCalls::kWaits; });
   if (baseline.signal_ns < 0 && !watches &&
       Lacking(baseline.lines, baseline.OutputLines(run)).empty()) {
     return {};

@@ -130,7 +130,7 @@ class DaemonJudge {
   // Only subscriptions that the baseline run holds count: a request at shutdown needs no retry.
   [[nodiscard]] MaybeFinding JudgeGivingUp() const {
     if (!life_.unasked || !usual_.held.contains(*life_.unasked) || life_.is_away) return {};
-    const Use& use = *life_.unasked;
+    const ServiceUse& use = *life_.unasked;
     return ProgramFinding{
         FindingKind::kGivesUp,
         "a synchronisation refuses " + use.request + " with CS_ERR_TRY_AGAIN, and " + use.program +
@@ -140,9 +140,9 @@ class DaemonJudge {
 
   // Finds children left running after corosync was lost. A script that is no client is exempt.
   [[nodiscard]] MaybeFinding JudgeChildren() const {
-    const Census end = life_.CensusAt(INT64_MAX);
+    const ProcessSample end = life_.CensusAt(INT64_MAX);
     if (!stays_ || !usual_.first_is_client || life_.lost_ns < 0 || end.has_first) return {};
-    const Census usual = usual_.CensusAt(INT64_MAX);
+    const ProcessSample usual = usual_.CensusAt(INT64_MAX);
     std::string names;
     const auto& alive = census_.has_first ? end.alive : census_.alive;
     for (auto name = alive.begin(); name != alive.end(); name = alive.upper_bound(*name)) {
@@ -190,11 +190,11 @@ class DaemonJudge {
   }
 
   // Whether the loss of this use is the daemon's doing. A script need not start its child again.
-  [[nodiscard]] bool IsOwed(const Use& use) const {
+  [[nodiscard]] bool IsOwed(const ServiceUse& use) const {
     return census_.alive.contains(use.program) || (stays_ && usual_.first_is_client);
   }
 
-  static Nanos AskedLast(const Life& life, const Use& use) {
+  static Nanos AskedLast(const DaemonSummary& life, const ServiceUse& use) {
     const auto asked = life.asked.find({use.program, use.service, ""});
     return asked == life.asked.end() ? -1 : asked->second;
   }
@@ -215,8 +215,9 @@ class DaemonJudge {
       if (polls || (forgets && use.service == "cmap")) continue;
       return {use.program + " is without its " + use.request, use.program + " " + use.service};
     }
-    const Life before_changes = LifeIn(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
-    for (const Use& use : before_changes.set) {
+    const DaemonSummary before_changes =
+        LifeIn(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
+    for (const ServiceUse& use : before_changes.set) {
       if (life_.deaths.empty() || forgets || life_.set.contains(use) || !IsOwed(use)) continue;
       return {use.program + " does not " + use.request + " again", use.program + " " + use.request};
     }
@@ -238,7 +239,7 @@ class DaemonJudge {
   }
 
   // One late request may be the end of a slow start, or the answer to a step of the plan.
-  [[nodiscard]] bool AsksAgainAndAgain(const Use& use, Nanos last_ns) const {
+  [[nodiscard]] bool AsksAgainAndAgain(const ServiceUse& use, Nanos last_ns) const {
     const auto early = [&](const Step& step) { return TimeOf(step) < last_ns; };
     return std::ranges::none_of(baseline_.plan.steps, early) &&
            AskedLast(LifeIn(baseline_.run.trace, last_ns - kSecond / 2), use) >
@@ -303,7 +304,7 @@ class DaemonJudge {
     const Outage stop = life_.stops.front();
     const Nanos stands_ns = stop.end_ns - stop.begin_ns;
     // The census of a step comes just before what the step does.
-    const auto signs = [&stop](const Life& life) {
+    const auto signs = [&stop](const DaemonSummary& life) {
       return life.CensusAt(stop.end_ns - kMillisecond).signs -
              life.CensusAt(stop.begin_ns - kMillisecond).signs;
     };
@@ -346,16 +347,16 @@ class DaemonJudge {
   }
 
   const Baseline& baseline_;
-  const Life& usual_;
+  const DaemonSummary& usual_;
   const Trial& trial_;
   const Plan plan_;
   const ProgramOutcome& run_;
   ProgramRunner& runner_;
   const DisturbanceMeaning meaning_;
   const Nanos signal_ns_;
-  const Life life_;
-  const Census census_;  // taken at the signal that ends the daemon
-  const bool stays_;     // the daemon stays in the foreground
+  const DaemonSummary life_;
+  const ProcessSample census_;  // taken at the signal that ends the daemon
+  const bool stays_;            // the daemon stays in the foreground
   bool is_longer_ = false;
 };
 

@@ -36,7 +36,8 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
   LineCounts owed = baseline.lines;
   for (auto& [line, count] : owed) count = std::min(count, kOften);
   const std::vector<std::string> lacking = Lacking(owed, output);
-  if (lacking.empty() || CompareCourse(run.trace, baseline.run.trace) == Course::kOther) return {};
+  if (lacking.empty() || CompareCourse(run.trace, baseline.run.trace) == CallComparison::kOther)
+    return {};
   const std::vector<std::string> added = Lacking(output, baseline.lines);
   // Any other new line can tell of the disturbance.
   if (!std::ranges::all_of(added, [&](const std::string& line) {

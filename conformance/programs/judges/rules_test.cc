@@ -247,10 +247,10 @@ class Story : public ProgramRunner {
     b.change_ns = LastTime(b.plan.steps, IsChange);
     b.signal_ns = LastSignal(b.plan);
     b.waits = !EndsItself(b.run);
-    b.statements = Statements(b.lines);
+    b.statements = MapDependentLines(b.lines);
     b.statements.Compare(b.OutputLines(runs_["other"].outcome));
     if (b.daemon) b.daemon = LifeIn(b.run.trace, b.signal_ns);
-    for (Between& moment : b.between) {
+    for (RacingChange& moment : b.between) {
       moment.faults = trial.faults;
       moment.steps = trial.steps;
       moment.from_start = b.OutputLines(runs_["early"].outcome);

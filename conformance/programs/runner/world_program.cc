@@ -106,8 +106,8 @@ void StayOn(int processor) {
   sched_setaffinity(0, sizeof only, &only);
 }
 
-std::string TextOf(Obstacle obstacle, const std::string& function) {
-  using enum Obstacle;
+std::string TextOf(SnapshotObstacle obstacle, const std::string& function) {
+  using enum SnapshotObstacle;
   switch (obstacle) {
     case kNeverThere:
       return "it never comes there";
@@ -161,7 +161,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
       program.check_ = std::make_unique<RunCheck>(check, std::move(*host));
     }
     program.stand_ins_ = StandInsForInherited(exec.arguments);
-    spec.bounds.until_by = UntilBy::kPlan;
+    spec.bounds.until_by = TimeBoundSource::kPlan;
     spec.bounds.call_limit = 4 * kMostIdleCalls;
     spec.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
     spec.bounds.real_limit_ns = bounds.real_seconds * kSecond;
@@ -255,8 +255,8 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   // The program never calls libcmap, so try kAtStart. That is of no use with the real corosync,
   // which already runs at main, nor if no snapshot could be taken at main.
   if (begin.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
-      ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync && jobs_->reaches_main &&
-      !std::exchange(at_start_, true)) {
+      ended->obstacle == SnapshotObstacle::kNeverThere && !prepared_.spec.corosync &&
+      jobs_->reaches_main && !std::exchange(at_start_, true)) {
     return TakeSnapshot(plan, begin);
   }
   begin.obstacle = ended->obstacle;
@@ -265,7 +265,7 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
 
 ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin,
                                                         WorldWatcher* watcher) {
-  if (!begin.host || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
+  if (!begin.host || begin.obstacle != SnapshotObstacle::kNone || begin.IsInVain()) {
     return std::nullopt;
   }
   // No run may kill a service that the snapshot contains. The simulated one starts after main.
@@ -424,20 +424,20 @@ std::string WorldProgram::WhySlow() const {
   }
   const auto is_unused = [this](SnapshotPoint place) {
     const Begin& begin = begins_[static_cast<size_t>(place)];
-    return begin.obstacle != Obstacle::kNone || begin.IsInVain();
+    return begin.obstacle != SnapshotObstacle::kNone || begin.IsInVain();
   };
   if (is_unused(SnapshotPoint::kMain) &&
       (is_unused(SnapshotPoint::kFunction) || !begins_.back().host)) {
-    const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
+    const SnapshotObstacle obstacle = begins_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
     // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
-    if (obstacle == Obstacle::kNeverThere) return {};
+    if (obstacle == SnapshotObstacle::kNeverThere) return {};
     return "no run began at main, so it was started for each run, which takes longer: " +
            TextOf(obstacle, snapshot_);
   }
   // A script never calls libcmap itself, which needs no note.
-  const Obstacle obstacle = begins_.back().obstacle;
+  const SnapshotObstacle obstacle = begins_.back().obstacle;
   const bool never_calls =
-      at_start_ || (obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall);
+      at_start_ || (obstacle == SnapshotObstacle::kNeverThere && snapshot_ == kFirstCmapCall);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
   return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
 }

@@ -75,7 +75,7 @@ class WorldProgram : public ProgramRunner {
     std::unique_ptr<World> world;       // the last one
     MemoryFile output{"cmapsim-output"};
     MemoryFile errors{"cmapsim-errors"};
-    Obstacle obstacle = {};
+    SnapshotObstacle obstacle = {};
     int64_t runs = 0;
     int64_t losses = 0;
     std::map<std::string, int64_t> risks;  // by RiskOf; above 0: such plans lose the snapshot

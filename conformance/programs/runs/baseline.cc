@@ -363,8 +363,8 @@ class Maker {
       if (!RunWithAddedSteps(daemon, plan.steps.size())) return false;
     }
     daemon.signal_ns = EndSignalOf(daemon.plan);
-    const Life life = LifeIn(daemon.run.trace, daemon.signal_ns);
-    const Census census = life.CensusAt(daemon.signal_ns);
+    const DaemonSummary life = LifeIn(daemon.run.trace, daemon.signal_ns);
+    const ProcessSample census = life.CensusAt(daemon.signal_ns);
     const auto stays = [&](const auto& one) { return census.alive.contains(one.first.program); };
     if (daemon.signal_ns > 0 && census.at_ns >= daemon.signal_ns &&
         (census.has_first || std::ranges::any_of(life.asked, stays))) {
@@ -469,7 +469,7 @@ class Maker {
   }
 
   bool FindStatements(Baseline& baseline) {
-    baseline.statements = Statements(baseline.OutputLines(baseline.run));
+    baseline.statements = MapDependentLines(baseline.OutputLines(baseline.run));
     for (const Plan& plan : OtherMaps(baseline.plan, baseline.run)) {
       ProgramOutcome run;
       if (!Run(plan, run)) return false;

@@ -53,18 +53,18 @@ struct Baseline {
   // Like `ignored`, plus numbers that the program counts by itself, such as its connections.
   IgnoredLines ignored_in_responses;
   Vocabulary words;
-  Statements statements;            // which lines are about the map
-  LineCounts lines;                 // of standard output, which every correct run prints
-  LineCounts errors;                // of standard error
-  std::vector<Between> between;     // moments at which a change can mislead the program
-  std::vector<Step> harmful;        // changes that it would get, but does not survive
-  std::vector<int> survived;        // signals after which the program goes on
-  std::vector<Response> responses;  // what the program does for changes of keys
-  std::string steady_keys;          // the map at the end, without keys that differ from run to run
-  Nanos change_ns = -1;             // when the last change comes; -1: none does
-  Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
-  bool waits = false;               // not even the signal ends the program
-  std::optional<Life> daemon;       // only for a daemon: its life until the signal
+  MapDependentLines statements;       // which lines are about the map
+  LineCounts lines;                   // of standard output, which every correct run prints
+  LineCounts errors;                  // of standard error
+  std::vector<RacingChange> between;  // moments at which a change can mislead the program
+  std::vector<Step> harmful;          // changes that it would get, but does not survive
+  std::vector<int> survived;          // signals after which the program goes on
+  std::vector<Response> responses;    // what the program does for changes of keys
+  std::string steady_keys;  // the map at the end, without keys that differ from run to run
+  Nanos change_ns = -1;     // when the last change comes; -1: none does
+  Nanos signal_ns = -1;     // when the signal comes that ends the program; -1: none does
+  bool waits = false;       // not even the signal ends the program
+  std::optional<DaemonSummary> daemon;  // only for a daemon: its life until the signal
   std::vector<FirstCallAtSite> places;  // call sites; only a sweep finds them
   PointSimilarity likeness = PointSimilarity::kLoopsOverKeys;  // which points are skipped as alike
   std::vector<std::string> told;                               // notes for the user

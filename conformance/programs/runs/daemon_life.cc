@@ -36,7 +36,7 @@ class LifeReader {
  public:
   explicit LifeReader(Nanos until_ns) : until_ns_(until_ns) {}
 
-  Life Read(std::string_view trace) {
+  DaemonSummary Read(std::string_view trace) {
     while (!trace.empty()) {
       const TraceLine line = TakeLine(trace);
       now_ns_ = ParseNumber<Nanos>(line.time).value_or(now_ns_);
@@ -61,14 +61,14 @@ class LifeReader {
 
  private:
   struct Connection {
-    Use last;  // the last request
+    ServiceUse last;  // the last request
     bool needs_ring = false;
     bool was_new = false;  // the last request has added to `held`, or to the keys that are set
-    std::map<Use, Nanos> held;
+    std::map<ServiceUse, Nanos> held;
   };
 
   void ReadCensus(std::string_view fields) {
-    Census& census = life_.censuses.emplace_back();
+    ProcessSample& census = life_.censuses.emplace_back();
     census.at_ns = now_ns_;
     census.has_first = NumberIn(fields, "first") == 1;
     census.reboots = NumberIn(fields, "reboots") == 1;
@@ -83,7 +83,7 @@ class LifeReader {
     Connection& connection = connections_[NumberIn(fields, "connection").value_or(0)];
     const std::string_view request = FieldIn(fields, "request");
     const std::string_view key = FieldIn(fields, "key");
-    Use& use = connection.last;
+    ServiceUse& use = connection.last;
     use.request.clear();
     life_.asked[use] = now_ns_;
     use.request = request;
@@ -139,20 +139,22 @@ class LifeReader {
 
   const Nanos until_ns_;
   Nanos now_ns_ = 0;
-  Life life_;
+  DaemonSummary life_;
   std::map<int64_t, Connection> connections_;  // the open ones, by number
 };
 
 }  // namespace
 
-Census Life::CensusAt(Nanos at_ns) const {
-  for (const Census& census : censuses) {
+ProcessSample DaemonSummary::CensusAt(Nanos at_ns) const {
+  for (const ProcessSample& census : censuses) {
     if (census.at_ns >= at_ns) return census;
   }
-  return censuses.empty() ? Census() : censuses.back();
+  return censuses.empty() ? ProcessSample() : censuses.back();
 }
 
-Life LifeIn(std::string_view trace, Nanos until_ns) { return LifeReader(until_ns).Read(trace); }
+DaemonSummary LifeIn(std::string_view trace, Nanos until_ns) {
+  return LifeReader(until_ns).Read(trace);
+}
 
 }  // namespace programs
 }  // namespace cmapsim

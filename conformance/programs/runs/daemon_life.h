@@ -1,7 +1,7 @@
 // Reads from the trace of a run with the real corosync what a daemon did: its processes, its
 // subscriptions and keys, and when corosync was down. The program's output is not used.
 //
-//   const Life life = LifeIn(run.trace, signal_ns);
+//   const DaemonSummary life = LifeIn(run.trace, signal_ns);
 //   life.held.contains({"pacemakerd", "cfg", "cfg_trackstart"});
 #pragma once
 
@@ -20,16 +20,16 @@ namespace cmapsim {
 inline namespace programs {
 
 // A kind of request that a process makes to one of corosync's services.
-struct Use {
+struct ServiceUse {
   std::string program;  // the name of a process
   std::string service;
   std::string request;  // "cpg_join", "track_add KEY", "set KEY"; numbers in keys are "N"
 
-  auto operator<=>(const Use&) const = default;
+  auto operator<=>(const ServiceUse&) const = default;
 };
 
 // The state of the program's processes at one instant, such as which of them are alive.
-struct Census {
+struct ProcessSample {
   Nanos at_ns = 0;
   bool has_first = false;
   bool reboots = false;  // a process has asked to reboot the machine
@@ -45,12 +45,12 @@ struct Outage {
 };
 
 // A summary of a daemon's run: its use of corosync, its processes, and corosync's outages.
-struct Life {
+struct DaemonSummary {
   // These fields cover the trace up to `until_ns` of LifeIn.
-  std::map<Use, Nanos> held;   // subscriptions on open connections, and since when
-  std::set<Use> set;           // keys set since corosync's last start
-  std::map<Use, Nanos> asked;  // the last request to each service; `request` is empty
-  std::optional<Use>
+  std::map<ServiceUse, Nanos> held;   // subscriptions on open connections, and since when
+  std::set<ServiceUse> set;           // keys set since corosync's last start
+  std::map<ServiceUse, Nanos> asked;  // the last request to each service; `request` is empty
+  std::optional<ServiceUse>
       unasked;  // a request that a synchronisation refused, and that never came again
   std::vector<Outage> deaths;  // of corosync
   std::vector<Outage> stops;
@@ -64,17 +64,17 @@ struct Life {
   std::map<Nanos, int64_t> events;  // callbacks of libcmap, by instant
 
   // Covers the whole run: one at each step of the service, at each signal, and at the end.
-  std::vector<Census> censuses;
+  std::vector<ProcessSample> censuses;
 
   [[nodiscard]] bool is_stopped() const {
     return !stops.empty() && stops.back().end_ns == INT64_MAX;
   }
   // Returns the first census from this instant on, or else the last.
-  [[nodiscard]] Census CensusAt(Nanos at_ns) const;
+  [[nodiscard]] ProcessSample CensusAt(Nanos at_ns) const;
 };
 
 // Summarises the trace up to the virtual time `until_ns`.
-[[nodiscard]] Life LifeIn(std::string_view trace, Nanos until_ns);
+[[nodiscard]] DaemonSummary LifeIn(std::string_view trace, Nanos until_ns);
 
 }  // namespace programs
 }  // namespace cmapsim

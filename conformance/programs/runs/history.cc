@@ -128,14 +128,14 @@ std::string NameInTrace(std::string_view key) {
   return name;
 }
 
-Course CompareCourse(std::string_view trace, std::string_view usual) {
-  Course course = Course::kSame;
+CallComparison CompareCourse(std::string_view trace, std::string_view usual) {
+  CallComparison course = CallComparison::kSame;
   for (;;) {
     const TraceLine line = TakeCourse(trace);
     TraceLine other = TakeCourse(usual);
     while (line.mark != other.mark || line.rest != other.rest) {
-      if (other.mark != '>' && other.mark != '<') return Course::kOther;
-      course = Course::kLess;
+      if (other.mark != '>' && other.mark != '<') return CallComparison::kOther;
+      course = CallComparison::kLess;
       other = TakeCourse(usual);
     }
     if (line.mark == 0) return course;

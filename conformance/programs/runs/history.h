@@ -118,13 +118,13 @@ class ReadOnce {
 [[nodiscard]] std::string NameInTrace(std::string_view key);
 
 // How a run's calls of libcmap, their results and its callbacks compare with those of another run.
-enum class Course : uint8_t {
+enum class CallComparison : uint8_t {
   kSame,   // the same calls, results and callbacks, in the same order among the steps of others
   kLess,   // the same callbacks, but it left out some calls
   kOther,  // anything else: it asked again, or learned something else
 };
 // Compares the calls and callbacks in `trace` with those in `usual`, the baseline's trace.
-[[nodiscard]] Course CompareCourse(std::string_view trace, std::string_view usual);
+[[nodiscard]] CallComparison CompareCourse(std::string_view trace, std::string_view usual);
 
 }  // namespace programs
 }  // namespace cmapsim

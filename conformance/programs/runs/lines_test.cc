@@ -40,9 +40,9 @@ TEST(VaryingNumbers, HexadecimalIsOneNumber) {
   EXPECT_EQ(numbers.Masked("at 0xffff, march 4"), "at #, march 4");
 }
 
-TEST(Statements, AreLinesThatAnotherMapChanges) {
+TEST(MapDependentLines, AreLinesThatAnotherMapChanges) {
   const auto count = [](const char* text) { return CountLines(text, {}); };
-  Statements statements(count("connecting\nup 1\nlimit 7 after 1 tries\nname prod\n"));
+  MapDependentLines statements(count("connecting\nup 1\nlimit 7 after 1 tries\nname prod\n"));
   statements.Compare(count("connecting\nup 1\nlimit 6 after 1 tries\nname qspe\n"));
   statements.Compare(count("connecting\nup 1\nno limit\n"));
   for (const char* const line :
@@ -55,8 +55,8 @@ TEST(Statements, AreLinesThatAnotherMapChanges) {
   EXPECT_EQ(statements.Counters().Masked("limit 7 after 2 tries"), "limit 7 after # tries");
 }
 
-TEST(Statements, KeepNumbersThatTellLinesApart) {
-  const Statements statements(CountLines("1 nodes\n2 nodes\n", {}));
+TEST(MapDependentLines, KeepNumbersThatTellLinesApart) {
+  const MapDependentLines statements(CountLines("1 nodes\n2 nodes\n", {}));
   EXPECT_EQ(statements.Counters().Masked("2 nodes"), "2 nodes");
 }
 

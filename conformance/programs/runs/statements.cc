@@ -127,11 +127,11 @@ class MapMaker {
 
 }  // namespace
 
-Statements::Statements(LineCounts usual) : usual_(std::move(usual)) {
+MapDependentLines::MapDependentLines(LineCounts usual) : usual_(std::move(usual)) {
   for (const auto& [line, count] : usual_) shapes_[ShapeOf(line).text].push_back(line);
 }
 
-void Statements::Compare(const LineCounts& other) {
+void MapDependentLines::Compare(const LineCounts& other) {
   std::vector<std::string> gone = Lacking(usual_, other);
   std::vector<std::string> come = Lacking(other, usual_);
   of_map_.insert(gone.begin(), gone.end());
@@ -157,7 +157,7 @@ void Statements::Compare(const LineCounts& other) {
   }
 }
 
-bool Statements::DependsOnMap(const std::string& line) const {
+bool MapDependentLines::DependsOnMap(const std::string& line) const {
   if (of_map_.count(line) != 0) return true;
   if (usual_.count(line) != 0) return false;
   const std::string shape = ShapeOf(line).text;
@@ -177,7 +177,7 @@ bool Statements::DependsOnMap(const std::string& line) const {
   });
 }
 
-VaryingNumbers Statements::Counters() const {
+VaryingNumbers MapDependentLines::Counters() const {
   std::map<std::string, std::vector<std::string>> usual;
   for (const auto& [line, count] : usual_) usual[ShapeOf(line).text].push_back(line);
   VaryingNumbers counters;

@@ -1,7 +1,7 @@
 // Tells which lines of a program are about the map, and which are about the program itself, such as
 // "connecting" or "corosync_up 1".
 //
-//   Statements statements(CountLines(usual, ignored));
+//   MapDependentLines statements(CountLines(usual, ignored));
 //   statements.Compare(CountLines(with_other_values, ignored));
 //   statements.Compare(CountLines(without_keys, ignored));
 //   statements.DependsOnMap("limit 0")         // true: another map gives another number
@@ -25,10 +25,10 @@ namespace cmapsim {
 inline namespace programs {
 
 // Learns which lines of a program depend on the map, by comparing its outputs for different maps.
-class Statements {
+class MapDependentLines {
  public:
-  Statements() = default;
-  explicit Statements(LineCounts usual);
+  MapDependentLines() = default;
+  explicit MapDependentLines(LineCounts usual);
 
   // `other`: what the program prints with another map.
   void Compare(const LineCounts& other);

@@ -97,7 +97,7 @@ void LateChangeTrials::Add(size_t index, const Trial& trial, const ProgramOutcom
     return;
   }
   const LineCounts done = baseline_.Done(baseline_.run);
-  if (CompareCourse(run.trace, baseline_.run.trace) == Course::kSame &&
+  if (CompareCourse(run.trace, baseline_.run.trace) == CallComparison::kSame &&
       Lacking(done, baseline_.Done(run)).empty()) {
     return;
   }

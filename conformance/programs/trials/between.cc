@@ -75,7 +75,7 @@ Fault LateReply(const Call& call) {
 
 class Finder {
  public:
-  Finder(const ProgramOutcome& run, const Others& others)
+  Finder(const ProgramOutcome& run, const PlanWithLastChanges& others)
       : run_(run), others_(others), plan_(*others.plan), calls_(run.history().calls) {
     for (const Call& call : calls_) {
       if (call.Changes()) owned_.insert(call.key);
@@ -83,7 +83,7 @@ class Finder {
     }
   }
 
-  std::vector<Between> Find() {
+  std::vector<RacingChange> Find() {
     for (size_t i = 0; i < calls_.size() && found_.size() < kMost; ++i) {
       const Call& call = calls_[i];
       const bool there = call.IsOk();
@@ -169,7 +169,7 @@ class Finder {
     const auto is_earlier = [&change](const Step& step) {
       return step.key == change.key && TimeOf(step) <= TimeOf(change) + kLate;
     };
-    const auto is_same = [&](const Between& one) {
+    const auto is_same = [&](const RacingChange& one) {
       return one.faults == std::vector{late} && one.change() == change;
     };
     if (std::ranges::any_of(plan_.steps, is_earlier) || std::ranges::any_of(found_, is_same))
@@ -273,7 +273,7 @@ class Finder {
   void AddAfterList(const Call& listed, const Call& tracked) {
     Call end = listed;
     end.key = tracked.key + "cmapsim";
-    const auto is_same = [&end](const Between& one) { return one.change().key == end.key; };
+    const auto is_same = [&end](const RacingChange& one) { return one.change().key == end.key; };
     if (std::ranges::any_of(found_, is_same)) return;
     for (const Call* call = &listed; call != &tracked; ++call) {
       if (call->op != Op::kIterNext || call->request == 0) continue;
@@ -316,14 +316,14 @@ class Finder {
   }
 
   const ProgramOutcome& run_;
-  const Others& others_;
+  const PlanWithLastChanges& others_;
   const Plan& plan_;
   const std::vector<Call>& calls_;
   const Nanos until_ns_ = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
   std::set<std::string> owned_;   // keys that the program itself changes
   std::set<std::string> listed_;  // keys that cmap_iter_next has returned
   std::map<std::tuple<BetweenCalls, Op, size_t>, int> met_;
-  std::vector<Between> found_;
+  std::vector<RacingChange> found_;
 };
 
 // Returns the place of the last call before the program first waits. Nothing: it never does.
@@ -346,10 +346,11 @@ std::optional<Fault> BeforeWaiting(std::string_view trace) {
 
 }  // namespace
 
-ErrorOr<std::vector<Between>> FindBetween(const ProgramOutcome& run, const Others& others,
-                                          ProgramRunner& runner, const IgnoredLines& ignored) {
-  std::vector<Between> found = Finder(run, others).Find();
-  for (Between& one : found) {
+ErrorOr<std::vector<RacingChange>> FindBetween(const ProgramOutcome& run,
+                                               const PlanWithLastChanges& others,
+                                               ProgramRunner& runner, const IgnoredLines& ignored) {
+  std::vector<RacingChange> found = Finder(run, others).Find();
+  for (RacingChange& one : found) {
     const bool neighbour = one.calls == BetweenCalls::kWaits && !one.old_text.empty();
     if (one.calls > BetweenCalls::kAgain && !neighbour) continue;
     Plan changed = *others.plan;

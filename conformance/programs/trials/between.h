@@ -34,7 +34,7 @@ enum class BetweenCalls : uint8_t {
 };
 
 // One moment at which a change can mislead the program, with the faults and steps that cause it.
-struct Between {
+struct RacingChange {
   BetweenCalls calls;
   std::vector<Fault> faults;  // makes the reply to the first call late, or the second call
   std::vector<Step> steps;    // the last one changes the key
@@ -45,16 +45,17 @@ struct Between {
 };
 
 // The baseline's plan, with the times at which others last change a key and signal the program.
-struct Others {
+struct PlanWithLastChanges {
   const Plan* plan;
   Nanos change_ns;  // when the last change comes; -1: none does
   Nanos signal_ns;  // when the signal comes that ends the program; -1: none does
 };
 
 // Returns these moments for the baseline's `run`. The error says why the program could not be run.
-[[nodiscard]] ErrorOr<std::vector<Between>> FindBetween(const ProgramOutcome& run,
-                                                        const Others& others, ProgramRunner& runner,
-                                                        const IgnoredLines& ignored);
+[[nodiscard]] ErrorOr<std::vector<RacingChange>> FindBetween(const ProgramOutcome& run,
+                                                             const PlanWithLastChanges& others,
+                                                             ProgramRunner& runner,
+                                                             const IgnoredLines& ignored);
 
 // Finds the signals after which the program goes on, if they come while it does not wait. Such a
 // signal does not ask it to end.

@@ -70,7 +70,7 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
                                     pause,     sigsuspend,      sigtimedwait, sigwaitinfo};
     return (EffectsOf(call) & kReportsReadiness) != 0 || std::ranges::count(kSleeps, call) > 0;
   };
-  const Census census = baseline.daemon->CensusAt(baseline.signal_ns);
+  const ProcessSample census = baseline.daemon->CensusAt(baseline.signal_ns);
   const auto stays = [&census](std::string_view name) {
     constexpr size_t kNameOfProcess = 15;  // Linux cuts a process's name to this
     return census.alive.contains(std::string(name.substr(0, kNameOfProcess)));

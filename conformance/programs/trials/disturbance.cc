@@ -83,15 +83,16 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
   return meaning;
 }
 
-Urgency UrgencyOf(const Trial& trial) {
+TrialPriority UrgencyOf(const Trial& trial) {
   const DisturbanceMeaning meaning = MeaningOf(trial);
-  if (Repetitions(trial) > 0) return Urgency::kSeries;
-  if (meaning.service_goes) return Urgency::kServiceGoes;
+  if (Repetitions(trial) > 0) return TrialPriority::kSeries;
+  if (meaning.service_goes) return TrialPriority::kServiceGoes;
   // A signal that comes by a step is aimed at one moment. Faults send one at each call.
-  if (meaning.signals) return trial.steps.empty() ? Urgency::kSignals : Urgency::kSeries;
-  if (meaning.surprises) return Urgency::kChanges;
+  if (meaning.signals)
+    return trial.steps.empty() ? TrialPriority::kSignals : TrialPriority::kSeries;
+  if (meaning.surprises) return TrialPriority::kChanges;
   const bool of_host = !trial.faults.empty() && RowOf(trial.faults.front().kind).OfHost();
-  return of_host ? Urgency::kFailedCalls : Urgency::kOther;
+  return of_host ? TrialPriority::kFailedCalls : TrialPriority::kOther;
 }
 
 Nanos DisturbanceBegin(const Trial& trial, const ProgramOutcome& run) {

@@ -31,8 +31,15 @@ struct DisturbanceMeaning {
 
 // Classes of trials, in the order in which a search with little time should run them. The first
 // classes have few trials, and find the defects that users see most often.
-enum class Urgency : uint8_t { kChanges, kServiceGoes, kSeries, kSignals, kOther, kFailedCalls };
-[[nodiscard]] Urgency UrgencyOf(const Trial& trial);
+enum class TrialPriority : uint8_t {
+  kChanges,
+  kServiceGoes,
+  kSeries,
+  kSignals,
+  kOther,
+  kFailedCalls
+};
+[[nodiscard]] TrialPriority UrgencyOf(const Trial& trial);
 
 // Returns the trial's fault that `injection` refers to. Null: it is a fault of the baseline's plan.
 [[nodiscard]] const Fault* FaultOf(const Injection& injection, const Baseline& baseline,

@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-TEST(Urgency, PutsFailedCallsLast) {
+TEST(TrialPriority, PutsFailedCallsLast) {
   const std::vector<Trial> in_order = {
       {{}, {ChangeAt("app.a", std::nullopt, kHour)}},
       {{{.kind = FaultKind::kServiceProcessKill}}, {}},

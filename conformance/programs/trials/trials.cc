@@ -229,7 +229,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   AddOutages(baseline, trials);
   AddSurprises(baseline, trials);
   if (baseline.change_ns < 0) AddOtherTypes(baseline, trials);
-  for (const Between& one : baseline.between) trials.push_back({one.faults, one.steps});
+  for (const RacingChange& one : baseline.between) trials.push_back({one.faults, one.steps});
   AddNewThreadsFirst(counts, trials);
   return trials;
 }

@@ -132,7 +132,7 @@ void Fields(auto& field, CheckCause& cause) {
 }
 
 // Lists the keys of a clause that lacks evidence.
-void Fields(auto& field, search::Lacking& lacking) {
+void Fields(auto& field, search::ClauseLackingEvidence& lacking) {
   field("clause", lacking.clause);
   field("cases", lacking.cases, Key::kSpare);
   field("parts", lacking.parts, Key::kSpare);

@@ -1,6 +1,6 @@
 // Writes, reads and describes JSON by one list of fields for each type.
 //
-//   void Fields(auto& field, Lacking& one) {
+//   void Fields(auto& field, ClauseLackingEvidence& one) {
 //     field("clause", one.clause);
 //     field("parts", one.parts, Key::kSpare);
 //   }

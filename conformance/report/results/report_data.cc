@@ -126,7 +126,7 @@ class Data {
                         {"also", cause.also}});
     }
     Json lacking = Json::array();
-    for (const search::Lacking& one : report.lacking) lacking.push_back(one.clause);
+    for (const search::ClauseLackingEvidence& one : report.lacking) lacking.push_back(one.clause);
     return {{"name", target.name},
             {"file", column.file},
             {"library", target.library},

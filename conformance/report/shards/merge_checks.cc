@@ -92,8 +92,8 @@ std::vector<ExamplePlan> PlansOf(const std::vector<RecordedCheck>& shards) {
 void DropWhatOthersSaw(RecordedCheck& sum) {
   std::map<std::string, std::vector<int64_t>> seen;
   for (const auto& [clause, all] : ClausesOf(sum)) seen[clause.clause] = clause.parts;
-  std::vector<search::Lacking> left;
-  for (search::Lacking& lacking : sum.lacking) {
+  std::vector<search::ClauseLackingEvidence> left;
+  for (search::ClauseLackingEvidence& lacking : sum.lacking) {
     const bool lacks_cases = lacking.parts.empty();
     const std::vector<std::string>& parts = PartsOf(lacking.clause);
     const std::vector<int64_t>& counts = seen[lacking.clause];

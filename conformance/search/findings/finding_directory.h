@@ -28,13 +28,13 @@ inline namespace search {
 
 // A finding of a check: a clause that a case of a property breaks. Its id is that of the clause.
 struct CaseFinding : Finding {
-  CaseFinding(std::string by, Failing shown)
+  CaseFinding(std::string by, FailingCase shown)
       : Finding{std::string(shown.seen.clause), Describe(shown.seen)},
         property(std::move(by)),
         failing(std::move(shown)) {}
 
   std::string property;
-  Failing failing;
+  FailingCase failing;
 };
 
 // Writes the plans of one target's findings into the directory.

@@ -27,7 +27,7 @@ ShrunkPlan ShrinkGenerated(rc::Shrinkable<Plan> generated,
   return {shrinker.best(), shrinker.tried(), shrinker.accepted(), complete};
 }
 
-ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
+ShrunkFinding Shrink(const FindingToShrink& finding, const ShrinkCallbacks& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
   // The generator gets half of the time, because each of its plans may need rehearsals.
@@ -55,20 +55,20 @@ bool FailsInTheSameWay(const Observation& a, const Observation& b) {
          a.conformity == b.conformity;
 }
 
-void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shrinking,
+void ShrinkFindings(const std::vector<FindingToShrink>& findings, const ShrinkCallbacks& shrinking,
                     Clock::time_point deadline,
                     const std::function<void(const ShrunkFinding& shrunk)>& done) {
-  std::vector<ToShrink> first_of_kind;
-  std::vector<ToShrink> others;
-  for (const ToShrink& finding : findings) {
-    const bool known = std::ranges::any_of(first_of_kind, [&](const ToShrink& earlier) {
+  std::vector<FindingToShrink> first_of_kind;
+  std::vector<FindingToShrink> others;
+  for (const FindingToShrink& finding : findings) {
+    const bool known = std::ranges::any_of(first_of_kind, [&](const FindingToShrink& earlier) {
       return FailsInTheSameWay(earlier.failing->seen, finding.failing->seen);
     });
     (known ? others : first_of_kind).push_back(finding);
   }
-  const auto shrink_evenly = [&](const std::vector<ToShrink>& all, Clock::time_point end) {
+  const auto shrink_evenly = [&](const std::vector<FindingToShrink>& all, Clock::time_point end) {
     auto left = static_cast<int64_t>(all.size());
-    for (const ToShrink& finding : all) {
+    for (const FindingToShrink& finding : all) {
       if (shrinking.interrupted()) return;
       const auto share = std::max(end - Clock::now(), Clock::duration{0}) / left--;
       const ShrunkFinding shrunk = Shrink(finding, shrinking, Clock::now() + share);

@@ -23,28 +23,28 @@ inline namespace search {
 [[nodiscard]] bool FailsInTheSameWay(const Observation& a, const Observation& b);
 
 // A finding whose plan is to be shrunk: the failing case, and the job that ran it.
-struct ToShrink {
+struct FindingToShrink {
   const SearchJob* job;
-  const Failing* failing;  // in the job's tally
+  const FailingCase* failing;  // in the job's tally
 };
 
 // A finding with its plan after shrinking.
 struct ShrunkFinding {
-  ToShrink finding;
+  FindingToShrink finding;
   ShrunkPlan plan;
   bool reproduced;  // it failed in the same way when it was run once more
   std::chrono::steady_clock::time_point deadline;  // its share of the time ends there
 };
 
 // The callbacks by which ShrinkFindings generates a finding's plan again, runs plans, and stops.
-struct Shrinking {
-  std::function<rc::Shrinkable<Plan>(const ToShrink& finding)> generate;
+struct ShrinkCallbacks {
+  std::function<rc::Shrinkable<Plan>(const FindingToShrink& finding)> generate;
   std::function<bool(const Plan& plan, const Observation& seen)> fails;  // runs the plan
   std::function<bool()> interrupted;
 };
 
 // Shrinks the plan of each finding, and passes each result to `done`.
-void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shrinking,
+void ShrinkFindings(const std::vector<FindingToShrink>& findings, const ShrinkCallbacks& shrinking,
                     std::chrono::steady_clock::time_point deadline,
                     const std::function<void(const ShrunkFinding& shrunk)>& done);
 

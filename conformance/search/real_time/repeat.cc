@@ -24,7 +24,7 @@ constexpr int kMostCostly = 8;
 // One case that showed a clause.
 struct Sighting {
   SearchJob* job = nullptr;
-  Failing failing;
+  FailingCase failing;
   size_t turn = 0;  // its place among the cases of its job
 };
 
@@ -51,7 +51,7 @@ class Repeating {
         if (!asked_.Needs(clause)) continue;
         if (tally.first_failing) hard.try_emplace(clause, Sighting{&job, *tally.first_failing});
         size_t turn = 0;
-        for (const Failing& failing : tally.to_repeat.first) {
+        for (const FailingCase& failing : tally.to_repeat.first) {
           of_time[clause].push_back({&job, failing, turn++});
         }
       }

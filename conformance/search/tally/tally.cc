@@ -196,9 +196,9 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
   SituationTally& situation = TallyOf(seen.situation, tally.situations);
   if (observation_judge.MustRepeat(seen, judgement)) {
     situation.Meet(case_index, seen);
-    ToRepeat& findings = tally.to_repeat;
+    UnconfirmedFindings& findings = tally.to_repeat;
     Worsen(findings.worst, judgement);
-    if (findings.cases.Add(case_index) && findings.first.size() < ToRepeat::kKept) {
+    if (findings.cases.Add(case_index) && findings.first.size() < UnconfirmedFindings::kKept) {
       findings.first.push_back({case_index, seen});
     }
     return false;
@@ -219,7 +219,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
     if (tally.evidence.empty()) tally.evidence = known->evidence;
     if (graver) tally.result.reason = known->reason;
   }
-  if (fails && !tally.first_failing) tally.first_failing = Failing{case_index, seen};
+  if (fails && !tally.first_failing) tally.first_failing = FailingCase{case_index, seen};
   return fails;
 }
 
@@ -231,11 +231,12 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
     AddResult(from.result, into.result);
     into.telling.count += from.telling.count;
     if (into.evidence.empty()) into.evidence = std::move(from.evidence);
-    ToRepeat& findings = into.to_repeat;
+    UnconfirmedFindings& findings = into.to_repeat;
     Worsen(findings.worst, from.to_repeat.worst);
     findings.cases.count += from.to_repeat.cases.count;
-    for (Failing& failing : from.to_repeat.first) {
-      if (findings.first.size() < ToRepeat::kKept) findings.first.push_back(std::move(failing));
+    for (FailingCase& failing : from.to_repeat.first) {
+      if (findings.first.size() < UnconfirmedFindings::kKept)
+        findings.first.push_back(std::move(failing));
     }
     for (const SituationTally& one : from.situations) {
       TallyOf(one.situation, into.situations).Merge(one);
@@ -263,13 +264,13 @@ void Tally::NoteCause(const std::vector<const Observation*>& findings) {
 void Tally::NoteTrace(int64_t case_index, std::string_view trace) {
   constexpr size_t kLongest = size_t{64} << 10;
   for (auto& [clause, tally] : clauses_) {
-    for (Failing& failing : tally.to_repeat.first) {
+    for (FailingCase& failing : tally.to_repeat.first) {
       if (failing.case_index == case_index && trace.size() <= kLongest) failing.trace = trace;
     }
   }
 }
 
-void Tally::Confirm(std::string_view clause, const Failing& shown, const std::string& note) {
+void Tally::Confirm(std::string_view clause, const FailingCase& shown, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement& found = tally.to_repeat.worst;
@@ -282,7 +283,7 @@ void Tally::Confirm(std::string_view clause, const Failing& shown, const std::st
   TellOf(shown.seen, note, tally.result);
 }
 
-void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::string& note) {
+void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);

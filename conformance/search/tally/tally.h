@@ -53,7 +53,7 @@ class ObservationJudge {
 };
 
 // An observation that is a finding, and the case that showed it.
-struct Failing {
+struct FailingCase {
   int64_t case_index = 0;
   Observation seen;
   // The run that showed the finding, if that must be seen again and NoteTrace was called.
@@ -75,10 +75,10 @@ struct CaseCount {
 
 // Findings of a clause that must be seen again. Until their cases are repeated, they count in no
 // verdict.
-struct ToRepeat {
+struct UnconfirmedFindings {
   static constexpr size_t kKept = 6;
 
-  std::vector<Failing> first;  // one for each case, at most kKept
+  std::vector<FailingCase> first;  // one for each case, at most kKept
   CaseCount cases;
   Judgement worst = {Verdict::kSkipped, Verdict::kSkipped};
   bool settled = false;  // the cases were repeated, and the verdicts are updated
@@ -133,8 +133,8 @@ struct ClauseTally {
   // the parts of the result too.
   CaseCount telling;
   std::string evidence;  // the evidence of the first expected failure
-  std::optional<Failing> first_failing;
-  ToRepeat to_repeat;
+  std::optional<FailingCase> first_failing;
+  UnconfirmedFindings to_repeat;
   std::vector<SituationTally> situations;  // in the order in which they were first met
 };
 
@@ -177,8 +177,8 @@ class Tally {
   // Enter the result of repeating a clause's findings (conformance/search/real_time/repeat.h).
   // Confirm: they were seen again. CallFlaky: they were not. `shown` is the finding for the report,
   // and `note` is added to the detail.
-  void Confirm(std::string_view clause, const Failing& shown, const std::string& note);
-  void CallFlaky(std::string_view clause, const Failing& shown, const std::string& note);
+  void Confirm(std::string_view clause, const FailingCase& shown, const std::string& note);
+  void CallFlaky(std::string_view clause, const FailingCase& shown, const std::string& note);
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }

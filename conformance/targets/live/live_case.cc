@@ -130,7 +130,7 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
 // A daemon that starts waits busily for its own timers, so its work must take time.
 ErrorOr<void> LiveCase::StartDaemon() {
   const ZeroCostCalls costs(false);
-  const Aside as_client(false);
+  const SeparateWakeups as_client(false);
   return daemon_.Start();
 }
 
@@ -174,7 +174,7 @@ ErrorOr<void> LiveCase::CleanUp() {
   if (daemon_.stopped()) {
     clock_.DaemonGoesOn();
     daemon_.Continue();
-    const Aside as_client(false);
+    const SeparateWakeups as_client(false);
     if (auto ready = daemon_.WaitUntilReady(); !ready) return ready;
   }
   if (auto started = StartDaemon(); !started) return started;

@@ -126,7 +126,7 @@ void LiveEnvironment::LeaveClient() {
 void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
   const Doing doing(state_, LiveActivity::kAwaitingWorker);
-  const Aside aside;
+  const SeparateWakeups aside;
   const OtherThreadsPaused alone;
   std::string message(1, step.after_ns ? 'L' : 'N');
   message.append(reinterpret_cast<const char*>(&step.id), sizeof step.id);

@@ -134,7 +134,7 @@ ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
 }
 
 ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
-  const Aside as_client(false);
+  const SeparateWakeups as_client(false);
   if (auto learnt = Learn(plan_bytes); !learnt) return learnt;
   // Connect now, since the statistics show this connection. The requests below report a failure.
   static_cast<void>(Connect());
@@ -183,7 +183,7 @@ cs_error_t Peer::PutBack(const std::string& key, const std::optional<Value>& val
 }
 
 ErrorOr<void> Peer::CleanUp() {
-  const Aside as_client(false);
+  const SeparateWakeups as_client(false);
   for (const auto& [key, value] : before_) {
     const cs_error_t result = PutBack(key, value);
     // If the peer may not write a key, the case may not either: the daemon has changed it.
@@ -206,7 +206,7 @@ ErrorOr<void> Peer::CleanUp() {
 }
 
 int32_t Peer::CarryOut(int32_t id) {
-  const Aside as_client(false);
+  const SeparateWakeups as_client(false);
   const Step& step = *steps_[static_cast<size_t>(id)];
   const char* key = step.key ? step.key->c_str() : nullptr;
   return Request([&] {
@@ -241,7 +241,7 @@ ErrorOr<void> LoadInstalled(CmapApi& api) {
 
 int RunLivePeer(int fd) {
   const MessageChannel channel(fd);
-  const Aside aside;
+  const SeparateWakeups aside;
   CmapApi api;
   if (const auto loaded = LoadInstalled(api); !loaded) {
     return channel.Send("E" + loaded.error()) ? 0 : 1;

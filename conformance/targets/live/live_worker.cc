@@ -74,7 +74,7 @@ struct Options {
   std::string events = "prompt";  // "late": they may come after the reply
   int log_fd = -1;
   DaemonOptions daemon;
-  Patience patience;  // in a world only its `cpu_limit` counts
+  RealTimeLimits patience;  // in a world only its `cpu_limit` counts
 };
 
 bool ParseInt(const std::string& text, int& out) {
@@ -184,14 +184,14 @@ class Worker {
       information += "\nname: " + hello->name;
     }
     if (auto started = daemon_.Start(); !started) return Error(started.error());
-    const Aside aside;
+    const SeparateWakeups aside;
     if (auto started = peer_.Start(); !started) return Error(started.error());
     return information;
   }
 
   // Returns the rest of the greeting, after Start's lines: what the target does not offer.
   std::string Lacks() {
-    const Aside aside;
+    const SeparateWakeups aside;
     is_new_ = false;
     std::string information = "\nlacks: ";
     const std::vector<std::string> missing = NotOffered(api_);
@@ -227,7 +227,7 @@ class Worker {
       return Next::kNewWorldAnswers;
     }
     const ZeroCostCalls free_work(true);
-    const Aside aside;
+    const SeparateWakeups aside;
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
     // The command judges the trace while this process restores the daemon. The next case notices if
     // that failed.

@@ -201,7 +201,7 @@ class WorldShim : public ServiceShim {
   void Close(server::Endpoint::ClientId client) override { CloseLater(client); }
 
   bool Raise(int signal, std::optional<Nanos> undone_after_ns) override {
-    server::LastingState& lasting = Shared().lasting;
+    server::PersistentCounters& lasting = Shared().lasting;
     (signal == SIGKILL ? lasting.restart_after_ns : lasting.continue_after_ns) =
         undone_after_ns ? std::max<Nanos>(*undone_after_ns, 1) : 0;
     Shared().raised = true;

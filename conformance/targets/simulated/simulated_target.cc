@@ -36,7 +36,7 @@ std::vector<std::string> CallsWithoutRow(const std::vector<std::string>& files) 
   const auto missing = UnknownImports(files);
   if (!missing) return {"imports that cannot be read: " + missing.error()};
   std::vector<std::string> calls;
-  for (const Missing& one : *missing) calls.push_back(one.symbol + " of " + one.file);
+  for (const UnknownImport& one : *missing) calls.push_back(one.symbol + " of " + one.file);
   return calls;
 }
 

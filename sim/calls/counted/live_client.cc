@@ -70,7 +70,7 @@ InjectedFaults CountRealCall(LibcCall call, bool waits) {
 }
 
 void NoteRealCut(const InjectedFaults& injected) {
-  const AsHarness harness;
+  const HarnessScope harness;
   const int before = errno;
   injected.short_of->NoteCut(injected,
                              g_world_client != nullptr ? FollowWorld() : g_real_client.now());

@@ -39,7 +39,7 @@ int WaitForSignal(int signal, Wait wait) {
   sigdelset(&meanwhile, signal);
   const int result = wait(&meanwhile);
   const int error = errno;
-  const AsHarness harness;
+  const HarnessScope harness;
   Real().pthread_sigmask(SIG_SETMASK, &before, nullptr);
   errno = error;
   return result;
@@ -206,7 +206,7 @@ int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*
   return OnThreads(LibcCall::pthread_create, [&] {
     if (InWorld()) return StartInWorld(thread, attributes, start, argument);
     // As on the virtual host, its allocation is not the client's: a failure would come as EAGAIN.
-    const AsHarness harness;
+    const HarnessScope harness;
     return Real().pthread_create(thread, attributes, start, argument);
   });
 }

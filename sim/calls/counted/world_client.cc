@@ -78,7 +78,7 @@ void EndCall() {
   const WorldClient& client = *g_world_client;
   if (TheProgram().unnoted_injections > 0 && client.note_injections != nullptr &&
       client.program.is_client && me.of_program) {
-    const AsHarness harness;
+    const HarnessScope harness;
     const int error = errno;
     client.note_injections();
     errno = error;
@@ -147,7 +147,7 @@ void FollowFaults(WorldClient& client) {
 }
 
 void CallFutex(pthread_spinlock_t* lock, int operation, int value) {
-  const AsHarness harness;
+  const HarnessScope harness;
   const int error = errno;
   syscall(SYS_futex, lock, operation, value, nullptr);
   errno = error;
@@ -262,7 +262,7 @@ Nanos FollowWorld() {
 }
 
 bool InjectsInClient(FaultKind kind) {
-  const AsHarness harness;
+  const HarnessScope harness;
   WorldClient& client = *g_world_client;
   if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
   const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];

@@ -275,7 +275,7 @@ class ClusterSteps {
       const bool lacks_watchdog =
           plan_.watchdog != 0 && probe_state.quorate && DevicesAt(i).watchdog.due == 0;
       return IsReady(status, std::popcount(started)) && !lacks_watchdog &&
-             (plan_.talk == Talk::kNone || probe_state.group == started);
+             (plan_.talk == ProbeTraffic::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
                              WorldTime() + timing_.patience);
@@ -390,7 +390,7 @@ class ClusterSteps {
   bool HasAnswered(int node) {
     const ProbeState& probe_state = At(node).probe_state();
     return probe_state.answered == probe_state.look &&
-           (plan_.talk == Talk::kNone || probe_state.heard == probe_state.members);
+           (plan_.talk == ProbeTraffic::kNone || probe_state.heard == probe_state.members);
   }
 
   // Waits for `comes_true`, but gives up when no probe has got a message for `timing_.patience`.
@@ -414,8 +414,11 @@ class ClusterSteps {
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A probe that is still joining the group would miss the others' last messages.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
-      Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
-            WorldTime() + timing_.patience);
+      Await(
+          [&] {
+            return plan_.talk == ProbeTraffic::kNone || has_changed() || ForAllRunning(has_joined);
+          },
+          WorldTime() + timing_.patience);
       Note(kNoNode, ev::Look());
       ++looks_;
       for (NodeSteps& node : nodes_) node.Look(looks_);

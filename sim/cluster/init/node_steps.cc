@@ -542,7 +542,7 @@ void NodeSteps::ShowIfHanging() const {
 }
 
 bool NodeSteps::MayOweClient() const {
-  const bool is_joining = scenario_.plan.talk != Talk::kNone && !Has(state_.group, index_);
+  const bool is_joining = scenario_.plan.talk != ProbeTraffic::kNone && !Has(state_.group, index_);
   return has_commands_ || reloader_ > 0 || state_.is_owed || state_.members == 0 || is_joining ||
          state_.answered != state_.look || state_.leaves || reloaded_keys_.is_reading() ||
          state_.device_calls;

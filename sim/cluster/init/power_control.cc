@@ -61,10 +61,10 @@ void PowerControl::GoOn() {
   }
   for (int node = 0; node < plan_.size(); ++node) {
     const NodeDevices& devices = DevicesAt(node);
-    if (devices.halt != Halt::kNone) {
-      const PowerCause cause = devices.halt == Halt::kRestart ? PowerCause::kRestart
-                               : devices.halt == Halt::kCrash ? PowerCause::kCrash
-                                                              : PowerCause::kPowerOff;
+    if (devices.halt != ShutdownRequest::kNone) {
+      const PowerCause cause = devices.halt == ShutdownRequest::kRestart ? PowerCause::kRestart
+                               : devices.halt == ShutdownRequest::kCrash ? PowerCause::kCrash
+                                                                         : PowerCause::kPowerOff;
       Reset(node, cause, cause != PowerCause::kPowerOff, kNoNode, devices.halter.data());
     }
     if (devices.watchdog.due != 0 && devices.watchdog.due <= now) {
@@ -99,7 +99,8 @@ bool PowerControl::is_in_use() const { return has_reset_ || next_due() != kNever
 
 bool PowerControl::is_busy() const {
   for (int node = 0; node < plan_.size(); ++node) {
-    if (StatusOfNode(node).boots_at != 0 || DevicesAt(node).halt != Halt::kNone) return true;
+    if (StatusOfNode(node).boots_at != 0 || DevicesAt(node).halt != ShutdownRequest::kNone)
+      return true;
   }
   return TheCluster().open_requests != 0;
 }

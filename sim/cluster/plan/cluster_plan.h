@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace plan {
 
 // How many CPG messages the probe, cmapsim's test client on each node, sends.
-enum class Talk : uint8_t { kNone, kLittle, kMuch };
+enum class ProbeTraffic : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};
 
 // A name with its value: a key of CMAP, a setting, a node attribute or a promotion score.
@@ -110,7 +110,7 @@ struct ClusterPlan {
   uint64_t seed = 1;
   NodeSet first = 0;       // these start before the others
   Nanos clock_offset = 0;  // of the wall clock of all nodes
-  Talk talk = Talk::kLittle;
+  ProbeTraffic talk = ProbeTraffic::kLittle;
   std::vector<PlannedKey> keys;
   std::vector<PlannedFile> files;
   std::vector<std::string> shared;

@@ -112,7 +112,7 @@ enum class LogMeaning : uint8_t {
 };
 
 // Why a clause has no full verdict.
-enum class Omission : uint8_t {
+enum class NotJudgedReason : uint8_t {
   kInapplicable,  // the run lacks what the clause is about
   kPartial,       // the judge could not follow all of the run
   kAsked,         // likewise, and the plan expects something there

@@ -156,7 +156,7 @@ EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))
 EVENT(Report, "report", EXTRA(bool, is_stack_frame) EXTRA(int, process) TEXT(line, ""))
 EVENT(Remark, "remark", TEXT(text, ""))
 // These clauses, with commas between them, have no full verdict from here on.
-EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))
+EVENT(LeftOut, "left-out", NUMBER(NotJudgedReason, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))
 // In the end the resource runs nowhere, or is promoted nowhere. `has_failed` is part of format 1.
 EVENT(Stopped, "stopped", NUMBER(bool, is_fence_device) NUMBER(bool, has_failed) NAME(id, ""))
 // In the end a failure bans the resource from these nodes, or has another effect there, until

@@ -38,7 +38,7 @@ void* FromClientArena(void* block, size_t size) {
 // runs before the arena is touched, so it may allocate too.
 bool Fails(LibcCall id) {
   if (!InClient() || !g_host->injector().Count(id)) return false;
-  const AsHarness harness;
+  const HarnessScope harness;
   const int client_errno = errno;
   InjectedFaults injected;
   g_host->Take(id, injected);

@@ -62,7 +62,7 @@ ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> p
 // The kernel cannot write to pages that are protected until their first write (target_memory.h).
 ssize_t ReadReal(int fd, void* out, size_t size) {
   constexpr size_t kMost = size_t{16} << 20;
-  const AsHarness harness;
+  const HarnessScope harness;
   std::string& bytes = g_host->tasks().current().gathered;
   bytes.resize(std::min(size, kMost));
   const ssize_t result = Real().read(fd, bytes.data(), bytes.size());

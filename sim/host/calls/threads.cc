@@ -75,7 +75,7 @@ constexpr pthread_key_t kFirstKey = 0x10000;
 
 int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
   if (!InClient()) return Real().pthread_key_create(out, destructor);
-  const AsHarness harness;
+  const HarnessScope harness;
   Tasks& tasks = g_host->tasks();
   if (g_host->code() == ClientCode::kFuzzTarget) {
     const int error = Real().pthread_key_create(out, nullptr);
@@ -116,7 +116,7 @@ void* pthread_getspecific(pthread_key_t key) noexcept {
 // runs it, because the task ends before the real thread does.
 int __cxa_thread_atexit_impl(void (*run)(void*), void* object, void* library) noexcept {
   if (!InClient()) return Real().__cxa_thread_atexit_impl(run, object, library);
-  const AsHarness harness;
+  const HarnessScope harness;
   g_host->tasks().current().destructors.push_back({run, object});
   return 0;
 }

@@ -73,7 +73,8 @@ Nanos Timeline::ReadingStep() const {
 
 void Timeline::HappenAll() {
   while (const auto event = pending_.PopDue(now_ns_)) {
-    if (static_cast<Due>(event->kind) != Due::kStats) --besides_statistics_;
+    if (static_cast<TimelineEventKind>(event->kind) != TimelineEventKind::kStats)
+      --besides_statistics_;
     if (!run_.Happen(*event)) continue;
     last_event_ns_ = std::max(last_event_ns_, now_ns_);
     Progress();

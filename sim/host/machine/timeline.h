@@ -1,6 +1,6 @@
 // Virtual time, the events that are scheduled in it, and the detection of stalls and livelocks.
 //
-//   time.At(time.Now() + kSecond, Due::kAccept, connection);
+//   time.At(time.Now() + kSecond, TimelineEventKind::kAccept, connection);
 //   time.AdvanceTo(time.NextEvent());      // all tasks wait: waits.h decides that
 //   time.HappenDue();                      // calls HostRun::Happen
 //
@@ -29,7 +29,7 @@ inline constexpr Nanos kRealtimeStart = 1'700'000'000 * kSecond;
 inline constexpr Nanos kMonotonicStart = 1'000 * kSecond;
 
 // The kinds of pending events. Brackets name the content of Scheduler::Entry::a.
-enum class Due : uint32_t {
+enum class TimelineEventKind : uint32_t {
   kServiceReadable,  // something for the service to read arrived [connection]
   kAccept,           // [connection]
   kDelayed,          // a delayed reply or notification [connection]
@@ -91,9 +91,9 @@ class Timeline {
 
   // Events -------------------------------------------------------------------------------------
 
-  void At(Nanos at_ns, Due due, int64_t which = 0) {
+  void At(Nanos at_ns, TimelineEventKind due, int64_t which = 0) {
     pending_.At(at_ns, static_cast<uint32_t>(due), which);
-    if (due != Due::kStats) ++besides_statistics_;
+    if (due != TimelineEventKind::kStats) ++besides_statistics_;
   }
   // The updates of a tracked statistic go on for ever.
   [[nodiscard]] bool has_only_statistics() const { return besides_statistics_ == 0; }

@@ -120,15 +120,16 @@ void VirtualHost::EndEndlessCalls() {
 
 void VirtualHost::CallAt(Nanos at_ns, std::function<void()> function) {
   callback_ = std::move(function);
-  time_.At(at_ns, Due::kCallback);
+  time_.At(at_ns, TimelineEventKind::kCallback);
 }
 
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
-  if (static_cast<Due>(event.kind) == Due::kCallback) {
+  if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kCallback) {
     std::exchange(callback_, nullptr)();
     return true;
   }
-  if (static_cast<Due>(event.kind) != Due::kOtherStep) return service_.Happen(event);
+  if (static_cast<TimelineEventKind>(event.kind) != TimelineEventKind::kOtherStep)
+    return service_.Happen(event);
   // What another process causes also happens while the service is stopped.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];
   const bool passes = HappensOutsideClient(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
@@ -140,7 +141,7 @@ bool VirtualHost::Happen(const Scheduler::Entry& event) {
 void VirtualHost::OtherStep(const Step& step) {
   const auto index = static_cast<int64_t>(other_steps_.size());
   other_steps_.push_back(&step);
-  time_.At(Now() + step.after_ns.value_or(0), Due::kOtherStep, index);
+  time_.At(Now() + step.after_ns.value_or(0), TimelineEventKind::kOtherStep, index);
   time_.HappenDue();
 }
 

@@ -207,7 +207,7 @@ ImportClass ClassifyImport(std::string_view symbol) {
   return at == classes.end() ? ImportClass::kUnknown : at->second;
 }
 
-tl::expected<std::vector<Missing>, std::string> UnknownImports(
+tl::expected<std::vector<UnknownImport>, std::string> UnknownImports(
     const std::vector<std::string>& files) {
   std::vector<DynamicSymbols> symbols;
   std::set<std::string_view> own;
@@ -218,7 +218,7 @@ tl::expected<std::vector<Missing>, std::string> UnknownImports(
     symbols.push_back(std::move(*read));
     own.insert(symbols.back().exports.begin(), symbols.back().exports.end());
   }
-  std::vector<Missing> missing;
+  std::vector<UnknownImport> missing;
   for (size_t i = 0; i < files.size(); ++i) {
     for (const std::string& name : symbols[i].imports) {
       if (own.contains(name) || ClassifyImport(name) != ImportClass::kUnknown) continue;

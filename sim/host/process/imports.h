@@ -1,7 +1,7 @@
 // Compares what a library imports with the table of interposed calls (interposed.inc). A call
 // without a row would reach the real host unseen.
 //
-//   for (const Missing& m : *UnknownImports({"libcmap.so.4", "libqb.so.100"}))
+//   for (const UnknownImport& m : *UnknownImports({"libcmap.so.4", "libqb.so.100"}))
 //     std::cerr << m.file << " calls " << m.symbol << ", which reaches the real host";
 //
 // An import is known if the table has a row for it, if one of the files defines it, or if it is on
@@ -44,13 +44,13 @@ enum class ImportClass {
 [[nodiscard]] ImportClass ClassifyImport(std::string_view symbol);
 
 // An import of `file` that is neither interposed nor known to be harmless.
-struct Missing {
+struct UnknownImport {
   std::string file;
   std::string symbol;
 };
 
 // Returns the unknown imports of a library and of those that it needs. An error names the file.
-[[nodiscard]] tl::expected<std::vector<Missing>, std::string> UnknownImports(
+[[nodiscard]] tl::expected<std::vector<UnknownImport>, std::string> UnknownImports(
     const std::vector<std::string>& files);
 
 }  // namespace host

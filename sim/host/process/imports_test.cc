@@ -35,7 +35,7 @@ TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
   }
   const auto missing = UnknownImports(files);
   ASSERT_TRUE(missing.has_value()) << missing.error();
-  for (const Missing& one : *missing) ADD_FAILURE() << one.file << " " << one.symbol;
+  for (const UnknownImport& one : *missing) ADD_FAILURE() << one.file << " " << one.symbol;
 }
 
 TEST(ImportsTest, OnlyACallWithoutARowIsReported) {

@@ -93,7 +93,7 @@ void VirtualService::Continue() {
   if (!stopped_) return;
   stopped_ = false;
   for (const Scheduler::Entry& entry : kept_) {
-    time_.At(time_.Now(), static_cast<Due>(entry.kind), entry.a);
+    time_.At(time_.Now(), static_cast<TimelineEventKind>(entry.kind), entry.a);
   }
   kept_.clear();
 }
@@ -109,19 +109,20 @@ void VirtualService::Start() {
 }
 
 bool VirtualService::Happen(const Scheduler::Entry& event) {
-  const auto due = static_cast<Due>(event.kind);
+  const auto due = static_cast<TimelineEventKind>(event.kind);
   // The service does not do these itself, so they happen even if it is stopped.
-  const bool passes = due == Due::kServiceContinue || due == Due::kServiceStart;
+  const bool passes =
+      due == TimelineEventKind::kServiceContinue || due == TimelineEventKind::kServiceStart;
   if (!passes && KeepWhileStopped(event)) return false;
 
   const auto which = static_cast<int>(event.a);  // a connection or a pid
-  if (due == Due::kServiceReadable) Readable(which);
-  if (due == Due::kAccept) Accept(which);
-  if (due == Due::kDelayed && alive_) endpoint_.Wake(which);
-  if (due == Due::kServiceStart) Start();
-  if (due == Due::kServiceContinue && which == pid_) Continue();
-  if (due == Due::kStats && alive_ && which == pid_) UpdateStats();
-  if (due == Due::kSyncEnd) EndSync();
+  if (due == TimelineEventKind::kServiceReadable) Readable(which);
+  if (due == TimelineEventKind::kAccept) Accept(which);
+  if (due == TimelineEventKind::kDelayed && alive_) endpoint_.Wake(which);
+  if (due == TimelineEventKind::kServiceStart) Start();
+  if (due == TimelineEventKind::kServiceContinue && which == pid_) Continue();
+  if (due == TimelineEventKind::kStats && alive_ && which == pid_) UpdateStats();
+  if (due == TimelineEventKind::kSyncEnd) EndSync();
   return true;
 }
 
@@ -137,7 +138,7 @@ void VirtualService::ScheduleStats() {
   if (!alive_ || stats_scheduled_ || !service_.StatsUpdateDue()) return;
   stats_scheduled_ = true;
   const Nanos next_ns = (time_.Now() / cmap::kStatsPeriod + 1) * cmap::kStatsPeriod;
-  time_.At(next_ns, Due::kStats, pid_);
+  time_.At(next_ns, TimelineEventKind::kStats, pid_);
 }
 
 void VirtualService::UpdateStats() {
@@ -165,7 +166,7 @@ bool VirtualService::IsSynchronising() const { return sync_until_ns_ > time_.Now
 void VirtualService::Sync(Nanos duration_ns) {
   sync_until_ns_ = std::max(sync_until_ns_, time_.Now() + duration_ns);
   SetFlowControl(wire::kReadsNoRequests);
-  time_.At(sync_until_ns_, Due::kSyncEnd, pid_);
+  time_.At(sync_until_ns_, TimelineEventKind::kSyncEnd, pid_);
 }
 
 void VirtualService::SetFlowControl(int32_t flow) {

@@ -87,7 +87,7 @@ struct VirtualConnection {
   SentDatagrams sent_requests, sent_replies, sent_events;
   bool answered = false;       // socket: the service has connected back to the client
   size_t unsent_wakeups = 0;   // shm: events in the ring whose byte found no space in the stream
-  bool accepts_later = false;  // Due::kAccept is scheduled
+  bool accepts_later = false;  // TimelineEventKind::kAccept is scheduled
 
   // How many bytes of datagrams the service may have on the way. libqb asks for max_message if the
   // usual size is less, and the kernel doubles that (socket(7)).

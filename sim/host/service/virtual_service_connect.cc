@@ -63,7 +63,7 @@ int VirtualService::Connect(ServiceStream* stream) {
 }
 
 void VirtualService::ScheduleReadable(int index) {
-  time_.At(time_.Now(), Due::kServiceReadable, index);
+  time_.At(time_.Now(), TimelineEventKind::kServiceReadable, index);
 }
 
 void VirtualService::OnStreamBytes(int index, std::string_view bytes) {
@@ -93,7 +93,7 @@ void VirtualService::Readable(int index) {
       return Disconnect(index);
     if (const auto delay_ns = endpoint_.Accept(index)) {
       c.accepts_later = true;
-      time_.At(time_.Now() + *delay_ns, Due::kAccept, index);
+      time_.At(time_.Now() + *delay_ns, TimelineEventKind::kAccept, index);
     } else {
       Accept(index);
     }

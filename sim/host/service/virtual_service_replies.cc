@@ -16,7 +16,7 @@ std::optional<uint64_t> VirtualService::SeedOfFaults() {
 }
 
 void VirtualService::WakeAt(server::Endpoint::ClientId index, Nanos due_ns) {
-  time_.At(due_ns, Due::kDelayed, index);
+  time_.At(due_ns, TimelineEventKind::kDelayed, index);
 }
 
 void VirtualService::SendReply(server::Endpoint::ClientId index, std::string_view bytes) {

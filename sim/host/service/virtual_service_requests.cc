@@ -33,7 +33,8 @@ int VirtualService::OnDatagram(int index, std::string_view bytes, size_t buffer)
 // A stopped service reads the request again when it goes on.
 bool VirtualService::Admit(int index) {
   const bool admitted = endpoint_.Admit(index);
-  if (stopped_) kept_.push_back({0, 0, static_cast<uint32_t>(Due::kServiceReadable), index, 0});
+  if (stopped_)
+    kept_.push_back({0, 0, static_cast<uint32_t>(TimelineEventKind::kServiceReadable), index, 0});
   return admitted;
 }
 
@@ -41,7 +42,8 @@ bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
   const bool kills = signal == SIGKILL;
   kills ? Kill() : Stop();
   if (undone_after_ns) {
-    const Due due = kills ? Due::kServiceStart : Due::kServiceContinue;
+    const TimelineEventKind due =
+        kills ? TimelineEventKind::kServiceStart : TimelineEventKind::kServiceContinue;
     time_.At(time_.Now() + *undone_after_ns, due, pid_);
   }
   return false;

@@ -405,9 +405,11 @@ TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
     service().Kill();
     service().Start();
     service().Stop();
-    service().Happen({.kind = static_cast<uint32_t>(Due::kServiceContinue), .a = old});
+    service().Happen(
+        {.kind = static_cast<uint32_t>(TimelineEventKind::kServiceContinue), .a = old});
     EXPECT_TRUE(service().stopped());
-    service().Happen({.kind = static_cast<uint32_t>(Due::kServiceContinue), .a = service().pid()});
+    service().Happen(
+        {.kind = static_cast<uint32_t>(TimelineEventKind::kServiceContinue), .a = service().pid()});
     EXPECT_FALSE(service().stopped());
   });
 }

@@ -46,7 +46,7 @@ enum class OnSignal : uint8_t {
 };
 
 // What a task waits for. Lives on the stack of the task.
-struct Waiting {
+struct TaskWait {
   const char* what;
   Nanos deadline_ns;
   bool (*holds)(void* condition);
@@ -66,7 +66,7 @@ struct LocalDestructor {
 struct ClientThread {
   int number = 0;
   std::function<void()> body;
-  const Waiting* waiting = nullptr;  // null: it can go on
+  const TaskWait* waiting = nullptr;  // null: it can go on
   bool finished = false;
   bool joined = false;
   bool detached = false;

@@ -13,7 +13,7 @@ Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals
   tasks_.OnFinish([this](ClientThread& me) -> ClientThread& { return Finish(me); });
 }
 
-WakeReason Waits::Wait(const Waiting& waiting) {
+WakeReason Waits::Wait(const TaskWait& waiting) {
   ClientThread& me = tasks_.current();
   // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
   // if the only task polls for ever.
@@ -39,7 +39,7 @@ WakeReason Waits::Wait(const Waiting& waiting) {
 
 bool Waits::CanRun(const ClientThread& task) const {
   if (task.finished) return false;
-  const Waiting* const waiting = task.waiting;
+  const TaskWait* const waiting = task.waiting;
   if (waiting == nullptr) return true;
   tasks_.SetPolledTask(&task);
   const bool holds = waiting->holds(waiting->condition);

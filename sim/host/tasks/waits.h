@@ -89,7 +89,7 @@ class Waits {
     Parked* next;
   };
 
-  WakeReason Wait(const Waiting& waiting);
+  WakeReason Wait(const TaskWait& waiting);
   [[nodiscard]] bool CanRun(const ClientThread& task) const;
   [[nodiscard]] Nanos NextDeadline() const;
   [[nodiscard]] ClientThread& NextTask();

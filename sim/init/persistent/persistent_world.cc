@@ -53,11 +53,11 @@ ZeroCostCalls::~ZeroCostCalls() {
   if (IsInWorld()) SetFreeWork(before_);
 }
 
-Aside::Aside(bool aside) {
+SeparateWakeups::SeparateWakeups(bool aside) {
   if (IsInWorld()) before_ = std::exchange(RunningThread().aside, aside);
 }
 
-Aside::~Aside() {
+SeparateWakeups::~SeparateWakeups() {
   if (IsInWorld()) RunningThread().aside = before_;
 }
 

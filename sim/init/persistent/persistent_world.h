@@ -33,12 +33,12 @@ class ZeroCostCalls {
 // While this lives, the calling thread is woken only by the writes of threads that also have an
 // Aside, and its writes wake only those. That saves thread switches: usually each write makes all
 // threads that wait for data poll again. Outside of a world it does nothing.
-class Aside {
+class SeparateWakeups {
  public:
-  explicit Aside(bool aside = true);
-  ~Aside();
-  Aside(const Aside&) = delete;
-  Aside& operator=(const Aside&) = delete;
+  explicit SeparateWakeups(bool aside = true);
+  ~SeparateWakeups();
+  SeparateWakeups(const SeparateWakeups&) = delete;
+  SeparateWakeups& operator=(const SeparateWakeups&) = delete;
 
  private:
   bool before_ = false;

@@ -151,7 +151,7 @@ void ProgramSteps::LookAtDaemons() {
     const bool stops = WIFSTOPPED(status);
     if (node == &first_) Tell(stops ? "stops" : "dies");
     if (by_fault) {
-      server::LastingState& lasting = state_.lasting;
+      server::PersistentCounters& lasting = state_.lasting;
       const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;
       if (after_ns > 0) scheduler_.At(TheClock().now + after_ns, stops ? kContinue : kStart);
     } else if (!stops) {

@@ -33,7 +33,7 @@ struct CorosyncState {
   // Set by the shim.
   bool attached;  // the shim intercepts the daemon's calls of libqb
   bool raised;    // a fault has killed or stopped the daemon, unseen by the first process so far
-  server::LastingState lasting;
+  server::PersistentCounters lasting;
 };
 static_assert(sizeof(CorosyncState) <= sizeof(WorldMemory::service));
 

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-[[noreturn]] void HaltNode(Halt halt) {
+[[noreturn]] void HaltNode(ShutdownRequest halt) {
   NodeDevices& devices = DevicesAt(Me().node);
   devices.halt = halt;
   devices.halter = Me().program;
@@ -24,9 +24,9 @@ namespace {
 }  // namespace
 
 void TriggerSysrq(char key) {
-  if (key == 'b') HaltNode(Halt::kRestart);
-  if (key == 'c') HaltNode(Halt::kCrash);
-  if (key == 'o') HaltNode(Halt::kPowerOff);
+  if (key == 'b') HaltNode(ShutdownRequest::kRestart);
+  if (key == 'c') HaltNode(ShutdownRequest::kCrash);
+  if (key == 'o') HaltNode(ShutdownRequest::kPowerOff);
 }
 
 long Reboot(Call& call) {
@@ -41,10 +41,10 @@ long Reboot(Call& call) {
       return 0;
     case LINUX_REBOOT_CMD_RESTART:
     case LINUX_REBOOT_CMD_RESTART2:
-      HaltNode(Halt::kRestart);
+      HaltNode(ShutdownRequest::kRestart);
     case LINUX_REBOOT_CMD_HALT:
     case LINUX_REBOOT_CMD_POWER_OFF:
-      HaltNode(Halt::kPowerOff);
+      HaltNode(ShutdownRequest::kPowerOff);
     default:
       return -EINVAL;
   }

@@ -1,7 +1,7 @@
 // The datagrams that are under way, in the order in which they arrive. It makes no system call, so
 // tests need no process.
 //
-//   Arrivals arrivals(TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order);
+//   DatagramQueue arrivals(TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order);
 #pragma once
 
 #include <algorithm>
@@ -15,9 +15,9 @@ inline namespace kernel {
 
 // A priority queue of datagrams by arrival time, in memory that belongs to the caller. Of those
 // that are due at the same instant, the one that was sent first arrives first.
-class Arrivals {
+class DatagramQueue {
  public:
-  Arrivals(std::span<Datagram> scratch, int& count, uint64_t& sent)
+  DatagramQueue(std::span<Datagram> scratch, int& count, uint64_t& sent)
       : storage_(scratch), count_(count), sent_(sent) {}
 
   [[nodiscard]] bool is_full() const { return all().size() == storage_.size(); }

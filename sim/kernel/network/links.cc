@@ -34,7 +34,7 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-Arrivals DatagramsInFlight() {
+DatagramQueue DatagramsInFlight() {
   return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order};
 }
 

@@ -80,7 +80,7 @@ class ArrivalsTest : public ::testing::Test {
   std::array<Datagram, 6> storage_ = {};
   int count_ = 0;
   uint64_t sent_ = 0;
-  Arrivals arrivals_{storage_, count_, sent_};
+  DatagramQueue arrivals_{storage_, count_, sent_};
 };
 
 TEST_F(ArrivalsTest, OfEqualInstantsTheFirstSentArrivesFirst) {

@@ -18,7 +18,7 @@ struct WatchdogState {
 };
 
 // What a program has asked of its node, by reboot(2) or by sysrq.
-enum class Halt : uint8_t { kNone, kRestart, kPowerOff, kCrash };
+enum class ShutdownRequest : uint8_t { kNone, kRestart, kPowerOff, kCrash };
 
 // The path from one node to one disk. The first process sets its faults.
 struct DiskPath {
@@ -30,7 +30,7 @@ struct DiskPath {
 // The state of one node's watchdog, power and paths to the disks.
 struct NodeDevices {
   WatchdogState watchdog;
-  Halt halt;                    // the node stands still until the first process acts on it
+  ShutdownRequest halt;         // the node stands still until the first process acts on it
   std::array<char, 16> halter;  // the program that has asked for the halt
   bool is_reset_asked;          // the plan has asked for a reset that has not happened yet
   std::array<DiskPath, kMostDisks> disks;

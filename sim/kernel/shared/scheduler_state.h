@@ -18,7 +18,7 @@ inline namespace kernel {
 enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
 
 // What the thread that has just given the turn away is about to do. The next one waits for that.
-enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
+enum class PendingExit : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
 
 // The state of exact wakeups (descriptors/wakeups.h). `events` counts what may have made a
 // descriptor ready. Each `*_at` is its value at some moment.
@@ -52,7 +52,7 @@ struct SchedulerState {
   uint64_t order;          // numbers the waits for futexes
   bool lost_process;       // a process was killed from outside the world
   // A thread that has given the turn away is about to end or stop. The next one waits for that.
-  Leaving leaving;
+  PendingExit leaving;
   int leaving_pid;
   int leaving_tid;
   // A thread has had Thread::gets_io_signals (SIGIO), opened a terminal (SIGHUP when it is closed),

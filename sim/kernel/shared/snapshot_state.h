@@ -21,7 +21,7 @@ enum class SnapshotPoint : uint8_t {
 inline constexpr std::string_view kAtStart = "(start)";
 
 // Why a snapshot was not taken.
-enum class Obstacle : uint8_t {
+enum class SnapshotObstacle : uint8_t {
   kNone,
   kNeverThere,
   kNoFunction,
@@ -34,7 +34,7 @@ enum class Obstacle : uint8_t {
 };
 
 // The stage of the snapshot that the world has last reported to the outside.
-enum class SnapshotNews : uint32_t {
+enum class SnapshotStage : uint32_t {
   kNone,
   kTaken,  // no thread runs until the command gives the turn
   kBack,   // the run is over, and all processes are as at the snapshot
@@ -53,8 +53,8 @@ struct SnapshotState {
   SnapshotPoint place;
   std::array<char, 256> function;  // empty: the functions that connect to CMAP; or kAtStart
 
-  std::atomic<SnapshotNews> news;  // a futex
-  Obstacle obstacle;
+  std::atomic<SnapshotStage> news;  // a futex
+  SnapshotObstacle obstacle;
   bool lost;  // a saved process has done what cannot be undone
   uint32_t used_directories;
   uint32_t used_before;  // `used_directories` at the snapshot; set by the command

@@ -53,7 +53,7 @@ class CheckedState {
 
 // What a waiting thread waits for, beside its deadline. What others do marks the threads that have
 // to poll again.
-enum Awaited : uint32_t {
+enum WaitReason : uint32_t {
   kNothing = 0,
   kData = 1,   // in a descriptor
   kSpace = 2,  // in a descriptor
@@ -141,9 +141,9 @@ struct ThreadScheduling {
 struct ThreadWait {
   uint32_t awaits;
   Nanos deadline;
-  Nanos waited;       // when it last waited for something
-  int really_ms;      // its turn is for a wait in real time of this length, as in poll(2), or 0
-  bool aside;         // it wakes, and is woken by, only threads with this flag (class Aside)
+  Nanos waited;   // when it last waited for something
+  int really_ms;  // its turn is for a wait in real time of this length, as in poll(2), or 0
+  bool aside;     // it wakes, and is woken by, only threads with this flag (class SeparateWakeups)
   bool unconnected;   // what the program sends cannot reach it, so it need not poll then
   bool only_listens;  // nothing but a signal or a new connection can end its next wait
   int raises;         // the signal of an injected fault, which is raised at its next wait
@@ -167,7 +167,7 @@ struct ThreadDebugging {
 
 // Whether a thread of a snapshot is parked: it has ended for the world, but stays alive for Linux,
 // so that the next run can restore it.
-enum class Parking : uint8_t {
+enum class ParkingState : uint8_t {
   kNone,
   kParked,
   kUnreaped,  // it is parked, and the parent has not asked for the status of its process yet
@@ -178,10 +178,10 @@ struct ThreadSnapshot {
   bool sleeps;    // the thread is in Sleep, so a snapshot may save or restore its stack
   bool saved;     // it was there at the snapshot
   bool listened;  // `only_listens` at the snapshot
-  Parking parking;
+  ParkingState parking;
   int status;  // of a parked process, as from wait(2)
 
-  [[nodiscard]] bool is_parked() const { return parking != Parking::kNone; }
+  [[nodiscard]] bool is_parked() const { return parking != ParkingState::kNone; }
 };
 
 struct Thread : ThreadScheduling,

@@ -46,8 +46,8 @@ bool MayChangeFlags(long number) {
 
 }  // namespace
 
-Obstacle SavedDescriptors::Add(int number) {
-  if (count_ == all_.size()) return Obstacle::kFiles;
+SnapshotObstacle SavedDescriptors::Add(int number) {
+  if (count_ == all_.size()) return SnapshotObstacle::kFiles;
   const struct stat status = StatusOfDescriptor(number);
   std::array<char, 256> text;
   const long size =
@@ -64,20 +64,20 @@ Obstacle SavedDescriptors::Add(int number) {
   const bool writes = S_ISREG(status.st_mode) && kind == Kind::kFile && (flags & O_ACCMODE) != 0;
   // Descriptors inherited from outside are no obstacle: all runs share them anyway.
   const bool is_outside = IsOutside(number);
-  if (writes && !is_outside && !IsPrivateToWorld(name)) return Obstacle::kFiles;
+  if (writes && !is_outside && !IsPrivateToWorld(name)) return SnapshotObstacle::kFiles;
   polled_[count_] = {kind == Kind::kFile || is_outside ? -1 : number, POLLIN, 0};
   all_[count_++] = {number, kind, false, Syscall(SYS_fcntl, number, F_GETFD), flags, offset};
-  return Obstacle::kNone;
+  return SnapshotObstacle::kNone;
 }
 
-Obstacle SavedDescriptors::Save() {
+SnapshotObstacle SavedDescriptors::Save() {
   const long directory = Syscall(SYS_open, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (directory < 0) return Obstacle::kRefused;
-  Obstacle obstacle = Obstacle::kNone;
+  if (directory < 0) return SnapshotObstacle::kRefused;
+  SnapshotObstacle obstacle = SnapshotObstacle::kNone;
   alignas(dirent64) std::array<char, 2048> entries;
   for (long size = 0;
        (size = Syscall(SYS_getdents64, directory, entries.data(), entries.size())) > 0;) {
-    for (long at = 0; at < size && obstacle == Obstacle::kNone;) {
+    for (long at = 0; at < size && obstacle == SnapshotObstacle::kNone;) {
       const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
       at += entry.d_reclen;
       const int number = NumberIn(entry.d_name);
@@ -85,9 +85,9 @@ Obstacle SavedDescriptors::Save() {
     }
   }
   Syscall(SYS_close, directory);
-  if (obstacle != Obstacle::kNone) return obstacle;
-  if (Syscall(SYS_close_range, kLast, kLast, 0) != 0) return Obstacle::kRefused;
-  return HasUnread() ? Obstacle::kUnread : obstacle;
+  if (obstacle != SnapshotObstacle::kNone) return obstacle;
+  if (Syscall(SYS_close_range, kLast, kLast, 0) != 0) return SnapshotObstacle::kRefused;
+  return HasUnread() ? SnapshotObstacle::kUnread : obstacle;
 }
 
 bool SavedDescriptors::HasUnread() {

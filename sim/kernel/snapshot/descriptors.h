@@ -22,7 +22,7 @@ inline namespace kernel {
 // zero-filled memory: no constructor runs.
 class SavedDescriptors {
  public:
-  [[nodiscard]] Obstacle Save();
+  [[nodiscard]] SnapshotObstacle Save();
   // For the forked copy: keeps its files, turns pipes into O_PATH descriptors, and closes the rest.
   void HoldOnlyNames() const;
   // Records what a call has done to descriptors. False if that cannot be undone.
@@ -42,7 +42,7 @@ class SavedDescriptors {
   };
   static constexpr size_t kMost = 256;
 
-  [[nodiscard]] Obstacle Add(int number);
+  [[nodiscard]] SnapshotObstacle Add(int number);
   [[nodiscard]] std::span<Descriptor> All() { return {all_.data(), count_}; }
   [[nodiscard]] Descriptor* Find(uint64_t number);
   [[nodiscard]] bool NoteClosed(uint64_t first, uint64_t last);

@@ -96,7 +96,7 @@ bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
 }
 
 // A line of /proc/self/maps. `last_source`: the line before, without its addresses.
-Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
+SnapshotObstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
   Region region = {};
   region.begin = TakeNumber(line, 16);
   region.end = TakeNumber(line, 16);
@@ -104,13 +104,13 @@ Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
                   (line[2] == 'x' ? PROT_EXEC : 0);
   region.shared = line[3] == 's';
   const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
-  if (is_ours || line.ends_with("[stack]")) return Obstacle::kNone;
+  if (is_ours || line.ends_with("[stack]")) return SnapshotObstacle::kNone;
   // This thread's stack in the kernel has no live frames below the one in which it sleeps, unless a
   // shortcut has some. That part needs no restoring. TakeAddresses keeps other mappings apart.
   const uint64_t lowest = Own().left_stack;
   const bool is_on_top = Own().shortcut_stack > region.begin && Own().shortcut_stack < lowest;
   if (is_on_top && lowest < region.end) region.begin = lowest & ~(kPage - 1);
-  if (region_count_ == regions_.size()) return Obstacle::kMemory;
+  if (region_count_ == regions_.size()) return SnapshotObstacle::kMemory;
   if (std::exchange(last_source, line) == line && region.shared) {
     const Region& last = regions_[region_count_ - 1];
     region.repeats = last.end - last.begin == region.end - region.begin;
@@ -119,9 +119,10 @@ Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
   if (region.IsPrivateData() && FaultsTellOfWrites()) {
     Syscall(SYS_madvise, region.begin, region.end - region.begin, MADV_NOHUGEPAGE);
   }
-  if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0) return Obstacle::kNone;
+  if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0)
+    return SnapshotObstacle::kNone;
   if (!IsPrivateToWorld(line.substr(std::min(line.find('/'), line.size())))) {
-    return Obstacle::kFiles;
+    return SnapshotObstacle::kFiles;
   }
   const bool copied = ForEachPageWithBytes(region, [this](uint64_t address) {
     bool is_new = false;
@@ -130,14 +131,14 @@ Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
     if (page != nullptr) *page = *reinterpret_cast<const Page*>(address);
     return page != nullptr;
   });
-  return copied ? Obstacle::kNone : Obstacle::kMemory;
+  return copied ? SnapshotObstacle::kNone : SnapshotObstacle::kMemory;
 }
 
-Obstacle SavedPages::Save() {
+SnapshotObstacle SavedPages::Save() {
   first_new_ = NextAddress();
   heap_end_ = heap_now_ = HeapEnd();
   const long fd = OpenToRead("/proc/self/maps");
-  if (fd < 0) return Obstacle::kRefused;
+  if (fd < 0) return SnapshotObstacle::kRefused;
   // The end of `pages_` serves as the buffer for the text.
   constexpr size_t kCapacity = 256 * kPage;
   char* const text = reinterpret_cast<char*>(pages_.end()) - kCapacity;
@@ -146,11 +147,12 @@ Obstacle SavedPages::Save() {
     size += static_cast<size_t>(more);
   }
   Syscall(SYS_close, fd);
-  if (size == kCapacity) return Obstacle::kMemory;
+  if (size == kCapacity) return SnapshotObstacle::kMemory;
   std::string_view last_source;
   for (std::string_view rest(text, size); !rest.empty();) {
     const size_t end = rest.find('\n');
-    if (const auto obstacle = Add(rest.substr(0, end), last_source); obstacle != Obstacle::kNone) {
+    if (const auto obstacle = Add(rest.substr(0, end), last_source);
+        obstacle != SnapshotObstacle::kNone) {
       return obstacle;
     }
     rest.remove_prefix(end + 1);
@@ -160,7 +162,7 @@ Obstacle SavedPages::Save() {
   for (const Region& region : std::span(regions_.data(), region_count_)) {
     if ((region.rights & PROT_WRITE) != 0) writable += region.end - region.begin;
   }
-  return writable > kMostWritable ? Obstacle::kMemory : Obstacle::kNone;
+  return writable > kMostWritable ? SnapshotObstacle::kMemory : SnapshotObstacle::kNone;
 }
 
 bool SavedPages::CanRead(int saved_copy) {

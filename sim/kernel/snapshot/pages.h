@@ -27,7 +27,7 @@ inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
 // lives in zero-filled memory: no constructor runs.
 class SavedPages {
  public:
-  [[nodiscard]] Obstacle Save();
+  [[nodiscard]] SnapshotObstacle Save();
   [[nodiscard]] static bool CanRead(int saved_copy);
   // Records what a call has done to mappings. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments, long result);
@@ -58,7 +58,7 @@ class SavedPages {
     uint32_t page;     // an index of `pages_`; 0 stands for each page of zeros
   };
 
-  [[nodiscard]] Obstacle Add(std::string_view line, std::string_view& last_source);
+  [[nodiscard]] SnapshotObstacle Add(std::string_view line, std::string_view& last_source);
   [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
   // Finds or adds the slot that leads to a page's saved bytes. Null if the table is full.
   [[nodiscard]] Slot* SlotOf(uint64_t address, bool& is_new);

@@ -49,16 +49,16 @@ bool HasSavedThread(int pid) {
                              [&](const Thread& each) { return each.saved && each.pid == pid; });
 }
 
-void Tell(SnapshotNews news) {
+void Tell(SnapshotStage news) {
   Snapshot().news = news;
   Syscall(SYS_futex, &Snapshot().news, FUTEX_WAKE, 1);
 }
 
-Obstacle SaveProcess() {
-  if (forks_in_part) return Obstacle::kMemory;
+SnapshotObstacle SaveProcess() {
+  if (forks_in_part) return SnapshotObstacle::kMemory;
   if (Syscall(SYS_mmap, kSavedAddress, sizeof(Saved), PROT_READ | PROT_WRITE,
               MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0) < 0) {
-    return Obstacle::kMemory;
+    return SnapshotObstacle::kMemory;
   }
   Saved& saved = OwnSaved();
   saved_pid = Me().pid;
@@ -69,9 +69,9 @@ Obstacle SaveProcess() {
     if ((action.flags & SA_RESETHAND) != 0) saved.resets |= MaskOf(signal);
   }
   for (size_t i = 0; i < saved.limits.size(); ++i) Syscall(SYS_getrlimit, i, &saved.limits[i]);
-  Obstacle obstacle = saved.descriptors.Save();
-  if (obstacle == Obstacle::kNone) obstacle = saved.pages.Save();
-  if (obstacle != Obstacle::kNone) return obstacle;
+  SnapshotObstacle obstacle = saved.descriptors.Save();
+  if (obstacle == SnapshotObstacle::kNone) obstacle = saved.pages.Save();
+  if (obstacle != SnapshotObstacle::kNone) return obstacle;
   // The forked copy has no exit signal, which hides it from the program's wait(2).
   const long saved_copy = Syscall(SYS_clone, 0, 0, 0, 0, 0);
   if (saved_copy == 0) {
@@ -80,7 +80,8 @@ Obstacle SaveProcess() {
     for (;;) Syscall(SYS_pause);
   }
   while (saved_copy > 0 && std::atomic_ref(saved.saved_copy) == 0) Syscall(SYS_sched_yield);
-  return saved_copy > 0 && SavedPages::CanRead(saved.saved_copy) ? obstacle : Obstacle::kRefused;
+  return saved_copy > 0 && SavedPages::CanRead(saved.saved_copy) ? obstacle
+                                                                 : SnapshotObstacle::kRefused;
 }
 
 bool PutProcessBack() {
@@ -122,11 +123,11 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
   }
 }
 
-Obstacle ObstacleOfWorld() {
+SnapshotObstacle ObstacleOfWorld() {
   if (Snapshot().place == SnapshotPoint::kMain && TheScheduler().gate != Gate::kShut) {
-    return Obstacle::kBegun;
+    return SnapshotObstacle::kBegun;
   }
-  if (TheProgram().written_files > 0 || TheFiles().changed_layer) return Obstacle::kFiles;
+  if (TheProgram().written_files > 0 || TheFiles().changed_layer) return SnapshotObstacle::kFiles;
   siginfo_t child = {};
   const auto is_another = [](const Thread& thread) {
     return thread.state != State::kFree &&
@@ -134,8 +135,9 @@ Obstacle ObstacleOfWorld() {
   };
   const bool has_children =
       Me().of_program && Syscall(SYS_waitid, P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT, 0) == 0;
-  return has_children || std::ranges::any_of(UsedThreads(), is_another) ? Obstacle::kChildren
-                                                                        : Obstacle::kNone;
+  return has_children || std::ranges::any_of(UsedThreads(), is_another)
+             ? SnapshotObstacle::kChildren
+             : SnapshotObstacle::kNone;
 }
 
 // Saves all processes. After an obstacle, the run goes on at once without a snapshot.
@@ -146,12 +148,12 @@ void TakeSnapshot() {
   for (const bool first : {false, true}) {
     for (Thread& thread : UsedThreads()) {
       if (thread.state == State::kFree || (thread.tid == thread.pid) != first) continue;
-      if (snapshot.obstacle == Obstacle::kNone) SendRequest(thread, kSave);
+      if (snapshot.obstacle == SnapshotObstacle::kNone) SendRequest(thread, kSave);
       thread.saved = true;
       thread.listened = thread.only_listens;
     }
   }
-  if (snapshot.obstacle == Obstacle::kNone) return Tell(SnapshotNews::kTaken);
+  if (snapshot.obstacle == SnapshotObstacle::kNone) return Tell(SnapshotStage::kTaken);
   snapshot.lost = true;
   Me().go = kHasTurn;
 }
@@ -208,7 +210,7 @@ void GoBack() {
   } else {
     HandleRequest(kGoBack);
   }
-  Tell(Snapshot().lost ? SnapshotNews::kLost : SnapshotNews::kBack);
+  Tell(Snapshot().lost ? SnapshotStage::kLost : SnapshotStage::kBack);
   if (Snapshot().lost) Syscall(SYS_exit_group, 0);
 }
 
@@ -221,7 +223,7 @@ bool OnlyAsks(int option) {
 }  // namespace
 
 void ReachSnapshotPoint(SnapshotPoint place) {
-  if (Snapshot().place != place || Snapshot().obstacle != Obstacle::kNeverThere) return;
+  if (Snapshot().place != place || Snapshot().obstacle != SnapshotObstacle::kNeverThere) return;
   AwaitTurn(&TakeSnapshot);
 }
 
@@ -229,7 +231,7 @@ void HandleRequest(uint32_t request) {
   Thread& me = Me();
   if (request == kSave) {
     if (PendingSignals() != 0) {
-      Snapshot().obstacle = Obstacle::kUnread;
+      Snapshot().obstacle = SnapshotObstacle::kUnread;
     } else if (me.tid == me.pid) {
       Snapshot().obstacle = SaveProcess();
     }
@@ -298,15 +300,15 @@ void NoteLoss() {
 
 bool Park(int status) {
   Thread& me = Me();
-  if (!IsSavedProcess() || Snapshot().obstacle != Obstacle::kNone) {
-    if (me.process == kFirstNumber) Tell(SnapshotNews::kLost);
+  if (!IsSavedProcess() || Snapshot().obstacle != SnapshotObstacle::kNone) {
+    if (me.process == kFirstNumber) Tell(SnapshotStage::kLost);
     return false;
   }
   const auto is_gone = [](const Thread& thread) { return thread.saved && !IsAlive(thread); };
   if (std::ranges::any_of(UsedThreads(), is_gone)) Snapshot().lost = true;
   if (me.process == kFirstNumber) {
     if (!Snapshot().lost && status == 0) AwaitTurn(&GoBack);
-    Tell(SnapshotNews::kLost);
+    Tell(SnapshotStage::kLost);
     return false;
   }
   // Really end if orphans go on: they would notice that their parent is still there.
@@ -319,15 +321,15 @@ bool Park(int status) {
   if (Snapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;
   OwnSaved().descriptors.CloseNew();
   for (Thread& thread : UsedThreads()) {
-    if (IsAlive(thread) && thread.pid == me.pid) thread.parking = Parking::kParked;
+    if (IsAlive(thread) && thread.pid == me.pid) thread.parking = ParkingState::kParked;
   }
-  me.parking = Parking::kUnreaped;
+  me.parking = ParkingState::kUnreaped;
   me.status = status;
   return true;
 }
 
 bool ParkThread() {
-  if (!IsSavedProcess() || Snapshot().obstacle != Obstacle::kNone) return false;
+  if (!IsSavedProcess() || Snapshot().obstacle != SnapshotObstacle::kNone) return false;
   Thread& me = Me();
   const auto is_first = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.tid == me.pid;
@@ -335,23 +337,24 @@ bool ParkThread() {
   if (is_first(me)) {
     // The process must end with its last thread.
     for (Thread& thread : UsedThreads()) {
-      if (thread.pid == me.pid && std::exchange(thread.parking, Parking::kNone) != Parking::kNone)
+      if (thread.pid == me.pid &&
+          std::exchange(thread.parking, ParkingState::kNone) != ParkingState::kNone)
         SendRequest(thread, kEndThread);
     }
     return false;
   }
   if (!me.saved || std::ranges::none_of(UsedThreads(), is_first)) return false;
   if (me.clear_tid != 0) *reinterpret_cast<int*>(me.clear_tid) = 0;
-  me.parking = Parking::kParked;
+  me.parking = ParkingState::kParked;
   return true;
 }
 
 int WaitForParked(int number, int* status) {
   if (Me().process != kFirstNumber) return 0;
   for (Thread& thread : UsedThreads()) {
-    if (thread.parking != Parking::kUnreaped || (number != -1 && number != thread.process))
+    if (thread.parking != ParkingState::kUnreaped || (number != -1 && number != thread.process))
       continue;
-    thread.parking = Parking::kParked;
+    thread.parking = ParkingState::kParked;
     if (status != nullptr) *status = thread.status;
     return thread.process;
   }

@@ -9,7 +9,7 @@
 // The stages, of which the outside learns by SnapshotState::news:
 // 1. A thread reaches the wanted point. It sends kSave to all threads, and the first thread of each
 //    process forks a copy that keeps the memory. Then it tells kTaken, and sleeps. If there is an
-//    Obstacle, it goes on without a snapshot.
+//    SnapshotObstacle, it goes on without a snapshot.
 // 2. The outside writes a plan and gives the turn back. During the run, NoteCall records what has
 //    to be undone, and sets `lost` for what cannot be.
 // 3. The first process of the world ends. It ends all newer threads and passes kGoBack through the

@@ -31,7 +31,7 @@ struct sigaction g_action_before = {};
 
 void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
   const UntimedCalls unnoticed;
-  const AsHarness harness;
+  const HarnessScope harness;
   const int error = errno;
   auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];
   const auto is_here = [&](const Breakpoint& place) {

@@ -36,7 +36,7 @@ int64_t OccurredInWorld(const Fault& fault) {
 }
 
 void NoteLeft(std::optional<int64_t> heap_blocks) {
-  const ServiceLeft left = LeftInService();
+  const ServiceLeftovers left = LeftInService();
   std::string fields = "fds=" + std::to_string(TheProgram().open_fds);
   const auto add = [&fields](const char* name, int64_t count) {
     fields.append(" ").append(name).append("=").append(std::to_string(count));

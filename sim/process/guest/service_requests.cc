@@ -89,8 +89,8 @@ std::vector<FirstKey> LastKeys() {
   return DecodeKeys(KeysOf(TheMemory())).value_or(std::vector<FirstKey>());
 }
 
-ServiceLeft LeftInService() {
-  ServiceLeft left;
+ServiceLeftovers LeftInService() {
+  ServiceLeftovers left;
   // With a real corosync, count no files: some belong to the daemon or to its other clients.
   if (HasCorosync()) return {.connections = SharedOf(TheMemory()).connections_left};
   std::sscanf(Ask({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);

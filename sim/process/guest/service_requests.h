@@ -22,14 +22,14 @@ std::string RequestStep(const Step& step);
 // The keys that the service had when it was stopped or killed last.
 [[nodiscard]] std::vector<FirstKey> LastKeys();
 // Counts of what clients have left behind in the service and in the world's /dev/shm.
-struct ServiceLeft {
+struct ServiceLeftovers {
   int64_t connections = 0;
   int64_t damaged = 0;
   int64_t files = 0;
   int64_t empty_directories = 0;
 };
 // Counts the connections and the files in /dev/shm that clients have left behind so far.
-[[nodiscard]] ServiceLeft LeftInService();
+[[nodiscard]] ServiceLeftovers LeftInService();
 // Announces a deliberate wait, so that the time limit for a stall counts from its end.
 void ExpectWait(Nanos duration_ns);
 // Sets the ending that the trace gets if the guest ends now.

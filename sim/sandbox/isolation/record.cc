@@ -11,7 +11,7 @@ struct Phrases {
   const char* many;
 };
 
-// In the order of Refused.
+// In the order of RefusedAction.
 constexpr Phrases kPhrases[] = {
     {"connection to a corosync service", "connections to corosync services"},
     {"use of a libqb file of another process", "uses of libqb files of other processes"},
@@ -23,7 +23,7 @@ constexpr Phrases kPhrases[] = {
     {"signal to the process that cmapsim runs the program under",
      "signals to the process that cmapsim runs the program under"},
     {"call whose arguments may not be read", "calls whose arguments may not be read"}};
-static_assert(std::size(kPhrases) == static_cast<size_t>(Refused::kUnreadable) + 1);
+static_assert(std::size(kPhrases) == static_cast<size_t>(RefusedAction::kUnreadable) + 1);
 
 // "a, b, c, d and 3 more"; `more`: there are others that the record did not keep.
 std::string List(const std::vector<std::string>& items, bool more) {
@@ -38,8 +38,8 @@ std::string List(const std::vector<std::string>& items, bool more) {
 
 }  // namespace
 
-void IsolationRecord::Refuse(Refused kind, const std::string& what, const std::string& by) {
-  if (kind == Refused::kConnection || kind == Refused::kFile) ++refused_;
+void IsolationRecord::Refuse(RefusedAction kind, const std::string& what, const std::string& by) {
+  if (kind == RefusedAction::kConnection || kind == RefusedAction::kFile) ++refused_;
   Refusals& refusals = refusals_[kind];
   ++refusals.count;
   if (refusals.named.size() < kDistinct) refusals.named.emplace(what, by);

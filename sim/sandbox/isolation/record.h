@@ -1,7 +1,7 @@
 // Records which system calls of a program and its children the sandbox has refused.
 //
 //   IsolationRecord record;
-//   record.Refuse(Refused::kConnection, "cmap", "/usr/sbin/corosync-cmapctl");
+//   record.Refuse(RefusedAction::kConnection, "cmap", "/usr/sbin/corosync-cmapctl");
 //   for (const std::string& sentence : record.Sentences()) ...
 //   // refused 1 connection to a corosync service: cmap, by /usr/sbin/corosync-cmapctl
 //
@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace sandbox {
 
 // What a refused system call has tried to do.
-enum class Refused {
+enum class RefusedAction {
   kConnection,  // to a corosync service; `what`: which
   kFile,        // one of libqb's; `what`: its path
   kProgram32,   // a 32-bit program was to be started; `what`: its path
@@ -35,7 +35,7 @@ class IsolationRecord {
   // At most this many are named; the others are counted.
   static constexpr size_t kNamed = 4;
 
-  void Refuse(Refused kind, const std::string& what, const std::string& by);
+  void Refuse(RefusedAction kind, const std::string& what, const std::string& by);
 
   // Refused connections and files of corosync.
   [[nodiscard]] uint64_t refused() const { return refused_; }
@@ -49,7 +49,7 @@ class IsolationRecord {
   };
 
   uint64_t refused_ = 0;
-  std::map<Refused, Refusals> refusals_;
+  std::map<RefusedAction, Refusals> refusals_;
 };
 
 }  // namespace sandbox

@@ -14,9 +14,9 @@ TEST(IsolationRecordTest, NothingHappened) { EXPECT_EQ(IsolationRecord().Sentenc
 
 TEST(IsolationRecordTest, Refusals) {
   IsolationRecord record;
-  record.Refuse(Refused::kConnection, "cmap", "/usr/sbin/cmapctl");
-  record.Refuse(Refused::kConnection, "cmap", "/usr/sbin/cmapctl");
-  record.Refuse(Refused::kFile, "/dev/shm/qb-1", "/bin/rm");
+  record.Refuse(RefusedAction::kConnection, "cmap", "/usr/sbin/cmapctl");
+  record.Refuse(RefusedAction::kConnection, "cmap", "/usr/sbin/cmapctl");
+  record.Refuse(RefusedAction::kFile, "/dev/shm/qb-1", "/bin/rm");
   EXPECT_EQ(record.Sentences(),
             Lines({"refused 2 connections to corosync services: cmap, by /usr/sbin/cmapctl",
                    "refused 1 use of a libqb file of another process: /dev/shm/qb-1, by /bin/rm"}));
@@ -27,7 +27,7 @@ TEST(IsolationRecordTest, MemoryIsBounded) {
   IsolationRecord record;
   for (int i = 0; i < 1000; ++i) {
     const std::string path = "/" + std::to_string(i);
-    record.Refuse(Refused::kConnection, path, path);
+    record.Refuse(RefusedAction::kConnection, path, path);
   }
   const Lines lines = record.Sentences();
   ASSERT_EQ(lines.size(), 1U);

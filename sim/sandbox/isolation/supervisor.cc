@@ -104,7 +104,7 @@ Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
   const auto& arguments = call.data.args;
   const auto directory = static_cast<int>(arguments[0]);
   if (call.data.arch != AUDIT_ARCH_X86_64 || (call.data.nr & kX32) != 0) {
-    return {ENOSYS, Refused::kCall32};
+    return {ENOSYS, RefusedAction::kCall32};
   }
   switch (call.data.nr) {
     case SYS_connect:
@@ -137,7 +137,7 @@ Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
       return DecideSignal(process, static_cast<pid_t>(arguments[0]),
                           static_cast<int>(arguments[1]));
     case SYS_io_uring_setup:
-      return {ENOSYS, Refused::kIoUring};
+      return {ENOSYS, RefusedAction::kIoUring};
     default:
       return {};
   }
@@ -149,7 +149,7 @@ Supervisor::Answer Supervisor::DecideAddress(pid_t process, uint64_t address, ui
   sockaddr_un name = {};
   size = std::min<uint64_t>(size, sizeof name);
   const MemoryRead read = ReadMemory(process, address, &name, size);
-  if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, Refused::kUnreadable};
+  if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, RefusedAction::kUnreadable};
   // An address that is not mapped can pass, because the kernel will fail the call itself.
   if (read == MemoryRead::kNotMapped || name.sun_family != AF_UNIX) return {};
   const std::string path(name.sun_path, size - offsetof(sockaddr_un, sun_path));
@@ -159,12 +159,12 @@ Supervisor::Answer Supervisor::DecideAddress(pid_t process, uint64_t address, ui
     // A new client connects to the name itself. Other names belong to connections that exist.
     const bool begins = std::string_view(path).substr(1).starts_with(std::string_view("cmap\0", 5));
     if (*service == "cmap" && serves_(begins)) return {};
-    return {ECONNREFUSED, Refused::kConnection, *service};
+    return {ECONNREFUSED, RefusedAction::kConnection, *service};
   }
   const std::string given = path.substr(0, path.find('\0'));
   const std::string resolved = ResolveFor(process, AT_FDCWD, given, true);
   if (!ServiceOfSocketPath(resolved) && !ServiceOfSocketPath(given)) return {};
-  return {ECONNREFUSED, Refused::kConnection, resolved.empty() ? given : resolved};
+  return {ECONNREFUSED, RefusedAction::kConnection, resolved.empty() ? given : resolved};
 }
 
 // Refuses all messages if one of them is for a service.
@@ -175,7 +175,7 @@ Supervisor::Answer Supervisor::DecideMessages(pid_t process, uint64_t messages, 
     msghdr message = {};
     const MemoryRead read = ReadMemory(process, messages + i * stride, &message, sizeof message);
     if (read == MemoryRead::kNotMapped) return {};
-    if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, Refused::kUnreadable};
+    if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, RefusedAction::kUnreadable};
     Answer answer =
         DecideAddress(process, reinterpret_cast<uint64_t>(message.msg_name), message.msg_namelen);
     if (answer.error != 0) return answer;
@@ -188,13 +188,13 @@ Supervisor::Answer Supervisor::DecideFile(pid_t process, int directory, uint64_t
   std::string path;
   const MemoryRead read = ReadString(process, address, path);
   if (read == MemoryRead::kNotMapped) return {};
-  if (read == MemoryRead::kNotAllowed) return {EACCES, Refused::kUnreadable};
+  if (read == MemoryRead::kNotAllowed) return {EACCES, RefusedAction::kUnreadable};
   std::string resolved = ResolveFor(process, directory, path, follow);
   if (resolved.empty()) resolved = path;  // the name as given, if nothing better is known
   if (!IsLibqbFile(resolved, shm_)) return {};
   // Processes that the run itself started may serve each other.
   if (IsDescendant(ServerOfLibqbFile(resolved), getpid())) return {};
-  return {EACCES, Refused::kFile, std::move(resolved)};
+  return {EACCES, RefusedAction::kFile, std::move(resolved)};
 }
 
 Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t address,
@@ -207,14 +207,14 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t
       ResolveFor(process, by_descriptor ? AT_FDCWD : directory, path, true);
   if (!by_descriptor) path = resolved;
   // An exec that fails starts nothing. Shells try each directory of PATH.
-  if (IsFile(path, X_OK) && Is32Bit(path)) return {ENOEXEC, Refused::kProgram32, resolved};
+  if (IsFile(path, X_OK) && Is32Bit(path)) return {ENOEXEC, RefusedAction::kProgram32, resolved};
   return {};
 }
 
 // A signal to all processes goes only to those of the run. As in kill(2), the sender gets none.
 Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int signal) {
   if (signal == 0) return {};
-  if (target != -1) return {EPERM, Refused::kSignal, SignalText(signal)};
+  if (target != -1) return {EPERM, RefusedAction::kSignal, SignalText(signal)};
   const pid_t asks = ProcessOf(process);
   for (const pid_t other : Descendants()) {
     if (other != asks) kill(other, signal);

@@ -49,7 +49,7 @@ class Supervisor {
  private:
   struct Answer {
     int error = 0;  // 0: the call passes
-    std::optional<Refused> why = {};
+    std::optional<RefusedAction> why = {};
     std::string what = {};
     bool done = false;  // the supervisor has carried out the call, so the kernel does not
   };

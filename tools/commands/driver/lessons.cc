@@ -17,20 +17,20 @@ namespace {
 constexpr std::string_view kHead = "cmapsim: 1\nsteps:\n- {op: initialize}\n";
 constexpr std::string_view kConnected = "0 CS_OK handle=h1\n";
 
-Lesson Connected(std::string functions, std::string steps, const std::string& answers) {
+DriverTest Connected(std::string functions, std::string steps, const std::string& answers) {
   return {std::move(functions), std::move(steps), std::string(kConnected) + answers};
 }
 
 // The lesson for the typed functions of one type, such as cmap_set_uint8.
-Lesson OfType(const std::string& type, const std::string& value) {
+DriverTest OfType(const std::string& type, const std::string& value) {
   return Connected("cmap_set_" + type + ", cmap_get_" + type,
                    "- {op: set_" + type + ", key: test.a, value: '" + type + ":" + value +
                        "'}\n- {op: get_" + type + ", key: test.a}\n",
                    "1 CS_OK\n2 CS_OK value=" + type + ":" + value + "\n");
 }
 
-std::vector<Lesson> MakeLessons() {
-  std::vector<Lesson> lessons = {
+std::vector<DriverTest> MakeLessons() {
+  std::vector<DriverTest> lessons = {
       Connected("cmap_initialize", "", ""),
       Connected("cmap_finalize", "- {op: finalize}\n", "1 CS_OK\n"),
       Connected("cmap_set, cmap_get",
@@ -107,12 +107,12 @@ std::string_view CallOf(std::string_view answer, std::span<const std::string_vie
 
 }  // namespace
 
-const std::vector<Lesson>& DriverLessons() {
-  static const std::vector<Lesson> lessons = MakeLessons();
+const std::vector<DriverTest>& DriverLessons() {
+  static const std::vector<DriverTest> lessons = MakeLessons();
   return lessons;
 }
 
-ErrorOr<Tried> Try(const Lesson& lesson, Target& target) {
+ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target) {
   const auto plan = ParsePlan(std::string(kHead) + lesson.steps, lesson.functions);
   if (!plan) return Error(plan.error());
   const auto trace = target.Run(*plan, TraceLevel::kApi);
@@ -124,13 +124,14 @@ ErrorOr<Tried> Try(const Lesson& lesson, Target& target) {
     const std::string_view wanted = TakeTo(expected, "\n");
     const std::string_view answer = i < got.size() ? got[i] : "nothing";
     if (answer == wanted) continue;
-    return Tried{
-        .outcome = answer.ends_with(" NOT_OFFERED") ? Tried::kNotOffered : Tried::kOtherwise,
-        .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
-        .expected = std::string(WithoutNumber(wanted)),
-        .got = std::string(WithoutNumber(answer))};
+    return DriverTestResult{.outcome = answer.ends_with(" NOT_OFFERED")
+                                           ? DriverTestResult::kNotOffered
+                                           : DriverTestResult::kOtherwise,
+                            .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
+                            .expected = std::string(WithoutNumber(wanted)),
+                            .got = std::string(WithoutNumber(answer))};
   }
-  return Tried{};
+  return DriverTestResult{};
 }
 
 }  // namespace tools

@@ -1,6 +1,6 @@
 // First tests for a new driver: a short plan for each group of functions, and the expected answers.
 //
-//   for (const Lesson& lesson : DriverLessons()) {
+//   for (const DriverTest& lesson : DriverLessons()) {
 //     const auto problem = Try(lesson, *target);     // kAsExpected, or what differs
 //   }
 //
@@ -18,17 +18,17 @@ namespace cmapsim {
 inline namespace tools {
 
 // One such test: a short plan that calls some functions, and the answers that it must get.
-struct Lesson {
+struct DriverTest {
   std::string functions;  // "cmap_set, cmap_get"
   std::string steps;      // of the plan, in YAML
   std::string answers;    // the trace's returns and callbacks, one on each line
 };
 
 // All tests of `cmapsim driver-test`.
-[[nodiscard]] const std::vector<Lesson>& DriverLessons();
+[[nodiscard]] const std::vector<DriverTest>& DriverLessons();
 
-// The result of one Lesson, with the first answer that differs from the expected one.
-struct Tried {
+// The result of one DriverTest, with the first answer that differs from the expected one.
+struct DriverTestResult {
   enum Outcome { kAsExpected, kNotOffered, kOtherwise };
   Outcome outcome = kAsExpected;
   std::string step;      // the call that differed, as in the trace
@@ -36,7 +36,7 @@ struct Tried {
   std::string got;
 };
 // Runs the lesson's plan on the target and compares the answers. Fails if the target cannot be run.
-[[nodiscard]] ErrorOr<Tried> Try(const Lesson& lesson, Target& target);
+[[nodiscard]] ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target);
 
 }  // namespace tools
 }  // namespace cmapsim

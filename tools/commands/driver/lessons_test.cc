@@ -13,10 +13,10 @@ TEST(Lessons, AreWhatTheLibraryDoes) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm);
   ASSERT_TRUE(target);
-  for (const Lesson& lesson : DriverLessons()) {
+  for (const DriverTest& lesson : DriverLessons()) {
     const auto tried = Try(lesson, *target);
     ASSERT_TRUE(tried) << tried.error();
-    EXPECT_EQ(tried->outcome, Tried::kAsExpected)
+    EXPECT_EQ(tried->outcome, DriverTestResult::kAsExpected)
         << lesson.functions << ": " << tried->step << "\nexpected " << tried->expected << "\ngot "
         << tried->got;
   }
@@ -26,11 +26,11 @@ TEST(Lessons, ReportWhatDiffers) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm);
   ASSERT_TRUE(target);
-  const Lesson lesson = {"cmap_get", "- {op: get, key: test.a, buffer: 8}\n",
-                         "0 CS_OK handle=h1\n1 CS_OK type=uint8 len=1 value=uint8:7\n"};
+  const DriverTest lesson = {"cmap_get", "- {op: get, key: test.a, buffer: 8}\n",
+                             "0 CS_OK handle=h1\n1 CS_OK type=uint8 len=1 value=uint8:7\n"};
   const auto tried = Try(lesson, *target);
   ASSERT_TRUE(tried) << tried.error();
-  EXPECT_EQ(tried->outcome, Tried::kOtherwise);
+  EXPECT_EQ(tried->outcome, DriverTestResult::kOtherwise);
   EXPECT_EQ(tried->step, "get connection=0 key=test.a buffer=8");
   EXPECT_EQ(tried->got, "CS_ERR_NOT_EXIST");
 }

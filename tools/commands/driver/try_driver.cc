@@ -40,10 +40,10 @@ std::string Indented(std::string_view text) {
   return fmt::format("      {}", fmt::join(SplitAt(text, '\n'), "\n      "));
 }
 
-std::string Told(const Lesson& lesson, const Tried& tried) {
+std::string Told(const DriverTest& lesson, const DriverTestResult& tried) {
   constexpr std::string_view kOutcomes[] = {"ok", "not offered", "WRONG"};
   std::string text = fmt::format("{:<12} {}\n", kOutcomes[tried.outcome], lesson.functions);
-  if (tried.outcome != Tried::kOtherwise) return text;
+  if (tried.outcome != DriverTestResult::kOtherwise) return text;
   return text + fmt::format("    call      {}\n    expected  {}\n    got       {}\n", tried.step,
                             tried.expected, tried.got);
 }
@@ -63,22 +63,24 @@ int Run(const DriverTestOptions& options) {
   if (!target) return FailWith(target.error());
   std::string text = (*target)->introduction() + "\n";
   int outcomes[3] = {};
-  for (const Lesson& lesson : DriverLessons()) {
+  for (const DriverTest& lesson : DriverLessons()) {
     const auto tried = Try(lesson, **target);
     if (!tried) return FailWith(tried.error());
     ++outcomes[tried->outcome];
     text += Told(lesson, *tried);
-    if (options.verbose || tried->outcome == Tried::kOtherwise) {
+    if (options.verbose || tried->outcome == DriverTestResult::kOtherwise) {
       text += Indented(LastSession((*target)->LogTail(kMostLines))) + "\n";
     }
   }
-  text += fmt::format("{} as expected, {} wrong, {} not offered\n", outcomes[Tried::kAsExpected],
-                      outcomes[Tried::kOtherwise], outcomes[Tried::kNotOffered]);
-  const bool tried_none = outcomes[Tried::kAsExpected] + outcomes[Tried::kOtherwise] == 0;
+  text += fmt::format(
+      "{} as expected, {} wrong, {} not offered\n", outcomes[DriverTestResult::kAsExpected],
+      outcomes[DriverTestResult::kOtherwise], outcomes[DriverTestResult::kNotOffered]);
+  const bool tried_none =
+      outcomes[DriverTestResult::kAsExpected] + outcomes[DriverTestResult::kOtherwise] == 0;
   if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
   if (auto written = WriteText(text); !written) return FailWith(written.error());
   if (tried_none) return kProblem;
-  return outcomes[Tried::kOtherwise] > 0 ? kFinding : kConforms;
+  return outcomes[DriverTestResult::kOtherwise] > 0 ? kFinding : kConforms;
 }
 
 }  // namespace

@@ -28,8 +28,8 @@ bool Is(const RunResult& run, EndingKind kind) { return run.ending.kind == kind;
 
 std::string ExplainUntil(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
-  if (bounds.until_by == UntilBy::kUser) return "it was still running: --until=" + until;
-  const std::string when = bounds.until_by == UntilBy::kPlan
+  if (bounds.until_by == TimeBoundSource::kUser) return "it was still running: --until=" + until;
+  const std::string when = bounds.until_by == TimeBoundSource::kPlan
                                ? "at the plan's horizon of " + until
                                : "after " + until + ", the default of --until";
   return "it was still running " + when + "; set --until=DURATION to the time that it should run";
@@ -106,8 +106,8 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options) {
 
 ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool real_time) {
   RunBounds bounds;
-  bounds.until_by = plan.horizon_ns > 0 ? UntilBy::kPlan : UntilBy::kDefault;
-  if (!options.until.empty()) bounds.until_by = UntilBy::kUser;
+  bounds.until_by = plan.horizon_ns > 0 ? TimeBoundSource::kPlan : TimeBoundSource::kDefault;
+  if (!options.until.empty()) bounds.until_by = TimeBoundSource::kUser;
   const auto until_ns =
       DurationOf("--until", options.until, plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultUntil);
   if (!until_ns) return Error(until_ns.error());
@@ -152,7 +152,7 @@ int OwnStatus(const RunResult& run, const RunBounds& bounds) {
 
 int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   if (run.ending.status == 0) return kConforms;
-  if (Is(run, EndingKind::kUntil) && bounds.until_by == UntilBy::kUser) return kConforms;
+  if (Is(run, EndingKind::kUntil) && bounds.until_by == TimeBoundSource::kUser) return kConforms;
   // Other limits may have another cause than the program.
   const bool by_program = run.ending.limit == RunLimit::kOutput ||
                           run.ending.limit == RunLimit::kProcesses ||

@@ -13,7 +13,7 @@ TEST(RunBounds, ComeFromTheUserThenThePlanThenTheDefault) {
   auto bounds = BoundsOf({}, plan, false);
   ASSERT_TRUE(bounds);
   EXPECT_EQ(bounds->until_ns, 30 * kDay);
-  EXPECT_EQ(bounds->until_by, UntilBy::kDefault);
+  EXPECT_EQ(bounds->until_by, TimeBoundSource::kDefault);
   EXPECT_EQ(bounds->call_limit, 20'000'000u);
   EXPECT_EQ(bounds->cpu_limit_ns, 60 * kSecond);
   EXPECT_EQ(bounds->real_limit_ns, 600 * kSecond);
@@ -21,10 +21,10 @@ TEST(RunBounds, ComeFromTheUserThenThePlanThenTheDefault) {
   plan.horizon_ns = 2 * kHour;
   bounds = BoundsOf({}, plan, false);
   EXPECT_EQ(bounds->until_ns, 2 * kHour);
-  EXPECT_EQ(bounds->until_by, UntilBy::kPlan);
+  EXPECT_EQ(bounds->until_by, TimeBoundSource::kPlan);
   bounds = BoundsOf({.until = "3h", .real_limit = "1s", .output_limit = "2MiB"}, plan, false);
   EXPECT_EQ(bounds->until_ns, 3 * kHour);
-  EXPECT_EQ(bounds->until_by, UntilBy::kUser);
+  EXPECT_EQ(bounds->until_by, TimeBoundSource::kUser);
   EXPECT_EQ(bounds->real_limit_ns, kSecond);
   EXPECT_EQ(bounds->output_limit, uint64_t{2} << 20);
 }
@@ -35,7 +35,7 @@ TEST(RunBounds, HaveNoDefaultForRealTimeWithRealTime) {
   EXPECT_EQ(BoundsOf({.real_limit = "5s"}, Plan(), true)->real_limit_ns, 5 * kSecond);
 }
 
-int StatusOf(const std::string& ending, UntilBy by = UntilBy::kDefault) {
+int StatusOf(const std::string& ending, TimeBoundSource by = TimeBoundSource::kDefault) {
   RunResult run;
   run.ending = RunEnding::Parse(ending);
   RunBounds bounds;
@@ -47,8 +47,8 @@ TEST(RunBounds, StatusTellsTheCause) {
   EXPECT_EQ(StatusOf("exit 0"), kConforms);
   EXPECT_EQ(StatusOf("exit 7"), kFinding);
   EXPECT_EQ(StatusOf("crash SIGABRT"), kFinding);
-  EXPECT_EQ(StatusOf("until", UntilBy::kUser), kConforms);
-  EXPECT_EQ(StatusOf("until", UntilBy::kPlan), kFinding);
+  EXPECT_EQ(StatusOf("until", TimeBoundSource::kUser), kConforms);
+  EXPECT_EQ(StatusOf("until", TimeBoundSource::kPlan), kFinding);
   EXPECT_EQ(StatusOf("until"), kFinding);
   EXPECT_EQ(StatusOf("limit output"), kFinding);
   EXPECT_EQ(StatusOf("limit cpu-time"), kFinding);

@@ -72,7 +72,7 @@ class GrowthJudge : public EventJudge {
   };
 
   void LeaveOut(Nanos now, const std::string& why) {
-    verdicts_.LeaveOut({now}, Omission::kAsked, kClause, kClause, why);
+    verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, kClause, kClause, why);
   }
 
   void EndSeries(Nanos now) {
@@ -91,7 +91,7 @@ class GrowthJudge : public EventJudge {
     const std::string_view step = series_.round.front().row().name();
     for (const Quantity& quantity : kQuantities) {
       if (quantity.value == &ev::Size::memory && std::ranges::count(sizes, 0, quantity.value) > 0) {
-        verdicts_.LeaveOut({at.at}, Omission::kPartial, kClause, "the daemons' memory",
+        verdicts_.LeaveOut({at.at}, NotJudgedReason::kPartial, kClause, "the daemons' memory",
                            "their heap is not that of glibc, or cannot be read");
       } else if (KeepsGrowing(sizes, quantity)) {
         verdicts_.Find(

@@ -185,7 +185,7 @@ class ResourceJudge : public EventJudge {
       const NodeView& node = nodes_.at(static_cast<size_t>(ends.first));
       const std::string target = trace_.NameOf(ends.second);
       if (failures.count != 0 && lacks_answer_)
-        verdicts_.LeaveOut(at, Omission::kPartial, "fencing.fails", "the failed fencing",
+        verdicts_.LeaveOut(at, NotJudgedReason::kPartial, "fencing.fails", "the failed fencing",
                            "pacemaker's scheduler does not answer");
       if (failures.count == 0 || !node.answer.Fences(target)) continue;
       if (cluster_[ends.first].lacks_storage) continue;  // this node was fenced first
@@ -199,7 +199,7 @@ class ResourceJudge : public EventJudge {
   }
 
   void LeaveOutPlaces(TimeAndNode at, const std::string& why,
-                      Omission omission = Omission::kAsked) {
+                      NotJudgedReason omission = NotJudgedReason::kAsked) {
     verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
   }
 
@@ -220,9 +220,10 @@ class ResourceJudge : public EventJudge {
       const auto has_place = [](const PlannedResource& one) {
         return one.runs_on || one.promoted_on;
       };
-      return LeaveOutPlaces(
-          at, "a node is reset again and again",
-          std::ranges::any_of(plan_.resources, has_place) ? Omission::kAsked : Omission::kPartial);
+      return LeaveOutPlaces(at, "a node is reset again and again",
+                            std::ranges::any_of(plan_.resources, has_place)
+                                ? NotJudgedReason::kAsked
+                                : NotJudgedReason::kPartial);
     }
     quorate_ = cluster_.quorate();
     if (Answer().IgnoresQuorum())

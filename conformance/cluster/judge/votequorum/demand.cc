@@ -9,7 +9,7 @@ inline namespace cluster {
 namespace {
 
 // A demand by the count of votes, named after the rule that explains the value of `expected`.
-Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
+RequiredQuorum ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
   std::string rule = quorate ? "majority" : "minority";
   const auto differs_with = [&](int64_t other) { return (2 * votes > other) != quorate; };
   if (differs_with(voting.expected())) {
@@ -21,14 +21,14 @@ Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expect
 }
 
 // The demand of auto_tie_breaker on a partition that has about half of the votes, but no majority.
-std::optional<Demand> OnTie(const Voting& voting, const MembershipFacts& standing) {
+std::optional<RequiredQuorum> OnTie(const Voting& voting, const MembershipFacts& standing) {
   if (standing.before == 0 || 2 * voting.VotesOf(standing.before) <= standing.most) {
     return std::nullopt;
   }
   const std::optional<int> breaker = voting.TieBreakerOf(standing.before);
   if (!breaker) return std::nullopt;
   if (!Has(standing.members, *breaker)) {
-    return Demand{false, "tie_loser", "it has no majority, and lacks the tie breaker"};
+    return RequiredQuorum{false, "tie_loser", "it has no majority, and lacks the tie breaker"};
   }
   // With `lowest` and `highest`, votequorum(5) does not say who replaces a missing tie breaker.
   const bool is_list = !voting.features.tie_breaker_node.ends_with("est");
@@ -38,17 +38,18 @@ std::optional<Demand> OnTie(const Voting& voting, const MembershipFacts& standin
   // With an odd number of nodes the tie breaker needs wait_for_all, as only corosync's log says.
   const bool works = voting.listed() % 2 == 0 || voting.waits_for_all();
   if (!decides || !is_half || !works || !standing.was_quorate) return std::nullopt;
-  return Demand{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
+  return RequiredQuorum{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
 }
 
 }  // namespace
 
-std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& standing) {
+std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFacts& standing) {
   const VotingFeatures& features = voting.features;
   const int64_t votes =
       voting.VotesOf(standing.members) + (standing.has_device == true ? features.device_votes : 0);
   if (voting.waits_for_all() && standing.is_fresh) {
-    return Demand{false, "wait_for_all", "none of these nodes has seen all since its start"};
+    return RequiredQuorum{false, "wait_for_all",
+                          "none of these nodes has seen all since its start"};
   }
   // votequorum(5) defines wait_for_all for the first quorum only, not for one after a loss.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
@@ -60,11 +61,11 @@ std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& stan
   if (voting.two_node && std::popcount(standing.members) <= 2) {
     if (features.tie_breaker) return std::nullopt;
     if (std::popcount(standing.before) > 2) {
-      return Demand{false, "two_node_disabled", "more than two nodes had joined"};
+      return RequiredQuorum{false, "two_node_disabled", "more than two nodes had joined"};
     }
     const auto nodes = std::ssize(voting.votes) - std::popcount(voting.unlisted);
     if (nodes > 2 || votes == 0 || may_wait) return std::nullopt;
-    return Demand{true, "two_node", "two_node makes one vote enough"};
+    return RequiredQuorum{true, "two_node", "two_node makes one vote enough"};
   }
   if (features.tie_breaker && votes >= standing.least / 2) {
     return voting.has_one_vote_each() ? OnTie(voting, standing) : std::nullopt;

@@ -27,7 +27,7 @@ struct MembershipFacts {
 };
 
 // The state of quorum that a membership must have, and the rule that requires it.
-struct Demand {
+struct RequiredQuorum {
   bool quorate = false;
   // The clause in conformance/spec/votequorum.yaml is "votequorum." plus `rule` up to a "-".
   std::string rule;
@@ -35,7 +35,8 @@ struct Demand {
 };
 
 // What votequorum(5) requires of the membership. Nothing: the page or the facts leave it open.
-[[nodiscard]] std::optional<Demand> DemandOn(const Voting& voting, const MembershipFacts& standing);
+[[nodiscard]] std::optional<RequiredQuorum> DemandOn(const Voting& voting,
+                                                     const MembershipFacts& standing);
 
 }  // namespace cluster
 }  // namespace cmapsim

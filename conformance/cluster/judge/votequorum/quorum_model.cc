@@ -247,7 +247,7 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
   return std::make_shared<Settled>(Settled{standing, DemandOn(voting_, standing), since});
 }
 
-void QuorumModel::Judge(Nanos at, int node, const std::optional<Demand>& demand) {
+void QuorumModel::Judge(Nanos at, int node, const std::optional<RequiredQuorum>& demand) {
   if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
   // A daemon that ends unloads votequorum first, and may never send its votes to a new membership.
   const NodeSet ending = leaving_ | stopped_;

@@ -25,7 +25,7 @@ struct QuorumViolation {
   Nanos at = 0;
   int node = 0;
   NodeSet members = 0;
-  Demand demand;
+  RequiredQuorum demand;
 };
 
 class QuorumModel {
@@ -60,7 +60,7 @@ class QuorumModel {
   // A membership whose nodes have all synchronised, and all report the same members.
   struct Settled {
     MembershipFacts standing;
-    std::optional<Demand> demand;
+    std::optional<RequiredQuorum> demand;
     Nanos since = 0;
     std::optional<Nanos> until = {};
     bool is_quorate = false;
@@ -88,7 +88,7 @@ class QuorumModel {
   void SettleTouched();
   void Settle(NodeSet members);
   [[nodiscard]] std::shared_ptr<Settled> Successor(NodeSet members, Nanos since);
-  void Judge(Nanos at, int node, const std::optional<Demand>& demand);
+  void Judge(Nanos at, int node, const std::optional<RequiredQuorum>& demand);
 
   Voting voting_;
   const Nanos grace_;

@@ -80,7 +80,7 @@ class RealEnvironment final : public LiveEnvironment {
 
 class RealClock final : public CaseClock {
  public:
-  RealClock(const RunningCase& running, const Patience& patience)
+  RealClock(const RunningCase& running, const RealTimeLimits& patience)
       : case_(running), patience_(patience) {}
 
   bool AwaitAnswer(const MessageChannel& peer) override {
@@ -196,7 +196,7 @@ class RealClock final : public CaseClock {
   // daemon waits for its descriptors, none of which is ready. A patient target looks for longer
   // instead.
   bool NothingCanWakeIt() {
-    if (patience_.grace > Patience().grace || ReadProcess(case_.state.proc_id).threads != 1) {
+    if (patience_.grace > RealTimeLimits().grace || ReadProcess(case_.state.proc_id).threads != 1) {
       return false;
     }
     const auto client = ReadSleepingCall(case_.state.proc_id);
@@ -242,7 +242,7 @@ class RealClock final : public CaseClock {
   }
 
   const RunningCase& case_;
-  const Patience patience_;
+  const RealTimeLimits patience_;
   bool met_stuck_daemon_ = false;  // the next one is then given up sooner
   StuckDaemonWatch stuck_;         // watches the daemon during a step of the peer
   uint64_t seen_trace_size_ = 0;
@@ -256,7 +256,8 @@ class RealClock final : public CaseClock {
 
 }  // namespace
 
-std::unique_ptr<CaseClock> MakeRealClock(const RunningCase& running, const Patience& patience) {
+std::unique_ptr<CaseClock> MakeRealClock(const RunningCase& running,
+                                         const RealTimeLimits& patience) {
   return std::make_unique<RealClock>(running, patience);
 }
 

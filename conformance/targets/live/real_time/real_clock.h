@@ -30,7 +30,7 @@ namespace cmapsim {
 inline namespace targets {
 
 // The time limits by which a case in real time is declared stuck, as described above.
-struct Patience {
+struct RealTimeLimits {
   std::chrono::milliseconds case_timeout{10'000};
   std::chrono::milliseconds grace{80};
   std::chrono::milliseconds given_up{120'000};  // below WorkerOptions::silence_ms
@@ -38,7 +38,7 @@ struct Patience {
 };
 
 [[nodiscard]] std::unique_ptr<CaseClock> MakeRealClock(const RunningCase& running,
-                                                       const Patience& patience);
+                                                       const RealTimeLimits& patience);
 
 }  // namespace targets
 }  // namespace cmapsim

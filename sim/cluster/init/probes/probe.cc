@@ -158,8 +158,8 @@ void Insist(const CorosyncLibrary& library, const char* name, Arguments... argum
 
 class Probe {
  public:
-  Probe(Talk talk, ProbeState& probe_state)
-      : talks_(talk != Talk::kNone),
+  Probe(ProbeTraffic talk, ProbeState& probe_state)
+      : talks_(talk != ProbeTraffic::kNone),
         pace_(kPaces[static_cast<size_t>(talk)]),
         state_(probe_state) {}
 
@@ -322,7 +322,7 @@ class Probe {
 
 }  // namespace
 
-void RunProbe(int node, Talk talk, ProbeState& probe_state) {
+void RunProbe(int node, ProbeTraffic talk, ProbeState& probe_state) {
   own.node = node;
   own.pid = static_cast<uint32_t>(getpid());
   own.probe_state = &probe_state;

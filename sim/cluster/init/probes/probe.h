@@ -3,7 +3,7 @@
 // those that it receives. A *look* is a numbered request, near the end of a run, to report all it
 // sees.
 //
-//   RunProbe(node, Talk::kLittle, state);      // in a process of its own, until the daemon is gone
+//   RunProbe(node, ProbeTraffic::kLittle, state);      // in a process of its own, until the daemon is gone
 #pragma once
 
 #include <signal.h>
@@ -36,7 +36,7 @@ inline constexpr int kWake = SIGUSR1;
 
 // Runs the node's probe in this process. The caller must have blocked kWake, so that an early one
 // neither kills the probe nor is lost.
-[[noreturn]] void RunProbe(int node, Talk talk, ProbeState& probe_state);
+[[noreturn]] void RunProbe(int node, ProbeTraffic talk, ProbeState& probe_state);
 
 }  // namespace init
 }  // namespace cmapsim
