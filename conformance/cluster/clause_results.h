@@ -16,8 +16,8 @@ inline namespace cluster {
 // Whether one clause has held in a run, or why it was not judged.
 struct ClauseResult {
   std::string_view clause;
-  // kPass, kFail, or kExpectedFail if the plan allows the finding. A NotJudgedReason gives kNotReached
-  // (kInapplicable), kInconclusive (kPartial) or kSkipped (kAsked).
+  // kPass, kFail, or kExpectedFail if the plan allows the finding. A NotJudgedReason gives
+  // kNotReached (kInapplicable), kInconclusive (kPartial) or kSkipped (kAsked).
   Verdict verdict = Verdict::kPass;
   Nanos judged_until = 0;  // when an omission began, in the plan's time
   std::string why = {};

@@ -4,8 +4,8 @@
 //   if (const Fault* f = faults.Inject(FaultKind::kServiceReplyDelay, request)) ...
 //
 // Occurrences are counted as on the virtual host. Counting goes on when the service's process is
-// replaced, because PersistentCounters is shared memory and outlives the process. But which request is
-// the nth depends on the speed of the clients.
+// replaced, because PersistentCounters is shared memory and outlives the process. But which request
+// is the nth depends on the speed of the clients.
 #pragma once
 
 #include <array>

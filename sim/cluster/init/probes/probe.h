@@ -3,7 +3,7 @@
 // those that it receives. A *look* is a numbered request, near the end of a run, to report all it
 // sees.
 //
-//   RunProbe(node, ProbeTraffic::kLittle, state);      // in a process of its own, until the daemon is gone
+//   RunProbe(node, ProbeTraffic::kLittle, state);  // in its own process, until the daemon is gone
 #pragma once
 
 #include <signal.h>
