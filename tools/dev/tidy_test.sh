@@ -50,7 +50,7 @@ commit
 # Without an upstream, it compares with the commit before HEAD. Uncommitted changes count too.
 check 0 --changed
 looks changed.cc 'with space.cc'
-prints "tools/dev/tidy: 2 files changed since $(git rev-parse --short HEAD~1)"
+prints "tools/dev/tidy: files changed since $(git rev-parse --short HEAD~1): 2"
 printf 'int new_one;\n' >new.cc
 printf 'int ignored;\n' >ignored.tmp.cc
 check 0 --changed
@@ -62,7 +62,7 @@ looks new.cc
 rm new.cc
 check 0 --changed HEAD
 looks
-prints 'tools/dev/tidy: 0 files changed since '
+prints "tools/dev/tidy: files changed since $(git rev-parse --short HEAD): 0"
 
 # If there are too many files, it checks the first and names the others.
 check 0 --changed --most=1
