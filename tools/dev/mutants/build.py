@@ -85,6 +85,10 @@ SUBJECTS = {
     'service': Subject('sim/cmap', 'sim/host/worker', recorded=[]),
 }
 
+# The command, and the programs that it starts for the virtual host and for worlds.
+PROGRAMS = ['tools/cmapsim', 'sim/host/worker', 'sim/process/guest_worker',
+            'sim/process/libcmapsim_preload.so', 'sim/kernel/kernel', 'sim/init/first_process']
+
 # The directory of Bazel's output in the arguments of a link.
 OUTPUT = 'bazel-out/k8-fastbuild/bin/'
 
@@ -103,7 +107,7 @@ class Overlay:
             judge: [argument.format(**names) for argument in [*subject.arguments, *more]]
             for judge, more in subject.judged_by.items() if more is not None}
         self.links = self.link_arguments(names)
-        for name in ('tools/cmapsim', 'sim/host/worker', subject.target):
+        for name in (*PROGRAMS, subject.target):
             (directory / name).parent.mkdir(parents=True, exist_ok=True)
             self.take((bin_directory / name).resolve(), directory / name)
 
