@@ -11,6 +11,7 @@ equivalent:
   messages.PutName.operator.a17a17c2: It copies no bytes.
   ring.CopyIn.operator.bc6a8e31: It copies no bytes.
   ring.constants.constant.31836119: A buffer for a path has a byte more.
+  socket_transport.WaitForEvent.operator.90565e30: It wakes each millisecond, finds no event, and waits again.
   # The program never reaches the change, or overwrites its effect.
   dispatch.NextOfTracker.constant.e1f57a08: The size is written before it is read.
   stats_map.Set.constant.a887d852: The number is written before it is read.
