@@ -54,11 +54,12 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
   for (auto [file, plan] : plans) {
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
+    if (!plan.tasks.empty() && !target.info().runs_tasks()) continue;
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
-    // The plans of error codes are judged where they run as such. A driver runs no tasks.
-    if (!WitnessesErrorCode(file) && (plan.tasks.empty() || !target.info().is_driver)) {
+    // The plans of error codes are judged where they run as such.
+    if (!WitnessesErrorCode(file)) {
       options.AddFindings(file.path, std::move(plan), target.info().transport, *trace, cases);
     }
     const auto ending = EndingOf(*trace);

@@ -53,8 +53,10 @@ struct Property {
   std::function<std::vector<SmallPlan>(const GenerateOptions&)> small_plans = {};
   // False: no case gets faults that it does not ask for. They could end a long case early.
   bool gets_faults = true;
+  bool has_tasks = false;  // its cases need several threads in the client
 
   [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
+    if (has_tasks && !options.tasks) return false;
     return !options.live || live || (in_world && options.in_world);
   }
 };

@@ -79,6 +79,15 @@ TEST(Suites, EveryPlanUsesTheTransportThatWasAskedFor) {
   }
 }
 
+TEST(Suites, ClientWithOneThreadSkipsJustThePropertiesWithTasks) {
+  const GenerateOptions one_thread = {.tasks = false};
+  for (const Property& property : AllProperties()) {
+    const bool has_tasks = std::ranges::any_of(
+        PlansOf(property, one_thread, 5), [](const Plan& plan) { return !plan.tasks.empty(); });
+    EXPECT_EQ(property.RunsWith(one_thread), !has_tasks) << property.name;
+  }
+}
+
 TEST(Suites, LivePlansKeepToWhatARealDaemonCanDoQuickly) {
   for (const Property& property : AllProperties()) {
     if (!property.live) continue;

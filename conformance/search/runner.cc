@@ -36,10 +36,11 @@ using std::chrono::milliseconds;
 
 // The number of findings of a target that are shown in full. The others are only files.
 constexpr int kFindingsShown = 3;
-// Why a property is skipped beside a real daemon.
+// Why a property is skipped.
 constexpr char kOnlySimulated[] =
     "need what a real daemon does not show or survive: only simulated";
 constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
+constexpr char kOneThread[] = "need several threads: a driver has only one";
 constexpr int kPropertiesAnnounced = 3;  // properties of one clause
 // The maximum number of lines of a trace that are shown.
 constexpr size_t kLinesShown = 60;
@@ -136,11 +137,10 @@ class CheckRun {
  private:
   // Returns why the property cannot run on this target. Empty: it can.
   [[nodiscard]] std::string WhyNotRun(const Property& property) const {
-    if (!live()) return {};
     if (!property.RunsWith(options_.generate)) {
-      return property.in_world ? kOnlyVirtual : kOnlySimulated;
+      return !live() ? kOneThread : property.in_world ? kOnlyVirtual : kOnlySimulated;
     }
-    if (property.small_plans) return {};
+    if (!live() || property.small_plans) return {};
     if (info_.no_service_faults.empty() && info_.not_offered().empty()) return {};
     constexpr int64_t kLooks = 4;
     const auto generate = [&](int64_t i, int64_t count) {
@@ -606,10 +606,10 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
   }
   Rehearsals rehearsals(options.open_simulated);
   RunnerOptions aimed = options;
+  aimed.generate.tasks = targets[0]->info().runs_tasks();
   if (options.open_simulated) {
     aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
     aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();
-    aimed.generate.tasks = !targets[0]->info().is_driver;
     aimed.generate.waits = MeasureWaits(aimed.generate.rehearse);
   }
   TargetReport report = CheckRun(aimed, std::move(targets)).Run(properties);

@@ -187,6 +187,7 @@ void FaultsInSeveralTasks(Script& s) {
 
 void AddThreadProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "threads", /*real_time=*/false);
+  const size_t first = out.size();
   add("one-handle", "several tasks make requests over one handle: some order explains them",
       {"cmap_set.returns", "cmap_get.returns"}, &OneHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
@@ -210,6 +211,7 @@ void AddThreadProperties(std::vector<Property>& out) {
   add("finalize-beside-one-nonblocking",
       "a connection is finalized while another task dispatches ONE_NONBLOCKING",
       {"cmap_finalize.returns"}, &FinalizeBeside<kDispatchOneNonblocking>);
+  for (size_t i = first; i < out.size(); ++i) out[i].has_tasks = true;
   add("handlers", "a signal's handler makes requests while a call is under way",
       {"cmap_set.returns", "cmap_get.returns"}, &HandlerCalls);
 }
@@ -221,7 +223,8 @@ void AddFaultProperties(std::vector<Property>& out) {
       "faults in between: what is seen afterwards is explained by what the calls may have done",
       clauses, &FaultsInOneTask);
   add("several-tasks", "faults in between, while several tasks call", clauses,
-      &FaultsInSeveralTasks);
+      &FaultsInSeveralTasks)
+      .has_tasks = true;
 }
 
 }  // namespace suite

@@ -11,9 +11,6 @@ namespace {
 
 constexpr size_t kLastLines = 5;
 
-// A driver has one task. This is the trace of a plan with several, which is not run.
-constexpr std::string_view kNothingSeen = "0 = finished\n";
-
 }  // namespace
 
 ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(const TargetSpec& spec, bool talks) {
@@ -64,7 +61,7 @@ std::string DriverTarget::introduction() const {
 }
 
 ErrorOr<std::string_view> DriverTarget::Run(const Plan& plan, TraceLevel level) {
-  if (!plan.tasks.empty()) return kNothingSeen;
+  if (!plan.tasks.empty()) return Error("the plan has `tasks`, but a driver has only one thread");
   auto trace = WorkerTarget::Run(plan, level);
   if (trace) SayLastLines(*trace);
   return trace;
