@@ -206,7 +206,7 @@ void Allocating(Script& s) {
 }  // namespace
 
 void AddAnswerProperties(std::vector<Property>& out) {
-  const PropertyAdder add(out, "answers", /*real_time=*/false);
+  const PropertyAdder add(out, "answers", TargetNeeds::kVirtualClock);
   const auto add_request = [&](std::string_view name, const std::string& function,
                                void (*write)(Script&)) {
     add(name, "the service answers " + function + " with each error or late, or the host fails",
@@ -226,7 +226,7 @@ void AddAnswerProperties(std::vector<Property>& out) {
   add_request("track-add", "cmap_track_add", &InTracking<Op::kTrackAdd>);
   add_request("track-delete", "cmap_track_delete", &InTracking<Op::kTrackDelete>);
   add_request("initialize-map", "cmap_initialize_map", &ChoosingMap);
-  const PropertyAdder add_fault(out, "faults", /*real_time=*/false);
+  const PropertyAdder add_fault(out, "faults", TargetNeeds::kVirtualClock);
   add_fault("connect",
             "a connection that is refused or fails leaves nothing, and the next one works",
             {"cmap_initialize.returns"}, &Connecting);

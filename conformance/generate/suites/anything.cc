@@ -172,7 +172,7 @@ void AddAnythingProperties(std::vector<Property>& out) {
       &Sequence);
   add("faults", "any operations while the service is late or dies",
       {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &WithServiceFault, false);
-  const PropertyAdder add_in_world(out, "anything", /*real_time=*/false);
+  const PropertyAdder add_in_world(out, "anything", TargetNeeds::kVirtualClock);
   add_in_world("after-backlog", "any operations while up to 5,000 events are pending",
                {"cmap_set.returns", "cmap_dispatch.all", "cmap_track_add.notify_fn"},
                &AfterBacklog);

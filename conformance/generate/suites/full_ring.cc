@@ -81,7 +81,7 @@ void Abandoned(Script& s) {
 }  // namespace
 
 void AddFullRingProperties(std::vector<Property>& out) {
-  const PropertyAdder add(out, "full-ring", /*real_time=*/false);
+  const PropertyAdder add(out, "full-ring", TargetNeeds::kVirtualClock);
   const Clauses clauses = CallbackClauses({"cmap_dispatch.one"});
   add("large-events", "no event is lost if more bytes are pending than the ring holds", clauses,
       &LargeEvents)

@@ -41,30 +41,38 @@ struct ModeClauses {
 void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
                     const Clauses& in_each, void (*write)(Script&), const ModeClauses& modes = {});
 
+// What the cases of a property need of their target.
+enum class TargetNeeds {
+  kNothing,
+  kVirtualClock,
+  kTasks,  // several threads in the client, and so a virtual clock too
+};
+
 // Adds properties of one topic.
 //
 //   const PropertyAdder add(out, "values");
 //   add("name", "sentence", {clauses}, &Write);
 class PropertyAdder {
  public:
-  // `real_time`: false if they need a virtual clock.
-  PropertyAdder(std::vector<Property>& out, std::string_view topic, bool real_time = true)
-      : out_(out), topic_(topic), real_time_(real_time) {}
+  PropertyAdder(std::vector<Property>& out, std::string_view topic,
+                TargetNeeds needs = TargetNeeds::kNothing)
+      : out_(out), topic_(topic), needs_(needs) {}
   Property& operator()(std::string_view name, std::string_view sentence, Clauses clauses,
                        void (*write)(Script&), bool live = true) const {
     out_.push_back({.name = topic_ + "/" + std::string(name),
                     .clauses = std::move(clauses),
                     .sentence = std::string(sentence),
-                    .live = real_time_ && live,
+                    .live = needs_ == TargetNeeds::kNothing && live,
                     .write = write,
-                    .in_world = live});
+                    .in_world = live,
+                    .has_tasks = needs_ == TargetNeeds::kTasks});
     return out_.back();
   }
 
  private:
   std::vector<Property>& out_;
   std::string topic_;
-  bool real_time_;
+  TargetNeeds needs_;
 };
 
 // Each function with each parameter at its limits.

@@ -186,8 +186,7 @@ void FaultsInSeveralTasks(Script& s) {
 }  // namespace
 
 void AddThreadProperties(std::vector<Property>& out) {
-  const PropertyAdder add(out, "threads", /*real_time=*/false);
-  const size_t first = out.size();
+  const PropertyAdder add(out, "threads", TargetNeeds::kTasks);
   add("one-handle", "several tasks make requests over one handle: some order explains them",
       {"cmap_set.returns", "cmap_get.returns"}, &OneHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
@@ -211,20 +210,20 @@ void AddThreadProperties(std::vector<Property>& out) {
   add("finalize-beside-one-nonblocking",
       "a connection is finalized while another task dispatches ONE_NONBLOCKING",
       {"cmap_finalize.returns"}, &FinalizeBeside<kDispatchOneNonblocking>);
-  for (size_t i = first; i < out.size(); ++i) out[i].has_tasks = true;
-  add("handlers", "a signal's handler makes requests while a call is under way",
-      {"cmap_set.returns", "cmap_get.returns"}, &HandlerCalls);
+  const PropertyAdder add_in_one_task(out, "threads", TargetNeeds::kVirtualClock);
+  add_in_one_task("handlers", "a signal's handler makes requests while a call is under way",
+                  {"cmap_set.returns", "cmap_get.returns"}, &HandlerCalls);
 }
 
 void AddFaultProperties(std::vector<Property>& out) {
-  const PropertyAdder add(out, "faults", /*real_time=*/false);
+  const PropertyAdder add(out, "faults", TargetNeeds::kVirtualClock);
   const Clauses clauses = {"cmap_initialize.returns", "cmap_set.returns"};
   add("one-task",
       "faults in between: what is seen afterwards is explained by what the calls may have done",
       clauses, &FaultsInOneTask);
-  add("several-tasks", "faults in between, while several tasks call", clauses,
-      &FaultsInSeveralTasks)
-      .has_tasks = true;
+  const PropertyAdder add_with_tasks(out, "faults", TargetNeeds::kTasks);
+  add_with_tasks("several-tasks", "faults in between, while several tasks call", clauses,
+                 &FaultsInSeveralTasks);
 }
 
 }  // namespace suite

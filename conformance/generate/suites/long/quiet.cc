@@ -45,7 +45,7 @@ void QuietClient(Script& s) {
 }  // namespace
 
 void AddQuietProperties(std::vector<Property>& out) {
-  const PropertyAdder add(out, "connections", /*real_time=*/false);
+  const PropertyAdder add(out, "connections", TargetNeeds::kVirtualClock);
   Property& quiet =
       add("quiet", "connections, trackers, iterators and keys last while the client is quiet",
           CallbackClauses({"cmap_dispatch.one", "cmap_iter_next.next", "cmap_set.returns"}),

@@ -258,7 +258,7 @@ void Backlog(Script& s) {
 
 void AddLongProperties(std::vector<Property>& out) {
   const size_t first = out.size();
-  const PropertyAdder add(out, "long", /*real_time=*/false);
+  const PropertyAdder add(out, "long", TargetNeeds::kVirtualClock);
   add("connections", "hundreds of connections come and go beside an old one",
       {"cmap_initialize.returns", "cmap_finalize.handle_not_reused"}, &Connections);
   add("connections-without-service", "a connection works after hundreds that found no service",
