@@ -27,47 +27,38 @@ struct ReloadedSetting {
   // {0} and {1} stand for the least and the most expected votes that exceed the number of nodes,
   // and still let the whole cluster be quorate.
   std::string_view values[2];
-  ClusterRequirement needs = ClusterRequirement::kNothing;
   RevealingFault fault = RevealingFault::kNone;
+  ClusterRequirement needs = ClusterRequirement::kNothing;
 };
 
 // Cipher and hash are left to a fixed plan, because a reload of them can split a genuine cluster
 // (docs/corosync/findings.md).
 inline constexpr ReloadedSetting kSettingsWithFault[] = {
-    {"totem.token", {"1500", "2500"}, ClusterRequirement::kNothing, RevealingFault::kDeath},
-    {"totem.token_coefficient",
-     {"0", "1000"},
-     ClusterRequirement::kNothing,
-     RevealingFault::kDeath},
-    {"totem.consensus", {"7000", "9000"}, ClusterRequirement::kNothing, RevealingFault::kDeath},
-    {"totem.token_retransmits_before_loss_const",
-     {"6", "10"},
-     ClusterRequirement::kNothing,
-     RevealingFault::kLoss},
-    {"totem.max_messages", {"5", "25"}, ClusterRequirement::kNothing, RevealingFault::kLoss},
-    {"totem.fail_recv_const",
-     {"50", "500"},
-     ClusterRequirement::kNothing,
-     RevealingFault::kOneWayCut},
-    {"totem.window_size", {"20", "300"}, ClusterRequirement::kNothing, RevealingFault::kLoss},
+    {"totem.token", {"1500", "2500"}, RevealingFault::kDeath},
+    {"totem.token_coefficient", {"0", "1000"}, RevealingFault::kDeath},
+    {"totem.consensus", {"7000", "9000"}, RevealingFault::kDeath},
+    {"totem.token_retransmits_before_loss_const", {"6", "10"}, RevealingFault::kLoss},
+    {"totem.max_messages", {"5", "25"}, RevealingFault::kLoss},
+    {"totem.fail_recv_const", {"50", "500"}, RevealingFault::kOneWayCut},
+    {"totem.window_size", {"20", "300"}, RevealingFault::kLoss},
     // corosync refuses `none`, and a build of knet need not have the other models.
     {"totem.knet_compression_model",
      {"zlib", "zlib"},
-     ClusterRequirement::kKnet,
-     RevealingFault::kRestart},
+     RevealingFault::kRestart,
+     ClusterRequirement::kKnet},
     {"totem.interface.1.knet_link_priority",
      {"20", "1"},
-     ClusterRequirement::kLinks,
-     RevealingFault::kLinkCut},
+     RevealingFault::kLinkCut,
+     ClusterRequirement::kLinks},
     {"quorum.expected_votes",
      {"{0}", "{1}"},
-     ClusterRequirement::kPlainQuorum,
-     RevealingFault::kPartition},
-    {"quorum.two_node", {"1", "0"}, ClusterRequirement::kTwoNodes, RevealingFault::kDeath},
+     RevealingFault::kPartition,
+     ClusterRequirement::kPlainQuorum},
+    {"quorum.two_node", {"1", "0"}, RevealingFault::kDeath, ClusterRequirement::kTwoNodes},
     {"nodelist.node.0.quorum_votes",
      {"3", "2"},
-     ClusterRequirement::kPlainQuorum,
-     RevealingFault::kPartition},
+     RevealingFault::kPartition,
+     ClusterRequirement::kPlainQuorum},
 };
 
 // Settings that only `reload.keys` judges. A cluster works even if only some nodes reload them.
