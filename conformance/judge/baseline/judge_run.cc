@@ -21,9 +21,10 @@ namespace {
 // In shared memory: a header and data for each of three rings.
 constexpr int64_t kFilesOfConnection = 6;
 
-// `size` stays the text of the trace, so that a size that is no number equals no known one.
+// A size that is no number stays as the trace has it, so that it equals no known size.
 std::string SizeText(std::string_view type, std::string_view size) {
-  return std::string(type) + ", " + std::string(size) + (size == "1" ? " byte" : " bytes");
+  const auto bytes = ParseNumber<int64_t>(size);
+  return std::string(type) + ", " + (bytes ? Count(*bytes, "byte") : std::string(size));
 }
 
 // Adds the forms in which traces show a value. cmap_get returns a string with its final NUL.
