@@ -18,7 +18,7 @@ fail() {
 }
 
 campaign --subject=reimplementation --first=6
-[[ ${said##*$'\n'} =~ ^reimplementation\ [4-6]\ of ]] || fail 'at least 4 of the first 6 are told'
+[[ ${said##*$'\n'} =~ ^reimplementation\ [4-6]\ of ]] || fail 'at least 4 of the first 6 are detected'
 
 campaign --subject=reimplementation --first=6
 [[ $said == 'detected first by'* ]] || fail 'what is known is not checked again'

@@ -25,8 +25,8 @@ def survivors(root: pathlib.Path) -> tuple[dict[str, str], dict[str, str]]:
     return listed['equivalent'], listed['open']
 
 
-def rate(told: int, of: int) -> str:
-    return f'{told} of {of} ({100 * told / of:.1f} %)' if of else 'none'
+def rate(detected: int, of: int) -> str:
+    return f'{detected} of {of} ({100 * detected / of:.1f} %)' if of else 'none'
 
 
 class Tally:
@@ -42,7 +42,7 @@ class Tally:
             unknown = 'equivalent' if mutant['id'] in equivalent else 'not run'
             result = results.get(mutant['id'], {'verdict': unknown})
             verdict = result['verdict']
-            if verdict == 'told':
+            if verdict == 'detected':
                 self.clauses[result['clause']][result['cases']] += 1
             elif verdict not in NOT_COUNTED and mutant['id'] in equivalent:
                 verdict = 'equivalent'
@@ -54,7 +54,7 @@ class Tally:
     def rate(self, subject: str) -> str:
         verdicts = self.subjects[subject]
         counted = sum(verdicts.values()) - sum(verdicts[name] for name in NOT_COUNTED)
-        return rate(verdicts['told'], counted)
+        return rate(verdicts['detected'], counted)
 
     def by_clause(self) -> list[tuple[str, int, ByCases]]:
         """Rows of a clause, its number of mutants, and that number by cases."""
