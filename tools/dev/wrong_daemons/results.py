@@ -35,7 +35,8 @@ class Result:
         if self.status == NOT_JUDGED:
             return f'not judged: {self.problem}'
         if self.status == MISSED:
-            return f'{"passes" if daemon.harmless else "missed in"} {self.run} runs'
+            runs = f'{self.run} {"run" if self.run == 1 else "runs"}'
+            return f'{"passes" if daemon.harmless else "missed in"} {runs}'
         return (f'{"blamed" if daemon.harmless else "detected"} by `{self.id}` in run {self.run}'
                 + (f', `{self.plan}`' if self.plan else ''))
 
