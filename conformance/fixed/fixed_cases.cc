@@ -54,7 +54,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
   for (auto [file, plan] : plans) {
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
-    if (!plan.tasks.empty() && !target.info().runs_tasks()) continue;
+    if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());

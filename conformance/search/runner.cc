@@ -606,7 +606,7 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
   }
   Rehearsals rehearsals(options.open_simulated);
   RunnerOptions aimed = options;
-  aimed.generate.tasks = targets[0]->info().runs_tasks();
+  aimed.generate.tasks = targets[0]->info().schedules_client();
   if (options.open_simulated) {
     aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
     aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();

@@ -60,7 +60,8 @@ inline namespace targets {
 // value of --gdb.
 [[nodiscard]] inline std::string DebugCommand(const TargetInfo& target, const std::string& plan,
                                               const std::string& place) {
-  return target.takes_gdb() ? ReplayCommand(target, plan, " " + ShellWord("--gdb=" + place)) : "";
+  return target.schedules_client() ? ReplayCommand(target, plan, " " + ShellWord("--gdb=" + place))
+                                   : "";
 }
 
 }  // namespace targets

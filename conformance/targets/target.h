@@ -48,9 +48,8 @@ struct TargetInfo {
   // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }
   [[nodiscard]] bool in_world() const { return live() && !real_time; }
-  // Tells whether the client can have several threads, in the order that a plan gives.
-  [[nodiscard]] bool runs_tasks() const { return !is_driver && !real_time; }
-  [[nodiscard]] bool takes_gdb() const { return !is_driver && !real_time; }
+  // Tells whether cmapsim's scheduler runs the client's threads. A plan's tasks and gdb need that.
+  [[nodiscard]] bool schedules_client() const { return !is_driver && !real_time; }
   [[nodiscard]] std::vector<std::string> not_offered() const {
     std::vector<std::string> all = lacking_functions;
     all.insert(all.end(), lacking_features.begin(), lacking_features.end());

@@ -18,6 +18,12 @@ ErrorOr<std::string_view> WorkerTarget::Run(const Plan& plan, TraceLevel level) 
 
 ErrorOr<std::string_view> WorkerTarget::RunRepeated(const Plan& plan, TraceLevel level,
                                                     uint32_t repeat) {
+  if (!plan.tasks.empty() && !info_.schedules_client()) {
+    return Error(info_.is_driver ? "the plan has `tasks`, but a driver has only one thread; remove "
+                                   "`tasks`, or give --library"
+                                 : "the plan has `tasks`, but threads cannot be scheduled in real "
+                                   "time; leave out --real-time");
+  }
   if (plan.transport == info_.transport)
     return RunUnlessKilled(*worker_, info_, plan, level, repeat);
   plan_ = plan;

@@ -38,35 +38,6 @@ ErrorOr<std::string> VersionOfInstalled() {
   return CorosyncVersion(*daemon);
 }
 
-OpenedTarget OpenChosenTarget(const TestSetup& setup, const PlanOptions& options,
-                              const Plan& plan) {
-  if (!setup.service_command.empty()) {
-    if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
-    if (!setup.Speaks(plan.transport)) {
-      Inform(fmt::format(
-          "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
-          options.plan, TransportName(plan.transport),
-          TransportName(setup.service.transports.front())));
-    }
-    return setup.OpenLive(plan.transport);
-  }
-  if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
-    return setup.OpenSimulated(plan.transport);
-  }
-  const std::string option =
-      options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
-  if (IsOnlySimulated(plan)) {
-    return Error(option + options.plan + std::string(kOnlySimulated));
-  }
-  if (options.service == "served" && plan.corosync != kUsualRelease) {
-    return Error(option + options.plan + " names corosync " +
-                 std::string(RowOf(plan.corosync).version) + ", and this service is always " +
-                 std::string(RowOf(kUsualRelease).version) + "; expected --service=sim");
-  }
-  if (!setup.no_live.empty()) return Error(option + setup.no_live);
-  return setup.OpenLive(plan.transport);
-}
-
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
@@ -101,12 +72,31 @@ ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {
 }
 
 OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, const Plan& plan) {
-  OpenedTarget target = OpenChosenTarget(setup, options, plan);
-  if (!target || plan.tasks.empty() || (*target)->info().runs_tasks()) return target;
-  return Error(options.plan + " has `tasks`, but " +
-               ((*target)->info().is_driver
-                    ? "a driver has only one thread; remove `tasks`, or give --library"
-                    : "threads cannot be scheduled in real time; leave out --real-time"));
+  if (!setup.service_command.empty()) {
+    if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
+    if (!setup.Speaks(plan.transport)) {
+      Inform(fmt::format(
+          "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
+          options.plan, TransportName(plan.transport),
+          TransportName(setup.service.transports.front())));
+    }
+    return setup.OpenLive(plan.transport);
+  }
+  if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
+    return setup.OpenSimulated(plan.transport);
+  }
+  const std::string option =
+      options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
+  if (IsOnlySimulated(plan)) {
+    return Error(option + options.plan + std::string(kOnlySimulated));
+  }
+  if (options.service == "served" && plan.corosync != kUsualRelease) {
+    return Error(option + options.plan + " names corosync " +
+                 std::string(RowOf(plan.corosync).version) + ", and this service is always " +
+                 std::string(RowOf(kUsualRelease).version) + "; expected --service=sim");
+  }
+  if (!setup.no_live.empty()) return Error(option + setup.no_live);
+  return setup.OpenLive(plan.transport);
 }
 
 void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,

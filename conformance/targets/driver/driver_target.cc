@@ -61,7 +61,6 @@ std::string DriverTarget::introduction() const {
 }
 
 ErrorOr<std::string_view> DriverTarget::Run(const Plan& plan, TraceLevel level) {
-  if (!plan.tasks.empty()) return Error("the plan has `tasks`, but a driver has only one thread");
   auto trace = WorkerTarget::Run(plan, level);
   if (trace) SayLastLines(*trace);
   return trace;

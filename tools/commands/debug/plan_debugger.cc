@@ -167,7 +167,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   if (!trace) return trace;
   auto* const worker = dynamic_cast<WorkerTarget*>(&target);
   const auto* const simulated = dynamic_cast<SimulatedTarget*>(&target);
-  if (worker == nullptr || !target.info().takes_gdb() ||
+  if (worker == nullptr || !target.info().schedules_client() ||
       (simulated != nullptr && simulated->has_needed_world())) {
     return Error(simulated == nullptr ? "--gdb: expected a library in virtual time, and no driver; "
                                         "or the plan's C program after --"
