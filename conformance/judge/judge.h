@@ -71,6 +71,8 @@ struct JudgeOptions {
   bool live = false;
   // The live run was in a world, where the order of the lines is that of the events.
   bool in_world = false;
+  // A driver made the calls, with buffers of its own.
+  bool is_driver = false;
   // The target's known departures. They decide what counts as the effect of a failed system call
   // (aftermath.h). Null: those of corosync.
   const Expectations* known = nullptr;

@@ -57,6 +57,7 @@ struct JudgeCase {
   std::string plan = {};   // lines before the steps: transport, keys, faults
   bool live = false;
   bool in_world = false;
+  bool is_driver = false;
   // "clause [situation] outcome"; []: the usual situation. Exactly these depart, and are unknown.
   std::vector<std::string> departs = {};
   std::vector<std::string> unknown = {};
@@ -104,6 +105,7 @@ void ReadCases(const std::filesystem::path& path, std::vector<JudgeCase>& cases)
                      .plan = expand(fields.TextOr("plan", "")),
                      .live = fields.TextOr("live", "false") == "true",
                      .in_world = fields.TextOr("in_world", "false") == "true",
+                     .is_driver = fields.TextOr("driver", "false") == "true",
                      .departs = fields.TextsOrNone("departs"),
                      .unknown = fields.TextsOrNone("unknown"),
                      .conforms = fields.TextsOrNone("conforms"),
@@ -134,7 +136,8 @@ std::vector<Observation> SeenIn(const JudgeCase& c) {
   const auto plan = ParsePlan(text, "case.yaml");
   EXPECT_TRUE(plan.has_value()) << plan.error();
   if (!plan) return {};
-  std::vector<Observation> seen = Judge(*plan, trace, {.live = c.live, .in_world = c.in_world});
+  std::vector<Observation> seen =
+      Judge(*plan, trace, {.live = c.live, .in_world = c.in_world, .is_driver = c.is_driver});
   if (const char* path = std::getenv("CMAPSIM_JUDGED")) {
     std::ofstream file(path, std::ios::app);
     const std::string hash = Sha256Hex(text + trace + (c.live ? "live" : "")).substr(0, 12);

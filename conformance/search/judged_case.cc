@@ -19,9 +19,11 @@ std::string_view LostBy(const LostDaemons& lost_daemons, bool in_world) {
 
 }  // namespace
 
-JudgeOptions JudgeOptionsOf(const CaseOptions& options, const ObservationJudge& observation_judge) {
+JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options,
+                            const ObservationJudge& observation_judge) {
   return {.live = options.generate.live,
           .in_world = options.generate.in_world,
+          .is_driver = target.is_driver,
           .known = &observation_judge.expectations()};
 }
 
@@ -49,7 +51,7 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                             const CaseOptions& options, const ObservationJudge& observation_judge) {
   const GenerateOptions& where = options.generate;
-  JudgeOptions judging = JudgeOptionsOf(options, observation_judge);
+  JudgeOptions judging = JudgeOptionsOf(target.info(), options, observation_judge);
   judging.blocks_without_faults = BlocksWithoutFaults(target, plan);
   const auto trace = target.Run(plan, level);
   if (!trace && target.unprepared().empty()) return Error(trace.error());

@@ -22,7 +22,7 @@ struct JudgedCase {
 };
 
 // Returns the options with which the judge must judge the cases of this search.
-[[nodiscard]] JudgeOptions JudgeOptionsOf(const CaseOptions& options,
+[[nodiscard]] JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options,
                                           const ObservationJudge& observation_judge);
 
 // Runs the plan on a simulated target without its faults, and returns how many heap blocks it

@@ -361,7 +361,7 @@ class CheckRun {
     fixed.waits = options_.generate.waits;
     fixed.findings = [this](const Plan& plan, std::string_view trace) {
       std::vector<Observation> seen =
-          options_.judge(plan, trace, JudgeOptionsOf(options_, observation_judge_));
+          options_.judge(plan, trace, JudgeOptionsOf(info_, options_, observation_judge_));
       std::erase_if(seen, [this](const Observation& one) {
         return one.conformity != Conformity::kDeparts ||
                observation_judge_.MustRepeat(one, observation_judge_.Of(one));
@@ -451,8 +451,8 @@ class CheckRun {
       const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       // The report shows the shrunk plan, so the description must come from a run of that plan.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
-        const auto observations =
-            options_.judge(shrunk.plan.plan, *trace, JudgeOptionsOf(options_, observation_judge_));
+        const auto observations = options_.judge(
+            shrunk.plan.plan, *trace, JudgeOptionsOf(info_, options_, observation_judge_));
         if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
       }
       CaseFinding small(job.property->name, failing);

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
-
 #include "conformance/spec/versions.h"
 #include "sim/core/process/files.h"
 
@@ -144,10 +142,7 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
     if (e.situation.Id() == "fault.request_cut_off") continue;
     const Expectation* today = CorosyncExpectations().Find(e.clause, e.situation);
     ASSERT_NE(today, nullptr) << e.clause << " " << e.situation.Id();
-    for (const auto& outcome : e.accept) {
-      EXPECT_EQ(std::ranges::count(today->accept, outcome), 1)
-          << e.clause << " " << e.situation.Id();
-    }
+    EXPECT_EQ(e.accept, today->accept) << e.clause << " " << e.situation.Id();
   }
   EXPECT_EQ(SituationsIn("cmap_set.returns", "a fault struck in the call"), "fault.in_call");
   EXPECT_EQ(

@@ -59,6 +59,7 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
        cmapsim::Judge(plan, trace_,
                       {.live = live_,
                       .in_world = target_.info().in_world(),
+                      .is_driver = target_.info().is_driver,
                       .known = &observation_judge_.expectations(),
                       .blocks_without_faults = BlocksWithoutFaults(target_, plan)})) {
     if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;

@@ -205,6 +205,38 @@ cases:
       < 1 CS_OK type=string len=3
       = finished
     departs: cmap_get.short_buffer [buffer.empty] CS_OK
+  - name: a limit that ends a driver in a get with a buffer of no bytes counts as a crash
+    plan: KEYS
+    driver: true
+    steps: |
+      {op: initialize}
+      {op: get, key: test.text, buffer: 0}
+    trace: |
+      CONNECTED
+      > 1 get
+      = limit trace
+    departs: cmap_get.returns [buffer.empty] crash
+  - name: the end of a library keeps its name there
+    plan: KEYS
+    steps: |
+      {op: initialize}
+      {op: get, key: test.text, buffer: 0}
+    trace: |
+      CONNECTED
+      > 1 get
+      = limit trace
+    departs: cmap_get.returns [buffer.empty] limit
+  - name: the end of a driver keeps its name if the buffer has bytes
+    plan: KEYS
+    driver: true
+    steps: |
+      {op: initialize}
+      {op: get, key: test.text, buffer: 8}
+    trace: |
+      CONNECTED
+      > 1 get
+      = limit trace
+    departs: cmap_get.returns [] limit
   - name: get what is not there
     steps: |
       {op: initialize}

@@ -13,7 +13,7 @@ namespace {
 constexpr uint32_t kMebibyte = 1 << 20;
 
 bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view outcome,
-                    std::string_view detail) {
+                    std::string_view detail, bool is_driver) {
   const std::string_view id = ClauseOf(step);
   if (id.empty()) return false;
   if (step.null_output) {
@@ -25,11 +25,19 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
     said.DepartsWith("cmap_context_set.untouched", outcome,
                      "the context points nowhere, and the library must not use it");
   }
+  const bool empty_buffer = step.op == Op::kGet && step.buffer_size == 0;
+  const std::string_view crash = EndingName(EndingKind::kCrash);
+  // libcmap overflows an empty buffer. Ours ends at a guard page, but a driver's lies in its heap,
+  // so the layout of that heap decides how the driver ends.
+  if (empty_buffer && is_driver && !outcome.starts_with(crash)) {
+    said.DepartsWith(id, crash, fmt::format("the driver ended in get: {}", outcome),
+                     SituationId::kEmptyBuffer);
+    return true;
+  }
   said.Departs(id, outcome,
                fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
                            outcome.ends_with(detail) ? "" : " " + std::string(detail)),
-               step.op == Op::kGet && step.buffer_size == 0 ? SituationId::kEmptyBuffer
-                                                            : SituationId::kUsual);
+               empty_buffer ? SituationId::kEmptyBuffer : SituationId::kUsual);
   return true;
 }
 
@@ -96,7 +104,8 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     return true;
   }
   if (waits) return JudgeBlocked(state);
-  return JudgeBreakdown(said, *open->step, BreakdownOutcome(kind, detail), detail);
+  return JudgeBreakdown(said, *open->step, BreakdownOutcome(kind, detail), detail,
+                        state.options.is_driver);
 }
 
 }  // namespace judge
