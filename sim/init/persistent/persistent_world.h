@@ -30,8 +30,8 @@ class ZeroCostCalls {
   bool before_ = false;
 };
 
-// While this lives, the calling thread is woken only by the writes of threads that also have an
-// Aside, and its writes wake only those. That saves thread switches: usually each write makes all
+// While this lives, the calling thread is woken only by the writes of threads that also have
+// one, and its writes wake only those. That saves thread switches: usually each write makes all
 // threads that wait for data poll again. Outside of a world it does nothing.
 class SeparateWakeups {
  public:

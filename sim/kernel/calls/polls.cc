@@ -28,7 +28,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// The kinds of events (Awaited) that any epoll instance of this process has watched.
+// The kinds of events (WaitReason) that any epoll instance of this process has watched.
 uint32_t epoll_awaits = kData;
 bool epoll_has_led_outside = false;
 
