@@ -5,6 +5,9 @@ parts:
     - {key: test.ro, value: uint8:1, read_only: true}
     - {key: test.number, value: uint8:255}
     - {key: test.text, value: string:"on"}
+  LONG_KEY: |
+    keys:
+    - {key: test.long, value: string:"a"*100}
   CONNECTED: |
     > 0 initialize
     < 0 CS_OK handle=h1
@@ -205,38 +208,60 @@ cases:
       < 1 CS_OK type=string len=3
       = finished
     departs: cmap_get.short_buffer [buffer.empty] CS_OK
-  - name: a limit that ends a driver in a get with a buffer of no bytes counts as a crash
-    plan: KEYS
+  - name: the end of a driver whose empty buffer overflows counts as a crash
+    plan: LONG_KEY
     driver: true
     steps: |
       {op: initialize}
-      {op: get, key: test.text, buffer: 0}
+      {op: get, key: test.long, buffer: 0}
     trace: |
       CONNECTED
       > 1 get
       = limit trace
     departs: cmap_get.returns [buffer.empty] crash
-  - name: the end of a library keeps its name there
+  - name: the end of a library whose empty buffer overflows keeps its name
+    plan: LONG_KEY
+    steps: |
+      {op: initialize}
+      {op: get, key: test.long, buffer: 0}
+    trace: |
+      CONNECTED
+      > 1 get
+      = limit trace
+    departs: cmap_get.returns [buffer.empty] limit
+  - name: a buffer with bytes does not damage a driver
+    plan: LONG_KEY
+    driver: true
+    steps: |
+      {op: initialize}
+      {op: get, key: test.long, buffer: 8}
+    trace: |
+      CONNECTED
+      > 1 get
+      = limit trace
+    departs: cmap_get.returns [] limit
+  - name: a short value does not damage a driver
     plan: KEYS
+    driver: true
     steps: |
       {op: initialize}
       {op: get, key: test.text, buffer: 0}
     trace: |
       CONNECTED
       > 1 get
-      = limit trace
-    departs: cmap_get.returns [buffer.empty] limit
-  - name: the end of a driver keeps its name if the buffer has bytes
-    plan: KEYS
+      = exit 1
+    departs: cmap_get.returns [buffer.empty] exit 1
+  - name: a missing key does not damage a driver
+    plan: LONG_KEY
     driver: true
     steps: |
       {op: initialize}
-      {op: get, key: test.text, buffer: 8}
+      {op: get, key: test.none, buffer: 0}
     trace: |
       CONNECTED
       > 1 get
-      = limit trace
-    departs: cmap_get.returns [] limit
+      = exit 1
+    departs: cmap_get.returns [buffer.empty] exit 1
   - name: get what is not there
     steps: |
       {op: initialize}

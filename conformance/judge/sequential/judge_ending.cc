@@ -12,8 +12,21 @@ namespace {
 
 constexpr uint32_t kMebibyte = 1 << 20;
 
-bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view outcome,
-                    std::string_view detail, bool is_driver) {
+bool GetsIntoEmptyBuffer(const Step& step) { return step.op == Op::kGet && step.buffer_size == 0; }
+
+// libcmap copies the whole value into an empty buffer. Our own buffer ends at a guard page, but a
+// driver's lies in its heap, whose layout then decides how the driver ends.
+bool MayDamageDriversHeap(RunState& state, const Step& step) {
+  constexpr size_t kSmallestBlock = 16;  // that an allocator gives out
+  if (!state.options.is_driver || !GetsIntoEmptyBuffer(step) || !step.key) return false;
+  if (state.map.IsDoubtful(*step.key)) return true;
+  const MapModel::Entry& entry = state.map.Find(*step.key);
+  return entry.presence != MapModel::Presence::kAbsent &&
+         (!entry.value || entry.value->bytes.size() > kSmallestBlock);
+}
+
+bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
+                    std::string_view outcome, std::string_view detail) {
   const std::string_view id = ClauseOf(step);
   if (id.empty()) return false;
   if (step.null_output) {
@@ -25,11 +38,8 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
     said.DepartsWith("cmap_context_set.untouched", outcome,
                      "the context points nowhere, and the library must not use it");
   }
-  const bool empty_buffer = step.op == Op::kGet && step.buffer_size == 0;
   const std::string_view crash = EndingName(EndingKind::kCrash);
-  // libcmap overflows an empty buffer. Ours ends at a guard page, but a driver's lies in its heap,
-  // so the layout of that heap decides how the driver ends.
-  if (empty_buffer && is_driver && !outcome.starts_with(crash)) {
+  if (!outcome.starts_with(crash) && MayDamageDriversHeap(state, step)) {
     said.DepartsWith(id, crash, fmt::format("the driver ended in get: {}", outcome),
                      SituationId::kEmptyBuffer);
     return true;
@@ -37,7 +47,7 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
   said.Departs(id, outcome,
                fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
                            outcome.ends_with(detail) ? "" : " " + std::string(detail)),
-               empty_buffer ? SituationId::kEmptyBuffer : SituationId::kUsual);
+               GetsIntoEmptyBuffer(step) ? SituationId::kEmptyBuffer : SituationId::kUsual);
   return true;
 }
 
@@ -104,8 +114,7 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     return true;
   }
   if (waits) return JudgeBlocked(state);
-  return JudgeBreakdown(said, *open->step, BreakdownOutcome(kind, detail), detail,
-                        state.options.is_driver);
+  return JudgeBreakdown(state, said, *open->step, BreakdownOutcome(kind, detail), detail);
 }
 
 }  // namespace judge
