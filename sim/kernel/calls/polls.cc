@@ -87,7 +87,8 @@ long PollUntil(const Call& call, Nanos deadline) {
   const uint64_t count = call.arguments[1] & 0xffffffff;
   // Lets Linux reject a null array, or more entries than RLIMIT_NOFILE, before the loop reads them.
   if (count > 0 && (polled == nullptr || count > FD_SETSIZE)) {
-    if (const long error = Syscall(SYS_poll, polled, count, 0); error < 0) return error;
+    const long result = Syscall(SYS_poll, polled, count, 0);
+    if (result < 0 || polled == nullptr) return result;
   }
   uint32_t awaits = kData;
   bool all_read = true;  // without POLLIN, Linux may miss a network socket's events
