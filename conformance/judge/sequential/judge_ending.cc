@@ -25,10 +25,11 @@ bool MayDamageDriversHeap(RunState& state, const Step& step) {
          (!entry.value || entry.value->bytes.size() > kSmallestBlock);
 }
 
-bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
-                    std::string_view outcome, std::string_view detail) {
+bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step, EndingKind kind,
+                    std::string_view detail) {
   const std::string_view id = ClauseOf(step);
   if (id.empty()) return false;
+  const std::string outcome = BreakdownOutcome(kind, detail);
   if (step.null_output) {
     said.Records("undocumented.null_output", outcome,
                  TypeGotBy(step.op) ? SituationId::kTypedGetters : InFunction(step.op));
@@ -38,9 +39,9 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
     said.DepartsWith("cmap_context_set.untouched", outcome,
                      "the context points nowhere, and the library must not use it");
   }
-  const std::string_view crash = EndingName(EndingKind::kCrash);
-  if (!outcome.starts_with(crash) && MayDamageDriversHeap(state, step)) {
-    said.DepartsWith(id, crash, fmt::format("the driver ended in get: {}", outcome),
+  if (kind != EndingKind::kCrash && MayDamageDriversHeap(state, step)) {
+    said.DepartsWith(id, EndingName(EndingKind::kCrash),
+                     fmt::format("the driver ended in get: {}", outcome),
                      SituationId::kEmptyBuffer);
     return true;
   }
@@ -114,7 +115,7 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     return true;
   }
   if (waits) return JudgeBlocked(state);
-  return JudgeBreakdown(state, said, *open->step, BreakdownOutcome(kind, detail), detail);
+  return JudgeBreakdown(state, said, *open->step, kind, detail);
 }
 
 }  // namespace judge
