@@ -207,7 +207,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
   AddSearchOptions(fuzz, options->search);
   AddClusterRules(fuzz);
   fuzz.OnlyFor(kFuzzClusters);
-  fuzz.AddOption("plan", takes::kPlanOrFiles, options->cluster,
+  fuzz.AddOption("file", takes::kPlanOrFiles, options->cluster,
                  "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "
                  "(default: clusters are generated, too)");
   fuzz.AddOption("--faults", "GLOB,...", options->faults,

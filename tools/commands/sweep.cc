@@ -230,7 +230,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                   "Inject each failure of a cluster's plan at each phase of each change of "
                   "membership"});
   sweep.OnlyFor(kSweepPlans | kSweepCluster);
-  sweep.AddOption("plan", takes::kPlan, options->plans, "Files of plans; - reads standard input");
+  sweep.AddOption("file", takes::kPlan, options->plans, "Files of plans; - reads standard input");
   sweep.OnlyFor(kSweepPlans);
   sweep.AddOption("--library", takes::kInputPath, options->target.library,
                   "Client library to test (default: the machine's libcmap.so.4)");

@@ -44,7 +44,7 @@ void AddClusterRules(CommandLine& line) {
         .OnlyNote();
   }
   if (is_for(kFuzzClusters))
-    line.Needs({"--faults"}, {"plan"}, "it selects the faults that follow your steps");
+    line.Needs({"--faults"}, {"file"}, "it selects the faults that follow your steps");
   if (is_for(kCheckClusters)) {
     line.Excludes({"--reference"}, {"--bisect=mended"},
                   "that needs the findings that an unfixed build has, too");

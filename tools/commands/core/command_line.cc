@@ -500,7 +500,7 @@ std::optional<int> CommandLine::Parse(
   }
   // A cluster has no program, so `--` only ends the options.
   if (named->has_cluster_ && named->program_ != nullptr && !named->program_->empty()) {
-    CLI::Option* const plan = named->app_->get_option("plan");
+    CLI::Option* const plan = named->app_->get_option("file");
     plan->add_result(std::exchange(*named->program_, {}));
     plan->run_callback();
   }

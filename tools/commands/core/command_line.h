@@ -160,7 +160,8 @@ class CommandLine {
   using AnyVariable = std::variant<std::reference_wrapper<T>...>;
   using Variable = AnyVariable<std::string, std::vector<std::string>, int, int64_t,
                                std::optional<uint64_t>, double>;
-  // Parse writes the value. A name without dashes makes a positional argument.
+  // Parse writes the value. A name without dashes makes a positional argument. From version 2.4 on,
+  // CLI11 refuses one that has the name of an option, such as `plan` beside `--plan`.
   CommandOption& AddOption(const std::string& name, OptionType type, Variable value,
                            const std::string& help);
   // Each value needs its own option, as in `--env A=1 --env B=2`.

@@ -95,7 +95,7 @@ void DeclareShrinkRules(CommandLine& line) {
 
 void DeclareSweepRules(CommandLine& line) {
   line.OnlyFor(kSweepPlans);
-  line.Excludes({"--scenario"}, {"plan"}, "it chooses among the conformance scenarios");
+  line.Excludes({"--scenario"}, {"file"}, "it chooses among the conformance scenarios");
   line.OnlyFor(kSweepProgram);
   line.Excludes({"--transport=both"}, {kWithProgram},
                 "a program is swept over one transport; sweep it with shm, and then with socket");
