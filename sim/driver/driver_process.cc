@@ -250,8 +250,8 @@ extern "C" {
 
 // Some languages call fileno to find the descriptors of the C library's streams.
 int fileno(FILE* file) noexcept {
-  if (file != nullptr && file == cmapsim::g_input) return STDIN_FILENO;
-  if (file != nullptr && file == cmapsim::g_output) return STDOUT_FILENO;
+  if (file == cmapsim::g_input) return STDIN_FILENO;
+  if (file == cmapsim::g_output) return STDOUT_FILENO;
   static const auto real = reinterpret_cast<int (*)(FILE*)>(dlsym(RTLD_NEXT, "fileno"));
   return real(file);
 }

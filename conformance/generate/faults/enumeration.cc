@@ -55,8 +55,9 @@ class Injections {
     if (number == 1 || number == count) return true;
     if (options_.live) return false;
     const auto earlier = static_cast<uint64_t>(number - 1);
-    const bool may_grow = row.kind == CallKind::kAllocates &&
-                          earlier - std::bit_floor(earlier) <= std::bit_width(earlier);
+    const bool may_grow =
+        row.kind == CallKind::kAllocates &&
+        std::cmp_less_equal(earlier - std::bit_floor(earlier), std::bit_width(earlier));
     return may_grow || (coverage_ != Coverage::kLong && number <= kEarlyCalls);
   }
 
