@@ -2,7 +2,7 @@
 # because users store corpora.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
-load("//tools/bazel:component.bzl", "cc_binary", "cc_component_tests", "cc_library")
+load("//tools/bazel:component.bzl", "cc_component_tests", "cc_interposing_library", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -30,27 +30,16 @@ plain_cc_library(
 )
 
 # The virtual host below a user's fuzz target: see host.cc.
-cc_binary(
+cc_interposing_library(
     name = "libcmapsim_fuzz_host.so",
     srcs = glob(
         ["*.cc"],
         exclude = INPUTS + ["*_test.cc"],
     ),
-    # It needs nothing but the C library, and shares no C++ with the program or the fuzzer.
-    linkopts = [
-        "-Wl,--exclude-libs,ALL",
-        "-Wl,--version-script=$(location //sim/process:preload.lds)",
-        "-Wl,-soname,libcmapsim_fuzz_host.so",
-        "-l:libyaml-cpp.a",
-        "-l:libstdc++.a",
-        # See //sim/process:libcmapsim_preload.so.
-        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
-    ],
-    linkshared = 1,
+    archives = ["libyaml-cpp.a"],
     deps = [
         ":inputs",
         "//sim/host:without_allocation",
-        "//sim/process:preload.lds",
     ],
 )
 

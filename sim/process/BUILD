@@ -1,5 +1,5 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_component", "cc_library")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_component", "cc_interposing_library", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -50,23 +50,14 @@ cc_library(
 )
 
 # Each program in a world has it: see preload.cc.
-cc_binary(
+cc_interposing_library(
     name = "libcmapsim_preload.so",
     srcs = PRELOADED,
-    # It is loaded for each run. With a C++ library of its own, and without C++ names for others, it
-    # has a tenth of the relocations.
-    linkopts = [
-        "-Wl,--exclude-libs,ALL",
-        "-Wl,--version-script=$(location :preload.lds)",
-        # Without it the path of the build is in the file.
-        "-Wl,-soname,libcmapsim_preload.so",
-        "-l:libstdc++.a",
-        # Its std::random_device, which nothing calls, would ask for glibc 2.36.
-        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
+    deps = [
+        ":program_calls",
     ],
     linkshared = 1,
     deps = [
-        ":preload.lds",
         ":program_calls",
     ],
 )

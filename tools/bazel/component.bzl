@@ -55,6 +55,36 @@ def cc_binary(name, linkopts = [], **kwargs):
     # A component brings the shared libraries of all its sources: load only those that are called.
     _quick(_cc_binary, name, "standard", linkopts = ["-Wl,--as-needed"] + linkopts, **kwargs)
 
+def cc_interposing_library(name, archives = [], deps = [], **kwargs):
+    """A shared library that users' programs load, and that defines functions of the C library.
+
+    It has a C++ library of its own, and shows no C++ names to others. So it has a tenth of the
+    relocations, and shares nothing with the program's C++.
+
+    Args:
+      name: the file's name.
+      archives: further archives of the system that it contains, such as "libyaml-cpp.a".
+      deps: as for cc_binary.
+      **kwargs: as for cc_binary.
+    """
+    script = str(Label("//sim/process:preload.lds"))
+    archives = archives + ["libstdc++.a"]
+    cc_binary(
+        name = name,
+        linkopts = [
+            # Not ALL: with GNU ld, Bazel makes archives of cmapsim's own definitions too.
+            "-Wl,--exclude-libs=" + ":".join(archives + ["libcrypto.a"]),
+            "-Wl,--version-script=$(location {})".format(script),
+            # Without it the path of the build is in the file.
+            "-Wl,-soname," + name,
+            # std::random_device, which nothing calls, would ask for glibc 2.36.
+            "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
+        ] + ["-l:" + archive for archive in archives],
+        linkshared = 1,
+        deps = deps + [script],
+        **kwargs
+    )
+
 def cc_test(name, **kwargs):
     _quick(_cc_test, name, "standard_test", **kwargs)
 
