@@ -85,6 +85,7 @@ TESTS = {
         "//fixtures/programs/wrong",
         "//fixtures/programs/wrong:sources",
     ],
+    "program_instrumented_test": ["//fixtures/programs:others"],
     "program_late_test": ["//fixtures/programs/right"],
     "program_ordinary_test": ["//fixtures/programs:others"],
     "program_scripts_test": [

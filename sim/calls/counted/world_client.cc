@@ -90,10 +90,15 @@ void EndCall() {
   errno = before;
 }
 
+bool IsCallOfCoverage() {
+  return g_coverage_runtime_calls != nullptr && g_coverage_runtime_calls();
+}
+
 // Begins a line of the host level. Null: the trace leaves it out.
 TraceWriter* HostLine() {
   const Thread& me = RunningThread();
   if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
+  if (IsCallOfCoverage()) return nullptr;
   TraceWriter& line = WorldLine('|');
   return IsMainProcessOfProgram() ? &line
                                   : &line.Word("in").Word(g_world_client->program.name.data());
@@ -226,6 +231,7 @@ void WorkInWorld() {
 }
 
 InjectedFaults CountInWorld(LibcCall call) {
+  if (IsCallOfCoverage()) return {};
   WorldClient& client = *g_world_client;
   ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);

@@ -66,6 +66,12 @@ struct WorldClient {
 // turn changes it.
 inline int64_t g_program_blocks = 0;
 
+// Whether the present call comes from a runtime that writes coverage, and so is not counted. Null:
+// the process cannot tell (sim/process/facts/coverage_runtime.cc).
+[[gnu::visibility("hidden")]] inline bool (*g_coverage_runtime_calls)() = nullptr;
+// Whether this process runs its exit handlers and destructors.
+[[gnu::visibility("hidden")]] inline constinit bool g_process_exits = false;
+
 // Whether this is the process of the program under test itself, and not one of its children.
 [[nodiscard]] bool IsMainProcessOfProgram();
 
@@ -86,6 +92,7 @@ class UntimedCalls {
 
 // Records that the program's exit handlers and destructors are about to run.
 inline void NoteExit() {
+  g_process_exits = true;
   if (InWorld() && IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kExits;
 }
 

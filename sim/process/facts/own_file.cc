@@ -2,29 +2,45 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <link.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <climits>
 #include <cstring>
+#include <string>
 
 #include "sim/calls/counted/real_calls.h"
 
 namespace cmapsim {
 inline namespace process {
+namespace {
 
-OwnFile::OwnFile() {
-  const int fd = Real().openat(AT_FDCWD, "/proc/self/exe", O_RDONLY | O_CLOEXEC);
+std::string PathOf(const link_map& loaded) {
+  const char* const name = std::strrchr(loaded.l_name, '/');
+  if (loaded.l_name[0] == '\0') return "/proc/self/exe";
+  if (loaded.l_name[0] == '/' || name == nullptr) return loaded.l_name;
+  // The program may have changed its directory since.
+  std::string directory(size_t{2} * PATH_MAX, '\0');
+  dlinfo(const_cast<link_map*>(&loaded), RTLD_DI_ORIGIN, directory.data());
+  return directory.c_str() + std::string(name);
+}
+
+}  // namespace
+
+OwnFile::OwnFile() : OwnFile(static_cast<const link_map*>(dlopen(nullptr, RTLD_LAZY))) {}
+
+OwnFile::OwnFile(const link_map* loaded) {
+  if (loaded == nullptr) return;
+  const int fd = Real().openat(AT_FDCWD, PathOf(*loaded).c_str(), O_RDONLY | O_CLOEXEC);
   struct stat status = {};
-  const auto* const program = static_cast<const link_map*>(dlopen(nullptr, RTLD_LAZY));
-  if (fd < 0 || program == nullptr || Real().fstat(fd, &status) != 0) return;
+  if (fd < 0 || Real().fstat(fd, &status) != 0) return;
   size_ = static_cast<size_t>(status.st_size);
   void* const file = Real().mmap(nullptr, size_, PROT_READ, MAP_PRIVATE, fd, 0);
   Real().close(fd);
   if (file == MAP_FAILED) return;
   file_ = static_cast<const char*>(file);
-  base_ = program->l_addr;
+  base_ = loaded->l_addr;
 }
 
 OwnFile::~OwnFile() {
@@ -43,6 +59,13 @@ std::span<char> OwnFile::Loaded(uint64_t address, uint64_t size) const {
 }
 
 std::span<char> OwnFile::Function(std::string_view name) const {
+  const auto found = Functions([name](std::string_view each) { return each == name; });
+  return found.empty() ? std::span<char>() : found.front();
+}
+
+std::vector<std::span<char>> OwnFile::Functions(
+    const std::function<bool(std::string_view name)>& is_wanted) const {
+  std::vector<std::span<char>> found;
   const auto sections = Sections();
   for (const Elf64_Shdr& section : sections) {
     if (section.sh_type != SHT_SYMTAB) continue;
@@ -51,10 +74,11 @@ std::span<char> OwnFile::Function(std::string_view name) const {
                             section.sh_size / sizeof(Elf64_Sym));
     for (const Elf64_Sym& symbol : symbols) {
       const bool here = symbol.st_shndx != SHN_UNDEF && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC;
-      if (here && name == names + symbol.st_name) return Loaded(symbol.st_value, symbol.st_size);
+      if (here && is_wanted(names + symbol.st_name))
+        found.push_back(Loaded(symbol.st_value, symbol.st_size));
     }
   }
-  return {};
+  return found;
 }
 
 std::span<char> OwnFile::Section(std::string_view name) const {

@@ -1,16 +1,19 @@
-// Finds in the program's own file (/proc/self/exe) what the dynamic linker does not know.
+// Finds in the program's own file (/proc/self/exe), or in one of its libraries, what
+// the dynamic linker does not know.
 //
 //   const OwnFile file;
 //   const std::span<char> code = file.Function("BeginWork");          // where it is loaded
 //   const std::span<char> counters = file.Section("__sancov_cntrs");  // empty: it has none
 #pragma once
 
-#include <elf.h>
+#include <link.h>
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <string_view>
+#include <vector>
 
 namespace cmapsim {
 inline namespace process {
@@ -18,12 +21,15 @@ inline namespace process {
 class OwnFile {
  public:
   OwnFile();
+  explicit OwnFile(const link_map* loaded);
   ~OwnFile();
   OwnFile(const OwnFile&) = delete;
   OwnFile& operator=(const OwnFile&) = delete;
 
   // Also finds functions that are not exported, unless the program is stripped.
   [[nodiscard]] std::span<char> Function(std::string_view name) const;
+  [[nodiscard]] std::vector<std::span<char>> Functions(
+      const std::function<bool(std::string_view name)>& is_wanted) const;
   [[nodiscard]] std::span<char> Section(std::string_view name) const;
 
  private:
