@@ -16,7 +16,6 @@
 
 #include "conformance/fixed/read_file.h"
 #include "conformance/results/page_of_files.h"
-#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/commands.h"
@@ -107,8 +106,7 @@ void WritePage(const std::string& directory) {
 
 int Main(int argc, char** argv) {
   TakeSigpipe();
-  RememberCommand(argc > 0 ? argv[0] : "");
-  AddSystemDirectoriesToPath();
+  StartCommand(argc > 0 ? argv[0] : "");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
   NoteUnusedFilter(*bazel);

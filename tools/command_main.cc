@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
-#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/words.h"
 #include "tools/bazel_variables.h"
@@ -94,8 +93,7 @@ std::string CommandWord(const std::string& argv0) {
 
 int Main(int argc, char** argv, AddCommandsFn add_commands) {
   TakeSigpipe();
-  RememberCommand(argc > 0 ? argv[0] : "");
-  AddSystemDirectoriesToPath();
+  StartCommand(argc > 0 ? argv[0] : "");
   OwnCommand() = CommandWord(argc > 0 ? argv[0] : "");
   const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
   std::vector<char*> pointers = Pointers(arguments);

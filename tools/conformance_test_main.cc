@@ -13,7 +13,6 @@
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/report_data.h"
-#include "sim/core/machine/runfiles.h"
 #include "tools/bazel_check.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/core/check_run.h"
@@ -83,8 +82,7 @@ int Run(CheckOptions& options) {
 
 int Main(int argc, char** argv) {
   TakeSigpipe();
-  RememberCommand(argc > 0 ? argv[0] : "");
-  AddSystemDirectoriesToPath();
+  StartCommand(argc > 0 ? argv[0] : "");
   CommandLine line("the program behind cmap_conformance_test", "check");
   line.SetForms({.usual = kCheckInTest});
   CheckOptions options;

@@ -8,6 +8,7 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/corosync/configuration.h"
+#include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/operations.h"
 #include "sim/server/server_faults.h"
 
@@ -15,7 +16,6 @@ namespace cmapsim {
 inline namespace corosync {
 namespace {
 
-constexpr std::string_view kShim = "conformance/targets/service_shim.so";
 constexpr std::array<const char*, 4> kSetupVariables = {
     "CMAPSIM_WORLD_DAEMON", "CMAPSIM_WORLD_LIBRARIES", "CMAPSIM_WORLD_SHIM",
     "CMAPSIM_WORLD_CONFIGURATION"};
@@ -47,7 +47,7 @@ void CorosyncSetup::UseTransport(Transport transport) {
 }
 
 ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build, const std::string& configuration) {
-  const auto shim = FindPreload(kShim);
+  const auto shim = FindPreload(kServiceShim);
   if (!shim) return Error(shim.error());
   return WithNodes(build, *shim, configuration + ContainmentSections("/var/lib/corosync"));
 }

@@ -13,6 +13,7 @@
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/host/process/interposers.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -29,6 +30,14 @@ Functions PlainStringFunctions() {
   return functions;
 }
 
+void CheckExports(const LoadedFile& own) {
+  void* const handle = dlopen(own.path(), RTLD_LAZY | RTLD_NOLOAD);
+  const auto checked = CheckInterposer(kFuzzHost, own.path(), [&](const std::string& name) {
+    return own.Contains(dlsym(handle, name.c_str()));
+  });
+  if (!checked) Refuse(checked.error());
+}
+
 // The C library passes the program's arguments.
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
@@ -36,7 +45,9 @@ Functions PlainStringFunctions() {
   WatchAllocations({argv, static_cast<size_t>(argc)});
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : files) {
-    if (file.Contains(Address(&AdoptProcess))) file.Rebind(PlainStringFunctions());
+    if (!file.Contains(Address(&AdoptProcess))) continue;
+    CheckExports(file);
+    file.Rebind(PlainStringFunctions());
   }
   LibraryMemory::Get().Adopt(files);
   WrapLibraryCalls(files);

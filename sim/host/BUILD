@@ -12,6 +12,7 @@ PLAIN = [
     "memory/arena.cc",
     "memory/stack_memory.cc",
     "process/imports.cc",
+    "process/interposers.cc",
 ]
 
 cc_library(
@@ -22,7 +23,7 @@ cc_library(
     apart = PLAIN,
     textual_hdrs = glob(["**/*.inc"]),
     deps = [
-        "//sim/calls",
+        "//sim/calls/counted",
         "//sim/server",
         "@system//:dw",
     ],

@@ -56,11 +56,22 @@ cc_interposing_library(
     deps = [
         ":program_calls",
     ],
+)
+
+# For a test of the refusal: the linker hides what it is to intercept, or gives it a version.
+[cc_binary(
+    name = name + ".so",
+    testonly = 1,
+    linkopts = ["-Wl,--version-script=$(location :%s.lds)" % name],
     linkshared = 1,
     deps = [
         ":program_calls",
+        ":%s.lds" % name,
     ],
-)
+) for name in [
+    "wrongly_linked",
+    "wrongly_versioned",
+]]
 
 # Runs plans on a library that needs a world. It must link neither libcmap nor libqb.
 cc_binary(

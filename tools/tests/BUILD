@@ -60,6 +60,15 @@ TESTS = {
         "//fixtures/wrong:dec_does_nothing.so",
     ],
     "genuine_test": ["//fixtures/drivers:sources"],
+    "interposers_test": [
+        "//fixtures/drivers:sources",
+        "//fixtures/fuzz",
+        "//fixtures/stored",
+        "//sim/process:wrongly_linked.so",
+        "//sim/process:wrongly_versioned.so",
+        "//testing:fuzz_files",
+        "//testing:library_file",
+    ],
     "long_input_test": ["//fixtures/wrong:callback_twice.so"],
     "printed_commands_test": [
         "//fixtures/clusters",

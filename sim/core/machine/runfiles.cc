@@ -19,6 +19,8 @@ namespace cmapsim {
 inline namespace core {
 namespace {
 
+FileCheck g_file_check = nullptr;
+
 std::string& RememberedCommand() {
   static std::string command;
   return command;
@@ -55,9 +57,14 @@ std::optional<std::string> FindBelowRoots(std::string_view place, int mode) {
   return std::nullopt;
 }
 
-std::string Missing(std::string_view place) {
-  return "missing file: " + std::string(place) + ", expected below " + Roots()[0] +
-         "; install cmapsim again, or build it with: bazel build //tools:cmapsim";
+ErrorOr<std::string> FindChecked(std::string_view place, int mode) {
+  const auto found = FindBelowRoots(place, mode);
+  if (!found) {
+    return Error("missing file: " + std::string(place) + ", expected below " + Roots()[0] +
+                 "; install cmapsim again, or build it with: bazel build //tools:cmapsim");
+  }
+  if (g_file_check == nullptr) return *found;
+  return g_file_check(place, *found).map([&] { return *found; });
 }
 
 // LD_PRELOAD takes blanks and colons for separators, and has no quotes. So a library whose path has
@@ -95,21 +102,20 @@ class PlainNames {
 
 }  // namespace
 
-void RememberCommand(const char* argv0) { RememberedCommand() = argv0 == nullptr ? "" : argv0; }
-
-ErrorOr<std::string> FindWorker(std::string_view place) {
-  const auto found = FindBelowRoots(place, X_OK);
-  if (!found) return Error(Missing(place));
-  return *found;
+void RememberCommand(const char* argv0, FileCheck check) {
+  RememberedCommand() = argv0 == nullptr ? "" : argv0;
+  g_file_check = check;
 }
+
+ErrorOr<std::string> FindWorker(std::string_view place) { return FindChecked(place, X_OK); }
 
 std::optional<std::string> FindShippedFile(std::string_view place) {
   return FindBelowRoots(place, R_OK);
 }
 
 ErrorOr<std::string> FindPreload(std::string_view place) {
-  const auto found = FindBelowRoots(place, R_OK);
-  if (!found) return Error(Missing(place));
+  auto found = FindChecked(place, R_OK);
+  if (!found) return found;
   const std::unique_ptr<char, decltype(&std::free)> absolute(realpath(found->c_str(), nullptr),
                                                              &std::free);
   const std::string path = absolute ? std::string(absolute.get()) : *found;

@@ -18,12 +18,14 @@ inline namespace core {
 
 // Programs that Bazel builds with the command, by their paths in the repository.
 inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
+inline constexpr std::string_view kGuestWorker = "sim/process/guest_worker";
 inline constexpr std::string_view kLiveWorker = "conformance/targets/live_worker";
 inline constexpr std::string_view kServedCorosync = "sim/server/corosync";
 
 // Stores main's argv[0], from which the functions below find the root. In a test it leads to the
-// test's runfiles, which are another root.
-void RememberCommand(const char* argv0);
+// test's runfiles, which are another root. FindWorker and FindPreload fail if `check` does.
+using FileCheck = ErrorOr<void> (*)(std::string_view place, const std::string& path);
+void RememberCommand(const char* argv0, FileCheck check = nullptr);
 
 // Returns the path of the executable that is at `place` below the root.
 [[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
@@ -38,6 +40,8 @@ inline constexpr std::string_view kProgramHost = "sim/process/libcmapsim_preload
 inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";
 // The library for drivers.
 inline constexpr std::string_view kDriverHost = "sim/driver/libcmapsim_driver.so";
+// The library for a real corosync.
+inline constexpr std::string_view kServiceShim = "conformance/targets/service_shim.so";
 // Returns the absolute path of the library at `place` below the root, in a form fit for LD_PRELOAD.
 [[nodiscard]] ErrorOr<std::string> FindPreload(std::string_view place = kProgramHost);
 

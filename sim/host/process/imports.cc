@@ -10,23 +10,15 @@
 #include <set>
 #include <utility>
 
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
+#include "sim/host/process/interposers.h"
 
 namespace cmapsim {
 inline namespace host {
 namespace {
 
 constexpr size_t kMaxFileSize = size_t{256} << 20;
-
-constexpr std::string_view kInterposed[] = {
-#define INTERPOSED(how, name, ...) #name,
-#include "sim/host/calls/interposed.inc"
-#undef INTERPOSED
-#define CALLS(name, ...) #name,
-#define SAME_AS CALLS
-#define BY_HAND CALLS
-#include "sim/calls/composed/composed.inc"
-};
 
 constexpr std::string_view kPassing[] = {
 #define PASSING(name, reason) #name,
@@ -194,9 +186,10 @@ tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& 
 }
 
 ImportClass ClassifyImport(std::string_view symbol) {
+  static const std::vector<std::string> interposed = InterceptedBy(kSimulatedWorker);
   static const auto classes = [] {
     std::map<std::string_view, ImportClass> all;
-    for (const std::string_view name : kInterposed) all.emplace(name, ImportClass::kInterposed);
+    for (const std::string_view name : interposed) all.emplace(name, ImportClass::kInterposed);
     for (const std::string_view name : kPassing) all.emplace(name, ImportClass::kPasses);
     for (std::string_view names : kHarmless) {
       while (!names.empty()) all.emplace(TakeTo(names, " "), ImportClass::kHarmless);

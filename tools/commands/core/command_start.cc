@@ -7,9 +7,12 @@
 #include <filesystem>
 #include <string_view>
 #include <system_error>
+#include <unordered_set>
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/shell.h"
+#include "sim/host/process/imports.h"
+#include "sim/host/process/interposers.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -35,6 +38,44 @@ std::string WithShippedWords(std::string_view command) {
   return changed;
 }
 
+void AddSystemDirectoriesToPath() {
+  const char* const given = std::getenv("PATH");
+  std::string path = given == nullptr ? "" : given;
+  for (const std::string directory :
+       {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
+    if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;
+    path += (path.empty() ? "" : ":") + directory;
+  }
+  setenv("PATH", path.c_str(), 1);
+}
+
+// In a build of cmapsim itself with AddressSanitizer, some functions are the sanitizer's.
+#if defined(__SANITIZE_ADDRESS__)
+constexpr bool kIsSanitized = true;
+#else
+constexpr bool kIsSanitized = false;
+#endif
+
+ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
+  if (InterceptedBy(place).empty()) return {};
+  // Each worker finds one more file by itself.
+  const std::string_view further = place == kSimulatedWorker ? kGuestWorker
+                                   : place == kLiveWorker    ? kServiceShim
+                                                             : "";
+  if (const auto found = further.empty() ? std::nullopt : FindShippedFile(further)) {
+    if (auto checked = CheckOwnFile(further, *found); !checked) return checked;
+  }
+  const auto symbols = ReadDynamicSymbols(path);
+  if (!symbols) return Error(symbols.error() + "; install cmapsim again");
+  std::unordered_set<std::string_view> exports;
+  for (size_t i = 0; i < symbols->exports.size(); ++i) {
+    // With a version, a function does not replace that of the C library.
+    if (symbols->versions_of_exports[i].empty()) exports.insert(symbols->exports[i]);
+  }
+  return CheckInterposer(place, std::filesystem::path(path).lexically_normal(),
+                         [&](const std::string& name) { return exports.contains(name); });
+}
+
 }  // namespace
 
 std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments) {
@@ -58,15 +99,9 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
   return arguments;
 }
 
-void AddSystemDirectoriesToPath() {
-  const char* const given = std::getenv("PATH");
-  std::string path = given == nullptr ? "" : given;
-  for (const std::string directory :
-       {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
-    if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;
-    path += (path.empty() ? "" : ":") + directory;
-  }
-  setenv("PATH", path.c_str(), 1);
+void StartCommand(const char* argv0) {
+  RememberCommand(argv0, kIsSanitized ? nullptr : &CheckOwnFile);
+  AddSystemDirectoriesToPath();
 }
 
 }  // namespace tools

@@ -7,9 +7,10 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Adds the directories of corosync's and pacemaker's tools, which an ordinary user's PATH lacks.
-// Call this at the start, so that all child processes inherit it.
-void AddSystemDirectoriesToPath();
+// Call this first. It lets the command find its own files, and refuse those that were linked
+// wrongly. It also adds the directories of corosync's and pacemaker's tools to PATH, because that
+// of an ordinary user lacks them.
+void StartCommand(const char* argv0);
 
 // Returns the arguments with paths such as fixtures/... replaced by those of the installed
 // examples, so that the manual's commands work in any directory. It changes only the words after

@@ -1,0 +1,3 @@
+CMAPSIM {
+  global: *;
+};
