@@ -87,6 +87,7 @@ int Main(int argc, char** argv) {
   line.SetForms({.usual = kCheckInTest});
   CheckOptions options;
   AddCheckOptions(line, options);
+  line.LetLastValueWin();   // --test_arg follows the rule's attributes
   options.service.clear();  // ApplyTo chooses one if none is given
   if (const auto status = line.Parse(argc, argv, FailWith)) return *status;
   return Run(options);

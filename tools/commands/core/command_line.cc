@@ -235,6 +235,12 @@ void CommandLine::Ignore(const std::vector<std::string>& names) {
   for (const std::string& name : names) ignored_.push_back(app_->add_flag(name)->group(""));
 }
 
+void CommandLine::LetLastValueWin() {
+  for (const CommandOption& one : options_) {
+    if (one.option_->get_expected_max() == 1) one.option_->take_last();
+  }
+}
+
 void CommandLine::SetForms(CommandForms forms) {
   forms_ = std::move(forms);
   if (forms_.with_cluster == 0) return;

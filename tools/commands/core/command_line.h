@@ -182,6 +182,9 @@ class CommandLine {
   // does not show them.
   void Ignore(const std::vector<std::string>& names);
 
+  // If one of the options that were added so far is given twice, the last value counts.
+  void LetLastValueWin();
+
   // Adds --cluster if the command has such a form. Parse refuses the options of other forms.
   void SetForms(CommandForms forms);
   // The options that are added from now on are only for these forms.

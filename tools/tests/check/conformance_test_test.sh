@@ -45,6 +45,11 @@ if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
   finish
 fi
 
+# --test_arg comes behind the rule's attributes, and overrides them.
+in_bazel 0 --clause='cmap_initialize.*' --cases=9000 --transport=socket --cases=60
+[[ $(cases_run) == 60 ]] || fail "$last" "$(cases_run) cases, expected 60"
+xml_has 'classname="libcmap.simulated.socket"'
+
 # The filter chooses clauses, and the XML has one case for each.
 in_bazel 0 TESTBRIDGE_TEST_ONLY='cmap_initialize.*' --cases=60
 xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.several"/>'
