@@ -22,7 +22,7 @@ Plans and traces of failures are in the test's undeclared outputs
 """
 
 load("//conformance/cluster:defs.bzl", _cmap_cluster_test = "cmap_cluster_test")
-load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "runs_of", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "common_attributes", "is_path", "runs_of", "test_for_user")
 
 cmap_cluster_test = _cmap_cluster_test
 
@@ -34,8 +34,12 @@ def _shared_object(ctx):
     return files[0]
 
 def _cmap_conformance_test_impl(ctx):
+    service = ctx.attr.service
+    if ctx.attr.service_command and service not in ["", "both"]:
+        # buildifier: disable=print
+        print("%s: service = %r has no effect, because service_command is the service" % (ctx.label.name, service))
     options = {
-        "--service": ctx.attr.service,
+        "--service": "" if ctx.attr.service_command else service,
         "--service-command": ctx.expand_location(ctx.attr.service_command, ctx.attr.data),
         "--transport": ctx.attr.transport,
         "--clause": ctx.attr.clause,
@@ -94,7 +98,6 @@ def cmap_conformance_test(
         corosync = None,
         corosync_library_dir = None,
         service_command = None,
-        tags = [],
         **kwargs):
     """Checks a client library against the promises of the manual pages.
 
@@ -119,22 +122,14 @@ def cmap_conformance_test(
       service_command: a shell command that starts a service other than corosync. The test then
         judges this service through the library. It replaces `service`. `$(rootpath LABEL)` is a
         file of `data`.
-      tags: the tags of the test. If a path is given, "external" is added, because Bazel does not
-        notice that the file at the path has changed.
-      **kwargs: the attributes of every test: size, timeout, data, args, flaky, visibility and so on.
+      **kwargs: the attributes of every test: size, timeout, data, args, env, tags and so on.
     """
-    is_path = library != None and library.startswith("/") and not library.startswith("//")
-    paths = [path for path in [corosync, corosync_library_dir] if path and not str(path).startswith("$(")]
-    if is_path or paths:
-        tags = tags + ["external"]
-    if service_command and service and service != "both":
-        # buildifier: disable=print
-        print("%s: service = %r has no effect, because service_command is the service" % (name, service))
+    library_path = library if is_path(library) else ""
     _cmap_conformance_test(
         name = name,
-        library = None if is_path else library,
-        library_path = library if is_path else "",
-        service = None if service_command else service,
+        library = None if library_path else library,
+        library_path = library_path,
+        service = service,
         service_command = service_command or "",
         transport = transport,
         clause = clause,
@@ -143,9 +138,7 @@ def cmap_conformance_test(
         corosync_library_dir = corosync_library_dir or "",
         expectations = expectations,
         cases = cases,
-        shard_count = shards,
-        tags = tags,
-        **kwargs
+        **common_attributes(kwargs, shards, [library_path, corosync, corosync_library_dir])
     )
 
 def _corpus_directory(ctx):
@@ -167,8 +160,8 @@ def _cmap_client_test_impl(ctx):
         program = "./" + ctx.executable.program.short_path
     words = [ctx.executable._tool.short_path, ctx.attr.mode]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
-    words += ctx.attr.options + ["--", program]
-    return test_for_user(ctx, words, [ctx.attr.program, ctx.attr.plan, ctx.attr.expectations] + ctx.attr.corpus)
+    targets = [ctx.attr.program, ctx.attr.plan, ctx.attr.expectations] + ctx.attr.corpus
+    return test_for_user(ctx, words + ctx.attr.options, targets, client = program)
 
 _cmap_client_test = rule(
     implementation = _cmap_client_test_impl,
@@ -206,7 +199,6 @@ def cmap_client_test(
         runs = None,
         corpus = [],
         options = [],
-        tags = [],
         **kwargs):
     """Searches for faults that break a program that uses libcmap.
 
@@ -223,22 +215,19 @@ def cmap_client_test(
       runs: the number of runs of each shard, with "fuzz". By default 2000.
       corpus: the files of one directory: cases that showed new behaviour in earlier runs of "fuzz".
       options: more options of `cmapsim sweep` or `cmapsim fuzz`.
-      tags: the tags of the test. If a path is given, "external" is added, because Bazel does not
-        notice that the file at the path has changed.
-      **kwargs: the attributes of every test: size, timeout, args, data, flaky, visibility and so on.
+      **kwargs: the attributes of every test: size, timeout, args, data, tags and so on. The
+        program gets the variables of `env` and `env_inherit`.
     """
-    is_path = program.startswith("/") and not program.startswith("//")
+    program_path = program if is_path(program) else ""
     _cmap_client_test(
         name = name,
-        program = None if is_path else program,
-        program_path = program if is_path else "",
+        program = None if program_path else program,
+        program_path = program_path,
         plan = plan,
         expectations = expectations,
         mode = mode,
         runs = runs,
         corpus = corpus,
         options = options,
-        shard_count = shards,
-        tags = tags + (["external"] if is_path else []),
-        **kwargs
+        **common_attributes(kwargs, shards, [program_path])
     )

@@ -1,6 +1,6 @@
 """cmap_cluster_test: a cluster of real corosync daemons as a test. ../defs.bzl exports it."""
 
-load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "quoted", "runs_of", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "common_attributes", "quoted", "runs_of", "test_for_user")
 
 # cmapsim for the commands that a test with `data` prints. It runs in the test's runfiles, where
 # the plan's commands find their programs. New findings still go into the user's directory.
@@ -27,6 +27,8 @@ def _command_in_runfiles(ctx):
     return script
 
 def _cmap_cluster_test_impl(ctx):
+    if ctx.attr.shard_count > 0 and ctx.attr.mode == "run":
+        fail("shards split a search; expected mode = \"table\", \"sweep\" or \"fuzz\"")
     words = [ctx.executable._tool.short_path, ctx.executable._command.short_path]
     words.append("cluster" if ctx.attr.mode == "run" else ctx.attr.mode)
     runs = runs_of(ctx, fuzz_runs = 100)
@@ -65,7 +67,6 @@ def cmap_cluster_test(
         corosync = "",
         other = "",
         options = [],
-        tags = [],
         **kwargs):
     """Takes a cluster through the steps of its plan, and fails if there is a finding.
 
@@ -83,13 +84,8 @@ def cmap_cluster_test(
         default the installed one.
       other: a second build, for `build: other`.
       options: more options of the command, such as "--clause=quorum.*".
-      tags: the tags of the test. If a path is given, "external" is added, because Bazel does not
-        notice that the file at the path has changed.
-      **kwargs: the attributes of every test: size, timeout, data, flaky, visibility and so on.
+      **kwargs: the attributes of every test: size, timeout, data, env, tags and so on.
     """
-    if shards and mode == "run":
-        fail("shards split a search; expected mode = \"table\", \"sweep\" or \"fuzz\"")
-    is_path = corosync.startswith("/") or other.startswith("/")
     _cmap_cluster_test(
         name = name,
         plan = plan,
@@ -98,7 +94,5 @@ def cmap_cluster_test(
         corosync = corosync,
         other = other,
         options = options,
-        shard_count = shards,
-        tags = tags + (["external"] if is_path else []),
-        **kwargs
+        **common_attributes(kwargs, shards, [corosync, other])
     )

@@ -3,9 +3,14 @@
 # The attributes that test_for_user needs, beside the rule's own `_tool` and `_installed`.
 FOR_USER = {
     "data": attr.label_list(allow_files = True),
+    "env": attr.string_dict(),
+    "env_inherit": attr.string_list(),
     "_command": attr.label(default = Label("//tools:cmapsim"), executable = True, cfg = "target"),
     "_for_user": attr.label(default = Label("//tools:for_user.sh"), allow_single_file = True),
 }
+
+_NOTE_ON_VARIABLES = ("note: cmapsim gets the variables of env, but libraries, services and nodes " +
+                      "get a fixed environment, so that their runs repeat")
 
 _NOT_GIVEN = -1
 
@@ -26,6 +31,38 @@ def runs_of(ctx, fuzz_runs):
         fail("runs has no effect on a sweep; expected no runs, or mode = \"fuzz\"")
     return str(ctx.attr.runs)
 
+def is_path(value):
+    """Whether an attribute that takes a label or an absolute path has a path."""
+    return type(value) == "string" and value.startswith("/") and not value.startswith("//")
+
+def common_attributes(kwargs, shards, paths):
+    """Completes the attributes that every test has.
+
+    Args:
+      kwargs: those that the user has given.
+      shards: the macros' other name for shard_count.
+      paths: the values of attributes that may name a file of the machine. Bazel does not notice
+        that such a file has changed, so the test gets the tag "external".
+    Returns:
+      the attributes.
+    """
+    attributes = dict(kwargs)
+    if shards != None:
+        if kwargs.get("shard_count") != None:
+            fail("shards is another name of shard_count; expected one of them")
+        attributes["shard_count"] = shards
+
+    # A macro cannot look into a select().
+    if [path for path in paths if type(path) == "select" or (path and not path.startswith("$("))]:
+        attributes["tags"] = (kwargs.get("tags") or []) + ["external"]
+    return attributes
+
+def _variables_of(ctx):
+    return {
+        name: ctx.expand_make_variables("env", ctx.expand_location(value, ctx.attr.data), {})
+        for name, value in ctx.attr.env.items()
+    }
+
 def quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
 
@@ -33,7 +70,7 @@ def quoted(text):
 def _in_workspace(file):
     return "bazel-bin" + file.path[len(file.root.path):]
 
-def test_for_user(ctx, words, targets, command = None):
+def test_for_user(ctx, words, targets, command = None, client = None):
     """Makes a test that runs a program.
 
     Args:
@@ -42,20 +79,36 @@ def test_for_user(ctx, words, targets, command = None):
       targets: what they need beside `data`, with None for an attribute that is not given. Each
         brings its runfiles along.
       command: a built file that printed commands call in place of cmapsim.
+      client: a program that follows the words behind `--`, and gets the test's variables.
     Returns:
       the rule's providers.
     """
     launcher = ctx.actions.declare_file(ctx.label.name)
     command = command or ctx.executable._command
     words = [ctx.file._for_user.short_path, _in_workspace(launcher) + ".runfiles", _in_workspace(command)] + words
-    ctx.actions.write(
-        launcher,
-        "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([quoted(word) for word in words]),
-        is_executable = True,
-    )
+    words = [quoted(word) for word in words]
+    variables = _variables_of(ctx)
+    lines = ["#!/bin/sh"]
+    if client:
+        words += [quoted("--env=" + name) for name in variables]
+        for name in ctx.attr.env_inherit:
+            if not name.replace("_", "a").isalnum() or name[0].isdigit():
+                fail("env_inherit has %r; expected a name of letters, digits and _" % name)
+            words.append("${%s+--env=%s}" % (name, name))
+        words += ["--", quoted(client)]
+    elif variables or ctx.attr.env_inherit:
+        lines.append("echo %s >&2" % quoted(_NOTE_ON_VARIABLES))
+    lines.append("exec %s \"$@\"\n" % " ".join(words))
+    ctx.actions.write(launcher, "\n".join(lines), is_executable = True)
     runfiles = ctx.runfiles(files = [ctx.file._for_user, command] + ctx.files._installed)
     for target in targets + ctx.attr.data + [ctx.attr._tool, ctx.attr._command]:
         if target:
             runfiles = runfiles.merge(ctx.runfiles(transitive_files = target[DefaultInfo].files))
             runfiles = runfiles.merge(target[DefaultInfo].default_runfiles)
-    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
+
+    # Like Bazel's own rules, this takes env_inherit from Bazel 5.2 on.
+    inherited = [ctx.attr.env_inherit] if ctx.attr.env_inherit else []
+    return [
+        DefaultInfo(executable = launcher, runfiles = runfiles),
+        testing.TestEnvironment(variables, *inherited),
+    ]
