@@ -156,9 +156,19 @@ filegroup(
     name = "libcmap",
     srcs = glob(
         [
-            "lib/*/libcmap.so.4",
-            "lib/*/libcorosync_common.so.4",
-            "lib/*/libqb.so.100",
+            directory + "/" + library
+            for directory in [
+                "lib",
+                "lib/*",
+                "lib64",
+                "local/lib",
+                "local/lib64",
+            ]
+            for library in [
+                "libcmap.so.4",
+                "libcorosync_common.so.4",
+                "libqb.so.100",
+            ]
         ],
         allow_empty = True,
     ),
@@ -167,7 +177,14 @@ filegroup(
 filegroup(
     name = "corosync_daemon",
     srcs = glob(
-        ["sbin/corosync"],  # buildifier: disable=constant-glob
+        [
+            directory + "/corosync"
+            for directory in [
+                "bin",
+                "local/sbin",
+                "sbin",
+            ]
+        ],
         allow_empty = True,
     ),
 )

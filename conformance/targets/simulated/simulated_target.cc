@@ -1,5 +1,7 @@
 #include "conformance/targets/simulated/simulated_target.h"
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <string_view>
 #include <vector>
@@ -20,7 +22,9 @@ std::vector<std::string> OwnFiles(const std::vector<std::string>& files,
   namespace fs = std::filesystem;
   std::vector<std::string> own;
   const fs::path directory = fs::path(library).parent_path();
-  const bool of_system = library.starts_with("/usr/lib/") || library.starts_with("/lib/");
+  const bool of_system =
+      std::ranges::any_of(std::array{"/usr/lib/", "/lib/", "/usr/lib64/", "/lib64/"},
+                          [&](const char* begin) { return library.starts_with(begin); });
   for (const fs::path file : files) {
     const std::string name = file.filename();
     const bool known =
