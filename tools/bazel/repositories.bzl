@@ -16,7 +16,7 @@ _FILES_WITH_USE_CPP_TOOLCHAIN = [
 def _debian_rules_cc_impl(ctx):
     source = ctx.path(ctx.attr.path)
     if not source.exists:
-        fail("%s is missing: install Debian's package bazel-rules-cc" % source)
+        fail("%s is missing: install Debian's package bazel-rules-cc, or use Bazel 7.4 or later" % source)
     result = ctx.execute(["cp", "-R", "-L", "%s/." % source, "."])
     if result.return_code != 0:
         fail("copying %s: %s" % (source, result.stderr))

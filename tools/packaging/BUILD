@@ -59,7 +59,10 @@ sh_test(
     name = "setup_test",
     size = "small",
     srcs = ["setup_test.sh"],
-    data = ["//tools:setup"],
+    data = [
+        "//docs:guides/install.md",
+        "//tools:setup",
+    ],
 )
 
 sh_test(

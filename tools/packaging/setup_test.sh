@@ -42,4 +42,28 @@ expect '* clang * nodejs *'
 expect '!(*chromium*)'
 tools/setup browser
 expect '* chromium-headless-shell *'
+
+# Another processor is refused before apt is asked.
+printf '#!/bin/sh\necho aarch64\n' >"$TEST_TMPDIR/bin/uname" && chmod +x "$TEST_TMPDIR/bin/uname"
+{ tools/setup 2>&1; echo "status $?"; } >"$SAID"
+expect '*aarch64*only on x86-64*status 2'
+
+# Without apt, it goes on if the files are there, and otherwise names those that are missing.
+other=$TEST_TMPDIR/other
+mkdir "$other"
+for name in as awk bash bazel g++ ld uname; do ln -s "$(command -v "$name")" "$other/"; done
+{ PATH=$other tools/setup 2>&1; echo "status $?"; } >"$SAID"
+expect 'status 0'
+rm "$other"/{bazel,g++}
+printf '#!/bin/bash\n[[ $* != *-l:libcrypto.a ]] && exec %s "$@"\n' \
+  "$(command -v g++)" >"$other/g++" && chmod +x "$other/g++"
+{ PATH=$other tools/setup 2>&1; echo "status $?"; } >"$SAID"
+expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libcrypto.a, *libssl-dev\nstatus 2'
+
+# The manual lists each file that a build needs.
+for file in $(sed -n '/^needs=(/,/^)/p' tools/setup | grep -v '#' | grep -oP ':\K[^: ]+'); do
+  grep -qF "\`$file\`" docs/guides/install.md && continue
+  echo "FAILED: docs/guides/install.md does not list $file"
+  failures=$((failures + 1))
+done
 ((failures == 0))
