@@ -39,6 +39,11 @@ blank="$work/with space"
 mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
 has_line 0 '^installed' "$install" '' "$blank"
+# The printed lines make the command and the libraries known, and then they are not printed again.
+with_lines=(bash -c "$(grep '^  export ' <<<"$out"); \"\$@\"" bash)
+has_line 0 '^[0-9.]+$' "${with_lines[@]}" sh -c 'cmapsim --version && pkg-config --modversion cmapsim'
+ends 0 "${with_lines[@]}" "$install" '' "$blank"
+prints_just "installed: $blank/bin/cmapsim"
 has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
 has_line 0 '^removed' "$install" --uninstall '' "$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
