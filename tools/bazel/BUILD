@@ -30,8 +30,12 @@ config_setting(
 )
 
 config_setting(
-    name = "for_asan",
-    values = {"define": "precompiled_for=asan"},
+    name = "only_joined",
+    define_values = {
+        "precompiled": "off",
+        "units": "components",
+    },
+    visibility = ["//visibility:public"],
 )
 
 precompiled_header(

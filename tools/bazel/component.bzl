@@ -40,6 +40,7 @@ def _quick(rule, name, header, srcs = [], apart = [], as_one = False, copts = []
         name = name,
         srcs = quickest if IN_CONSUMER else select({
             str(Label("//tools/bazel:use_precompiled")): quickest,
+            str(Label("//tools/bazel:only_joined")): quickest,
             str(Label("//tools/bazel:for_editing")): by_directory,
             "//conditions:default": srcs,
         }),

@@ -2,10 +2,9 @@
 
 Nineteen of twenty bytes that the compiler reads are the standard library's: they are read once.
 
-It is for g++ with the options of .bazelrc, which says --define=precompiled=on there, and
---define=precompiled_for=asan with --config=asan. Everywhere else (clang, tsan, coverage, -c opt,
-another workspace) nothing is precompiled, and a source that does not include what it uses does not
-compile.
+It is for g++ with the options of .bazelrc, which says --define=precompiled=on there.
+Everywhere else (clang, sanitizers, coverage, -c opt, another workspace) nothing is precompiled, and
+a source that does not include what it uses does not compile.
 """
 
 # The compiler uses a precompiled header only where these are the same: they are those of .bazelrc
@@ -19,9 +18,6 @@ _OPTIONS = [
     "-fstack-protector",
     "-fno-canonical-system-headers",
 ]
-
-# What .bazelrc adds with --config=asan.
-_ASAN_OPTIONS = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"]
 
 def precompiled_header(name, header, includes = [], optimize = "-O2"):
     """Precompiles a header of this package.
@@ -38,16 +34,11 @@ def precompiled_header(name, header, includes = [], optimize = "-O2"):
     copy = "precompiled/" + header
     cmd = ("cp $(location {header}) $(RULEDIR)/{copy} && " +
            "$(CC) {options} -iquote . -x c++-header $(RULEDIR)/{copy} -o $(RULEDIR)/{copy}.gch")
-    options = _OPTIONS + [optimize]
-    asan_options = _ASAN_OPTIONS + options
     native.genrule(
         name = name,
         srcs = [header] + includes,
         outs = [copy, copy + ".gch"],
-        cmd = select({
-            ":for_asan": cmd.format(header = header, copy = copy, options = " ".join(asan_options)),
-            "//conditions:default": cmd.format(header = header, copy = copy, options = " ".join(options)),
-        }),
+        cmd = cmd.format(header = header, copy = copy, options = " ".join(_OPTIONS + [optimize])),
         toolchains = ["@bazel_tools//tools/cpp:current_cc_toolchain"],
     )
 

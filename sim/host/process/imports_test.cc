@@ -39,8 +39,10 @@ TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
 }
 
 TEST(ImportsTest, OnlyACallWithoutARowIsReported) {
-  const auto missing = UnknownImports({kCallsWithoutRow});
+  auto missing = UnknownImports({kCallsWithoutRow});
   ASSERT_TRUE(missing.has_value()) << missing.error();
+  // clang links a part of its sanitizer into each library.
+  std::erase_if(*missing, [](const auto& one) { return one.symbol.starts_with("__asan_"); });
   ASSERT_EQ(missing->size(), 1U);
   EXPECT_EQ((*missing)[0].symbol, "process_vm_readv");
   EXPECT_EQ((*missing)[0].file, kCallsWithoutRow);
