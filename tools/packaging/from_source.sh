@@ -1,0 +1,22 @@
+#!/usr/bin/env bash
+# Builds and installs this tree as a new user does, in one place of tools/dev/machines. It then runs
+# a check, a sweep and the README's fuzz target, the last two of which must find their defects.
+set -uo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+TEST_TMPDIR=$PWD
+# shellcheck source=tools/tests/run_testing.sh
+source "$root/tools/tests/run_testing.sh"
+
+echo 'build --config=werror' >"$root/.bazelrc.user"
+trap '(cd "$root" && bazel shutdown)' EXIT
+expect 0 'export PATH=' "$root/tools/install" '' "$HOME/.local"
+((failures == 0)) || finish
+eval "$(grep '^  export ' <<<"$out")"
+
+expect 0 'no difference in 100 cases' cmapsim check --cases=100
+gcc -g -DWRONG -o careless "$root/fixtures/programs/others/dumps_coverage.c" -lcmap
+expect 1 'finding: crash' cmapsim sweep -- ./careless
+read -ra flags < <(pkg-config --cflags --libs cmapsim-fuzz libcmap)
+clang -g -fsanitize=fuzzer,address -DWRONG -o fuzzer "$root"/fixtures/example_workspace/fuzz/*.c "${flags[@]}"
+expect 77 'expected: limit.value' timeout 600 ./fuzzer -seed=1 -runs=200000
+finish
