@@ -61,9 +61,9 @@ printf '#!/bin/bash\n[[ $* != *-l:libcrypto.a ]] && exec %s "$@"\n' \
 expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libcrypto.a, *libssl-dev\nstatus 2'
 
 # The manual lists each file that a build needs.
-for file in $(sed -n '/^needs=(/,/^)/p' tools/setup | grep -v '#' | grep -oP ':\K[^: ]+'); do
+while read -r file; do
   grep -qF "\`$file\`" docs/guides/install.md && continue
   echo "FAILED: docs/guides/install.md does not list $file"
   failures=$((failures + 1))
-done
+done < <(sed -n '/^needs=(/,/^)/p' tools/setup | grep -v '#' | grep -oP ':\K[^: ]+')
 ((failures == 0))
