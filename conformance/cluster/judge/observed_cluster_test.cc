@@ -12,7 +12,7 @@ inline namespace cluster {
 namespace {
 
 // Gives the cluster these events of its second node, at the instant 5.
-const ObservedNode& After(ObservedCluster& cluster, const auto&... events) {
+const ObservedNode& After(ObservedCluster& cluster, auto... events) {
   (cluster.Take({{5, 1}, events}), ...);
   return cluster[1];
 }

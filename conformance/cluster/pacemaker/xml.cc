@@ -22,6 +22,12 @@ namespace {
 constexpr size_t kDeepestElement = 100;
 constexpr size_t kMostElements = 200'000;
 
+// expat 2.9 deprecates this function, but older versions lack its successor.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
+int CurrentLine(XML_Parser parser) { return static_cast<int>(XML_GetCurrentLineNumber(parser)); }
+#pragma GCC diagnostic pop
+
 struct XmlReader {
   XML_Parser parser;
   std::vector<XmlElement> open = {XmlElement()};
@@ -40,7 +46,7 @@ void BeginElement(void* data, const char* name, const char** attributes) {
     reader.Refuse("elements are nested too deeply, beyond 100 levels");
   if (++reader.elements > kMostElements) reader.Refuse("it has more than 200000 elements");
   XmlElement& element = reader.open.emplace_back(XmlElement{name});
-  element.line = static_cast<int>(XML_GetCurrentLineNumber(reader.parser));
+  element.line = CurrentLine(reader.parser);
   for (; *attributes != nullptr; attributes += 2)
     element.attributes.emplace_back(attributes[0], attributes[1]);
 }
@@ -130,8 +136,8 @@ ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {
     return std::move(reader.open.front().children.front());
   }
   if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(parser.get()));
-  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file,
-                           XML_GetCurrentLineNumber(parser.get()), reader.refusal));
+  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file, CurrentLine(parser.get()),
+                           reader.refusal));
 }
 
 std::string FormatXml(const XmlElement& root) {
