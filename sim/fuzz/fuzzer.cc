@@ -45,6 +45,7 @@ Fuzzer::Fuzzer()
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
   FindClockInterceptor();
   WatchCrashSignals();
+  PrepareThreadForLibraries();
   // err(3) and error(3) call the C library's own exit. This handler runs before the fuzzer's.
   on_exit(
       [](int status, void* /*unused*/) {
@@ -75,8 +76,11 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
   given_keys_.assign(given.keys, given.keys + target_.keys.size());
   plan_.added_keys = target_.keys;
   decoder_.emplace(target_);
-  if (target_.settled != nullptr && !settling_ && !settling_.emplace().Start())
-    Refuse("the machine has no thread left for `settled`");
+  if (target_.settled == nullptr || settling_) return;
+  if (!settling_.emplace().Start()) Refuse("the machine has no thread left for `settled`");
+  settling_->Prepare(&PrepareThreadForLibraries);
+  sem_post(&settling_->turn());
+  settling_->AwaitEnd();
 }
 
 void Fuzzer::Run(std::span<const uint8_t> input) {

@@ -40,6 +40,7 @@ HandleNames g_handles;
 HandleNames g_trackers;
 HandleNames g_iterators;
 std::deque<Tracker> g_tracked;
+void* g_glib = nullptr;
 std::vector<int> g_wakeups;  // of GLib
 
 template <typename Fields>
@@ -188,10 +189,19 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
       file.Rebind({{"pthread_spin_lock", Address(&SkipSpinLock)},
                    {"pthread_spin_unlock", Address(&SkipSpinLock)}});
     } else if (file.IsNamed("libglib-2.0.so")) {
+      g_glib = HandleOf(file);
       file.Rebind({{"eventfd", Address(&OpenWakeup)}});
     }
   }
   for (const LoadedFile& file : files) file.Rebind(wrapped);
+}
+
+// A GLib that is built with sysprof takes a lock and reads the clock in a thread's first iteration.
+void PrepareThreadForLibraries() {
+  if (g_glib == nullptr) return;
+  void* const context = reinterpret_cast<void* (*)()>(dlsym(g_glib, "g_main_context_new"))();
+  reinterpret_cast<int (*)(void*, int)>(dlsym(g_glib, "g_main_context_iteration"))(context, 0);
+  reinterpret_cast<void (*)(void*)>(dlsym(g_glib, "g_main_context_unref"))(context);
 }
 
 bool WrapsLibcmap() { return g_libcmap.cmap_initialize != nullptr; }

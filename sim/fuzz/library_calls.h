@@ -12,6 +12,9 @@ inline namespace fuzz {
 
 // Redirects the imports of these files to the wrappers. Call this when the program is loaded.
 void WrapLibraryCalls(const std::vector<LoadedFile>& files);
+// Lets GLib do now what it does only once in a process or thread, so that no input's trace has it.
+// Call this in each thread that outlasts an input.
+void PrepareThreadForLibraries();
 // Whether WrapLibraryCalls has found libcmap among the loaded files.
 [[nodiscard]] bool WrapsLibcmap();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
