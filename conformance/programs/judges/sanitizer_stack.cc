@@ -4,7 +4,9 @@
 #include <array>
 
 #include "conformance/programs/runs/call_site.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -17,6 +19,7 @@ std::string FrameInReport(std::string_view line) {
   // Linux maps libraries near the top, and programs far below.
   const bool is_in_library = TakeWord(line).starts_with("0x7");
   std::string_view function;
+  line = Trimmed(line);  // without a symbolizer, two blanks stand in place of the function
   if (line.starts_with("in ")) {
     TakeWord(line);
     function = TakeWord(line);

@@ -46,6 +46,7 @@ fi
 # --- The runtime of a build for coverage reports libqb's own crash.
 if clang -g -fsanitize-coverage=inline-8bit-counters $source -lcmap -o "$work/covered" 2>/dev/null; then
   search 0 'no finding' sweep "${plan[@]}" --faults='host.malloc*' -- "$work/covered"
+  UBSAN_OPTIONS=symbolize=0 search 0 'no finding' sweep "${plan[@]}" --faults='host.malloc*' -- "$work/covered"
   search 1 'finding: crash' sweep "${plan[@]}" --faults='peer set uint32' -- "$work/covered" crashes
 else
   echo 'SKIPPED a build for coverage: there is no clang; install the package clang'
