@@ -34,8 +34,11 @@ cc_binary(
     apart = ["longjmp.cc"],
     # As in //sim/calls: with -c opt the headers make longjmp a call of __longjmp_chk.
     copts = ["-U_FORTIFY_SOURCE"],
-    # Without a soname, the file contains the path of the build.
-    linkopts = ["-Wl,-soname,libcmapsim_tests.so"],
+    linkopts = [
+        "-Wl,--exclude-libs=libcrypto.a",  # the program may have an OpenSSL of its own
+        # Without a soname, the file contains the path of the build.
+        "-Wl,-soname,libcmapsim_tests.so",
+    ],
     linkshared = 1,
     deps = [
         ":headers",
