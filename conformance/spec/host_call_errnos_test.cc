@@ -154,6 +154,8 @@ TEST_F(HostCallErrnosTest, RowsAndPagesNameTheSameErrnos) {
     }
   }
   EXPECT_GT(compared, 80);
+  // Debian 13's pages name these, and Debian 12's do not.
+  reasons_used.insert({"clock_gettime EOVERFLOW", "time EOVERFLOW"});
 #define CMAPSIM_UNLISTED(call, errnos, reason)               \
   {                                                          \
     std::istringstream words(errnos);                        \

@@ -47,6 +47,7 @@ expect '* chromium-headless-shell *'
 printf '#!/bin/sh\necho aarch64\n' >"$TEST_TMPDIR/bin/uname" && chmod +x "$TEST_TMPDIR/bin/uname"
 { tools/setup 2>&1; echo "status $?"; } >"$SAID"
 expect '*aarch64*only on x86-64*status 2'
+rm "$TEST_TMPDIR/bin/uname"
 
 # Without apt, it goes on if the files are there, and otherwise names those that are missing.
 other=$TEST_TMPDIR/other

@@ -12,6 +12,7 @@
 #include "conformance/targets/live/live_target.h"
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/corosync/releases.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -19,8 +20,8 @@ inline namespace targets {
 
 inline constexpr char kLiveWorkerForTest[] = "conformance/targets/live_worker";
 
-// Opens a target beside corosync 3.1.7, the version that the simulator follows. The error says why
-// there is none.
+// Opens a target beside the installed corosync, if the simulator knows its version. The error says
+// why there is none.
 inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
     Transport transport, bool real_time = false, const std::string& library = kLibraryForTest) {
   if (!std::filesystem::exists("../system/sbin/corosync")) {
@@ -35,8 +36,9 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
                                 .transport = transport,
                                 .real_time = real_time});
   if (!live) return Error("live: " + live.error());
-  if ((*live)->service_version() != "3.1.7") {
-    return Error("the simulator is of corosync 3.1.7, installed is " + (*live)->service_version());
+  if (!FindRelease((*live)->service_version())) {
+    return Error("the simulator does not know the installed corosync " +
+                 (*live)->service_version());
   }
   return live;
 }

@@ -75,9 +75,10 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
     };
     for (int i = 0; i < kPlansPerProperty; ++i) {
       // Early cases of a round have short lists.
-      const Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
-                                     int64_t{10} * (i + 1), rc::kNominalSize + 1);
+      Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
+                               int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;
+      plan.corosync = *FindRelease((*live)->service_version());
       const std::string expected = comparable(TraceOf(*target_, plan));
       if (ChangesTreeUnderIterator(plan)) live = OpenLiveForTest(GetParam());
       ASSERT_TRUE(live.has_value()) << live.error();
@@ -96,12 +97,13 @@ TEST_P(SimMatchesLiveTest, OnRecordedPlans) {
   // time.
   for (const char* name :
        {"compared/shortcuts", "compared/statistics", "recorded/remains", "recorded/tree"}) {
-    const Plan plan = ReadPlan("fixtures/plans/" + std::string(name) + ".yaml");
+    Plan plan = ReadPlan("fixtures/plans/" + std::string(name) + ".yaml");
     ASSERT_GT(plan.steps.size(), 10U) << name;
     // Each plan gets a new daemon. Otherwise the statistics would show connections of earlier
     // cases.
     auto live = OpenLiveForTest(GetParam());
     if (!live) GTEST_SKIP() << live.error();
+    plan.corosync = *FindRelease((*live)->service_version());
     const std::string expected = WithoutProcessName(Comparable(TraceOf(*target_, plan)));
     const auto b = (*live)->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(b.has_value()) << name << ": " << b.error();

@@ -8,7 +8,8 @@ source tools/tests/cluster/cluster_testing.sh
 # --- programs
 
 pair 1 "programs: perl -e 'exit if fork; sleep 1; kill ABRT => \$\$' >/dev/null 2>&1"
-prints '! program.crash/perl/Perl_apply: perl crashes with SIGABRT'
+# The id has the function if perl exports it, as Debian 12's does.
+prints "! program.crash/perl$(nm -D "$(command -v perl)" | sed -n 's|.* Perl_apply$|/Perl_apply|p'): perl crashes with SIGABRT"
 pair 1 'programs: sleep 1d & exit 3'
 prints '! program.exit/sleep:'
 pair 0 $'programs: exit 3\nallow: program.exit'

@@ -103,9 +103,11 @@ write_plan 'faults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAI
 run 1 --corosync --plan="$work/plan.yaml" -- corosync-quorumtool -s
 says 'Unable to get cluster quorate status: CS_ERR_TRY_AGAIN'
 write_plan 'steps: [{op: sync, duration: 2s}]'
+# Later versions of the tool exit with 0 after a refusal (docs/corosync/findings.md).
 run 0 --corosync --plan="$work/plan.yaml" --dump-keys -- sh -c \
-  '! corosync-cfgtool -R && sleep 2 && corosync-cfgtool -R'
+  'corosync-cfgtool -R; sleep 2 && corosync-cfgtool -R 2>&1'
 says 'CS_ERR_TRY_AGAIN'
+[[ $out != *CS_ERR_* ]] || fail "$last" 'the reload after the synchronisation was refused'
 grep -q 'key: totem.cluster_name, value: string:"cmapsim"' "$work/out" || fail 'no keys' "$(<"$work/out")"
 
 # Faults of the host hit the program, and with `process` the daemon.

@@ -119,8 +119,10 @@ says 'it was still running: --until=2h'
 [[ $(tail -n 1 "$work/trace") == '7200000000000 = until' ]] || fail "$last" "$(tail -n 1 "$work/trace")"
 run 0 --until=60d -- $clocks heartbeat
 says 'cmapsim: until after 60d'
-# A program that ends exactly at the bound has its own ending.
-run 0 --until=1h -- sleep 3600
+# A program that ends exactly at the bound has its own ending. Debian 13's sleep(1) takes a
+# nanosecond longer than it is asked to.
+run 0 --trace="$work/trace" -- sleep 3600
+run 0 --until="$(sed -n '$s/ .*//p' "$work/trace")ns" -- sleep 3600
 says 'cmapsim: exit 0 after 1h'
 run 0 --until=3599s -- sleep 3600
 says 'cmapsim: until after 3599s'

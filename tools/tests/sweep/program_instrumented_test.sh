@@ -9,8 +9,8 @@ cd "$work" || exit 1
 
 # faults STATUS: sweeps ./program, and sets $faults to the number of its faults.
 faults() {
-  call "$1" sweep --jobs=1 --faults='host.m*,host.*alloc*' --format=json --output=findings -- ./program
-  faults=$(jq '.[0].faults' <<<"$out")
+  call "$1" sweep --jobs=1 --faults='host.[cm]*.errno*' --format=json --output=findings -- ./program
+  faults=$(jq '.[0].counts.faults' <<<"$out")
 }
 # has_plain_faults COMPILER FLAG...
 has_plain_faults() {
@@ -37,6 +37,16 @@ has_plain_faults clang -fprofile-instr-generate -s
 gcc --coverage -shared -fPIC -o libwhole.so "$source" -lcmap && gcc -o program -L. -lwhole -Wl,-rpath,"$PWD" || exit 1
 faults 0
 [[ $faults == "$plain" ]] || fail 'a library with coverage' "$faults faults, and $plain without coverage"
+
+# It is in a plugin with a relative name, and allocates while that is loaded.
+loader='#include <dlfcn.h>
+#include <stdio.h>
+int main(void) {
+  void* file = dlopen("./libwhole.so", RTLD_NOW);
+  return file ? ((int (*)(void))dlsym(file, "work"))() : fputs("no plugin", stderr) >= 0;
+}'
+clang --coverage -Dmain=work -shared -fPIC -o libwhole.so "$source" -lcmap && gcc -o program -x c <(echo "$loader") || exit 1
+faults 0
 
 # The program's own exit handler still gets its faults.
 gcc --coverage -DWRONG -o program "$source" -lcmap || exit 1
