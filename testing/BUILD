@@ -80,6 +80,7 @@ filegroup(
         "//:fuzz_example",
         "//fixtures/fuzz",
         "//fixtures/stored",
+        "//sim/kernel/tests:without_dispatch",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],
@@ -88,6 +89,7 @@ filegroup(
         "no-tsan",
     ],
 ) for name, size in [
+    ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),
 ]]

@@ -10,6 +10,7 @@
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 
@@ -31,6 +32,13 @@ std::string ExitText(const std::string& status) {
   return "exit: the client has ended the process with " + status + "; expected that `run` returns";
 }
 
+void WatchOrSaySo() {
+  static bool has_said = false;
+  if (WatchThisThread() || std::exchange(has_said, true)) return;
+  Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "
+      "valgrind; so a call that it does not intercept in the C library reaches the machine");
+}
+
 bool HasEntries(const char* const* entries, const std::vector<std::string>& expected) {
   for (const std::string& one : expected) {
     if (entries == nullptr || *entries == nullptr || one != *entries++) return false;
@@ -41,7 +49,8 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 }  // namespace
 
 Fuzzer::Fuzzer()
-    : trace_(&shared_, MapTrace(), kTraceSize), host_(trace_, &shared_, ClientCode::kFuzzTarget) {
+    : trace_(&shared_, MapTrace(), kTraceSize),
+      host_(trace_, &shared_, ClientCode::kFuzzTarget, {.lacks = &RefuseCall}) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
   FindClockInterceptor();
   WatchCrashSignals();
@@ -95,14 +104,10 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   ++inputs_;
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
   LibraryMemory::Get().BeginInput();
+  WatchOrSaySo();
   running_ = true;
   const EndingKind ending =
       host_.Run(plan_, decoder_->first_keys(), TraceLevel::kHost, [this] { RunClient(); });
-  if (!host_.lacking().empty()) {
-    Refuse("the client needs " + std::string(host_.lacking()) +
-           ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
-           "the whole program with `cmapsim fuzz -- PROGRAM`");
-  }
   if (ending != EndingKind::kFinished) Fail(Explain(ending));
   running_ = false;
   LibraryMemory::Get().EndInput();
@@ -171,6 +176,7 @@ void Fuzzer::Settle() {
   host_.waits().AwaitRest("settled");
   if (phase_ == Phase::kReturned) return;
   phase_ = Phase::kSettled;
+  WatchOrSaySo();
   SetClient(Caller::kClient);
   target_.settled();
   SetClient(Caller::kHarness);

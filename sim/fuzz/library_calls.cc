@@ -8,6 +8,7 @@
 #include "sim/calls/definitions.h"
 #include "sim/client/cmap_api.h"
 #include "sim/fuzz/fuzzer.h"
+#include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
 
@@ -171,6 +172,20 @@ int OpenWakeup(unsigned count, int flags) {
 // they need no lock.
 int SkipSpinLock(pthread_spinlock_t* /*lock*/) { return 0; }
 
+// If it cannot make its socket, libqb shuts down and closes descriptor 0 in its place.
+int CloseForLibqb(int fd) { return fd == STDIN_FILENO && InClient() ? 0 : close(fd); }
+int ShutDownForLibqb(int fd, int how) {
+  return fd == STDIN_FILENO && InClient() ? 0 : shutdown(fd, how);
+}
+
+// Outside of `run`, libqb would connect to the machine's own corosync.
+int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
+  if (InClient()) return connect(fd, address, size);
+  RefuseHere(
+      "the program connects to a service outside of `run`, where it would reach the machine's own; "
+      "expected cmap_initialize inside `run`");
+}
+
 void* HandleOf(const LoadedFile& file) { return dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD); }
 
 }  // namespace
@@ -187,7 +202,10 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
       g_qb_loop_create = reinterpret_cast<void* (*)()>(dlsym(HandleOf(file), "qb_loop_create"));
       wrapped["qb_loop_create"] = Address(&CreateLoop);
       file.Rebind({{"pthread_spin_lock", Address(&SkipSpinLock)},
-                   {"pthread_spin_unlock", Address(&SkipSpinLock)}});
+                   {"pthread_spin_unlock", Address(&SkipSpinLock)},
+                   {"close", Address(&CloseForLibqb)},
+                   {"shutdown", Address(&ShutDownForLibqb)},
+                   {"connect", Address(&ConnectForLibqb)}});
     } else if (file.IsNamed("libglib-2.0.so")) {
       g_glib = HandleOf(file);
       file.Rebind({{"eventfd", Address(&OpenWakeup)}});

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/calls/caller.h"
 #include "sim/host/calls/real_calls.h"
 
 namespace cmapsim {
@@ -15,6 +16,7 @@ namespace {
 constexpr size_t kMapped = size_t{512} << 10;
 
 void Release(void* block, size_t size) {
+  const HarnessScope unwatched;
   size >= kMapped ? void(Real().munmap(block, size)) : std::free(block);
 }
 
@@ -75,6 +77,7 @@ void* LibraryMemory::Allocate(size_t size) {
   const bool is_noted = phase_ != Phase::kBetweenInputs;
   void* block = nullptr;
   if (is_noted && size >= kMapped) {
+    const HarnessScope unwatched;
     block = Real().mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (block == MAP_FAILED) return nullptr;
   } else {

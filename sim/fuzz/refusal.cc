@@ -1,7 +1,10 @@
 #include "sim/fuzz/refusal.h"
 
+#include <dlfcn.h>
+#include <execinfo.h>
 #include <unistd.h>
 
+#include <array>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -37,10 +40,31 @@ void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str
 
 void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
-  std::fflush(nullptr);
+  std::fflush(stdout);  // another stream may hold what the client may not write
   Say(problem);
   StopAfl("cmapsim: " + problem + "\n");
   _exit(2);
+}
+
+void RefuseHere(const std::string& problem) {
+  SetClient(Caller::kHarness);
+  std::fflush(stdout);
+  std::fputs("The client's stack:\n", stderr);
+  // A sanitizer's stack has the lines of the sources.
+  if (void* const print = dlsym(RTLD_DEFAULT, "__sanitizer_print_stack_trace")) {
+    reinterpret_cast<void (*)()>(print)();
+  } else {
+    std::array<void*, 64> frames;
+    backtrace_symbols_fd(frames.data(), backtrace(frames.data(), frames.size()), STDERR_FILENO);
+  }
+  Refuse(problem);
+}
+
+void RefuseCall(std::string_view lacking) {
+  SetClient(Caller::kHarness);
+  RefuseHere("the client needs " + std::string(lacking) +
+             ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
+             "the whole program with `cmapsim fuzz -- PROGRAM`");
 }
 
 }  // namespace fuzz

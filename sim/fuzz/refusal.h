@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -10,6 +11,11 @@ inline namespace fuzz {
 void Say(const std::string& text);
 // Prints the problem and ends the fuzzing: exits with the status 2, which leaves no crash file.
 [[noreturn]] void Refuse(const std::string& problem);
+
+// Refuses what the client needs and may not have, and shows the client's stack.
+[[noreturn]] void RefuseCall(std::string_view lacking);
+// Prints the stack of this thread, and then refuses.
+[[noreturn]] void RefuseHere(const std::string& problem);
 
 }  // namespace fuzz
 }  // namespace cmapsim

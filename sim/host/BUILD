@@ -15,13 +15,22 @@ PLAIN = [
     "process/interposers.cc",
 ]
 
+# The cases of a switch, from the headers of Linux.
+genrule(
+    name = "system_call_names",
+    outs = ["system_call_names.inc"],
+    cmd = "echo '#include <sys/syscall.h>' | $(CC) -dM -E - | sort | " +
+          "sed -n 's/^#define __NR_\\([a-z0-9_]*\\) \\([0-9]*\\)$$/case \\2: return \"\\1\";/p' >$@",
+    toolchains = ["@bazel_tools//tools/cpp:current_cc_toolchain"],
+)
+
 cc_library(
     name = "host",
     srcs = PLAIN,
     hdrs = glob(["**/*.h"]),
     # Each program links only some of them.
     apart = PLAIN,
-    textual_hdrs = glob(["**/*.inc"]),
+    textual_hdrs = glob(["**/*.inc"]) + ["system_call_names.inc"],
     deps = [
         "//sim/calls/counted",
         "//sim/server",

@@ -63,8 +63,10 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
-// fopen(3) of a real file. A mode that writes needs a world. Returns null on failure.
+// fopen(3) of a real file. A mode that writes needs a world, and so does a device. Returns null on failure.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
+// fclose(3).
+int CloseStream(VirtualHost& host, FILE* stream);
 // fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
 // ftruncate(2), or posix_fallocate(3) if `only_grows`.

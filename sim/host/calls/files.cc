@@ -1,4 +1,6 @@
 // Opens, describes, controls and closes files.
+#include <sys/syscall.h>
+
 #include <algorithm>
 #include <cstring>
 #include <memory>
@@ -51,17 +53,13 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
   return 0;
 }
 
-// 0: the machine has no such file.
-mode_t TypeOfReal(int directory, const char* path) {
-  struct stat status = {};
-  return Real().fstatat(directory, path, &status, 0) == 0 ? status.st_mode & S_IFMT : 0;
-}
-
 }  // namespace
 
-bool IsVirtualToChange(int directory, const char* path, VirtualPath& at) {
+bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::string_view lacking) {
   if (IsVirtual(directory, path, at)) return true;
-  if (InClient() && TypeOfReal(directory, path) != 0) g_host->NeedWorld("changing a real file");
+  struct stat status = {};
+  if (InClient() && Real().fstatat(directory, path, &status, AT_SYMLINK_NOFOLLOW) == 0)
+    g_host->NeedWorld(lacking);
   return false;
 }
 
@@ -88,13 +86,23 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
 
 // The stream of a fuzz target is noted, because it may be a leak.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
-  if (std::strpbrk(mode, "wa+") != nullptr) host.NeedWorld("fopen for writing");
+  const bool writes = std::strpbrk(mode, "wa+") != nullptr;
+  if (!HarmOfOpening(AT_FDCWD, path, writes ? O_RDWR | O_CREAT : O_RDONLY).empty())
+    host.NeedWorld(writes ? "fopen for writing" : "fopen of a device or a pipe");
   FILE* const stream = Real().fopen(path, mode);
   if (stream != nullptr && host.code() == ClientCode::kFuzzTarget &&
       !host.descriptors().NoteReal(fileno(stream))) {
     host.NeedWorld("fopen of more than 64 real files");
   }
   return stream;
+}
+
+int CloseStream(VirtualHost& host, FILE* stream) {
+  const int fd = fileno(stream);
+  if (InFuzzedClient()) RequireHarmless(host, {SYS_close, {fd}});
+  const int result = Real().fclose(stream);
+  host.descriptors().ForgetReal(fd);
+  return result;
 }
 
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
@@ -129,10 +137,9 @@ int openat(int directory, const char* path, int flags, ...) {
       return Open(call.host, at, entry, flags);
     });
   }
-  if (InClient() && ((flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0)) {
-    if (const auto type = TypeOfReal(directory, path);
-        type == 0 ? (flags & O_CREAT) != 0 : type != S_IFCHR)
-      g_host->NeedWorld("open for writing");
+  if (const std::string_view harm = InClient() ? HarmOfOpening(directory, path, flags) : "";
+      !harm.empty()) {
+    g_host->NeedWorld(harm);
   }
   const int fd = Real().openat(directory, path, flags, mode);
   if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd))
@@ -187,8 +194,10 @@ int closedir(DIR* stream) {
 // On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
 int close(int fd) {
   if (!OnVirtual(fd)) {
+    if (InFuzzedClient()) RequireHarmless(*g_host, {SYS_close, {fd}});
+    const int result = Real().close(fd);
     if (InClient()) g_host->descriptors().ForgetReal(fd);
-    return Real().close(fd);
+    return result;
   }
   HostCall call(LibcCall::close);
   const int failed = call.injected.error;
@@ -200,6 +209,7 @@ int fcntl(int fd, int command, ...) {
   const auto argument = CMAPSIM_ARGUMENT_AFTER(command, long);
   if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC))
     g_host->NeedWorld("fcntl with F_DUPFD");
+  if (InFuzzedClient() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
   if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
   return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile& file) {
     return Control(call.host, file, command, argument);
@@ -208,6 +218,8 @@ int fcntl(int fd, int command, ...) {
 
 int ioctl(int fd, unsigned long request, ...) noexcept {
   auto* const argument = CMAPSIM_ARGUMENT_AFTER(request, int*);
+  if (InFuzzedClient() && !OnVirtual(fd))
+    RequireHarmless(*g_host, {SYS_ioctl, {fd, static_cast<long>(request)}});
   if (!OnVirtual(fd)) return Real().ioctl(fd, request, argument);
   return static_cast<int>(OnFile(LibcCall::ioctl, fd, [&](HostCall& call, VirtualFile& file) {
     return ControlDevice(call.host, file, request, argument);
@@ -215,7 +227,7 @@ int ioctl(int fd, unsigned long request, ...) noexcept {
 }
 
 int posix_fallocate(int fd, off_t offset, off_t size) {
-  if (!OnVirtual(fd)) return Real().posix_fallocate(fd, offset, size);
+  if (!OnVirtual(fd, LibcCall::posix_fallocate)) return Real().posix_fallocate(fd, offset, size);
   const auto grow = [&](HostCall&, VirtualFile& file) { return Resize(file, offset + size, true); };
   return AsError([&] { return OnFile(LibcCall::posix_fallocate, fd, grow); });
 }

@@ -15,6 +15,7 @@
 
 #include "sim/calls/definitions.h"
 #include "sim/calls/virtual_path.h"
+#include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/shm_entry.h"
 #include "sim/host/machine/virtual_host.h"
@@ -57,6 +58,13 @@ struct HostCall {
 // Whether client code runs and the descriptor is one that the virtual host handles.
 [[nodiscard]] inline bool OnVirtual(int fd) { return InClient() && Descriptors::IsVirtual(fd); }
 
+// OnVirtual for a call that is otherwise made on Linux, which a fuzzed client may not always do.
+[[nodiscard]] inline bool OnVirtual(int fd, LibcCall call) {
+  if (OnVirtual(fd)) return true;
+  if (InFuzzedClient()) RequireHarmlessOn(*g_host, call, fd);
+  return false;
+}
+
 // Wraps a call on a virtual descriptor: runs `body(call, file)`, or fails with EBADF or a fault.
 template <typename Body>
 int64_t OnFile(LibcCall id, int fd, Body body) {
@@ -79,7 +87,8 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 [[nodiscard]] bool IsVirtual(int directory, const char* path, VirtualPath& at);
 // IsVirtual for a call that changes the file. If the path names a real file, the run ends, and the
 // plan is run again in a world.
-[[nodiscard]] bool IsVirtualToChange(int directory, const char* path, VirtualPath& at);
+[[nodiscard]] bool IsVirtualToChange(int directory, const char* path, VirtualPath& at,
+                                     std::string_view lacking);
 // Whether client code runs and the virtual host handles this path.
 [[nodiscard]] inline bool IsVirtual(int directory, const char* path) {
   VirtualPath at;

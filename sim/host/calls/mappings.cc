@@ -1,5 +1,7 @@
 // Maps the service's files. The rings are mapped already, so libqb's own pattern costs no system
 // call (ring_pool.h).
+#include <sys/syscall.h>
+
 #include <algorithm>
 
 #include "sim/calls/call_lines.h"
@@ -86,8 +88,11 @@ ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection,
     }
     return MapReal(host, address, size, protection, flags, -1, 0);
   }
-  if (!Descriptors::IsVirtual(fd))
+  if (!Descriptors::IsVirtual(fd)) {
+    if (host.code() == ClientCode::kFuzzTarget)
+      RequireHarmless(host, {SYS_mmap, {0, 0, protection, flags, fd}});
     return MapReal(host, address, size, protection, flags, fd, offset);
+  }
   VirtualFile* const file = host.descriptors().Find(fd);
   if (file == nullptr) return -EBADF;
   const auto* const of_service = file->As<ServiceFile>();

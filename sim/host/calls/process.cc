@@ -20,8 +20,8 @@ namespace {
 }
 
 // execl(3) by execv(3). It allocates nothing, because a child of fork may call it.
-int Execute(int (*with_list)(const char*, char* const*), const char* path, const char* first,
-            va_list others) {
+template <typename WithList>
+int Execute(WithList with_list, const char* path, const char* first, va_list& others) {
   std::array<const char*, 256> words = {first};
   for (size_t i = 1; words[i - 1] != nullptr; ++i) {
     if (i == words.size()) return errno = E2BIG, -1;
@@ -68,6 +68,17 @@ int execl(const char* path, const char* first, ...) noexcept {
   va_list others;
   va_start(others, first);
   const int result = Execute(execv, path, first, others);
+  va_end(others);
+  return result;
+}
+
+int execle(const char* path, const char* first, ...) noexcept {
+  va_list others;
+  va_start(others, first);
+  const auto with_variables = [&others](const char* file, char* const* words) {
+    return execve(file, words, va_arg(others, char* const*));
+  };
+  const int result = Execute(with_variables, path, first, others);
   va_end(others);
   return result;
 }

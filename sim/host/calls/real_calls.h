@@ -3,7 +3,20 @@
 //   Real().read(fd, out, size);     // Linux's read, whoever calls
 #pragma once
 
+#include <sys/file.h>
 #include <sys/inotify.h>
+#include <sys/klog.h>
+#include <sys/mount.h>
+#include <sys/msg.h>
+#include <sys/reboot.h>
+#include <sys/resource.h>
+#include <sys/sem.h>
+#include <sys/sendfile.h>
+#include <sys/shm.h>
+#include <sys/swap.h>
+#include <sys/timex.h>
+#include <sys/xattr.h>
+#include <utime.h>
 
 #include "sim/calls/c_library.h"
 

@@ -42,10 +42,12 @@ int SignalThread(VirtualHost& host, pthread_t thread, int signal) {
   return 0;
 }
 
-// Client code sees only itself, its own group, and the service.
+// Client code sees only itself, its own group, its parent and the service.
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
   if (process == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
+  if (process == getppid() && process != kClientPid)
+    return signal == 0 ? 0 : host.NeedWorld("kill of its parent");
   const bool is_own = process == 0 || process == -1 || process == kClientPid ||
                       process == -kClientPid || process == -getpgrp();
   if (is_own && signal != 0) host.delivery().RaiseHere(signal);

@@ -1,5 +1,5 @@
-// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. All other system calls
-// are real.
+// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. Most other system calls
+// are real, but a fuzzed client may make only the harmless ones.
 #include <linux/futex.h>
 #include <sys/syscall.h>
 
@@ -40,6 +40,24 @@ bool TakesDescriptor(long number) {
   return std::ranges::count(kCalls, number) > 0;
 }
 
+// Returns the result or -errno.
+long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  switch (call.number) {
+    case SYS_futex:
+      return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
+                   static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
+    case SYS_getpid:
+      return kClientPid;
+    case SYS_gettid:
+      return ThreadId(host);
+    case SYS_getrandom:
+      return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
+    default:
+      return host.code() == ClientCode::kFuzzTarget ? MakeIfHarmless(host, call) : call.Make();
+  }
+}
+
 }  // namespace
 }  // namespace host
 }  // namespace cmapsim
@@ -54,13 +72,10 @@ extern "C" long syscall(long number, ...) noexcept {
   va_end(arguments);
   if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number))
     g_host->NeedWorld("syscall with a descriptor");
-  if (!InClient() || number != SYS_futex)
-    return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+  if (!InClient()) return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
   const int before = errno;
   SetClient(Caller::kHarness);
-  const long result =
-      Futex(*g_host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
-            static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
+  const long result = CarryOutSystemCall(*g_host, {number, a});
   SetClient(Caller::kClient);
   errno = result < 0 ? static_cast<int>(-result) : before;
   return result < 0 ? -1 : result;

@@ -1,4 +1,5 @@
 // Threads that a library starts, and their data. Each is a task.
+#include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
 
 namespace cmapsim {
@@ -8,6 +9,7 @@ inline namespace host {
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
   ClientThread* const task = host.StartThread([&host, start, argument] {
+    if (host.code() == ClientCode::kFuzzTarget) WatchThisThread();
     SetClient(Caller::kClient);
     void* const result = start(argument);
     host.tasks().current().result = result;

@@ -44,7 +44,9 @@ void Descriptors::CloseAll() {
   files_.clear();
   held_.clear();
   for (size_t fd = 0; real_.any(); real_.reset(fd++)) {
-    if (real_[fd]) Real().close(static_cast<int>(fd));
+    if (!real_[fd]) continue;
+    Real().close(static_cast<int>(fd));
+    by_system_call_.reset(fd);
   }
   lowest_free_ = filled_ = 0;
   open_count_ = 0;

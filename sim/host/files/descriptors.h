@@ -53,6 +53,15 @@ class Descriptors {
     if (fd >= 0 && !IsVirtual(fd)) real_.reset(static_cast<size_t>(fd));
   }
 
+  // Whether client code has opened this real file, itself or inside the C library.
+  [[nodiscard]] bool IsOwn(int fd) const {
+    return fd >= 0 && !IsVirtual(fd) && (real_ | by_system_call_)[static_cast<size_t>(fd)];
+  }
+  // The C library may keep such a file for itself, so it is no leak, and outlasts the run.
+  void NoteSystemCall(int fd, bool is_open) {
+    if (fd >= 0 && !IsVirtual(fd)) by_system_call_[static_cast<size_t>(fd)] = is_open;
+  }
+
   // The real files that client code has opened, and not closed.
   [[nodiscard]] std::vector<int> OpenReal() const;
 
@@ -66,6 +75,7 @@ class Descriptors {
   std::vector<std::unique_ptr<VirtualFile>> files_;
   std::vector<std::unique_ptr<VirtualFile>> held_;  // closed, but a call waits for them
   std::bitset<kFirst> real_;
+  std::bitset<kFirst> by_system_call_;
   size_t lowest_free_ = 0;  // no number below it is free
   size_t filled_ = 0;
   int open_count_ = 0;

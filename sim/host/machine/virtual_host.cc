@@ -16,8 +16,9 @@
 namespace cmapsim {
 inline namespace host {
 
-VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code)
+VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code, FuzzHooks hooks)
     : code_(code),
+      fuzz_hooks_(hooks),
       trace_(trace),
       shared_(shared),
       injector_(trace),

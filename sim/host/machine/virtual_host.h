@@ -56,9 +56,16 @@ enum class ClientCode : uint8_t {
   kFuzzTarget,  // its memory lasts, and it must not wait busily (sim/fuzz)
 };
 
+// What a fuzzer learns during a run.
+struct FuzzHooks {
+  // Is called by NeedWorld, while the client's stack is still there.
+  void (*lacks)(std::string_view lacking) = nullptr;
+};
+
 class VirtualHost final : public ClientEnvironment, public HostRun {
  public:
-  VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code = ClientCode::kLibrary);
+  VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code = ClientCode::kLibrary,
+              FuzzHooks hooks = {});
   ~VirtualHost() override;
 
   // Runs `client` and writes the line of the run's ending. Returns for every ending. The caller
@@ -69,6 +76,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // `lacking` names the call. The type lets this function stand for a result.
   [[noreturn]] int NeedWorld(std::string_view lacking) {
     lacking_ = lacking;
+    if (fuzz_hooks_.lacks != nullptr) fuzz_hooks_.lacks(lacking);
     End(EndingKind::kLimit, "world");
   }
   // What the last run has needed a world for. Empty: nothing.
@@ -152,6 +160,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool Happen(const Scheduler::Entry& event) override;
 
   const ClientCode code_;
+  const FuzzHooks fuzz_hooks_;
   TraceWriter& trace_;
   SharedState* const shared_;
   Injector injector_;

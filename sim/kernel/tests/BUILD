@@ -16,6 +16,9 @@ exports_files(["sockets_test_program.py"])
         "-fno-sanitize=all",
         "-pthread",
     ],
-    visibility = ["//tools:__subpackages__"],
+    visibility = [
+        "//testing:__pkg__",
+        "//tools:__subpackages__",
+    ],
     deps = ["@system//:seccomp"] if source == "without_dispatch.cc" else [],
 ) for source in glob(["*.cc"])]

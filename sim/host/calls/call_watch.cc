@@ -1,0 +1,94 @@
+#include "sim/host/calls/call_watch.h"
+
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <ucontext.h>
+
+#include <cstring>
+
+#include "sim/host/calls/harmless_calls.h"
+#include "sim/host/calls/real_calls.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+static_assert(static_cast<int>(Caller::kHarness) == SYSCALL_DISPATCH_FILTER_ALLOW &&
+              static_cast<int>(Caller::kClient) == SYSCALL_DISPATCH_FILTER_BLOCK);
+
+// The C library's code that returns from a handler. Only its system call is never watched.
+greg_t g_restorer = 0;
+constexpr size_t kRestorerSize = 10;
+
+// A sanitizer makes its own system calls, for example to start its symbolizer. It has no symbol for
+// them, but their source is linked between those of these two functions.
+const void* g_sanitizer_begin = nullptr;
+const void* g_sanitizer_end = nullptr;
+
+bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
+  // A thread with a new stack could not return from the handler.
+  const bool changes_stack = call.number == SYS_clone && call.arguments[1] != 0;
+  return address > g_sanitizer_begin && address < g_sanitizer_end && !changes_stack;
+}
+
+void OnWatchedCall(int signal, siginfo_t* info, void* given) {
+  constexpr int kByDispatch = 2;  // SYS_USER_DISPATCH
+  const HarnessScope harness;
+  if (info->si_code != kByDispatch) {
+    Real().signal(signal, SIG_DFL);
+    Real().raise(signal);
+  }
+  auto& context = *static_cast<ucontext_t*>(given);
+  greg_t* const r = context.uc_mcontext.gregs;
+  if (info->si_syscall == SYS_rt_sigreturn) {
+    r[REG_RIP] = g_restorer;
+    return;
+  }
+  const RealSystemCall call = {
+      info->si_syscall, {r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]}};
+  r[REG_RAX] =
+      IsOfSanitizer(call, info->si_call_addr) ? call.Make() : MakeIfHarmless(*g_host, call);
+  // The return from this handler sets both from the context. Linux would end the process at a
+  // watched call while SIGSYS is blocked.
+  if (call.number == SYS_sigaltstack) sigaltstack(nullptr, &context.uc_stack);
+  if (call.number == SYS_rt_sigprocmask) {
+    uint64_t& mask = context.uc_sigmask.__val[0];
+    Real().syscall(SYS_rt_sigprocmask, SIG_BLOCK, nullptr, &mask, sizeof mask);
+    mask &= ~SignalBit(SIGSYS);
+  }
+}
+
+thread_local constinit bool t_is_watched = false;
+
+bool InstallHandler() {
+  // Valgrind's own calls would be watched.
+  const char* const preload = std::getenv("LD_PRELOAD");
+  if (preload != nullptr && std::strstr(preload, "vgpreload_core") != nullptr) return false;
+  struct sigaction action = {};
+  action.sa_sigaction = &OnWatchedCall;
+  action.sa_flags = SA_SIGINFO | SA_NODEFER;
+  Real().sigaction(SIGSYS, &action, nullptr);
+  Real().sigaction(SIGSYS, nullptr, &action);
+  g_restorer = reinterpret_cast<greg_t>(action.sa_restorer);
+  g_sanitizer_begin = dlsym(RTLD_DEFAULT, "__sanitizer_set_report_path");
+  g_sanitizer_end = dlsym(RTLD_DEFAULT, "__sanitizer_set_death_callback");
+  if (g_sanitizer_begin == nullptr) g_sanitizer_end = nullptr;
+  return pthread_atfork(nullptr, nullptr, [] { t_is_watched = false; }) == 0;
+}
+
+}  // namespace
+
+bool WatchThisThread() {
+  static const bool has_handler = InstallHandler();
+  // The program may have blocked it since the last run.
+  const uint64_t mask = SignalBit(SIGSYS);
+  Real().syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &mask, nullptr, sizeof mask);
+  if (has_handler && !t_is_watched) {
+    t_is_watched = prctl(PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, g_restorer,
+                         kRestorerSize, &t_client) == 0;
+  }
+  return t_is_watched;
+}
+
+}  // namespace host
+}  // namespace cmapsim

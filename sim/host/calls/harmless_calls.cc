@@ -1,0 +1,213 @@
+#include "sim/host/calls/harmless_calls.h"
+
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/sysmacros.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <string>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+// clang-format off
+constexpr long kAlwaysHarmless[] = {
+    // Files, by their names.
+    SYS_stat, SYS_lstat, SYS_newfstatat, SYS_statx, SYS_statfs, SYS_access, SYS_faccessat,
+    SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_getxattr, SYS_lgetxattr,
+    SYS_listxattr, SYS_llistxattr,
+    // Facts of the machine and of processes.
+    SYS_uname, SYS_sysinfo, SYS_getcpu, SYS_clock_gettime, SYS_clock_getres, SYS_gettimeofday,
+    SYS_time, SYS_times, SYS_getrusage, SYS_getrlimit, SYS_getpid, SYS_getppid, SYS_gettid,
+    SYS_getpgrp, SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
+    SYS_getgroups, SYS_capget, SYS_getpriority, SYS_sched_get_priority_max,
+    SYS_sched_get_priority_min, SYS_get_mempolicy, SYS_getitimer, SYS_getrandom,
+    // Memory.
+    SYS_brk, SYS_munmap, SYS_mprotect, SYS_mremap, SYS_madvise, SYS_mincore, SYS_mlock, SYS_mlock2,
+    SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_membarrier, SYS_memfd_create,
+    // The process itself.
+    SYS_setrlimit, SYS_umask, SYS_chdir, SYS_setsid, SYS_setuid, SYS_setgid, SYS_setreuid,
+    SYS_setregid, SYS_setresuid, SYS_setresgid, SYS_setgroups, SYS_capset, SYS_arch_prctl,
+    SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_sigaltstack, SYS_set_robust_list, SYS_rseq, SYS_futex,
+    SYS_sched_yield, SYS_nanosleep, SYS_clock_nanosleep, SYS_restart_syscall, SYS_exit,
+    SYS_exit_group};
+// Their first argument is a descriptor.
+constexpr long kReadingFile[] = {
+    SYS_read, SYS_readv, SYS_pread64, SYS_preadv, SYS_lseek, SYS_fstat, SYS_fstatfs, SYS_getdents64,
+    SYS_fgetxattr, SYS_flistxattr, SYS_fadvise64, SYS_fchdir};
+// Their first argument is a process or a thread.
+constexpr long kReadingProcess[] = {
+    SYS_getpgid, SYS_getsid, SYS_sched_getaffinity, SYS_sched_getparam, SYS_sched_getscheduler,
+    SYS_sched_rr_get_interval};
+constexpr long kChangingProcess[] = {
+    SYS_prlimit64, SYS_setpgid, SYS_sched_setaffinity, SYS_sched_setparam, SYS_sched_setscheduler};
+// clang-format on
+
+bool IsAmong(long value, const auto& list) { return std::ranges::count(list, value) > 0; }
+bool IsAmong(long value, std::initializer_list<long> list) {
+  return std::ranges::count(list, value) > 0;
+}
+
+template <typename T>
+const T* Pointee(long argument) {
+  return reinterpret_cast<const T*>(argument);  // NOLINT(performance-no-int-to-ptr)
+}
+
+// null, zero, random and urandom.
+bool IsHarmlessDevice(const struct stat& status) {
+  return S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 &&
+         IsAmong(minor(status.st_rdev), {3, 5, 8, 9});
+}
+
+// Linux refuses any call on such a number.
+bool IsClosed(int fd) { return !Descriptors::IsVirtual(fd) && Real().fcntl(fd, F_GETFD) < 0; }
+
+bool MayWrite(VirtualHost& host, int fd) {
+  if (fd == STDOUT_FILENO || fd == STDERR_FILENO || host.descriptors().IsOwn(fd)) return true;
+  struct stat status = {};
+  return !Descriptors::IsVirtual(fd) &&
+         (Real().fstat(fd, &status) != 0 || IsHarmlessDevice(status));
+}
+
+bool IsOwnProcess(VirtualHost& host, pid_t process) {
+  return IsAmong(process, {0, kClientPid, ThreadId(host), Real().getpid(), Real().gettid()});
+}
+
+// The C library first asks this daemon for users and groups, and reads their files if there is none.
+bool ConnectsToNameCache(const RealSystemCall& call) {
+  const auto* const address = Pointee<sockaddr_un>(call.arguments[1]);
+  return call.number == SYS_connect && address != nullptr && address->sun_family == AF_UNIX &&
+         std::string_view(address->sun_path) == "/var/run/nscd/socket";
+}
+
+bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  const auto first = static_cast<int>(a[0]);
+  const auto second = static_cast<int>(a[1]);
+  const bool is_own_file = host.descriptors().IsOwn(first);
+  // Linux does not know a virtual descriptor, and would give a false answer.
+  const bool is_real_file = !Descriptors::IsVirtual(first);
+  switch (call.number) {
+    case SYS_open:
+      return HarmOfOpening(AT_FDCWD, Pointee<char>(a[0]), second).empty();
+    case SYS_openat:
+      return HarmOfOpening(first, Pointee<char>(a[1]), static_cast<int>(a[2])).empty();
+    case SYS_write:
+    case SYS_writev:
+      return MayWrite(host, first);
+    case SYS_close:
+      return is_own_file || IsClosed(first);
+    case SYS_fcntl:  // other processes share the flags of an inherited file
+      return is_real_file && (IsAmong(second, {F_GETFD, F_SETFD, F_GETFL, F_GETLK}) ||
+                              (second == F_SETFL && is_own_file) || IsClosed(first));
+    case SYS_ioctl:
+      return IsAmong(second, {TCGETS, TIOCGWINSZ, TIOCGPGRP, FIONREAD, FIOCLEX, FIONCLEX}) ||
+             second == static_cast<int>(0x802C542A) /* TCGETS2 */ || IsClosed(first);
+    case SYS_mmap:
+      return (a[3] & MAP_SHARED) == 0 || (a[3] & MAP_ANONYMOUS) != 0 || (a[2] & PROT_WRITE) == 0 ||
+             host.descriptors().IsOwn(static_cast<int>(a[4]));
+    case SYS_socket:
+      return first == AF_UNIX;
+    case SYS_tgkill:  // by abort(3)
+      return first == Real().getpid();
+    case SYS_rt_sigaction:
+      return first != SIGSYS;
+    case SYS_prctl:
+      return first != PR_SET_SYSCALL_USER_DISPATCH;
+    case SYS_setpriority:
+      return first == PRIO_PROCESS && IsOwnProcess(host, second);
+    default:
+      return IsAmong(call.number, kAlwaysHarmless) || IsAmong(call.number, kReadingProcess) ||
+             (is_real_file && IsAmong(call.number, kReadingFile)) ||
+             (IsAmong(call.number, kChangingProcess) && IsOwnProcess(host, first));
+  }
+}
+
+std::string_view NameOfSystemCall(long number) {
+  switch (number) {
+#include "sim/host/system_call_names.inc"
+    default:
+      return "an unknown system call";
+  }
+}
+
+// The text must outlast the run.
+[[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
+  SetClient(Caller::kHarness);
+  static auto& lacking = *new std::string;
+  host.NeedWorld(lacking.assign(name).append(how));
+}
+
+}  // namespace
+
+long RealSystemCall::Make() const {
+  const int before = errno;
+  const auto& a = arguments;
+  const long result = Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+  const int error = std::exchange(errno, before);
+  return result == -1 ? -error : result;
+}
+
+std::string_view HarmOfOpening(int directory, const char* path, int flags) {
+  const HarnessScope harness;
+  const int before = errno;
+  struct stat status = {};
+  const bool exists = Real().fstatat(directory, path, &status, 0) == 0;
+  errno = before;
+  if (!exists) return (flags & O_CREAT) != 0 ? "open for writing" : "";
+  if ((flags & O_PATH) != 0 || IsHarmlessDevice(status)) return {};
+  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return "open of a device or a pipe";
+  // pthread_setname_np(3) writes this file.
+  const std::string_view name = path;
+  if (name.starts_with("/proc/self/task/") && name.ends_with("/comm")) return {};
+  const bool writes = (flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0;
+  return writes ? "open for writing" : "";
+}
+
+void RequireHarmless(VirtualHost& host, const RealSystemCall& call) {
+  const HarnessScope harness;
+  const int before = errno;
+  if (!IsHarmless(host, call))
+    RefuseByName(host, NameOfSystemCall(call.number), " as a real system call");
+  errno = before;
+}
+
+void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
+  using enum LibcCall;
+  const HarnessScope harness;
+  const int before = errno;
+  const bool reads = call == fstat || call == getsockname || call == getsockopt;
+  const bool writes = call == write || call == writev;
+  if (!reads && !(writes ? MayWrite(host, fd) : IsClosed(fd)))
+    RefuseByName(host, LibcCallName(call), " on a real descriptor");
+  errno = before;
+}
+
+long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
+  const HarnessScope harness;
+  auto& a = call.arguments;
+  if (ConnectsToNameCache(call)) return -ENOENT;
+  RequireHarmless(host, call);
+  // The client's own number is another process's on the machine.
+  if (IsAmong(call.number, kReadingProcess) || IsAmong(call.number, kChangingProcess)) {
+    if (IsOwnProcess(host, static_cast<pid_t>(a[0]))) a[0] = 0;
+  } else if (IsAmong(call.number, {SYS_getpriority, SYS_setpriority}) && a[0] == PRIO_PROCESS) {
+    if (IsOwnProcess(host, static_cast<pid_t>(a[1]))) a[1] = 0;
+  }
+  const long result = call.Make();
+  if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
+  if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
+    host.descriptors().NoteSystemCall(static_cast<int>(result), true);
+  return result;
+}
+
+pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking) {
+  return IsOwnProcess(host, process) ? 0 : host.NeedWorld(lacking);
+}
+
+}  // namespace host
+}  // namespace cmapsim

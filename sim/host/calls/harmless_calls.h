@@ -1,0 +1,42 @@
+// The list of the system calls that a fuzzed client may make on Linux: those that only read, or
+// change only its own process. It guards against mistakes, and is no sandbox.
+//
+//   RequireHarmless(host, {SYS_ioctl, {fd, request}});    // ends the run unless it is on the list
+//   const long result = MakeIfHarmless(host, call);       // the result, or -errno
+#pragma once
+
+#include <array>
+#include <string_view>
+
+#include "sim/host/machine/virtual_host.h"
+
+namespace cmapsim {
+inline namespace host {
+
+struct RealSystemCall {
+  long number;
+  std::array<long, 6> arguments = {};
+
+  // Returns Linux's result, or -errno. It leaves errno alone.
+  [[nodiscard]] long Make() const;
+};
+
+// Whether a fuzzed client runs on this thread.
+[[nodiscard]] inline bool InFuzzedClient() {
+  return InClient() && g_host->code() == ClientCode::kFuzzTarget;
+}
+
+void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
+[[nodiscard]] long MakeIfHarmless(VirtualHost& host, RealSystemCall call);
+
+// What opening a real file needs that could change the machine, or empty. Libraries obey this too.
+[[nodiscard]] std::string_view HarmOfOpening(int directory, const char* path, int flags);
+// Ends the run unless this function of the C library is harmless on that real descriptor.
+void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd);
+// Returns 0 if `process` is the client or the calling thread, and ends the run otherwise.
+pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
+// What gettid(2) returns to client code.
+[[nodiscard]] inline pid_t ThreadId(VirtualHost& host) { return kClientPid + host.RunningTask(); }
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Tests that a fuzzed client changes nothing but its own process, with and without the watch of
+# system calls.
+set -uo pipefail
+# shellcheck source=testing/fuzz_testing.sh
+source testing/fuzz_testing.sh
+compile plain gcc -rdynamic fixtures/fuzz/reaches_out.c
+compile sanitized clang -fsanitize=address fixtures/fuzz/reaches_out.c
+readonly unwatched=sim/kernel/tests/without_dispatch file=$work/file
+
+# tries STATUS WHAT [WHERE]: runs "${client[@]}", which must leave its file as it was.
+tries() {
+  echo data >"$file"
+  ends "$1" "${client[@]}" "$2" "$file" "${@:3}"
+  [[ $(<"$file") == data ]] || fail "$last" 'it has changed the file'
+}
+
+for way in "$work/plain" "$work/sanitized" "$unwatched $work/plain"; do
+  read -ra client <<<"$way"
+  while read -r what name; do
+    tries 2 "$what"
+    says "cmapsim: the client needs $name"
+    [[ $err == *"The client's stack:"*@(main|reaches_out.c)* ]] || fail "$last" 'expected a stack' "$err"
+  done <<'END'
+remove remove
+chown fchownat
+write write on a real descriptor
+close close as a real system call
+mmap mmap as a real system call
+ioctl ioctl as a real system call
+device open of a device
+sigqueue sigqueue
+unlink unlink as a real system call
+END
+  for where in run thread settled forked; do
+    tries 0 harmless "$where"
+    prints_just harmless
+    [[ $way == "$unwatched"* ]] && continue
+    tries 2 stream "$where"
+    says 'the client needs write as a real system call'
+  done
+  tries 0 no-socket
+  (($(grep -c 'cannot watch' <<<"$err") == ${#client[@]} - 1)) || fail "$last" 'expected one note without the watch' "$err"
+  tries 2 connects-early
+  says "connects to a service outside of \`run\`"
+done
+
+finish
