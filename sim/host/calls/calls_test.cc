@@ -2,7 +2,9 @@
 // without a definition would reach the real host unnoticed.
 #include <dlfcn.h>
 #include <gtest/gtest.h>
+#include <sys/epoll.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -87,6 +89,34 @@ TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
   EXPECT_EQ(host.ending(), "limit world");
   EXPECT_EQ(host->lacking(), "socketpair");
   EXPECT_EQ(ends[1], -1);
+}
+
+// Older versions of Linux take such a chain if it is built from its top.
+TEST(CallsTest, AChainOfEpollsHasAtMostFive) {
+  std::vector<int> results;
+  TestHost& host = TestHost::Get();
+  results.reserve(5);
+  host.Run([&] {
+    host->EnterClient();
+    for (int i = 0, outer = epoll_create1(0); i < 5; ++i) {
+      epoll_event event = {EPOLLIN, {}};
+      const int inner = epoll_create1(0);
+      results.push_back(epoll_ctl(std::exchange(outer, inner), EPOLL_CTL_ADD, inner, &event));
+    }
+    host->LeaveClient();
+  });
+  EXPECT_EQ(results, (std::vector{0, 0, 0, 0, -1}));
+}
+
+TEST(CallsTest, TheFirstThreadHasTheNumberOfItsProcess) {
+  bool is_same = false;
+  TestHost& host = TestHost::Get();
+  host.Run([&] {
+    host->EnterClient();
+    is_same = gettid() == getpid() && syscall(SYS_gettid) == getpid();
+    host->LeaveClient();
+  });
+  EXPECT_TRUE(is_same);
 }
 
 TEST(CallsTest, AWriteToAStreamThatHasEndedRaisesSigpipe) {

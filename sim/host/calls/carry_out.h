@@ -63,7 +63,8 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
-// fopen(3) of a real file. A mode that writes needs a world, and so does a device. Returns null on failure.
+// fopen(3) of a real file. A mode that writes needs a world, and so does a device. Returns null on
+// failure.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
 // fclose(3).
 int CloseStream(VirtualHost& host, FILE* stream);
@@ -79,7 +80,8 @@ struct Deadline {
   const timespec* time = nullptr;
   clockid_t clock = CLOCK_REALTIME;
 
-  // Converts it to virtual time. An invalid time or clock needs a world.
+  [[nodiscard]] bool IsValid() const { return IsWaitClock(clock) && HasValidNanos(time); }
+  // Converts a valid one to virtual time.
   [[nodiscard]] Nanos On(VirtualHost& host) const;
 };
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
@@ -129,17 +131,23 @@ Nanos ReadClock(VirtualHost& host, clockid_t clock);
 void FindClockInterceptor();
 // The whole interposed clock_gettime(2): counts the call, and fails with -1 and errno.
 int GetTime(clockid_t clock, timespec* out);
+// gettimeofday(2).
+int GetTimeOfDay(VirtualHost& host, timeval* out, struct timezone* zone);
 // time(2).
 time_t ReadSeconds(VirtualHost& host, time_t* out);
 // clock_getres(2).
 int GetResolution(clockid_t clock, timespec* out);
-// Converts a timeout to nanoseconds; null gives -1. An invalid one has the plan run in a world.
-[[nodiscard]] inline Nanos Checked(VirtualHost& host, const timespec* timeout) {
-  return IsTimeout(timeout) ? TimeoutOf(timeout) : host.NeedWorld("a wait with an invalid time");
+// Converts a timeout to nanoseconds. Null gives -1, and an invalid one -EINVAL, with which Poll,
+// Select and Sleep then fail.
+[[nodiscard]] inline Nanos Checked(const timespec* timeout) {
+  return IsTimeout(timeout) ? TimeoutOf(timeout) : -EINVAL;
 }
-// How long clock_nanosleep(2) with these arguments sleeps.
+// How long clock_nanosleep(2) with these arguments sleeps, as Checked returns it.
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
+// random(3). After srandom(3) it gives the numbers of the C library, and before those of the plan.
+long RandomNumber(VirtualHost& host);
+void SeedRandom(VirtualHost& host, unsigned seed);
 // getrandom(2), from a deterministic generator.
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size);
 

@@ -44,6 +44,13 @@ int GetTime(clockid_t clock, timespec* out) {
   })));
 }
 
+int GetTimeOfDay(VirtualHost& host, timeval* out, struct timezone* zone) {
+  const timeval now = ToTimeval(ReadClock(host, CLOCK_REALTIME));
+  if (out != nullptr) *out = now;
+  if (zone != nullptr) *zone = {};
+  return 0;
+}
+
 time_t ReadSeconds(VirtualHost& host, time_t* out) {
   const time_t now = ReadClock(host, CLOCK_REALTIME) / kSecond;
   return out == nullptr ? now : *out = now;
@@ -51,21 +58,24 @@ time_t ReadSeconds(VirtualHost& host, time_t* out) {
 
 int GetResolution(clockid_t clock, timespec* out) {
   constexpr Nanos kTickOfDebian = 4 * kMillisecond;
-  if (!IsClock(clock)) g_host->NeedWorld("clock_getres of this clock");
+  if (!IsClock(clock)) return errno = EINVAL, -1;
   const bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
   if (out != nullptr) *out = {0, is_coarse ? kTickOfDebian : 1};
   return 0;
 }
 
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when) {
+  if (!IsClock(clock) || clock == CLOCK_THREAD_CPUTIME_ID) return -EINVAL;
   if (!IsWaitClock(clock) && clock != CLOCK_BOOTTIME)
     host.NeedWorld("clock_nanosleep with this clock");
   const Nanos from_ns = (flags & TIMER_ABSTIME) != 0 ? ClockNow(host, clock) : 0;
-  return std::max<Nanos>(Checked(host, when) - from_ns, 0);
+  const Nanos when_ns = Checked(when);
+  return when_ns < 0 ? when_ns : std::max<Nanos>(when_ns - from_ns, 0);
 }
 
 // A sleep never goes on after a handler (signal(7)).
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
+  if (duration_ns < 0) return duration_ns == -EINVAL ? -EINVAL : -EFAULT;
   const Nanos until_ns = call.host.Now() + duration_ns;
   const WakeReason woken =
       call.host.waits().Sleep(until_ns, LibcCallName(call.id).data(), OnSignal::kInterrupt);

@@ -17,6 +17,7 @@ constexpr int kOpenFlags = O_NONBLOCK | O_CLOEXEC;
 int OpenPipe(VirtualHost& host, int* fds, int flags) {
   if ((flags & O_DIRECT) != 0) host.NeedWorld("pipe2 with O_DIRECT");
   if ((flags & ~kOpenFlags) != 0) return -EINVAL;
+  if (fds == nullptr) return -EFAULT;
   auto [reading, writing] = PipeEnd::MakePipe();
   if (host.descriptors().open_count() + 2 > Descriptors::kMost) return -EMFILE;
   fds[0] = host.descriptors().Open(std::move(reading), flags);

@@ -71,14 +71,14 @@ INTERPOSED(AsClient, eventfd_read, (fd, count), read(fd, count, sizeof *count) =
 INTERPOSED(AsClient, eventfd_write, (fd, count), write(fd, &count, sizeof count) == sizeof count ? 0 : -1)
 INTERPOSED(OnHost, signalfd, (fd, mask, flags), fd, OpenSignalFile(host, fd, *mask, flags))
 INTERPOSED(OnHost, timerfd_create, (clock, flags), clock, OpenTimer(host, clock, flags))
-INTERPOSED(OnFile, timerfd_settime, (fd, flags, value, old), SetTimer(host, file, flags, *value, old))
+INTERPOSED(OnFile, timerfd_settime, (fd, flags, value, old), value == nullptr ? -EFAULT : SetTimer(host, file, flags, *value, old))
 INTERPOSED(OnFile, timerfd_gettime, (fd, value), GetTimer(file, value))
 
 // Waiting for descriptors: a fault can report them as ready.
 INTERPOSED(OwnLine, poll, (fds, count, timeout_ms), Poll(call, {fds, count}, TimeoutOf(timeout_ms), nullptr))
-INTERPOSED(OwnLine, ppoll, (fds, count, timeout, mask), Poll(call, {fds, count}, Checked(host, timeout), mask))
+INTERPOSED(OwnLine, ppoll, (fds, count, timeout, mask), Poll(call, {fds, count}, Checked(timeout), mask))
 INTERPOSED(OnHost, select, (count, read, write, except, timeout), count, Select(call, count, {read, write, except}, timeout))
-INTERPOSED(OnHost, pselect, (count, read, write, except, timeout, mask), count, Select(call, count, {read, write, except}, Checked(host, timeout), mask))
+INTERPOSED(OnHost, pselect, (count, read, write, except, timeout, mask), count, Select(call, count, {read, write, except}, Checked(timeout), mask))
 INTERPOSED(OnHost, epoll_create, (size), size, size <= 0 ? -EINVAL : OpenEpoll(host, 0))
 INTERPOSED(OnHost, epoll_create1, (flags), flags, OpenEpoll(host, flags))
 INTERPOSED(OnHost, epoll_ctl, (epoll, operation, fd, event), epoll, ControlEpoll(host, epoll, operation, fd, event))
@@ -139,7 +139,7 @@ INTERPOSED(ByHand, memalign)
 INTERPOSED(ByHand, malloc_usable_size)
 
 // Semaphores. Only one task runs at a time, so there is no race.
-INTERPOSED(OnHost, sem_init, (semaphore, shared, value), value, *semaphore = {}, Real().sem_init(semaphore, shared, value))
+INTERPOSED(OnHost, sem_init, (semaphore, shared, value), value, *semaphore = {}, Real().sem_init(semaphore, shared, value) == 0 ? 0 : -EINVAL)
 INTERPOSED(OnHost, sem_destroy, (semaphore), 0, 0)
 INTERPOSED(OnHost, sem_post, (semaphore), ValueOf(semaphore), ++ValueOf(semaphore), 0)
 INTERPOSED(OnHost, sem_getvalue, (semaphore, value), ValueOf(semaphore), *value = ValueOf(semaphore), 0)
@@ -206,11 +206,11 @@ INTERPOSED(World, timer_create, (clock, event, timer))
 
 // Time.
 INTERPOSED(ByHand, clock_gettime)
-INTERPOSED(OnHost, gettimeofday, (out, zone), 0, *out = ToTimeval(ReadClock(host, CLOCK_REALTIME)), 0)
+INTERPOSED(OnHost, gettimeofday, (out, zone), 0, GetTimeOfDay(host, out, static_cast<struct timezone*>(zone)))
 INTERPOSED(OnHost, time, (out), 0, ReadSeconds(host, out))
 INTERPOSED(AsClient, timespec_get, (out, base), base == TIME_UTC && GetTime(CLOCK_REALTIME, out) == 0 ? base : 0)
 INTERPOSED(AsClient, clock_getres, (clock, out), GetResolution(clock, out))
-INTERPOSED(OnHost, nanosleep, (duration, left), TimeoutOf(duration), Sleep(call, Checked(host, duration), left))
+INTERPOSED(OnHost, nanosleep, (duration, left), TimeoutOf(duration), Sleep(call, Checked(duration), left))
 INTERPOSED(ErrorOnHost, clock_nanosleep, (clock, flags, when, left), DurationOf(host, clock, flags, when), Sleep(call, DurationOf(host, clock, flags, when), (flags & TIMER_ABSTIME) != 0 ? nullptr : left))
 INTERPOSED(OnHost, usleep, (duration_us), duration_us * kMicrosecond, Sleep(call, duration_us * kMicrosecond, nullptr))
 INTERPOSED(ByHand, sleep)
@@ -295,12 +295,12 @@ INTERPOSED(AsClient, sched_setaffinity, (process, size, set), Real().sched_setaf
 INTERPOSED(AsClient, sched_setparam, (process, values), Real().sched_setparam(OwnProcess(host, process, "sched_setparam of another process"), values))
 INTERPOSED(AsClient, sched_setscheduler, (process, policy, values), Real().sched_setscheduler(OwnProcess(host, process, "sched_setscheduler of another process"), policy, values))
 
-// Random numbers: the plan's seed is the only source.
-INTERPOSED(AsClient, random, (), static_cast<long>(host.client_random().Next() & RAND_MAX))
+// Random numbers: the plan's seed is the only source, until the client gives one.
+INTERPOSED(AsClient, random, (), RandomNumber(host))
 INTERPOSED(AsClient, rand, (), static_cast<int>(random()))
-INTERPOSED(AsClient, srandom, (seed), void())
-INTERPOSED(AsClient, srand, (seed), void())
-INTERPOSED(AsClient, getrandom, (out, size, flags), RandomBytes(host, out, size))
+INTERPOSED(AsClient, srandom, (seed), SeedRandom(host, seed))
+INTERPOSED(AsClient, srand, (seed), SeedRandom(host, seed))
+INTERPOSED(AsClient, getrandom, (out, size, flags), flags > 7 ? (errno = EINVAL, -1) : RandomBytes(host, out, size))
 INTERPOSED(AsClient, getentropy, (out, size), size > 256 ? (errno = EIO, -1) : (RandomBytes(host, out, size), 0))
 INTERPOSED(AsClient, arc4random, (), static_cast<uint32_t>(host.client_random().Next()))
 INTERPOSED(AsClient, arc4random_buf, (out, size), void(RandomBytes(host, out, size)))

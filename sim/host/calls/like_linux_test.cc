@@ -350,6 +350,85 @@ TEST(EventFiles, AChildThatSharesAPipeNeedsAWorld) {
   EXPECT_EQ(host->lacking(), "fork");
 }
 
+TEST_F(LikeLinux, InvalidTimesFail) {
+  Compare([&] {
+    for (const timespec wrong : {timespec{0, 1'500'000'000}, timespec{0, -1}}) {
+      pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+      pthread_cond_t condition = PTHREAD_COND_INITIALIZER;
+      pthread_rwlock_t lock = PTHREAD_RWLOCK_INITIALIZER;
+      sem_t semaphore;
+      sem_init(&semaphore, 0, 1);
+      NOTE(nanosleep(&wrong, nullptr));
+      NOTE(clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &wrong, nullptr));
+      NOTE(ppoll(nullptr, 0, &wrong, nullptr));
+      NOTE(pselect(0, nullptr, nullptr, nullptr, &wrong, nullptr));
+      NOTE(sem_timedwait(&semaphore, &wrong));
+      NOTE(pthread_rwlock_timedrdlock(&lock, &wrong));
+      NOTE(pthread_mutex_timedlock(&mutex, &wrong));
+      NOTE(pthread_mutex_timedlock(&mutex, &wrong));
+      NOTE(pthread_cond_timedwait(&condition, &mutex, &wrong));
+    }
+  });
+}
+
+TEST_F(LikeLinux, OtherInvalidArgumentsFail) {
+  Compare([&] {
+    timespec time = {};
+    sem_t semaphore;
+    NOTE(clock_nanosleep(99, 0, &time, nullptr));
+    NOTE(clock_getres(99, &time));
+    NOTE(select(-1, nullptr, nullptr, nullptr, nullptr));
+    NOTE(sem_init(&semaphore, 0, ~0U));
+    NOTE(getrandom(&time, 1, 64));
+    NOTE(sigaction(SIGSYS + 1, nullptr, nullptr));
+    const int closed = eventfd(0, 0);
+    close(closed);
+    fd_set unusual = {};
+    FD_SET(closed, &unusual);
+    NOTE(pselect(closed + 1, nullptr, nullptr, &unusual, &time, nullptr));
+  });
+}
+
+TEST_F(LikeLinux, ASeedGivesTheNumbersOfTheCLibrary) {
+  Compare([&] {
+    for (const unsigned seed : {7U, 7U, 0U}) {
+      srand(seed);
+      NOTE(rand());
+      NOTE(random());
+    }
+  });
+}
+
+TEST_F(LikeLinux, IgnoringASignalDiscardsIt) {
+  Compare([&] {
+    sigset_t one = {};
+    sigaddset(&one, SIGHUP);
+    pthread_sigmask(SIG_BLOCK, &one, nullptr);
+    const int fd = signalfd(-1, &one, SFD_NONBLOCK);
+    raise(SIGHUP);
+    signal(SIGHUP, signal(SIGHUP, SIG_IGN));
+    NOTE(Ready(fd));
+    close(fd);
+  });
+}
+
+TEST_F(LikeLinux, AThreadGetsALargeStack) {
+  Compare([&] {
+    pthread_attr_t attributes;
+    pthread_attr_init(&attributes);
+    pthread_attr_setstacksize(&attributes, size_t{64} << 20);
+    const auto deep = [](void* result) {
+      std::array<char, size_t{20} << 20> table = {};
+      asm volatile("" : : "r"(table.data()) : "memory");
+      return result;
+    };
+    pthread_t thread;
+    NOTE(pthread_create(&thread, &attributes, deep, nullptr));
+    NOTE(pthread_join(thread, nullptr));
+    NOTE(kill(getppid(), 0));
+  });
+}
+
 }  // namespace
 }  // namespace host
 }  // namespace cmapsim

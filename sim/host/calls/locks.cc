@@ -12,6 +12,7 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
   for (;;) {
     const int error = take();
     if (error != EBUSY) return error;
+    if (!until.IsValid()) return EINVAL;
     if (host.waits().Park(lock, until.On(host), LibcCallName(id).data()) == WakeReason::kTimeout)
       return ETIMEDOUT;
   }
@@ -21,13 +22,12 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
 
 Nanos Deadline::On(VirtualHost& host) const {
   if (time == nullptr) return kForever;
-  if (!IsWaitClock(clock) || !HasValidNanos(time)) host.NeedWorld("a wait with an invalid time");
   return ToNanos(*time) - (clock == CLOCK_REALTIME ? host.time().RealtimeStart() : kMonotonicStart);
 }
 
 int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   const auto ready = [semaphore] { return ValueOf(semaphore) > 0; };
-  int result = -call.injected.error;
+  int result = call.injected.error != 0 ? -call.injected.error : until.IsValid() ? 0 : -EINVAL;
   if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
   if (result == 0 && !ready()) {
     const WakeReason woken = call.host.waits().Until(
@@ -43,6 +43,7 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
 }
 
 int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
+  if (!IsWaitClock(until.clock)) return EINVAL;
   const bool checks = (mutex->__data.__kind & 3) == PTHREAD_MUTEX_ERRORCHECK;
   if (checks && mutex->__data.__lock != 0 && mutex->__data.__owner == gettid()) return EDEADLK;
   const LibcCall id =
@@ -51,6 +52,7 @@ int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
 }
 
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {
+  if (!until.IsValid()) return EINVAL;
   if (lock->__data.__cur_writer != 0 && lock->__data.__cur_writer == gettid()) return EDEADLK;
   const bool reads = call.id == LibcCall::pthread_rwlock_rdlock;
   return TakeLock(call.host, lock, call.id, until, [=] {
@@ -68,6 +70,7 @@ int Lock(VirtualHost& host, pthread_spinlock_t* lock) {
 }
 
 int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline until) {
+  if (!until.IsValid()) return EINVAL;
   VirtualHost& host = call.host;
   const Nanos deadline_ns = until.On(host);
   if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;

@@ -12,6 +12,7 @@ inline namespace host {
 namespace {
 
 int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
+  if (timeout_ns == -EINVAL) return -EINVAL;
   if (call.injected.ready) return call.injected.Pretend(fds);
   return call.host.waits().WithMask(mask,
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
@@ -57,15 +58,20 @@ int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const s
   if (count > FD_SETSIZE && call.host.descriptors().has_filled()) {
     call.host.NeedWorld("select with descriptors above 1023");
   }
+  if (count < 0) return -EINVAL;
   std::array<pollfd, FD_SETSIZE> all;
   size_t size = 0;
   for (int fd = 0; fd < std::min(count, FD_SETSIZE); ++fd) {
     const auto has = [fd](const fd_set* set) { return set != nullptr && FD_ISSET(fd, set); };
     const int events = (has(sets.read) ? POLLIN : 0) | (has(sets.write) ? POLLOUT : 0);
     if (events != 0) all[size++] = {fd, static_cast<short>(events), 0};
+    if (pollfd unusual = {fd, 0, 0}; events == 0 && has(sets.except)) {
+      call.host.descriptors().Poll({&unusual, 1});
+      if ((unusual.revents & POLLNVAL) != 0) return -EBADF;
+    }
   }
   const std::span fds(all.data(), size);
-  if (AwaitAny(call, fds, timeout_ns, mask) < 0) return -EINTR;
+  if (const int result = AwaitAny(call, fds, timeout_ns, mask); result < 0) return result;
   if (sets.except != nullptr) FD_ZERO(sets.except);
   int ready = 0;
   for (const pollfd& each : fds) {
@@ -105,7 +111,16 @@ int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event*
   if (watched->HasPath()) return -EPERM;
   if (operation != EPOLL_CTL_DEL && event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0)
     host.NeedWorld("epoll_ctl with EPOLLEXCLUSIVE");
-  return epoll->Control(operation, *watched, event);
+  const int result = epoll->Control(operation, *watched, event);
+  if (result != 0 || operation != EPOLL_CTL_ADD || watched->As<Epoll>() == nullptr) return result;
+  // The sets above this one have become deeper too.
+  const auto is_too_deep = [](const auto& other) {
+    return other != nullptr && other->template As<Epoll>() != nullptr &&
+           other->template As<Epoll>()->DepthWithout(Epoll()) > Epoll::kMostNested;
+  };
+  if (std::ranges::none_of(host.descriptors().all(), is_too_deep)) return 0;
+  epoll->OnCloseOf(*watched);
+  return -ELOOP;
 }
 
 int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,

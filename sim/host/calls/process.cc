@@ -32,6 +32,18 @@ int Execute(WithList with_list, const char* path, const char* first, va_list& ot
 
 }  // namespace
 
+long RandomNumber(VirtualHost& host) {
+  if (!host.seeded_random()) return static_cast<long>(host.client_random().Next() & RAND_MAX);
+  int32_t number = 0;
+  random_r(&host.seeded_random()->data, &number);
+  return number;
+}
+
+void SeedRandom(VirtualHost& host, unsigned seed) {
+  auto& [data, state] = host.seeded_random().emplace(VirtualHost::SeededRandom{});
+  initstate_r(seed, reinterpret_cast<char*>(state.data()), sizeof state, &data);
+}
+
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size) {
   for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
     const uint64_t number = host.client_random().Next();

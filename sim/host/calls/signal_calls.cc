@@ -6,10 +6,14 @@ inline namespace host {
 
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
               struct sigaction* old) {
-  if (signal < 1 || signal > kSignalMax) return -EINVAL;
+  // The C library keeps the first real-time signals for itself.
+  const bool is_reserved = signal > SIGSYS && signal < SIGRTMIN;
+  if (signal < 1 || signal > kSignalMax || is_reserved) return -EINVAL;
   const struct sigaction before = host.signals().action(signal);
   if (action != nullptr && (signal == SIGKILL || signal == SIGSTOP)) return -EINVAL;
   if (action != nullptr) host.signals().SetAction(signal, *action);
+  if (action != nullptr && host.signals().Ignored(signal))
+    host.delivery().Discard(SignalBit(signal));
   if (old != nullptr) *old = before;
   return 0;
 }

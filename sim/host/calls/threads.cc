@@ -5,15 +5,19 @@
 namespace cmapsim {
 inline namespace host {
 
-// The other attributes of a library's thread, such as its stack, are the C library's defaults.
+// The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
-  ClientThread* const task = host.StartThread([&host, start, argument] {
-    if (host.code() == ClientCode::kFuzzTarget) WatchThisThread();
-    SetClient(Caller::kClient);
-    void* const result = start(argument);
-    host.tasks().current().result = result;
-  });
+  size_t stack_size = 0;
+  if (attributes != nullptr) pthread_attr_getstacksize(attributes, &stack_size);
+  ClientThread* const task = host.StartThread(
+      [&host, start, argument] {
+        if (host.code() == ClientCode::kFuzzTarget) WatchThisThread();
+        SetClient(Caller::kClient);
+        void* const result = start(argument);
+        host.tasks().current().result = result;
+      },
+      stack_size);
   if (task == nullptr) return EAGAIN;
   if (attributes != nullptr) {
     int state = PTHREAD_CREATE_JOINABLE;
@@ -33,6 +37,7 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   if (task == nullptr) return ESRCH;
   if (task->detached) return EINVAL;
   if (task == &host.tasks().current()) return EDEADLK;
+  if (!until.IsValid()) return EINVAL;
   const auto over = [task] { return task->finished; };
   if (host.waits().Until(until.On(host), over, "pthread_join") == WakeReason::kTimeout)
     return ETIMEDOUT;

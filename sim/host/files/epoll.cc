@@ -29,7 +29,6 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
   if (operation != EPOLL_CTL_DEL && event == nullptr) return -EFAULT;
   if (auto* const inner = file.As<Epoll>()) {
-    constexpr int kMostNested = 4;
     if (inner == this) return -EINVAL;
     const int depth = operation == EPOLL_CTL_ADD ? inner->DepthWithout(*this) : 0;
     if (depth < 0 || depth >= kMostNested) return -ELOOP;

@@ -22,6 +22,7 @@ inline namespace host {
 class Epoll final : public VirtualFile {
  public:
   static constexpr Kind kKind = Kind::kEpoll;
+  static constexpr int kMostNested = 4;  // sets below one set
   Epoll() : VirtualFile(kKind) {}
 
   // 0, or -errno of epoll_ctl(2).

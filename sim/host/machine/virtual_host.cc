@@ -56,6 +56,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   other_steps_.clear();
   lacking_ = {};
   client_random_ = Random(plan.seed);
+  seeded_random_.reset();
   next_task_ = 1;
   for (const Task& task : plan.tasks) next_task_ = std::max(next_task_, task.task + 1);
 

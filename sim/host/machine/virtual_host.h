@@ -20,8 +20,11 @@
 // afterwards (target_memory.h), and no object of cmapsim on the abandoned stack owns a resource.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <cstdlib>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -125,8 +128,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
   // A thread of the library. Null if the machine has no more.
-  [[nodiscard]] ClientThread* StartThread(std::function<void()> body) {
-    return tasks_.CreateOwn(next_task_++, std::move(body));
+  [[nodiscard]] ClientThread* StartThread(std::function<void()> body, size_t stack_size = 0) {
+    return tasks_.CreateOwn(next_task_++, std::move(body), stack_size);
   }
   ClientThread& StartThreadOn(TaskThread& thread, std::function<void()> body) {
     return *tasks_.CreateOn(thread, next_task_++, std::move(body));
@@ -144,6 +147,12 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   [[nodiscard]] Descriptors& descriptors() { return descriptors_; }
   [[nodiscard]] VirtualService& service() { return service_; }
   [[nodiscard]] Random& client_random() { return client_random_; }
+  // The state of random(3) in the C library, once client code has seeded it in this run.
+  struct SeededRandom {
+    random_data data;
+    std::array<int32_t, 32> state;
+  };
+  [[nodiscard]] std::optional<SeededRandom>& seeded_random() { return seeded_random_; }
 
   // Memory that client code mapped, except rings. It is unmapped at the end of the run.
   struct Mapping {
@@ -179,6 +188,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   std::vector<const Step*> other_steps_;
   std::vector<Mapping> client_mappings_;
   Random client_random_{0};
+  std::optional<SeededRandom> seeded_random_;
   std::function<void()> callback_;
   std::string_view lacking_;
   EndingKind ending_ = EndingKind::kFinished;

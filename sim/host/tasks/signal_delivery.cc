@@ -32,8 +32,12 @@ void SignalDelivery::NoteSent(int signal) {
   const uint64_t discarded = signal == SIGCONT                         ? kStopSignals
                              : (SignalBit(signal) & kStopSignals) != 0 ? SignalBit(SIGCONT)
                                                                        : 0;
-  signals_.Discard(discarded);
-  for (const auto& task : tasks_.all()) task->pending_signals &= ~discarded;
+  Discard(discarded);
+}
+
+void SignalDelivery::Discard(uint64_t mask) {
+  signals_.Discard(mask);
+  for (const auto& task : tasks_.all()) task->pending_signals &= ~mask;
 }
 
 // No task runs until SIGCONT or SIGKILL comes. The service and the steps of others go on.

@@ -23,6 +23,8 @@ class SignalDelivery {
   void Raise(int signal);
   void RaiseFor(ClientThread& task, int signal);
   void RaiseHere(int signal);
+  // Discards these signals wherever they are pending.
+  void Discard(uint64_t mask);
 
   // Whether the task has a signal to handle.
   [[nodiscard]] bool IsDue(const ClientThread& task) const { return signals_.Concerns(task); }

@@ -29,7 +29,7 @@ bool Signals::Ignored(int signal) const { return IgnoresSignal(action(signal), s
 void Signals::Raise(int signal) {
   constexpr int kFirstRealTime = 32;
   uint32_t& count = sent_[static_cast<size_t>(signal)];
-  count = signal < kFirstRealTime ? 1 : count + 1;
+  count = signal < kFirstRealTime || (pending_ & SignalBit(signal)) == 0 ? 1 : count + 1;
   pending_ |= SignalBit(signal);
   touched_ = true;
 }

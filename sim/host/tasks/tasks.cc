@@ -70,10 +70,16 @@ ClientThread* Tasks::CreateOn(TaskThread& thread, int number, std::function<void
   return Add(std::move(task));
 }
 
-ClientThread* Tasks::CreateOwn(int number, std::function<void()> body) {
+ClientThread* Tasks::CreateOwn(int number, std::function<void()> body, size_t stack_size) {
   ReleaseJoined();
   auto task = MakeThread(number, std::move(body));
-  const int error = Real().pthread_create(&task->thread, nullptr, ThreadMain, task.get());
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  size_t usual_size = 0;
+  pthread_attr_getstacksize(&attributes, &usual_size);
+  pthread_attr_setstacksize(&attributes, std::max(stack_size, usual_size));
+  const int error = Real().pthread_create(&task->thread, &attributes, ThreadMain, task.get());
+  pthread_attr_destroy(&attributes);
   return error == 0 ? Add(std::move(task)) : nullptr;
 }
 

@@ -115,8 +115,8 @@ class Tasks {
   ClientThread* Create(int number, std::function<void()> body);
   // A task on this thread, which the caller keeps.
   ClientThread* CreateOn(TaskThread& thread, int number, std::function<void()> body);
-  // A task on a new thread, which a library starts.
-  ClientThread* CreateOwn(int number, std::function<void()> body);
+  // A task on a new thread, which a library starts. Its stack has at least the usual size.
+  ClientThread* CreateOwn(int number, std::function<void()> body, size_t stack_size = 0);
   void SwitchTo(ClientThread& next);
   // Leaves the run from any task. Task 0 goes to its base.
   [[noreturn]] void Leave();
