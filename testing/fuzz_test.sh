@@ -45,10 +45,12 @@ opens_file none has left open: the file
 opens_stream none has left open: the file
 glib default-context GMainContext
 leaves_thread none a thread of the client goes on
+leaks_before_locks none has left open: the connection h1
 END
 ends 139 env CLIENT=crashes "$work/clients" 0 0
 says 'cmapsim: crash: SIGSEGV'
 ends 0 env CLIENT=gets_two "$work/clients" 0 0
+ends 0 env CLIENT=takes_locks "$work/clients" 0 0
 ends 0 env CLIENT=closes_stream "$work/clients" 0 1
 says "cmapsim: note: \`run\` has returned without connecting"
 

@@ -10,17 +10,50 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <string>
 #include <string_view>
+
+#include "sim/plan/operations.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace fairness {
 
-// A descriptor that is still open at the end of a trace. The views point into the trace.
+// A descriptor that is still open at the end of a trace.
 struct OpenDescriptor {
-  std::string_view call;         // that opened it
-  std::string_view handle = {};  // of its connection, if the client has not finalized that
-  bool has_rings = false;        // its connection is open, with its mappings
+  std::string call;         // that opened it
+  std::string handle = {};  // of its connection, if the client has not finalized that
+  bool has_rings = false;   // its connection is open, with its mappings
   bool concerns_library = false;
+};
+
+// Follows the descriptors through a trace that comes in parts, each of whole lines.
+class DescriptorReader {
+ public:
+  void Read(std::string_view part);
+  // As OpenDescriptorsIn, for all parts so far.
+  [[nodiscard]] std::map<int64_t, OpenDescriptor> Open() const;
+
+ private:
+  struct Connection {
+    std::set<int64_t> sockets;  // that were opened during its cmap_initialize, and are open
+    std::string handle;
+    bool is_held = false;   // the client has its handle, and has not called cmap_finalize
+    bool may_leak = false;  // the library has had an error after which it may never close it
+  };
+  struct Begun {
+    Op op;
+    std::string handle;
+  };
+
+  void OnHostCall(const TraceLine& line);
+  void OnReturn(int64_t number, const TraceLine& line);
+  void OnClose(int64_t fd);
+
+  std::map<int64_t, OpenDescriptor> open_;
+  std::map<int64_t, Begun> calls_;             // that have not returned, by their numbers
+  std::map<int64_t, Connection> connections_;  // by the numbers of their calls
 };
 
 // Returns the descriptors that the first process has opened and not closed, by their numbers. A

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/fairness/leaks.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 
@@ -42,18 +41,20 @@ std::string FindingText(std::string_view finding, std::string_view trace, const 
          "...\n\n";
 }
 
-std::string LeftOpen(const Descriptors& descriptors, std::string_view trace) {
+std::string LeftOpen(const Descriptors& descriptors, DescriptorReader& earlier,
+                     std::string_view trace) {
   std::vector<std::string> names;
   for (const int fd : descriptors.OpenReal()) names.push_back("the file " + std::to_string(fd));
   if (descriptors.open_count() > 0) {
-    const auto traced = OpenDescriptorsIn(trace);
+    earlier.Read(trace);
+    const auto traced = earlier.Open();
     for (int i = 0; i < std::ssize(descriptors.all()); ++i) {
       const int fd = Descriptors::kFirst + i;
       const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe"};
       if (descriptors.all()[static_cast<size_t>(i)] == nullptr || open.concerns_library) continue;
-      const std::string name =
-          open.handle.empty() ? "descriptor " + std::to_string(fd) + " of " + std::string(open.call)
-                              : "the connection " + std::string(open.handle);
+      const std::string name = open.handle.empty()
+                                   ? "descriptor " + std::to_string(fd) + " of " + open.call
+                                   : "the connection " + open.handle;
       if (std::ranges::count(names, name) == 0) names.push_back(name);
     }
   }

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/fairness/leaks.h"
 #include "sim/host/files/descriptors.h"
 #include "sim/plan/plan.h"
 
@@ -16,7 +17,8 @@ inline namespace fuzz {
 
 // Lists what the client has left open: "the connection h1, descriptor 65 of eventfd". What libcmap
 // or libqb leak themselves is left out.
-[[nodiscard]] std::string LeftOpen(const Descriptors& descriptors, std::string_view trace);
+[[nodiscard]] std::string LeftOpen(const Descriptors& descriptors, DescriptorReader& earlier,
+                                   std::string_view trace);
 
 }  // namespace fuzz
 }  // namespace cmapsim

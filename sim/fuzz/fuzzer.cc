@@ -18,13 +18,13 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// Address space. It holds the trace of a client that wakes each millisecond in a long plan.
-constexpr size_t kTraceSize = size_t{1} << 30;
+// Address space. The host has the trace emptied long before it is full.
+constexpr size_t kTraceSize = 2 * kLongTraceSize;
 
 char* MapTrace() {
   void* const memory = Real().mmap(nullptr, kTraceSize, PROT_READ | PROT_WRITE,
                                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) Refuse("there is no address space for the trace; expected 1 GiB");
+  if (memory == MAP_FAILED) Refuse("there is no address space for the trace; expected 128 MiB");
   return static_cast<char*>(memory);
 }
 
@@ -50,7 +50,8 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 
 Fuzzer::Fuzzer()
     : trace_(&shared_, MapTrace(), kTraceSize),
-      host_(trace_, &shared_, ClientCode::kFuzzTarget, {.lacks = &RefuseCall}) {
+      host_(trace_, &shared_, ClientCode::kFuzzTarget,
+            {.lacks = &RefuseCall, .has_long_trace = [] { current_->EmptyTrace(); }}) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
   FindClockInterceptor();
   WatchCrashSignals();
@@ -100,6 +101,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   phase_ = Phase::kPlan;
   death_.reset();
   answers_.clear();
+  earlier_trace_ = {};
   reported_ = false;
   ++inputs_;
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
@@ -128,6 +130,11 @@ void Fuzzer::RunClient() {
   phase_ = Phase::kReturned;
   CheckWhatIsLeft();
   host_.client_mappings().clear();  // the client may keep them, like its heap
+}
+
+void Fuzzer::EmptyTrace() {
+  earlier_trace_.Read(trace_.text());
+  trace_.Reset();
 }
 
 // The end of the plan ----------------------------------------------------------------------------
@@ -211,7 +218,7 @@ void Fuzzer::CheckWhatIsLeft() {
     if (host_.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
       Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
   }
-  const std::string open = LeftOpen(host_.descriptors(), trace_.text());
+  const std::string open = LeftOpen(host_.descriptors(), earlier_trace_, trace_.text());
   if (open.empty()) return;
   Fail("leak: `run` has returned, and has left open: " + open +
        (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees the "

@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/fairness/leaks.h"
 #include "sim/fuzz/fuzz_target.h"
 #include "sim/fuzz/input.h"
 #include "sim/host/machine/virtual_host.h"
@@ -49,6 +50,7 @@ class Fuzzer {
   Fuzzer();
   void SetTarget(const cmapsim_fuzz_target& given);
   void RunClient();
+  void EmptyTrace();
   void AwaitQuiet();
   void KillService();
   void Settle();
@@ -75,6 +77,7 @@ class Fuzzer {
   Phase phase_ = Phase::kPlan;
   std::optional<Step> death_;  // for good
   std::set<std::string> answers_;
+  DescriptorReader earlier_trace_;  // has read what EmptyTrace has removed
   uint64_t inputs_ = 0;
   bool running_ = false;
   bool reported_ = false;

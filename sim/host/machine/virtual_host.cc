@@ -51,7 +51,7 @@ void VirtualHost::LeaveClient() {
 
 void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level) {
   plan_ = &plan;
-  calls_ = 0;
+  calls_ = locks_ = 0;
   shared_->calls.store(0, std::memory_order_relaxed);
   other_steps_.clear();
   lacking_ = {};
@@ -108,6 +108,24 @@ void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   trace_.BeginLast(Now(), '=').Word(EndingName(kind));
   if (!detail.empty()) trace_.Word(detail);
   trace_.EndLast();
+}
+
+bool VirtualHost::IsSkippedLock(LibcCall call) {
+  using enum LibcCall;
+  constexpr LibcCall kLocks[] = {pthread_mutex_lock,
+                                 pthread_mutex_trylock,
+                                 pthread_mutex_timedlock,
+                                 pthread_mutex_unlock,
+                                 pthread_rwlock_rdlock,
+                                 pthread_rwlock_wrlock,
+                                 pthread_rwlock_unlock,
+                                 pthread_spin_lock,
+                                 pthread_cond_signal,
+                                 pthread_cond_broadcast,
+                                 sem_post,
+                                 sem_wait};
+  return code_ == ClientCode::kFuzzTarget && std::ranges::count(kLocks, call) > 0 &&
+         ++locks_ % kLocksOfACall != 0;
 }
 
 // Only calls without end take a short plan so far. A long one may have so much work.

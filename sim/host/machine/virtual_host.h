@@ -52,6 +52,11 @@ inline namespace host {
 // while virtual time stands still.
 inline constexpr uint64_t kIdleCallsMax = 50'000;
 inline constexpr uint64_t kStillCallsMax = 2'000'000;
+// A fuzzed client may take a lock for each of many rows. So after this many calls without progress,
+// only one in kLocksOfACall counts.
+inline constexpr uint64_t kExactLocks = 2'000;
+inline constexpr uint64_t kLocksOfACall = 1'024;
+inline constexpr size_t kLongTraceSize = size_t{64} << 20;
 
 // Whether the virtual host runs a library with a plan's calls, or a user's fuzz target.
 enum class ClientCode : uint8_t {
@@ -63,6 +68,8 @@ enum class ClientCode : uint8_t {
 struct FuzzHooks {
   // Is called by NeedWorld, while the client's stack is still there.
   void (*lacks)(std::string_view lacking) = nullptr;
+  // Must empty the trace. It is called between two lines, once the trace has kLongTraceSize bytes.
+  void (*has_long_trace)() = nullptr;
 };
 
 class VirtualHost final : public ClientEnvironment, public HostRun {
@@ -116,7 +123,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     if (injector_.Count(call)) Take(call, injected);
     shared_->calls.store(++calls_, std::memory_order_relaxed);
     auto& [idle, still] = time_.calls();
-    if (++idle > kIdleCallsMax || ++still > kStillCallsMax || trace_.full()) EndEndlessCalls();
+    if (idle < kExactLocks || !IsSkippedLock(call)) ++idle, ++still;
+    if (idle > kIdleCallsMax || still > kStillCallsMax || trace_.full()) EndEndlessCalls();
+    if (trace_.text().size() > long_trace_size_) fuzz_hooks_.has_long_trace();
     if (service_.has_queued()) service_.FlushQueues();
     time_.HappenDue();
   }
@@ -166,10 +175,12 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
   void EndEndlessCalls();
+  [[nodiscard]] bool IsSkippedLock(LibcCall call);
   bool Happen(const Scheduler::Entry& event) override;
 
   const ClientCode code_;
   const FuzzHooks fuzz_hooks_;
+  const size_t long_trace_size_ = fuzz_hooks_.has_long_trace != nullptr ? kLongTraceSize : SIZE_MAX;
   TraceWriter& trace_;
   SharedState* const shared_;
   Injector injector_;
@@ -184,6 +195,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
   const Plan* plan_ = nullptr;
   uint64_t calls_ = 0;
+  uint64_t locks_ = 0;  // beyond kExactLocks
   int next_task_ = 1;
   std::vector<const Step*> other_steps_;
   std::vector<Mapping> client_mappings_;

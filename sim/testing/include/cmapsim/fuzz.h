@@ -12,7 +12,8 @@
  *
  * The client runs in this process and in virtual time, with the genuine libcmap and a simulated
  * service. Of cmapsim/test.h, a fuzz target has CMAPSIM_CHECK, cmapsim_fail, cmapsim_get and
- * cmapsim_trace. The texts of cmapsim_get are valid until the next input. After cmapsim_fuzz has returned, cmapsim_trace gives that input's whole trace.
+ * cmapsim_trace. The texts of cmapsim_get are valid until the next input. After cmapsim_fuzz has
+ * returned, cmapsim_trace gives that input's trace, or its end if it was longer than 64 MiB.
  */
 #ifndef CMAPSIM_FUZZ_H
 #define CMAPSIM_FUZZ_H
