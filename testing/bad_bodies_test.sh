@@ -87,6 +87,7 @@ ends_with 1 Expects
 says Expects 'FAILED ' first second
 ends_with 1 ExpectsInAProperty
 says ExpectsInAProperty 'FAILED ' "$shrunk"
+CMAPSIM_TRACE=$TEST_TMPDIR/missing ends_with 2 ComesAfterAllOthers
 ends_with 133 WaitsForEver # SIGTRAP
 
 exit $failed

@@ -34,6 +34,7 @@ for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done
 for client in glib-thread libqb; do CLIENT=$client fuzz 0 clients 2000; done
 CLIENT=once DEFECT=frees-after-error fuzz 1 clients 100000
 says 'double-free'
+says ' in cmapsim_cmap_get_string'
 # An empty value and a string each change between the client's two requests.
 printf '\x09\x02\x0b\x00\x1f\x02\x18\x02\x03\x40\x05\x89\x02\x0b\x20' >"$work/grows"
 printf '\x18\x02\x02\x40\x05\x09\x02\x01\x07' >"$work/other-type"
@@ -50,7 +51,7 @@ CLIENT=exits_by_err fuzz 77 clients 10
 says 'has ended the process with 1;'
 CLIENT=allocates fuzz 77 clients 10 -malloc_limit_mb=50
 says 'cmapsim: out of memory'
-CLIENT=computes fuzz 70 clients 10 -timeout=4
+for client in computes computes_and_waits; do CLIENT=$client fuzz 70 clients 10 -timeout=1; done
 CLIENT=pairs_sockets fuzz 2 clients 10
 
 finish

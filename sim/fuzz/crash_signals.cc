@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/core/text.h"
+#include "sim/fuzz/engine.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/host/calls/real_calls.h"
 
@@ -15,20 +16,19 @@ constexpr int kCrashes[] = {SIGSEGV, SIGBUS, SIGABRT, SIGILL, SIGFPE, SIGTRAP};
 constexpr int kOfFuzzers[] = {SIGALRM, SIGINT, SIGTERM, SIGXFSZ, SIGUSR1, SIGUSR2};
 
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
-constinit std::array<std::pair<uint64_t, uint64_t>, NSIG> g_progress = {};  // at the last tick
-
-constinit size_t g_most_mib = 0;  // of one allocation; 0: there is no limit
+constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
 
 Fuzzer* Running() {
   Fuzzer* const fuzzer = Fuzzer::Current();
   return fuzzer != nullptr && fuzzer->running() ? fuzzer : nullptr;
 }
 
-// Whether the client has made no call since the last tick of this timer.
-bool IsStuck(int signal) {
-  if (Running() == nullptr) return false;
-  const auto progress = Running()->progress();
-  return std::exchange(g_progress[static_cast<size_t>(signal)], progress) == progress;
+// Whether libFuzzer is about to end the process. It has begun to count a moment earlier.
+bool HasTimedOut() {
+  const std::chrono::seconds timeout(TheEngine().timeout_s);
+  return Running() != nullptr && timeout.count() > 0 &&
+         std::chrono::steady_clock::now() - Running()->begin() >
+             timeout - std::chrono::milliseconds(20);
 }
 
 bool IsHandler(const struct sigaction& action) {
@@ -37,8 +37,8 @@ bool IsHandler(const struct sigaction& action) {
 
 void PassOn(int signal, siginfo_t* info, void* context) {
   const HarnessScope harness;
-  if (signal == SIGALRM && IsStuck(signal))
-    Running()->Report("the fuzzer's timeout is near, and the client makes no call");
+  if (signal == SIGALRM && HasTimedOut())
+    Running()->Report("timeout: the input has taken as long as the fuzzer's -timeout allows");
   if (std::ranges::count(kCrashes, signal) > 0 && Running() != nullptr)
     Running()->Report("crash: " + SignalName(signal));
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
@@ -47,13 +47,15 @@ void PassOn(int signal, siginfo_t* info, void* context) {
   raise(signal);
 }
 
-void OnProcessorTime(int signal) {
-  if (IsStuck(signal))
+void OnProcessorTime(int /*signal*/) {
+  if (Running() == nullptr) return;
+  if (const auto now = Running()->progress(); std::exchange(g_progress, now) == now)
     Running()->Fail("spin: the client has used the processor for 10 s without any call");
 }
 
 void OnAllocation(const volatile void* /*block*/, size_t size) {
-  if (g_most_mib > 0 && size >> 20 >= g_most_mib && InClient())
+  const size_t most_mib = TheEngine().most_mib;
+  if (most_mib > 0 && size >> 20 >= most_mib && InClient())
     Running()->Fail("out of memory: the client allocates " + std::to_string(size) + " bytes");
 }
 
@@ -69,15 +71,7 @@ void Wrap(int signal, bool without_handler) {
 
 }  // namespace
 
-void WatchAllocations(std::span<char*> arguments) {
-  const auto option = [arguments](std::string_view name, size_t value) {
-    for (const std::string_view word : arguments) {
-      if (word.starts_with(name)) value = ParseNumber<size_t>(word.substr(name.size())).value_or(0);
-    }
-    return value;
-  };
-  g_most_mib = option("-malloc_limit_mb=", 0);
-  if (g_most_mib == 0) g_most_mib = option("-rss_limit_mb=", 2048);
+void WatchAllocations() {
   using Install = int (*)(decltype(&OnAllocation), void (*)(const volatile void*));
   if (void* const install = dlsym(RTLD_DEFAULT, "__sanitizer_install_malloc_and_free_hooks"))
     reinterpret_cast<Install>(install)(&OnAllocation, [](const volatile void* /*block*/) {});

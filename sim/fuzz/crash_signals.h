@@ -5,8 +5,6 @@
 // written. Before a handler of a crash, the input's trace and plan are printed.
 #pragma once
 
-#include <span>
-
 namespace cmapsim {
 inline namespace fuzz {
 
@@ -14,9 +12,9 @@ inline namespace fuzz {
 // detects a client which spins without any call.
 void WatchCrashSignals();
 
-// Reports a finding when the client allocates more than the limit in libFuzzer's `arguments`,
+// Reports a finding when the client allocates more than libFuzzer's limit,
 // before libFuzzer would report it from inside the client's malloc. It needs a sanitizer.
-void WatchAllocations(std::span<char*> arguments);
+void WatchAllocations();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -104,6 +104,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   earlier_trace_ = {};
   reported_ = false;
   ++inputs_;
+  begin_ = std::chrono::steady_clock::now();
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
   LibraryMemory::Get().BeginInput();
   WatchOrSaySo();

@@ -6,6 +6,7 @@
 // is not restored, so `run` must return for each input.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -38,6 +39,8 @@ class Fuzzer {
   [[nodiscard]] bool running() const { return running_; }
   // It changes whenever the client makes a call.
   [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {inputs_, shared_.calls}; }
+  // When the input began, by the real clock.
+  [[nodiscard]] std::chrono::steady_clock::time_point begin() const { return begin_; }
   [[nodiscard]] TraceWriter& trace() { return trace_; }
   // The text of a key's value, which is valid until the next input. Null: there is no such key.
   [[nodiscard]] const char* ValueOf(std::string_view key);
@@ -79,6 +82,7 @@ class Fuzzer {
   std::set<std::string> answers_;
   DescriptorReader earlier_trace_;  // has read what EmptyTrace has removed
   uint64_t inputs_ = 0;
+  std::chrono::steady_clock::time_point begin_;
   bool running_ = false;
   bool reported_ = false;
   bool has_connected_ = false;  // in any input, or the user knows that it has not

@@ -9,6 +9,7 @@
 
 #include "sim/calls/c_library.h"
 #include "sim/fuzz/crash_signals.h"
+#include "sim/fuzz/engine.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
@@ -42,7 +43,8 @@ void CheckExports(const LoadedFile& own) {
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
-  WatchAllocations({argv, static_cast<size_t>(argc)});
+  DetectEngine({argv, static_cast<size_t>(argc)});
+  WatchAllocations();
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : files) {
     if (!file.Contains(Address(&AdoptProcess))) continue;

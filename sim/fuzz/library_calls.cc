@@ -131,10 +131,15 @@ cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* 
   return result == CS_OK && needed > 0 ? CS_ERR_INVALID_PARAM : result;
 }
 
+}  // namespace
+
 // libcmap's own function gives a text without an end if the key gets another type between its two
 // requests. This one is the same otherwise, and also leaves a pointer to freed memory after an
 // error: a client can avoid that, and sweeps blame one that does not.
-cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
+//
+// It is exported, so that the stack of a sanitizer names it after the installation has stripped this
+// library.
+extern "C" cs_error_t cmapsim_cmap_get_string(cmap_handle_t handle, const char* key, char** out) {
   size_t size = 0;
   cmap_value_types_t type = {};
   const auto get = [&](void* text) {
@@ -147,6 +152,8 @@ cs_error_t GetString(cmap_handle_t handle, const char* key, char** out) {
   if (result != CS_OK) std::free(*out);
   return result;
 }
+
+namespace {
 
 // What libqb and GLib do wrong --------------------------------------------------------------------
 
@@ -196,7 +203,7 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
     if (file.IsNamed("libcmap.so")) {
       static_cast<void>(ResolveCmapApi(HandleOf(file), g_libcmap));
       g_get = std::exchange(g_libcmap.cmap_get, &GetValue);
-      g_libcmap.cmap_get_string = &GetString;
+      g_libcmap.cmap_get_string = &cmapsim_cmap_get_string;
       wrapped.merge(TracedFunctions());
     } else if (file.IsNamed("libqb.so")) {
       g_qb_loop_create = reinterpret_cast<void* (*)()>(dlsym(HandleOf(file), "qb_loop_create"));

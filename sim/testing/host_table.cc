@@ -31,17 +31,27 @@ TestResult& Result() {
   return *result;
 }
 
+// A test may change its directory.
+const char* const g_first_directory = getcwd(nullptr, 0);
+
 // With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.
 void KeepTrace(std::string name, const std::string& trace) {
   const char* const directory = std::getenv("CMAPSIM_TRACE");
   if (directory == nullptr || *directory == '\0') return;
   std::replace(name.begin(), name.end(), '/', '_');
-  const std::string path = std::string(directory) + "/" + name + ".trace";
+  constexpr size_t kLongestName = 240;  // a file's name has up to 255 bytes
+  const bool is_relative = *directory != '/' && g_first_directory != nullptr;
+  const std::string path = (is_relative ? g_first_directory + std::string("/") : "") + directory +
+                           "/" + name.substr(0, kLongestName) + ".trace";
   std::FILE* const file = std::fopen(path.c_str(), "we");
   const bool written =
       file != nullptr && std::fwrite(trace.data(), 1, trace.size(), file) == trace.size();
   if ((file != nullptr && std::fclose(file) != 0) || !written) {
-    std::fprintf(stderr, "cmapsim: %s cannot be written: %s\n", path.c_str(), std::strerror(errno));
+    std::fprintf(
+        stderr, "cmapsim: CMAPSIM_TRACE: %s cannot be written: %s; expected a writable directory\n",
+        path.c_str(), std::strerror(errno));
+    std::fflush(nullptr);
+    _exit(2);
   }
 }
 

@@ -1,0 +1,26 @@
+// What runs the fuzz target: libFuzzer with its options, or something else.
+//
+//   DetectEngine({argv, argc});          // when the program is loaded
+//   if (TheEngine().searches) ...
+#pragma once
+
+#include <cstddef>
+#include <span>
+
+namespace cmapsim {
+inline namespace fuzz {
+
+struct Engine {
+  // libFuzzer generates inputs. It does not if it runs files, merges or minimises.
+  bool searches = false;
+  bool has_end = false;  // without a finding too
+  size_t most_mib = 0;   // of one allocation; 0: there is no limit
+  size_t timeout_s = 0;  // of one input; 0: there is none
+  size_t threads = 0;    // of its own
+};
+
+void DetectEngine(std::span<char*> arguments);
+[[nodiscard]] const Engine& TheEngine();
+
+}  // namespace fuzz
+}  // namespace cmapsim
