@@ -4,8 +4,8 @@
 set -uo pipefail
 # shellcheck source=testing/fuzz_testing.sh
 source testing/fuzz_testing.sh
-compile plain gcc -rdynamic fixtures/fuzz/reaches_out.c
-compile sanitized clang -fsanitize=address fixtures/fuzz/reaches_out.c
+compile plain gcc -rdynamic fixtures/fuzz/reaches_out.c -lqb
+compile sanitized clang -fsanitize=address fixtures/fuzz/reaches_out.c -lqb
 readonly unwatched=sim/kernel/tests/without_dispatch file=$work/file
 
 # tries STATUS WHAT [WHERE]: runs "${client[@]}", which must leave its file as it was.
@@ -44,5 +44,17 @@ END
   tries 2 connects-early
   says "connects to a service outside of \`run\`"
 done
+
+# What cannot be simulated is refused too.
+client=("$work/plain")
+tries 2 starts-early
+says "has started a thread before \`run\`"
+tries 2 own-library
+says 'without the shared library libcmap'
+compile threads gcc -fsanitize=thread fixtures/fuzz/reaches_out.c -lqb
+# Old versions of this sanitizer fail with much randomisation of addresses.
+client=(setarch -R "$work/threads")
+tries 2 harmless
+says 'ThreadSanitizer does not see'
 
 finish

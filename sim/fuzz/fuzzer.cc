@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 
 #include "sim/cmap/rules.h"
 #include "sim/fuzz/crash_signals.h"
+#include "sim/fuzz/engine.h"
 #include "sim/fuzz/finding_text.h"
 #include "sim/fuzz/input_faults.h"
 #include "sim/fuzz/library_calls.h"
@@ -32,6 +34,18 @@ std::string ExitText(const std::string& status) {
   return "exit: the client has ended the process with " + status + "; expected that `run` returns";
 }
 
+// Such a thread would run in real time, and miss what the client tells it through simulated calls.
+void RefuseEarlierThreads() {
+  std::error_code error;
+  const std::filesystem::directory_iterator threads("/proc/self/task", error);
+  // A main thread may wait for the one that fuzzes.
+  const size_t expected = TheEngine().threads + (gettid() == getpid() ? 1 : 2);
+  if (static_cast<size_t>(std::distance(threads, {})) <= expected) return;
+  Refuse(
+      "the program has started a thread before `run`, which cmapsim cannot schedule; expected "
+      "that `run` starts and joins all threads of the client");
+}
+
 void WatchOrSaySo() {
   static bool has_said = false;
   if (WatchThisThread() || std::exchange(has_said, true)) return;
@@ -53,6 +67,7 @@ Fuzzer::Fuzzer()
       host_(trace_, &shared_, ClientCode::kFuzzTarget,
             {.lacks = &RefuseCall, .has_long_trace = [] { current_->EmptyTrace(); }}) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
+  RefuseEarlierThreads();
   FindClockInterceptor();
   WatchCrashSignals();
   PrepareThreadForLibraries();
@@ -202,10 +217,11 @@ void Fuzzer::Settle() {
 void Fuzzer::CheckWhatIsLeft() {
   if (host_.injector().count(LibcCall::connect) > 0) {
     has_connected_ = true;
-    if (!WrapsLibcmap()) {
+    if (!HasCalledLibcmap()) {
       Refuse(
-          "the client connects without the shared library libcmap, or loads it late; expected "
-          "a program that is linked with -lcmap");
+          "the client connects without the shared library libcmap, for example with a static one, "
+          "or loads it late; expected "
+          "a program that is linked only with -lcmap");
     }
   } else if (plan_.faults.empty() && !std::exchange(has_connected_, true)) {
     Say("note: `run` has returned without connecting to the service, so no key or fault of an "

@@ -43,6 +43,13 @@ void CheckExports(const LoadedFile& own) {
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
+  for (const auto& [symbol, name] :
+       {std::pair("__tsan_init", "ThreadSanitizer"), {"__msan_init", "MemorySanitizer"}}) {
+    if (dlsym(RTLD_DEFAULT, symbol) == nullptr) continue;
+    Refuse(std::string(name) +
+           " does not see what the simulated calls do, and would blame a right "
+           "client; expected -fsanitize=address,undefined, or no sanitizer");
+  }
   DetectEngine({argv, static_cast<size_t>(argc)});
   WatchAllocations();
   const std::vector<LoadedFile> files = LoadedFile::All();

@@ -36,6 +36,7 @@ struct Tracker {
 constinit CmapApi g_libcmap;
 decltype(&cmap_get) g_get = nullptr;  // libcmap's own
 void* (*g_qb_loop_create)() = nullptr;
+constinit int64_t g_first_call = 0;
 constinit int64_t g_next_call = 0;
 HandleNames g_handles;
 HandleNames g_trackers;
@@ -229,7 +230,7 @@ void PrepareThreadForLibraries() {
   reinterpret_cast<void (*)(void*)>(dlsym(g_glib, "g_main_context_unref"))(context);
 }
 
-bool WrapsLibcmap() { return g_libcmap.cmap_initialize != nullptr; }
+bool HasCalledLibcmap() { return g_next_call > g_first_call; }
 
 bool HasOpenMainContext() {
   return std::ranges::any_of(g_wakeups, [](int fd) {
@@ -239,7 +240,7 @@ bool HasOpenMainContext() {
 }
 
 void BeginLibraryCalls(int64_t first_call) {
-  g_next_call = first_call;
+  g_next_call = g_first_call = first_call;
   g_handles = g_trackers = g_iterators = {};
   g_tracked.clear();
   g_wakeups.clear();

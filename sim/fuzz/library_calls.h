@@ -15,8 +15,8 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files);
 // Lets GLib do now what it does only once in a process or thread, so that no input's trace has it.
 // Call this in each thread that outlasts an input.
 void PrepareThreadForLibraries();
-// Whether WrapLibraryCalls has found libcmap among the loaded files.
-[[nodiscard]] bool WrapsLibcmap();
+// Whether the client has called one of the wrappers of libcmap in this input.
+[[nodiscard]] bool HasCalledLibcmap();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
 [[nodiscard]] bool HasOpenMainContext();
 // Resets the wrappers for a new input: the trace numbers handles from 1, calls from `first_call`.
