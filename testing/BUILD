@@ -57,6 +57,10 @@ cc_library(
     name = "cmapsim_fuzz_main",
     srcs = ["fuzz_main.c"],
     linkstatic = 1,
+    deps = [
+        ":cmapsim_fuzz",
+        "//sim/fuzz:host_header",
+    ],
 )
 
 filegroup(

@@ -1,7 +1,8 @@
 /* A main function for a fuzz target that is built without a fuzzer: PROGRAM FILE|DIRECTORY...
  *
  * It runs the empty input and then each file once, so a corpus is a test for any compiler. Its
- * status is 2 if a file cannot be read, or if there is none. A finding aborts. */
+ * status is 2 if a file cannot be read, if there is none, or if a directory has tested nothing. A
+ * finding aborts. */
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <errno.h>
@@ -10,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+
+#include "sim/fuzz/host.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size);
 __attribute__((weak)) int LLVMFuzzerInitialize(int* argc, char*** argv);
@@ -33,6 +36,8 @@ static void run_file(const char* path, size_t size) {
 /* AFL++ keeps its own state in hidden directories. */
 static int is_shown(const struct dirent* entry) { return entry->d_name[0] != '.'; }
 
+static int g_has_directory;
+
 /* Returns the number of inputs. */
 static long run_all(const char* path) {
   struct stat status;
@@ -43,6 +48,7 @@ static long run_all(const char* path) {
     run_file(path, (size_t)status.st_size);
     return 1;
   }
+  g_has_directory = 1;
   struct dirent** entries = NULL;
   const int count = scandir(path, &entries, is_shown, alphasort);
   if (count < 0) refuse(path);
@@ -67,6 +73,7 @@ int main(int argc, char** argv) {
     fputs("cmapsim: there is no input; expected files, or directories of files\n", stderr);
     return 2;
   }
+  if (g_has_directory) cmapsim_fuzz_conclude_1();
   fprintf(stderr, "cmapsim: no finding in %ld %s\n", inputs, inputs == 1 ? "input" : "inputs");
   return 0;
 }

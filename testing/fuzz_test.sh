@@ -78,6 +78,21 @@ for defect in number command; do
   run 1 --plan="$work/plan.yaml" --env=DEFECT=$defect -- "$work/program"
   says 'crash SIGABRT'
 done
+compile_clients corpus gcc testing/libcmapsim_fuzz_main.a
+mkdir "$work/inputs"
+printf '\x18\x00\x00\x00\x00' >"$work/inputs/fault"
+ends 0 env CLIENT=select "$work/corpus" "$work/inputs"
+says $'cmapsim: of 2 inputs, 2 connected, 2 reached `settled`, and 1 had a fault injected\ncmapsim: no finding'
+ends 0 env CLIENT=reads_other_key "$work/corpus" "$work/inputs"
+says $'lacks, so no input changed them: app.unlisted\n'
+says $'never looked at these of `keys`: app.b, app.c\n'
+ends 0 env CLIENT=only_tracks "$work/corpus" "$work/inputs"
+says $'no input changed them: other.unlisted\ncmapsim: no finding'
+ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs"
+says 'no input has connected'
+ends 2 env CLIENT=returns_early "$work/corpus" "$work/inputs"
+says "\`settled\` was never called"
+ends 0 env CLIENT=returns_early "$work/corpus" "$work/inputs/fault"
 mkdir "$work/empty"
 ends 2 "$work/values" "$work/empty"
 ends 2 "$work/values" fixtures/stored/fuzz "$work/missing"

@@ -54,4 +54,19 @@ says 'cmapsim: out of memory'
 for client in computes computes_and_waits; do CLIENT=$client fuzz 70 clients 10 -timeout=1; done
 CLIENT=pairs_sockets fuzz 2 clients 10
 
+# A search that has tested nothing does not pass, also if it would never end.
+CLIENT=returns_early fuzz 2 clients 300
+says 'cmapsim: of 300 inputs, '
+CLIENT=does_nothing fuzz 2 clients -1
+says 'cmapsim: of 100 inputs, 0 connected'
+CLIENT=does_nothing fuzz 0 clients 50
+CLIENT=does_nothing fuzz 0 clients 300 "$work/grows"
+compile guarded clang -fsanitize=fuzzer -x c <(echo 'int LLVMFuzzerTestOneInput(void) { return 0; }') -x none
+fuzz 2 guarded 300
+says 'expected that the target calls cmapsim_fuzz'
+mkdir "$work"/{many,merged}
+for number in {1..120}; do echo "$number" >"$work/many/$number"; done
+CLIENT=does_nothing ends 0 "$work/clients" -merge=1 "$work"/{merged,many}
+[[ $err != *'cmapsim: of '* ]] || fail "$last" 'a merge is no search'
+
 finish

@@ -13,7 +13,6 @@ inline namespace fuzz {
 namespace {
 
 constexpr int kCrashes[] = {SIGSEGV, SIGBUS, SIGABRT, SIGILL, SIGFPE, SIGTRAP};
-constexpr int kOfFuzzers[] = {SIGALRM, SIGINT, SIGTERM, SIGXFSZ, SIGUSR1, SIGUSR2};
 
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
 constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
@@ -41,6 +40,7 @@ void PassOn(int signal, siginfo_t* info, void* context) {
     Running()->Report("timeout: the input has taken as long as the fuzzer's -timeout allows");
   if (std::ranges::count(kCrashes, signal) > 0 && Running() != nullptr)
     Running()->Report("crash: " + SignalName(signal));
+  if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
   sigaction(signal, &earlier, nullptr);
@@ -78,8 +78,10 @@ void WatchAllocations() {
 }
 
 void WatchCrashSignals() {
-  for (const int signal : kCrashes) Wrap(signal, /*without_handler=*/true);
-  for (const int signal : kOfFuzzers) Wrap(signal, /*without_handler=*/false);
+  for (int signal = 1; signal < NSIG; ++signal) {
+    if (signal != SIGSYS)
+      Wrap(signal, /*without_handler=*/std::ranges::count(kCrashes, signal) > 0);
+  }
   struct sigaction action = {};
   action.sa_handler = OnProcessorTime;
   action.sa_flags = SA_RESTART;

@@ -1,8 +1,8 @@
 // Hooks into the crash handling of the fuzzer and the sanitizer in a fuzz target's process.
 //
-// The handlers of the fuzzer and of the sanitizer interrupt client code. They must run as the
-// harness, or the virtual host would take their calls for the client's, and no crash file would be
-// written. Before a handler of a crash, the input's trace and plan are printed.
+// The handlers of the fuzzer, of the sanitizer and of a profiler interrupt client code. They must
+// run as the harness, or the virtual host would take their calls for the client's, and no crash
+// file would be written. Before a handler of a crash, the input's trace and plan are printed.
 #pragma once
 
 namespace cmapsim {

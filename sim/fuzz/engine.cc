@@ -22,9 +22,20 @@ bool IsInputFile(const char* argument) {
   return argument[0] != '-' && stat(argument, &status) == 0 && !S_ISDIR(status.st_mode);
 }
 
+// With such an option, AddressSanitizer starts a thread that watches the memory.
+bool HasSanitizerThread() {
+  const char* const given = std::getenv("ASAN_OPTIONS");
+  const std::string_view options = given == nullptr ? "" : given;
+  return options.find("_rss_limit_mb=") != options.npos ||
+         options.find("heap_profile=") != options.npos;
+}
+
 }  // namespace
 
 void DetectEngine(std::span<char*> arguments) {
+  const auto end = std::ranges::find(arguments, std::string_view("-ignore_remaining_args=1"));
+  arguments = {arguments.begin(), end};
+  g_engine.threads = HasSanitizerThread() ? 1 : 0;
   const auto option = [arguments](std::string_view name, int64_t value = 0) {
     for (const std::string_view word : arguments) {
       if (word.starts_with(name))
@@ -41,13 +52,17 @@ void DetectEngine(std::span<char*> arguments) {
                                              "-set_cover_merge=",
                                              "-minimize_crash=",
                                              "-minimize_crash_internal_step=",
-                                             "-cleanse_crash="};
+                                             "-cleanse_crash=",
+                                             "-fork=",
+                                             "-jobs=",
+                                             "-help="};
   g_engine.searches =
       std::ranges::none_of(kOtherWork, option) &&
       std::ranges::none_of(arguments.subspan(arguments.empty() ? 0 : 1), &IsInputFile);
-  g_engine.has_end = option("-runs=", -1) >= 0 || option("-max_total_time=") > 0;
+  g_engine.runs = option("-runs=", -1);
+  g_engine.has_end = g_engine.runs >= 0 || option("-max_total_time=") > 0;
   g_engine.timeout_s = static_cast<size_t>(option("-timeout=", 1200));
-  g_engine.threads = rss_mib > 0 ? 1 : 0;
+  g_engine.threads += rss_mib > 0 ? 1 : 0;
 }
 
 const Engine& TheEngine() { return g_engine; }

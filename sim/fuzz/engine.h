@@ -5,18 +5,20 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 
 namespace cmapsim {
 inline namespace fuzz {
 
 struct Engine {
-  // libFuzzer generates inputs. It does not if it runs files, merges or minimises.
+  // libFuzzer generates inputs. It does not if it runs files, merges, minimises or starts jobs.
   bool searches = false;
   bool has_end = false;  // without a finding too
+  int64_t runs = -1;     // that it is to make; below 0: there is no limit
   size_t most_mib = 0;   // of one allocation; 0: there is no limit
   size_t timeout_s = 0;  // of one input; 0: there is none
-  size_t threads = 0;    // of its own
+  size_t threads = 0;    // of its own, and of the sanitizer
 };
 
 void DetectEngine(std::span<char*> arguments);

@@ -101,6 +101,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
   given_keys_.assign(given.keys, given.keys + target_.keys.size());
   plan_.added_keys = target_.keys;
   decoder_.emplace(target_);
+  SearchSummary::Get().AddTarget(target_);
   if (target_.settled == nullptr || settling_) return;
   if (!settling_.emplace().Start()) Refuse("the machine has no thread left for `settled`");
   settling_->Prepare(&PrepareThreadForLibraries);
@@ -117,6 +118,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   death_.reset();
   answers_.clear();
   earlier_trace_ = {};
+  tested_ = {};
   reported_ = false;
   ++inputs_;
   begin_ = std::chrono::steady_clock::now();
@@ -129,6 +131,24 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   if (ending != EndingKind::kFinished) Fail(Explain(ending));
   running_ = false;
   LibraryMemory::Get().EndInput();
+  tested_.had_fault = HadFault();
+  SearchSummary::Get().Add(tested_);
+}
+
+bool Fuzzer::HadFault() {
+  const auto was_fault = [this](const Step& step) {
+    return (step.op == Op::kService || step.op == Op::kSignal) && *step.after_ns <= host_.Now();
+  };
+  return std::ranges::any_of(host_.injector().injections(), [](auto count) { return count > 0; }) ||
+         std::ranges::any_of(plan_.steps, was_fault);
+}
+
+void Fuzzer::NoteRead(std::string_view key) const {
+  SearchSummary& summary = SearchSummary::Get();
+  const auto changes_it = [key](const Step& step) { return step.key == key; };
+  if (!summary.NoteSeen(key) && cmap::IsKeyName(key) &&
+      std::ranges::none_of(plan_.steps, changes_it))
+    summary.NoteUnlisted(key);
 }
 
 void Fuzzer::RunClient() {
@@ -199,6 +219,7 @@ void Fuzzer::Settle() {
   host_.waits().AwaitRest("settled");
   if (phase_ == Phase::kReturned) return;
   phase_ = Phase::kSettled;
+  tested_.has_settled = true;
   WatchOrSaySo();
   SetClient(Caller::kClient);
   target_.settled();

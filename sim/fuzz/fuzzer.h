@@ -18,6 +18,7 @@
 #include "sim/fairness/leaks.h"
 #include "sim/fuzz/fuzz_target.h"
 #include "sim/fuzz/input.h"
+#include "sim/fuzz/search_summary.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
@@ -44,6 +45,9 @@ class Fuzzer {
   [[nodiscard]] TraceWriter& trace() { return trace_; }
   // The text of a key's value, which is valid until the next input. Null: there is no such key.
   [[nodiscard]] const char* ValueOf(std::string_view key);
+  // The client asks for the value of this key.
+  void NoteRead(std::string_view key) const;
+  void NoteConnection() { tested_.has_connected = true; }
   // No fault is injected while the sum of these changes is above 0.
   void SuspendFaults(int change);
 
@@ -57,6 +61,7 @@ class Fuzzer {
   void AwaitQuiet();
   void KillService();
   void Settle();
+  [[nodiscard]] bool HadFault();
   void CheckWhatIsLeft();
   [[nodiscard]] std::string Explain(EndingKind ending) const;
   [[nodiscard]] Plan PlanSoFar();
@@ -81,6 +86,7 @@ class Fuzzer {
   std::optional<Step> death_;  // for good
   std::set<std::string> answers_;
   DescriptorReader earlier_trace_;  // has read what EmptyTrace has removed
+  TestedByInput tested_;
   uint64_t inputs_ = 0;
   std::chrono::steady_clock::time_point begin_;
   bool running_ = false;

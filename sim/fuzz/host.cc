@@ -34,9 +34,18 @@ Functions PlainStringFunctions() {
 void CheckExports(const LoadedFile& own) {
   void* const handle = dlopen(own.path(), RTLD_LAZY | RTLD_NOLOAD);
   const auto checked = CheckInterposer(kFuzzHost, own.path(), [&](const std::string& name) {
-    return own.Contains(dlsym(handle, name.c_str()));
+    return !own.DefinesVersions() && own.Contains(dlsym(handle, name.c_str()));
   });
   if (!checked) Refuse(checked.error());
+}
+
+void SummariseAtExit() {
+  static const pid_t searching = getpid();
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (status == 0 && getpid() == searching) SearchSummary::Get().EndOfLibFuzzer();
+      },
+      nullptr);
 }
 
 // The C library passes the program's arguments.
@@ -51,6 +60,7 @@ void CheckExports(const LoadedFile& own) {
            "client; expected -fsanitize=address,undefined, or no sanitizer");
   }
   DetectEngine({argv, static_cast<size_t>(argc)});
+  SummariseAtExit();
   WatchAllocations();
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : files) {
@@ -97,6 +107,8 @@ void cmapsim_fuzz_report_1(const char* finding) {
   SetClient(Caller::kHarness);
   if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Report(finding);
 }
+
+void cmapsim_fuzz_conclude_1() { SearchSummary::Get().Conclude(); }
 
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
   const HarnessScope harness;

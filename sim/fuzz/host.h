@@ -15,6 +15,8 @@ void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
 /* Prints the finding, the trace and the plan before a sanitizer ends the process. From now on this
  * thread's calls bypass the virtual host. */
 void cmapsim_fuzz_report_1(const char* finding);
+/* Says what the inputs have tested, and exits with the status 2 if that is nothing. */
+void cmapsim_fuzz_conclude_1(void);
 /* Calls `function(a, b, c)` of a sanitizer so that its C library calls bypass the virtual host. */
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c);
 

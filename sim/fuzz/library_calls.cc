@@ -53,8 +53,23 @@ void WriteLine(char mark, int64_t call, Fields fields) {
   line.End();
 }
 
+// A function without a parameter of this name has no key.
+constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
+
+void NoteForSummary(std::string_view function, const char* name, cs_error_t result) {
+  if (function.starts_with("initialize") && result == CS_OK) Fuzzer::Current()->NoteConnection();
+  if (name == nullptr) return;
+  if (function.starts_with("get")) {
+    Fuzzer::Current()->NoteRead(name);
+  } else if (result == CS_OK &&
+             (function == "iter_next" || function == "inc" || function == "dec")) {
+    SearchSummary::Get().NoteSeen(name);
+  }
+}
+
 template <typename Call, typename Inputs, typename Outputs>
-cs_error_t TraceCall(std::string_view name, Call real, Inputs inputs, Outputs outputs) {
+cs_error_t TraceCall(std::string_view name, const char* its_key, Call real, Inputs inputs,
+                     Outputs outputs) {
   if (!InClient()) return real();
   const int64_t call = g_next_call++;
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
@@ -64,6 +79,7 @@ cs_error_t TraceCall(std::string_view name, Call real, Inputs inputs, Outputs ou
   const cs_error_t result = real();
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
+    NoteForSummary(name, its_key, result);
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
   });
@@ -75,6 +91,7 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
   const Tracker& tracker = *static_cast<const Tracker*>(user_data);
   WriteLine('!', tracker.call, [&](TraceWriter& line) {
     line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
+    SearchSummary::Get().NoteSeen(key);
     AddNotification(line, event, key, new_value, old_value);
   });
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
@@ -88,21 +105,28 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
     notify = &Notify;
   }
   return TraceCall(
-      "track_add",
+      "track_add", key,
       [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
       [&](TraceWriter& line) {
         line.Named("handle", "h", g_handles.Of(handle))
             .Field("key", KeyText(key))
             .Field("track", int64_t{mask});
       },
-      [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
+      [&](TraceWriter& line) {
+        line.Named("track", "k", g_trackers.Of(*track));
+        if (key == nullptr || (mask & CMAP_TRACK_PREFIX) != 0) {
+          SearchSummary::Get().NoteTrackedPrefix(key == nullptr ? "" : key);
+        } else {
+          Fuzzer::Current()->NoteRead(key);
+        }
+      });
 }
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
 #define TRACED(name, parameters, inputs, outputs)                                 \
   cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
     return TraceCall(                                                             \
-        #name, [&] { return g_libcmap.cmap_##name parameters; },                  \
+        #name, key, [&] { return g_libcmap.cmap_##name parameters; },             \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
   }
@@ -138,8 +162,8 @@ cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* 
 // requests. This one is the same otherwise, and also leaves a pointer to freed memory after an
 // error: a client can avoid that, and sweeps blame one that does not.
 //
-// It is exported, so that the stack of a sanitizer names it after the installation has stripped this
-// library.
+// It is exported, so that the stack of a sanitizer names it after the installation has stripped
+// this library.
 extern "C" cs_error_t cmapsim_cmap_get_string(cmap_handle_t handle, const char* key, char** out) {
   size_t size = 0;
   cmap_value_types_t type = {};

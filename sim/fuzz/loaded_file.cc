@@ -77,6 +77,12 @@ void LoadedFile::Overwrite(void** slot, void* function) const {
   if (is_protected) mprotect(At<void>(page), kPageBytes, PROT_READ);
 }
 
+bool LoadedFile::DefinesVersions() const {
+  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
+  while (entry->d_tag != DT_NULL && entry->d_tag != DT_VERDEFNUM) ++entry;
+  return entry->d_un.d_val > 1;  // the first is the file's name
+}
+
 void LoadedFile::Rebind(const Functions& functions) const {
   std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
   const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());

@@ -34,6 +34,8 @@ class LoadedFile {
   // Whether the name of the file, without its directory, begins like this.
   [[nodiscard]] bool IsNamed(std::string_view begin) const;
   [[nodiscard]] bool Contains(const void* address) const;
+  // Whether it gives its exports versions. They then replace no function of another file.
+  [[nodiscard]] bool DefinesVersions() const;
   // Its variables. Empty if it has none.
   [[nodiscard]] std::span<char> Data() const;
   void Rebind(const Functions& functions) const;

@@ -53,6 +53,7 @@ cc_library(
 cc_library(
     name = "cmapsim_fuzz_main",
     srcs = ["lib/libcmapsim_fuzz_main.a"],
+    deps = [":cmapsim_fuzz"],
 )
 END
 
