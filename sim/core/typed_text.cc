@@ -126,18 +126,11 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   }
 }
 
-// "totem.token (u32) = 3000", which may stand in a list or behind the name of a field.
 std::string OfCmapctl(std::string_view line) {
-  const size_t close = line.find(") =");
-  const size_t open = line.rfind(" (", close);
-  if (close == line.npos || open == line.npos) return {};
-  const auto type = TypeOfAnyName(line.substr(open + 2, close - open - 2));
-  if (!type) return {};
-  const size_t key = line.find_last_of(" \t'\"", open - 1) + 1;
-  const std::string value = Advice(*type, line.substr(close + 3));
-  return "a line of corosync-cmapctl; expected a list of keys, each as - {key: " +
-         std::string(line.substr(key, std::min(open - key, kLongestAdvice))) +
-         ", value: " + (value.empty() ? std::string(ValueTypeName(*type)) + ":..." : value) + "}";
+  const auto pasted = ReadCmapctlLine(line);
+  if (!pasted) return {};
+  return "a line of corosync-cmapctl; expected a list of keys, each as - {key: " + pasted->key +
+         ", value: " + pasted->value + "}";
 }
 
 // "totem {"
@@ -206,6 +199,18 @@ std::optional<TypingMistake> MistakeIn(std::string_view line) {
 }
 
 }  // namespace
+
+std::optional<PastedKey> ReadCmapctlLine(std::string_view line) {
+  const size_t close = line.find(") =");
+  const size_t open = line.rfind(" (", close);
+  if (close == line.npos || open == line.npos) return std::nullopt;
+  const auto type = TypeOfAnyName(line.substr(open + 2, close - open - 2));
+  if (!type) return std::nullopt;
+  const size_t key = line.find_last_of(" \t'\"", open - 1) + 1;
+  const std::string value = Advice(*type, line.substr(close + 3));
+  return PastedKey{std::string(line.substr(key, std::min(open - key, kLongestAdvice))),
+                   value.empty() ? std::string(ValueTypeName(*type)) + ":..." : value};
+}
 
 std::optional<bool> ParseTruth(std::string_view text) {
   const std::string word = Lower(text);

@@ -18,6 +18,14 @@ inline namespace core {
 // Says why ParseValue rejects `text`, in words that follow the quoted text in a message.
 [[nodiscard]] std::string ValueProblem(std::string_view text);
 
+// A key and its value as a user should write them, for a message. Long ones are cut.
+struct PastedKey {
+  std::string key;
+  std::string value;
+};
+// Reads "totem.token (u32) = 3000", which may stand in a list or behind the name of a field.
+[[nodiscard]] std::optional<PastedKey> ReadCmapctlLine(std::string_view line);
+
 // The position and description of a typing mistake in YAML text.
 struct TypingMistake {
   int line;    // from 1

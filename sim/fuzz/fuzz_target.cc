@@ -1,6 +1,6 @@
 #include "sim/fuzz/fuzz_target.h"
 
-#include <algorithm>
+#include <map>
 #include <string>
 
 #include "sim/cmap/rules.h"
@@ -11,6 +11,8 @@ inline namespace fuzz {
 namespace {
 
 ErrorOr<FirstKey> ReadKey(std::string_view entry) {
+  if (const auto pasted = ReadCmapctlLine(entry); pasted && entry.find(' ') < entry.find('='))
+    return Error("is a line of corosync-cmapctl; expected " + pasted->key + "=" + pasted->value);
   const size_t sign = entry.find('=');
   if (sign == entry.npos) return Error("has no =; expected NAME=VALUE, such as app.a=uint32:1");
   const std::string name(entry.substr(0, sign));
@@ -31,6 +33,7 @@ ErrorOr<FirstKey> ReadKey(std::string_view entry) {
 
 ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
   std::vector<FirstKey> keys;
+  std::map<std::string, size_t> indices;
   for (size_t i = 0; entries != nullptr && entries[i] != nullptr; ++i) {
     const std::string place = "keys[" + std::to_string(i) + "], '" + entries[i] + "', ";
     if (i == kMostGivenKeys) {
@@ -39,8 +42,8 @@ ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
     }
     const auto key = ReadKey(entries[i]);
     if (!key) return Error(place + key.error());
-    if (const auto same = std::ranges::find(keys, key->key, &FirstKey::key); same != keys.end()) {
-      return Error(place + "has the name of keys[" + std::to_string(same - keys.begin()) +
+    if (const auto [same, is_new] = indices.emplace(key->key, i); !is_new) {
+      return Error(place + "has the name of keys[" + std::to_string(same->second) +
                    "]; expected each key once");
     }
     keys.push_back(*key);

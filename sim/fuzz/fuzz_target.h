@@ -12,7 +12,9 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-inline constexpr size_t kMostGivenKeys = 248;  // one byte chooses among them and the new keys
+inline constexpr size_t kMostGivenKeys = 10'000;
+// With at most so many, one byte chooses among them and the new keys, and otherwise two bytes do.
+inline constexpr size_t kMostKeysOfAByte = 248;
 
 // A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
 struct FuzzTarget {

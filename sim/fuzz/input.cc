@@ -117,6 +117,7 @@ class Decoding {
     const unsigned low = Byte();
     return low | unsigned{Byte()} << 8;
   }
+  size_t KeyChoice() { return target_.keys.size() <= kMostKeysOfAByte ? Byte() : TwoBytes(); }
   Nanos Length() { return kLengthsMs[Byte() % kLengthsMs.size()] * kMillisecond; }
   // Also takes the byte that ends the text.
   std::string TextWhile(bool (*belongs)(uint8_t), size_t most) {
@@ -147,7 +148,7 @@ class Decoding {
   }
 
   void ChangeKey(Action action) {
-    const size_t choice = Byte();
+    const size_t choice = KeyChoice();
     const size_t given = target_.keys.size();
     if (given + new_keys_.size() == 0) return;
     const size_t index = choice % (given + new_keys_.size());
@@ -159,7 +160,7 @@ class Decoding {
   // The name is a given one with another part, so that the client's trackers see it: app.node.1.id
   // gives app.node.1.x, app.node.x, app.node.x.id or app.node.1.idx.
   std::string NewName() {
-    const size_t choice = Byte();
+    const size_t choice = KeyChoice();
     const std::string like =
         target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
     const unsigned how = Byte();

@@ -62,6 +62,30 @@ TEST(Input, EachOneIsAPlanThatCanBeReadAgain) {
   }
 }
 
+TEST(Input, EachOfTenThousandKeysCanBeChanged) {
+  std::vector<std::string> texts;
+  std::vector<const char*> keys;
+  texts.reserve(kMostGivenKeys + 1);
+  for (size_t i = 0; i <= kMostGivenKeys; ++i)
+    keys.push_back(texts.emplace_back("app." + std::to_string(i) + "=uint8:0").c_str());
+  keys.push_back(nullptr);
+  EXPECT_FALSE(TargetWith({.keys = keys.data()}));
+  keys[kMostGivenKeys] = nullptr;
+  const auto changed = [&keys](const std::string& input) {
+    return Decoded(*TargetWith({.keys = keys.data()}), input).steps.at(0).key;
+  };
+  EXPECT_EQ(changed("\x01\x0f\x27"), "app.9999");
+  keys[kMostKeysOfAByte] = nullptr;
+  EXPECT_EQ(changed("\x01\x0f\x27"), "app.15");
+}
+
+TEST(Input, APastedKeyGetsItsRightForm) {
+  const char* const keys[] = {"app.a=string:\"b (u8) = 1\"", "pool.size (u32) = 5", nullptr};
+  EXPECT_EQ(TargetWith({.keys = keys}).error(),
+            "keys[1], 'pool.size (u32) = 5', is a line of corosync-cmapctl; expected "
+            "pool.size=uint32:5");
+}
+
 TEST(Input, ItHasAllTypesBothTransportsAndSchedules) {
   std::set<ValueType> types;
   std::set<Transport> transports;
