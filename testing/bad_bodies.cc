@@ -139,6 +139,14 @@ struct Mixed : testing::Test {
 TEST(Mixed, BeginsWithAnotherMacro) {}
 CMAPSIM_TEST_F(Mixed, IsNotSetUp) {}
 
+// These ignore the result of rc::check.
+TEST(Bad, CrashesInAProperty) {
+  rc::check([] { cmapsim::Property([] { std::abort(); }); });
+}
+TEST(Bad, ChecksInAProperty) {
+  rc::check([] { cmapsim::Property([] { CMAPSIM_CHECK(1 == 2); }); });
+}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

@@ -72,6 +72,8 @@ says MisspellsAFault 'FAILED ' 'did you mean "service.process.kill"'
 says SetsKeysOfADeadService 'FAILED ' 'the service is not running'
 says SetsATextWithoutAType 'FAILED ' 'node1 is not a value' 'SetString in C++'
 says SetsWithoutABody 'FAILED ' "cmapsim_set works only in a test's body" 'CMAPSIM_TEST for TEST'
+says CrashesInAProperty 'FAILED ' 'crash SIGABRT'
+says ChecksInAProperty 'FAILED ' '1 == 2'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

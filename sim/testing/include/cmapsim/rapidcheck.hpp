@@ -207,7 +207,10 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
 // property that passes, a line on standard error says in how many cases each fault was injected.
 inline void Property(const std::function<void()>& body) {
   const internal::Outcome outcome = internal::RunBody("property", body);
-  if (outcome.by_googletest) internal::TellTest(outcome);
+  // A test may expect that RC_ASSERT fails, and so rc::check. It cannot mean a crash.
+  if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {
+    internal::TellTest(outcome);
+  }
   const rc::detail::CaseResult end = internal::CaseOf(outcome);
   internal::InjectedFaults::OfProgram().Count(body, end.type, outcome.result.trace);
   if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
