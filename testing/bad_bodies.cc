@@ -147,6 +147,15 @@ TEST(Bad, ChecksInAProperty) {
   rc::check([] { cmapsim::Property([] { CMAPSIM_CHECK(1 == 2); }); });
 }
 
+CMAPSIM_TEST(Bad, SurvivesADeathTest) {
+  testing::FLAGS_gtest_death_test_style = "threadsafe";
+  EXPECT_DEATH(cmapsim::Now(), "");
+}
+CMAPSIM_TEST(Bad, DiesInADeathTest) {
+  testing::FLAGS_gtest_death_test_style = "threadsafe";
+  ASSERT_DEATH((std::fputs("no quorum", stderr), std::abort()), "no quorum");
+}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

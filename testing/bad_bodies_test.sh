@@ -74,6 +74,8 @@ says SetsATextWithoutAType 'FAILED ' 'node1 is not a value' 'SetString in C++'
 says SetsWithoutABody 'FAILED ' "cmapsim_set works only in a test's body" 'CMAPSIM_TEST for TEST'
 says CrashesInAProperty 'FAILED ' 'crash SIGABRT'
 says ChecksInAProperty 'FAILED ' '1 == 2'
+says SurvivesADeathTest 'FAILED ' 'failed to die'
+says DiesInADeathTest '     OK'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

@@ -75,11 +75,26 @@ static void start_again(int argc, char** argv) {
   _exit(2);
 }
 
+/* GoogleTest takes any early end of a death test's process for the expected death. So this reports
+ * through the pipe at the end of the flag that the statement has not died. */
+static void refuse_death_test(int argc, char** argv) {
+  static const char flag[] = "--gtest_internal_run_death_test=";
+  for (int i = 1; i < argc; ++i) {
+    if (strncmp(argv[i], flag, sizeof flag - 1) != 0 || strchr(argv[i], '|') == NULL) continue;
+    fputs("cmapsim: the statement has not run, because the body has set the style threadsafe; "
+          "include <cmapsim/gtest.hpp>\n",
+          stderr);
+    dprintf(atoi(strrchr(argv[i], '|') + 1), "L");
+    _exit(2);
+  }
+}
+
 /* Before main, and before constructors of C++: those without a priority come later. */
 __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   g_host = (const struct cmapsim_host*)dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
   if (g_host == NULL) {
     if (getenv("CMAPSIM_TESTS") != NULL) {
+      refuse_death_test(argc, argv);
       fprintf(stderr,
               "cmapsim: the command cmapsim does not fit libcmapsim_test: "
               "expected " CMAPSIM_HOST_SYMBOL "; install both from one package\n");

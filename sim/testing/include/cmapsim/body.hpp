@@ -107,9 +107,19 @@ inline bool Returns(const std::function<void()>& function) {
   return false;
 }
 
+// Null without GoogleTest.
+extern std::string death_test_style __asm__("_ZN7testing28FLAGS_gtest_death_test_styleB5cxx11E")
+    __attribute__((weak));
+
+// The style "threadsafe" starts the program again, and that cannot enter this body's world.
+inline void ForkDeathTests() {
+  if (TheFrameworks().in_body && &death_test_style != nullptr) death_test_style = "fast";
+}
+
 inline Outcome RunBody(const std::string& name, const std::function<void()>& body) {
   const auto call = [](void* function) {
     TheFrameworks().in_body = true;
+    ForkDeathTests();
     TheFrameworks().googletest.enter();
     TheFrameworks().rapidcheck.enter();
     Returns(*static_cast<const std::function<void()>*>(function));

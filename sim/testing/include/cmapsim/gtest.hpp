@@ -81,6 +81,18 @@ inline void RunTest(const std::function<void()>& body) {
 
 }  // namespace cmapsim
 
+// A body may also choose the style of its death tests itself. All their macros use these two.
+#if defined(EXPECT_EXIT) && defined(GTEST_DEATH_TEST_)
+#undef EXPECT_EXIT
+#undef ASSERT_EXIT
+#define EXPECT_EXIT(statement, predicate, matcher)                                          \
+  GTEST_DEATH_TEST_(statement, predicate, (::cmapsim::internal::ForkDeathTests(), matcher), \
+                    GTEST_NONFATAL_FAILURE_)
+#define ASSERT_EXIT(statement, predicate, matcher)                                          \
+  GTEST_DEATH_TEST_(statement, predicate, (::cmapsim::internal::ForkDeathTests(), matcher), \
+                    GTEST_FATAL_FAILURE_)
+#endif
+
 #define CMAPSIM_TEST(suite, name)                                         \
   static void suite##_##name##_CmapsimBody();                             \
   TEST(suite, name) { ::cmapsim::RunTest(suite##_##name##_CmapsimBody); } \
