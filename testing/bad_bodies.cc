@@ -156,6 +156,22 @@ CMAPSIM_TEST(Bad, DiesInADeathTest) {
   ASSERT_DEATH((std::fputs("no quorum", stderr), std::abort()), "no quorum");
 }
 
+// As in a fixture, the mock outlasts the body.
+struct Lasting {
+  MOCK_METHOD(void, Changed, ());
+};
+TEST(Bad, MissesACallOfALastingMock) {
+  Lasting mock;
+  cmapsim::RunTest([&] { EXPECT_CALL(mock, Changed()); });
+}
+TEST(Bad, CallsALastingMock) {
+  Lasting mock;
+  cmapsim::RunTest([&] {
+    EXPECT_CALL(mock, Changed());
+    mock.Changed();
+  });
+}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

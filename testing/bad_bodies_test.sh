@@ -76,6 +76,8 @@ says CrashesInAProperty 'FAILED ' 'crash SIGABRT'
 says ChecksInAProperty 'FAILED ' '1 == 2'
 says SurvivesADeathTest 'FAILED ' 'failed to die'
 says DiesInADeathTest '     OK'
+says MissesACallOfALastingMock 'FAILED ' 'never called'
+says CallsALastingMock '     OK'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

@@ -110,6 +110,26 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
 bool gtest_has_fatal(void) __asm__("_ZN7testing4Test15HasFatalFailureEv") __attribute__((weak));
 bool gtest_has_other(void) __asm__("_ZN7testing4Test18HasNonfatalFailureEv") __attribute__((weak));
 
+/* The mocks on which the running body has set expectations. One that outlasts the body, as that of
+ * a fixture does, is never destroyed in the body's process, and so would never be verified. */
+static const void* g_mocks[4096];
+static size_t g_mock_count;
+
+/* GoogleMock calls this for each EXPECT_CALL. The linker's option --wrap leads it here. */
+#define REGISTER_OWNER "_ZN7testing8internal25UntypedFunctionMockerBase13RegisterOwnerEPKv"
+void gmock_register(void* mocker, const void* mock) __asm__("__real_" REGISTER_OWNER)
+    __attribute__((weak));
+void note_mock(void* mocker, const void* mock) __asm__("__wrap_" REGISTER_OWNER);
+void note_mock(void* mocker, const void* mock) {
+  size_t at = 0;
+  while (at < g_mock_count && g_mocks[at] != mock) ++at;
+  if (at == g_mock_count && at < sizeof g_mocks / sizeof *g_mocks) g_mocks[g_mock_count++] = mock;
+  gmock_register(mocker, mock);
+}
+/* It does nothing for a mock that is gone. */
+bool gmock_verify(const void* mock) __asm__("_ZN7testing4Mock26VerifyAndClearExpectationsEPv")
+    __attribute__((weak));
+
 struct call {
   void (*body)(void* context);
   void* context;
@@ -120,7 +140,9 @@ struct call {
 static void call_and_ask_gtest(void* given) {
   const struct call* call = given;
   g_has_failure = false;
+  g_mock_count = 0;
   call->body(call->context);
+  for (size_t i = 0; i < g_mock_count; ++i) gmock_verify(g_mocks[i]);
   if (g_has_failure || !(gtest_has_fatal() || gtest_has_other())) return;
   g_host->report(CMAPSIM_FAILED, "", 0,
                  "an assertion of GoogleTest failed in the body, and has printed its message");

@@ -36,7 +36,10 @@ cc_library(
     hdrs = glob(["include/cmapsim/*"]),
     data = ["//tools:cmapsim"],
     includes = ["include"],
-    linkopts = ["-ldl"],
+    linkopts = [
+        "-ldl",
+        "-Wl,--wrap=_ZN7testing8internal25UntypedFunctionMockerBase13RegisterOwnerEPKv",
+    ],
 )
 
 cc_library(
