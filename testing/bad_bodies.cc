@@ -172,6 +172,13 @@ TEST(Bad, CallsALastingMock) {
   });
 }
 
+CMAPSIM_TEST(Bad, DoesNotReachAFault) {
+  cmapsim::Inject("host.connect.errno, errno: EACCES");
+  cmapsim::Inject("service.reply.error, error: CS_ERR_TRY_AGAIN");
+  cmap_handle_t handle = 0;
+  EXPECT_NE(cmap_initialize(&handle), CS_OK);
+}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

@@ -78,6 +78,8 @@ says SurvivesADeathTest 'FAILED ' 'failed to die'
 says DiesInADeathTest '     OK'
 says MissesACallOfALastingMock 'FAILED ' 'never called'
 says CallsALastingMock '     OK'
+says DoesNotReachAFault '     OK' 'the fault service.reply.error was never injected'
+(($(said_of DoesNotReachAFault | grep -c 'never injected') == 1)) || fail 'a note about a fault that was injected'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

@@ -21,6 +21,7 @@
 #include "sim/process/world_program.h"
 #include "sim/testing/body_leaks.h"
 #include "sim/testing/generated_faults.h"
+#include "sim/trace/trace.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -73,6 +74,19 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
 
 bool MayHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
+// A test that relies on such a fault has not tested it.
+void NoteUnreachedFaults() {
+  const UntimedCalls unnoticed;
+  const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;
+  if (faults.empty()) return;
+  for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
+    std::fprintf(stderr,
+                 "cmapsim: note: the fault %s was never injected: the test did not reach it, or it "
+                 "would change nothing\n",
+                 FaultName(faults[i]).c_str());
+  }
+}
+
 }  // namespace
 
 Body* Body::Current() { return g_current; }
@@ -116,6 +130,8 @@ void Body::Run(void (*body)(void* context), void* context) {
     for (const std::string& leak : LeaksOfBody(later_, forked()))
       reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
+  // A property counts its faults over all cases.
+  if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) NoteUnreachedFaults();
   NoteLeft(0);
   NoteEnding("finished");
 }

@@ -24,7 +24,7 @@ namespace cmapsim {
 inline namespace testing {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
-inline constexpr size_t kTopics = CMAPSIM_NOTE_TAGS + 1;
+inline constexpr size_t kTopics = CMAPSIM_NOTE_PROPERTY + 1;
 inline constexpr size_t kNoteSize = size_t{1} << 20;
 // The text of a plan stands behind the records. The notes follow, so a long log displaces no
 // failure.
@@ -65,6 +65,7 @@ class Reports {
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[nodiscard]] std::vector<Report> Read() const;
   void Note(cmapsim_topic topic, std::string_view text);
+  [[nodiscard]] bool HasNote(cmapsim_topic topic) const { return head_->note_sizes[topic] > 0; }
   [[nodiscard]] Notes ReadNotes() const;
 
  private:

@@ -119,6 +119,7 @@ inline void ForkDeathTests() {
 inline Outcome RunBody(const std::string& name, const std::function<void()>& body) {
   const auto call = [](void* function) {
     TheFrameworks().in_body = true;
+    if (InProperty()) Mark(CMAPSIM_NOTE_PROPERTY);
     ForkDeathTests();
     TheFrameworks().googletest.enter();
     TheFrameworks().rapidcheck.enter();

@@ -109,7 +109,8 @@ enum cmapsim_topic {
   CMAPSIM_NOTE_GOOGLETEST = 0, /* not empty: GoogleTest has reported a failure or a skip */
   CMAPSIM_NOTE_RAPIDCHECK = 1, /* the same for RapidCheck */
   CMAPSIM_NOTE_LOG = 2,        /* of RC_LOG */
-  CMAPSIM_NOTE_TAGS = 3        /* of RC_TAG */
+  CMAPSIM_NOTE_TAGS = 3,       /* of RC_TAG */
+  CMAPSIM_NOTE_PROPERTY = 4    /* not empty: the body is one case of a property */
 };
 /* Appends to the topic's text, which holds 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
