@@ -83,6 +83,9 @@ says DoesNotReachAFault '     OK' 'the fault service.reply.error was never injec
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 
+tools/cmapsim run --strict -- "$program" --gtest_filter=Bad.ComesAfterAllOthers >"$log" 2>&1 || fail 'run --strict'
+grep -q -- '--strict has no effect' "$log" || fail 'run --strict has no note'
+
 # For debuggers, bodies can run in the test program itself. It stops where a body cannot go on.
 ends_with() { # STATUS TEST
   # cat waits for the world's keeper too, which removes the directory in /dev/shm of a dead program.

@@ -75,10 +75,10 @@ void DeclareRunRules(CommandLine& line) {
   line.Excludes({"--gdb"}, {kWithTestProgram},
                 "use CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS noprint' --args PROGRAM");
   line.Excludes({"--plan", "--seed", "--trace", "--dump-keys", "--real-time", "--until",
-                 "--world-log", "--same-as", "--core", "--strict"},
+                 "--world-log", "--same-as", "--core"},
                 {kWithTestProgram},
                 "it is for a single run; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
-  line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit"},
+  line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit", "--strict"},
                 {kWithTestProgram}, "it is for a single run")
       .OnlyNote();
 }
