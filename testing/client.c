@@ -21,6 +21,7 @@ __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1
 static const struct cmapsim_host* g_host;
 static void (*g_on_wrong_use)(const char* message);
 static bool g_has_failure; /* the running body has reported one */
+static bool g_has_skip;    /* likewise */
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
@@ -109,6 +110,7 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
 /* Members of testing::Test. They are null unless the program contains GoogleTest. */
 bool gtest_has_fatal(void) __asm__("_ZN7testing4Test15HasFatalFailureEv") __attribute__((weak));
 bool gtest_has_other(void) __asm__("_ZN7testing4Test18HasNonfatalFailureEv") __attribute__((weak));
+bool gtest_is_skipped(void) __asm__("_ZN7testing4Test9IsSkippedEv") __attribute__((weak));
 
 /* The mocks on which the running body has set expectations. One that outlasts the body, as that of
  * a fixture does, is never destroyed in the body's process, and so would never be verified. */
@@ -135,17 +137,22 @@ struct call {
   void* context;
 };
 
-/* GoogleTest's failures stay in the body's process if no source includes both gtest.h and one of
- * our headers for C++. They must still fail the body. */
+/* GoogleTest's failures stay in the body's process if no source has its adapter
+ * (cmapsim/gtest_adapter.hpp). They must still fail the body. */
 static void call_and_ask_gtest(void* given) {
   const struct call* call = given;
-  g_has_failure = false;
+  const bool was_skipped = gtest_is_skipped != NULL && gtest_is_skipped();
+  g_has_failure = g_has_skip = false;
   g_mock_count = 0;
   call->body(call->context);
   for (size_t i = 0; i < g_mock_count; ++i) gmock_verify(g_mocks[i]);
-  if (g_has_failure || !(gtest_has_fatal() || gtest_has_other())) return;
-  g_host->report(CMAPSIM_FAILED, "", 0,
-                 "an assertion of GoogleTest failed in the body, and has printed its message");
+  const bool has_failed = gtest_has_fatal() || gtest_has_other();
+  const bool skips = !was_skipped && gtest_is_skipped != NULL && gtest_is_skipped();
+  if (g_has_failure || (!has_failed && (g_has_skip || !skips))) return;
+  cmapsim_note(CMAPSIM_NOTE_GOOGLETEST, "!", 1);
+  g_host->report(has_failed ? CMAPSIM_FAILED : CMAPSIM_SKIPPED, "", 0,
+                 has_failed ? "an assertion of GoogleTest failed in the body, and has printed its message"
+                            : "the body has skipped the test");
 }
 
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
@@ -179,7 +186,7 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 }
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message) {
   for_body(__func__)->report(kind, file, line, message);
-  if (kind != CMAPSIM_SKIPPED) g_has_failure = true;
+  *(kind == CMAPSIM_SKIPPED ? &g_has_skip : &g_has_failure) = true;
 }
 void cmapsim_set(const char* key, const char* value) { for_body(__func__)->set(key, value); }
 void cmapsim_set_string(const char* key, const char* text) {

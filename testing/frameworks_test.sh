@@ -30,6 +30,12 @@ says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)ex
 g++ -std=c++14 -Isim/testing/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
+g++ -Isim/testing/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
+XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '[  FAILED  ] Late.Fails' \
+  'the statement has not run'
+g++ -DOWN_NAME -Isim/testing/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
+says 0 own_name
+
 # Newer versions of Bazel give cmapsim's directory another name.
 for name in cmapsim+ cmapsim~ _main; do
   runfiles=$TEST_TMPDIR/runfiles_$name

@@ -54,8 +54,25 @@ struct Adapter {
   void (*tell)(const Outcome& outcome) = [](const Outcome& /*outcome*/) {};
 };
 
+// GoogleTest's own function. It is null without GoogleTest.
+void ReportToGoogleTest(int type, const std::string& message) __asm__(
+    "_ZN7testing8internal30ReportFailureInUnknownLocationENS_14TestPartResult4TypeERKNSt7__cxx1112"
+    "basic_stringIcSt11char_traitsIcESaIcEEE") __attribute__((weak));
+
+// Serves a program with GoogleTest in which no source has its adapter. The body has printed its
+// failed assertions itself then.
+inline Adapter PlainGoogleTest() {
+  Adapter adapter;
+  adapter.tell = [](const Outcome& outcome) {
+    const Result& result = outcome.result;
+    if (&ReportToGoogleTest == nullptr || (result.passed && !outcome.by_googletest)) return;
+    ReportToGoogleTest(result.passed ? /*kSkip*/ 3 : /*kNonFatalFailure*/ 1, result.message);
+  };
+  return adapter;
+}
+
 struct Frameworks {
-  Adapter googletest;
+  Adapter googletest = PlainGoogleTest();
   Adapter rapidcheck;
   bool in_body = false;  // of this process
 };

@@ -22,6 +22,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cmapsim/gtest_adapter.hpp>
 #include <cmapsim/test.hpp>
 #include <functional>
 #include <string>
