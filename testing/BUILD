@@ -22,10 +22,7 @@ cc_library(
     # They are listed here so that dependents may include them under clang's layering check too.
     hdrs = ["//sim/testing:header_files"],
     data = ["//tools:cmapsim"],
-    linkopts = [
-        "-ldl",
-        "-Wl,--wrap=_ZN7testing8internal25UntypedFunctionMockerBase13RegisterOwnerEPKv",
-    ],
+    linkopts = ["-ldl"],
     deps = [
         "//sim/testing:headers",
         "//sim/testing:host_table",

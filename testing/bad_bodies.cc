@@ -171,6 +171,25 @@ TEST(Bad, CallsALastingMock) {
     mock.Changed();
   });
 }
+TEST(Bad, ExpectsOutsideOfTheBody) {
+  Lasting mock;
+  EXPECT_CALL(mock, Changed());
+  cmapsim::RunTest([&] {
+    EXPECT_CALL(mock, Changed());
+    mock.Changed();
+  });
+  mock.Changed();
+}
+TEST(Bad, DiscardsWithALastingMock) {
+  Lasting mock;
+  EXPECT_TRUE(rc::check([&](bool is_wanted) {
+    cmapsim::Property([&] {
+      EXPECT_CALL(mock, Changed());
+      RC_PRE(is_wanted);
+      mock.Changed();
+    });
+  }));
+}
 
 CMAPSIM_TEST(Bad, DoesNotReachAFault) {
   cmapsim::Inject("host.connect.errno, errno: EACCES");

@@ -77,7 +77,7 @@ says ChecksInAProperty 'FAILED ' '1 == 2'
 says SurvivesADeathTest 'FAILED ' 'failed to die'
 says DiesInADeathTest '     OK'
 says MissesACallOfALastingMock 'FAILED ' 'never called'
-says CallsALastingMock '     OK'
+for right in CallsALastingMock ExpectsOutsideOfTheBody DiscardsWithALastingMock; do says $right '     OK'; done
 says DoesNotReachAFault '     OK' 'the fault service.reply.error was never injected'
 (($(said_of DoesNotReachAFault | grep -c 'never injected') == 1)) || fail 'a note about a fault that was injected'
 says ComesAfterAllOthers '     OK'

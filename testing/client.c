@@ -112,25 +112,14 @@ bool gtest_has_fatal(void) __asm__("_ZN7testing4Test15HasFatalFailureEv") __attr
 bool gtest_has_other(void) __asm__("_ZN7testing4Test18HasNonfatalFailureEv") __attribute__((weak));
 bool gtest_is_skipped(void) __asm__("_ZN7testing4Test9IsSkippedEv") __attribute__((weak));
 
-/* The mocks on which the running body has set expectations. One that outlasts the body, as that of
- * a fixture does, is never destroyed in the body's process, and so would never be verified. */
-static const void* g_mocks[4096];
-static size_t g_mock_count;
+/* Null without GoogleMock. */
+bool gmock_verify(void* mock) __asm__("_ZN7testing4Mock26VerifyAndClearExpectationsEPv")
+    __attribute__((weak));
 
-/* GoogleMock calls this for each EXPECT_CALL. The linker's option --wrap leads it here. */
-#define REGISTER_OWNER "_ZN7testing8internal25UntypedFunctionMockerBase13RegisterOwnerEPKv"
-void gmock_register(void* mocker, const void* mock) __asm__("__real_" REGISTER_OWNER)
-    __attribute__((weak));
-void note_mock(void* mocker, const void* mock) __asm__("__wrap_" REGISTER_OWNER);
-void note_mock(void* mocker, const void* mock) {
-  size_t at = 0;
-  while (at < g_mock_count && g_mocks[at] != mock) ++at;
-  if (at == g_mock_count && at < sizeof g_mocks / sizeof *g_mocks) g_mocks[g_mock_count++] = mock;
-  gmock_register(mocker, mock);
+static bool knows_mocks(void) {
+  return gmock_verify != NULL && gtest_is_skipped != NULL &&
+         g_host->size > offsetof(struct cmapsim_host, call_with_mocks);
 }
-/* It does nothing for a mock that is gone. */
-bool gmock_verify(const void* mock) __asm__("_ZN7testing4Mock26VerifyAndClearExpectationsEPv")
-    __attribute__((weak));
 
 struct call {
   void (*body)(void* context);
@@ -143,14 +132,17 @@ static void call_and_ask_gtest(void* given) {
   const struct call* call = given;
   const bool was_skipped = gtest_is_skipped != NULL && gtest_is_skipped();
   g_has_failure = g_has_skip = false;
-  g_mock_count = 0;
-  call->body(call->context);
-  for (size_t i = 0; i < g_mock_count; ++i) gmock_verify(g_mocks[i]);
+  if (knows_mocks()) {
+    g_host->call_with_mocks(call->body, call->context);
+  } else {
+    call->body(call->context);
+  }
   const bool has_failed = gtest_has_fatal() || gtest_has_other();
   const bool skips = !was_skipped && gtest_is_skipped != NULL && gtest_is_skipped();
   if (g_has_failure || (!has_failed && (g_has_skip || !skips))) return;
   cmapsim_note(CMAPSIM_NOTE_GOOGLETEST, "!", 1);
-  g_host->report(has_failed ? CMAPSIM_FAILED : CMAPSIM_SKIPPED, "", 0,
+  const enum cmapsim_kind failure = gtest_has_fatal() ? CMAPSIM_FATAL : CMAPSIM_FAILED;
+  g_host->report(has_failed ? failure : CMAPSIM_SKIPPED, "", 0,
                  has_failed ? "an assertion of GoogleTest failed in the body, and has printed its message"
                             : "the body has skipped the test");
 }
@@ -160,6 +152,7 @@ const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* co
   if (gtest_has_fatal == NULL || gtest_has_fatal() || gtest_has_other()) {
     return g_host->run(name, body, context);
   }
+  if (knows_mocks()) g_host->find_mocks(gmock_verify);
   struct call call = {body, context};
   return g_host->run(name, call_and_ask_gtest, &call);
 }

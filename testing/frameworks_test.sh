@@ -32,7 +32,7 @@ XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
 g++ -Isim/testing/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '[  FAILED  ] Late.Fails' \
-  'the statement has not run'
+  'the failure is fatal' 'the statement has not run'
 g++ -DOWN_NAME -Isim/testing/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 

@@ -61,6 +61,8 @@ class Body {
   [[nodiscard]] const char* TraceText();
   [[nodiscard]] int64_t Now() const;
   void AllowLeaks() { allows_leaks_ = true; }
+  [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
+  [[nodiscard]] bool forked() const { return again_ == nullptr; }
 
   // Whether a longjmp(3) of client code to this stack pointer leaves the body.
   [[nodiscard]] bool Leaves(uintptr_t stack) const;
@@ -68,7 +70,6 @@ class Body {
   [[noreturn]] void Jumped() { End("exit longjmp"); }
 
  private:
-  [[nodiscard]] bool forked() const { return again_ == nullptr; }
   [[noreturn]] void Misuse(const char* asker, const std::string& problem);
   [[nodiscard]] std::string Tell(Step step);
   // Without a value, it deletes the key.

@@ -19,6 +19,7 @@
 #include "sim/testing/body.h"
 #include "sim/testing/forked_body.h"
 #include "sim/testing/generated_faults.h"
+#include "sim/testing/lasting_mocks.h"
 #include "sim/testing/test_result.h"
 
 namespace cmapsim {
@@ -171,4 +172,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .noted = &Noted,
     .inject_now =
         [](const char* fault) { BodyFor("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true); },
+    .find_mocks = &FindMocks,
+    .call_with_mocks = &CallWithMocks,
 };

@@ -8,6 +8,8 @@
 #ifndef SIM_TESTING_HOST_TABLE_H
 #define SIM_TESTING_HOST_TABLE_H
 
+#include <stdbool.h>
+
 #include "sim/testing/include/cmapsim/test.h"
 
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
@@ -41,6 +43,9 @@ struct cmapsim_host {
   void (*note)(enum cmapsim_topic topic, const char* text, size_t size);
   const char* (*noted)(enum cmapsim_topic topic, size_t* size);
   void (*inject_now)(const char* fault);
+  /* These two are in lasting_mocks.h. */
+  void (*find_mocks)(bool (*verify)(void* mock));
+  void (*call_with_mocks)(void (*body)(void* context), void* context);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

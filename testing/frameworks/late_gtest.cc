@@ -17,6 +17,10 @@ TEST(Late, Passes) {
 TEST(Late, Fails) {
   cmapsim::Run("body", [] { EXPECT_EQ(1, 2); });
 }
+TEST(Late, FailsFatally) {
+  cmapsim::Run("body", [] { ASSERT_EQ(1, 2); });
+  if (HasFatalFailure()) puts("the failure is fatal");
+}
 TEST(Late, Skips) {
   cmapsim::Run("body", [] { GTEST_SKIP(); });
 }

@@ -36,10 +36,7 @@ cc_library(
     hdrs = glob(["include/cmapsim/*"]),
     data = ["//tools:cmapsim"],
     includes = ["include"],
-    linkopts = [
-        "-ldl",
-        "-Wl,--wrap=_ZN7testing8internal25UntypedFunctionMockerBase13RegisterOwnerEPKv",
-    ],
+    linkopts = ["-ldl"],
 )
 
 cc_library(

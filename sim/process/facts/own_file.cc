@@ -6,24 +6,32 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <climits>
+#include <cstdlib>
 #include <cstring>
 #include <string>
 
 #include "sim/calls/counted/real_calls.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace process {
 namespace {
 
 std::string PathOf(const link_map& loaded) {
-  const char* const name = std::strrchr(loaded.l_name, '/');
-  if (loaded.l_name[0] == '\0') return "/proc/self/exe";
-  if (loaded.l_name[0] == '/' || name == nullptr) return loaded.l_name;
+  const std::string name = loaded.l_name;
+  if (name.empty()) return "/proc/self/exe";
+  if (name[0] == '/') return name;
   // The program may have changed its directory since.
-  std::string directory(size_t{2} * PATH_MAX, '\0');
-  dlinfo(const_cast<link_map*>(&loaded), RTLD_DI_ORIGIN, directory.data());
-  return directory.c_str() + std::string(name);
+  const std::string maps = ReadWhole("/proc/self/maps").value_or("");
+  const auto inside = reinterpret_cast<uintptr_t>(loaded.l_ld);
+  for (size_t at = 0, end = 0; (end = maps.find('\n', at)) != maps.npos; at = end + 1) {
+    char* dash = nullptr;
+    const size_t path = maps.find('/', at);
+    if (std::strtoul(&maps[at], &dash, 16) <= inside &&
+        inside < std::strtoul(dash + 1, nullptr, 16) && path < end)
+      return maps.substr(path, end - path);
+  }
+  return name;
 }
 
 }  // namespace
@@ -63,8 +71,12 @@ std::span<char> OwnFile::Function(std::string_view name) const {
   return found.empty() ? std::span<char>() : found.front();
 }
 
-std::vector<std::span<char>> OwnFile::Functions(
-    const std::function<bool(std::string_view name)>& is_wanted) const {
+std::span<char> OwnFile::Variable(std::string_view begin) const {
+  const auto found = Symbols(STT_OBJECT, [begin](auto each) { return each.starts_with(begin); });
+  return found.empty() ? std::span<char>() : found.front();
+}
+
+std::vector<std::span<char>> OwnFile::Symbols(int type, const Filter& is_wanted) const {
   std::vector<std::span<char>> found;
   const auto sections = Sections();
   for (const Elf64_Shdr& section : sections) {
@@ -73,7 +85,7 @@ std::vector<std::span<char>> OwnFile::Functions(
     const std::span symbols(reinterpret_cast<const Elf64_Sym*>(file_ + section.sh_offset),
                             section.sh_size / sizeof(Elf64_Sym));
     for (const Elf64_Sym& symbol : symbols) {
-      const bool here = symbol.st_shndx != SHN_UNDEF && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC;
+      const bool here = symbol.st_shndx != SHN_UNDEF && ELF64_ST_TYPE(symbol.st_info) == type;
       if (here && is_wanted(names + symbol.st_name))
         found.push_back(Loaded(symbol.st_value, symbol.st_size));
     }

@@ -20,6 +20,8 @@ inline namespace process {
 
 class OwnFile {
  public:
+  using Filter = std::function<bool(std::string_view name)>;
+
   OwnFile();
   explicit OwnFile(const link_map* loaded);
   ~OwnFile();
@@ -28,11 +30,15 @@ class OwnFile {
 
   // Also finds functions that are not exported, unless the program is stripped.
   [[nodiscard]] std::span<char> Function(std::string_view name) const;
-  [[nodiscard]] std::vector<std::span<char>> Functions(
-      const std::function<bool(std::string_view name)>& is_wanted) const;
+  [[nodiscard]] std::vector<std::span<char>> Functions(const Filter& is_wanted) const {
+    return Symbols(STT_FUNC, is_wanted);
+  }
+  // The first variable whose name begins like this. An optimiser may have added to the name.
+  [[nodiscard]] std::span<char> Variable(std::string_view begin) const;
   [[nodiscard]] std::span<char> Section(std::string_view name) const;
 
  private:
+  [[nodiscard]] std::vector<std::span<char>> Symbols(int type, const Filter& is_wanted) const;
   [[nodiscard]] std::span<const Elf64_Shdr> Sections() const;
   [[nodiscard]] std::span<char> Loaded(uint64_t address, uint64_t size) const;
 

@@ -66,7 +66,11 @@ inline Adapter PlainGoogleTest() {
   adapter.tell = [](const Outcome& outcome) {
     const Result& result = outcome.result;
     if (&ReportToGoogleTest == nullptr || (result.passed && !outcome.by_googletest)) return;
-    ReportToGoogleTest(result.passed ? /*kSkip*/ 3 : /*kNonFatalFailure*/ 1, result.message);
+    int type = result.passed ? /*kSkip*/ 3 : /*kNonFatalFailure*/ 1;
+    for (const Failure& failure : result.failures) {
+      if (failure.kind == CMAPSIM_FATAL) type = /*kFatalFailure*/ 2;
+    }
+    ReportToGoogleTest(type, result.message);
   };
   return adapter;
 }

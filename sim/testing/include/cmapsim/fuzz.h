@@ -38,7 +38,8 @@ extern "C" {
 
 struct cmapsim_fuzz_target {
   /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value
-   * as in cmapsim_set. NULL ends the list. Inputs add up to eight keys beside them. */
+   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs add up to eight keys beside
+   * them. */
   const char* const* keys CMAPSIM_ZERO;
 
   /* The client's whole life. When it returns, it must have ended its threads, closed its
@@ -62,7 +63,7 @@ struct cmapsim_fuzz_target {
 
 /* Runs the client with the plan that the bytes describe, and returns 0. At a finding it prints the
  * end of the trace and the plan, and aborts. It exits with the status 2 if the target is wrong, or
- * if the client makes a call that is not simulated. */
+ * if the client makes a call that is neither simulated nor harmless. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
 
 /* NOLINTEND(modernize-redundant-void-arg) */

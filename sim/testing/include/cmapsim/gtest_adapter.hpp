@@ -3,10 +3,12 @@
 // A source may include gtest.h before this header, after it, or not at all. So the adapter is a
 // template, which the compiler instantiates at the end of the source if gtest.h has come by then.
 //
-// The adapter declares the namespace `testing`, which a program without GoogleTest may use as a name
-// of its own. So it needs a macro that gtest.h defines, and the flags of pkg-config for gtest too.
-// cmapsim/gtest.hpp includes this header again, because it may come later.
-#if defined(GTEST_HAS_PTHREAD) && !defined(CMAPSIM_GTEST_ADAPTER_HPP)
+// The adapter declares the namespace `testing`, which a program without GoogleTest may use as a
+// name of its own. So it needs a macro that gtest.h defines, and the flags of pkg-config for gtest
+// too. A property cannot shrink without the adapter, so cmapsim/rapidcheck.hpp always asks for it.
+// That header and cmapsim/gtest.hpp include this one again, because they may come later.
+#if (defined(GTEST_HAS_PTHREAD) || defined(CMAPSIM_WANTS_GTEST_ADAPTER)) && \
+    !defined(CMAPSIM_GTEST_ADAPTER_HPP)
 #define CMAPSIM_GTEST_ADAPTER_HPP
 
 #include <cmapsim/body.hpp>

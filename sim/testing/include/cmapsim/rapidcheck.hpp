@@ -17,12 +17,17 @@
 // its own. Link with -lrapidcheck. docs/guides/properties.md is the guide.
 #pragma once
 
+#if __has_include(<gtest/gtest.h>)
+#define CMAPSIM_WANTS_GTEST_ADAPTER
+#endif
+
 #include <rapidcheck.h>
 #include <signal.h>
 #include <string.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cmapsim/gtest_adapter.hpp>
 #include <cmapsim/injected_faults.hpp>
 #include <cmapsim/rapidcheck_adapter.hpp>
 #include <cmapsim/test.hpp>
