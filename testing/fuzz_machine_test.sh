@@ -45,8 +45,12 @@ END
   says "connects to a service outside of \`run\`"
 done
 
-# What cannot be simulated is refused too.
+client=(env ASAN_OPTIONS=hard_rss_limit_mb=2000 "$work/sanitized")
+tries 0 harmless
 client=("$work/plain")
+for what in chdir jumps profiled; do tries 0 $what; done
+
+# What cannot be simulated is refused too.
 tries 2 starts-early
 says "has started a thread before \`run\`"
 tries 2 own-library

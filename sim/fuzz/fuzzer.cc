@@ -125,11 +125,13 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
   LibraryMemory::Get().BeginInput();
   WatchOrSaySo();
+  std::fflush(nullptr);  // the rest is the client's
   running_ = true;
   const EndingKind ending =
       host_.Run(plan_, decoder_->first_keys(), TraceLevel::kHost, [this] { RunClient(); });
   if (ending != EndingKind::kFinished) Fail(Explain(ending));
   running_ = false;
+  RestoreDirectory();
   LibraryMemory::Get().EndInput();
   tested_.had_fault = HadFault();
   SearchSummary::Get().Add(tested_);
@@ -165,6 +167,10 @@ void Fuzzer::RunClient() {
   host_.LeaveClient();
   phase_ = Phase::kReturned;
   CheckWhatIsLeft();
+  // Otherwise a write to a stream from before `run` would pass until its buffer is full.
+  SetClient(Caller::kClient);
+  std::fflush(nullptr);
+  SetClient(Caller::kHarness);
   host_.client_mappings().clear();  // the client may keep them, like its heap
 }
 
@@ -302,6 +308,7 @@ Plan Fuzzer::PlanSoFar() {
 
 void Fuzzer::Report(std::string_view finding) {
   if (inputs_ == 0 || std::exchange(reported_, true)) return;
+  RestoreDirectory();  // the fuzzer writes its files there
   std::fputs(FindingText(finding, trace_.text(), PlanSoFar()).c_str(), stderr);
 }
 

@@ -9,6 +9,10 @@
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 
+// Null without a sanitizer. A program with a static one exports them because of these references.
+extern "C" [[gnu::weak]] void __sanitizer_set_report_path(const char* path);
+extern "C" [[gnu::weak]] void __sanitizer_set_death_callback(void (*callback)());
+
 namespace cmapsim {
 inline namespace host {
 namespace {
@@ -21,14 +25,13 @@ greg_t g_restorer = 0;
 constexpr size_t kRestorerSize = 10;
 
 // A sanitizer makes its own system calls, for example to start its symbolizer. It has no symbol for
-// them, but their source is linked between those of these two functions.
-const void* g_sanitizer_begin = nullptr;
-const void* g_sanitizer_end = nullptr;
-
+// them, but their source is linked between those of the two functions above.
 bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
+  const void* const begin = reinterpret_cast<const void*>(&__sanitizer_set_report_path);
+  const void* const end = reinterpret_cast<const void*>(&__sanitizer_set_death_callback);
   // A thread with a new stack could not return from the handler.
   const bool changes_stack = call.number == SYS_clone && call.arguments[1] != 0;
-  return address > g_sanitizer_begin && address < g_sanitizer_end && !changes_stack;
+  return begin != nullptr && address > begin && address < end && !changes_stack;
 }
 
 void OnWatchedCall(int signal, siginfo_t* info, void* given) {
@@ -70,9 +73,6 @@ bool InstallHandler() {
   Real().sigaction(SIGSYS, &action, nullptr);
   Real().sigaction(SIGSYS, nullptr, &action);
   g_restorer = reinterpret_cast<greg_t>(action.sa_restorer);
-  g_sanitizer_begin = dlsym(RTLD_DEFAULT, "__sanitizer_set_report_path");
-  g_sanitizer_end = dlsym(RTLD_DEFAULT, "__sanitizer_set_death_callback");
-  if (g_sanitizer_begin == nullptr) g_sanitizer_end = nullptr;
   return pthread_atfork(nullptr, nullptr, [] { t_is_watched = false; }) == 0;
 }
 

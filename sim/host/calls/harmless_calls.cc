@@ -6,6 +6,9 @@
 #include <sys/un.h>
 
 #include <algorithm>
+#include <climits>
+#include <cstring>
+#include <optional>
 #include <string>
 
 #include "sim/host/calls/carry_out.h"
@@ -22,29 +25,40 @@ constexpr long kAlwaysHarmless[] = {
     SYS_listxattr, SYS_llistxattr,
     // Facts of the machine and of processes.
     SYS_uname, SYS_sysinfo, SYS_getcpu, SYS_clock_gettime, SYS_clock_getres, SYS_gettimeofday,
-    SYS_time, SYS_times, SYS_getrusage, SYS_getrlimit, SYS_getpid, SYS_getppid, SYS_gettid,
+    SYS_time, SYS_getrusage, SYS_getrlimit, SYS_getpid, SYS_getppid, SYS_gettid,
     SYS_getpgrp, SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
     SYS_getgroups, SYS_capget, SYS_getpriority, SYS_sched_get_priority_max,
-    SYS_sched_get_priority_min, SYS_get_mempolicy, SYS_getitimer, SYS_getrandom,
+    SYS_sched_get_priority_min, SYS_get_mempolicy, SYS_ioprio_get, SYS_getrandom,
     // Memory.
     SYS_brk, SYS_munmap, SYS_mprotect, SYS_mremap, SYS_madvise, SYS_mincore, SYS_mlock, SYS_mlock2,
-    SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_membarrier, SYS_memfd_create,
+    SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_membarrier, SYS_memfd_create, SYS_msync,
     // The process itself.
     SYS_setrlimit, SYS_umask, SYS_chdir, SYS_setsid, SYS_setuid, SYS_setgid, SYS_setreuid,
     SYS_setregid, SYS_setresuid, SYS_setresgid, SYS_setgroups, SYS_capset, SYS_arch_prctl,
-    SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_sigaltstack, SYS_set_robust_list, SYS_rseq, SYS_futex,
+    SYS_rt_sigpending, SYS_sigaltstack, SYS_set_robust_list, SYS_rseq, SYS_futex,
     SYS_sched_yield, SYS_nanosleep, SYS_clock_nanosleep, SYS_restart_syscall, SYS_exit,
     SYS_exit_group};
 // Their first argument is a descriptor.
 constexpr long kReadingFile[] = {
     SYS_read, SYS_readv, SYS_pread64, SYS_preadv, SYS_lseek, SYS_fstat, SYS_fstatfs, SYS_getdents64,
-    SYS_fgetxattr, SYS_flistxattr, SYS_fadvise64, SYS_fchdir};
+    SYS_fgetxattr, SYS_flistxattr, SYS_fadvise64, SYS_fchdir, SYS_preadv2, SYS_fsync, SYS_fdatasync,
+    SYS_getsockname, SYS_getpeername, SYS_getsockopt};
+constexpr long kChangingOwnFile[] = {
+    SYS_close, SYS_ftruncate, SYS_fallocate, SYS_timerfd_settime, SYS_timerfd_gettime};
+// These only fail unless the descriptor is a socket.
+constexpr long kUsingSocket[] = {
+    SYS_connect, SYS_bind, SYS_shutdown, SYS_setsockopt, SYS_sendto, SYS_sendmsg, SYS_recvfrom,
+    SYS_recvmsg};
+constexpr long kReadingRequests[] = {
+    TCGETS, static_cast<int>(0x802C542A) /* TCGETS2 */, TIOCGWINSZ, TIOCGPGRP, FIONREAD, FIOCLEX,
+    FIONCLEX, SIOCGIFINDEX, SIOCGIFNAME};
 // Their first argument is a process or a thread.
 constexpr long kReadingProcess[] = {
     SYS_getpgid, SYS_getsid, SYS_sched_getaffinity, SYS_sched_getparam, SYS_sched_getscheduler,
-    SYS_sched_rr_get_interval};
+    SYS_sched_rr_get_interval, SYS_sched_getattr};
 constexpr long kChangingProcess[] = {
-    SYS_prlimit64, SYS_setpgid, SYS_sched_setaffinity, SYS_sched_setparam, SYS_sched_setscheduler};
+    SYS_prlimit64, SYS_setpgid, SYS_sched_setaffinity, SYS_sched_setparam, SYS_sched_setscheduler,
+    SYS_sched_setattr};
 // clang-format on
 
 bool IsAmong(long value, const auto& list) { return std::ranges::count(list, value) > 0; }
@@ -73,11 +87,58 @@ bool MayWrite(VirtualHost& host, int fd) {
          (Real().fstat(fd, &status) != 0 || IsHarmlessDevice(status));
 }
 
-bool IsOwnProcess(VirtualHost& host, pid_t process) {
-  return IsAmong(process, {0, kClientPid, ThreadId(host), Real().getpid(), Real().gettid()});
+bool IsSocket(int fd) {
+  struct stat status = {};
+  return Real().fstat(fd, &status) == 0 && S_ISSOCK(status.st_mode);
 }
 
-// The C library first asks this daemon for users and groups, and reads their files if there is none.
+bool IsMissing(int directory, long path) {
+  struct stat status = {};
+  return Real().fstatat(directory, Pointee<char>(path), &status, AT_SYMLINK_NOFOLLOW) != 0;
+}
+
+// Linux's number for the client or one of its threads. The C library knows the real ones.
+std::optional<pid_t> RealNumberOfOwn(VirtualHost& host, pid_t process) {
+  if (IsAmong(process, {0, kClientPid, ThreadId(host)})) return 0;
+  const ClientThread* const task = host.tasks().Find(process - kClientPid);
+  if (clockid_t clock = 0;
+      task != nullptr && !task->finished && pthread_getcpuclockid(task->thread, &clock) == 0) {
+    return ~(clock >> 3);  // Linux makes a thread's clock of its number
+  }
+  if (RealSystemCall{SYS_tgkill, {Real().getpid(), process, 0}}.Make() == 0) return process;
+  return std::nullopt;
+}
+
+// The index of the argument that names a process or a thread, or none.
+std::optional<size_t> ProcessArgument(const RealSystemCall& call) {
+  constexpr int kIoOfProcess = 1;  // IOPRIO_WHO_PROCESS
+  const auto which = static_cast<int>(call.arguments[0]);
+  if (IsAmong(call.number, kReadingProcess) || IsAmong(call.number, kChangingProcess)) return 0;
+  if (IsAmong(call.number, {SYS_getpriority, SYS_setpriority}) && which == PRIO_PROCESS) return 1;
+  if (IsAmong(call.number, {SYS_ioprio_get, SYS_ioprio_set}) && which == kIoOfProcess) return 1;
+  return std::nullopt;
+}
+
+// The C library saves and restores the mask like this, for example in siglongjmp(3).
+long SetSimulatedMask(VirtualHost& host, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  if (a[3] != sizeof(uint64_t)) return -EINVAL;
+  // abort(3) needs its real signal.
+  if (a[0] == SIG_UNBLOCK)
+    static_cast<void>(RealSystemCall{call.number, {a[0], a[1], 0, a[3]}}.Make());
+  sigset_t set = {};
+  sigset_t old = {};
+  if (a[1] != 0) std::memcpy(&set, Pointee<char>(a[1]), sizeof(uint64_t));
+  const int result = SetBlocked(host, static_cast<int>(a[0]), a[1] != 0 ? &set : nullptr, &old);
+  if (a[2] != 0 && result == 0)
+    std::memcpy(const_cast<char*>(Pointee<char>(a[2])), &old, sizeof(uint64_t));
+  return result;
+}
+
+constinit std::array<char, PATH_MAX> g_left_directory = {};  // empty: the client has left none
+
+// The C library first asks this daemon for users and groups, and reads their files if there is
+// none.
 bool ConnectsToNameCache(const RealSystemCall& call) {
   const auto* const address = Pointee<sockaddr_un>(call.arguments[1]);
   return call.number == SYS_connect && address != nullptr && address->sun_family == AF_UNIX &&
@@ -99,14 +160,17 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
     case SYS_write:
     case SYS_writev:
       return MayWrite(host, first);
-    case SYS_close:
-      return is_own_file || IsClosed(first);
+    case SYS_unlink:
+    case SYS_rmdir:
+    case SYS_truncate:
+      return IsMissing(AT_FDCWD, a[0]);
+    case SYS_unlinkat:
+      return IsMissing(first, a[1]);
     case SYS_fcntl:  // other processes share the flags of an inherited file
       return is_real_file && (IsAmong(second, {F_GETFD, F_SETFD, F_GETFL, F_GETLK}) ||
                               (second == F_SETFL && is_own_file) || IsClosed(first));
     case SYS_ioctl:
-      return IsAmong(second, {TCGETS, TIOCGWINSZ, TIOCGPGRP, FIONREAD, FIOCLEX, FIONCLEX}) ||
-             second == static_cast<int>(0x802C542A) /* TCGETS2 */ || IsClosed(first);
+      return IsAmong(second, kReadingRequests) || IsClosed(first);
     case SYS_mmap:
       return (a[3] & MAP_SHARED) == 0 || (a[3] & MAP_ANONYMOUS) != 0 || (a[2] & PROT_WRITE) == 0 ||
              host.descriptors().IsOwn(static_cast<int>(a[4]));
@@ -118,13 +182,16 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
       return first != SIGSYS;
     case SYS_prctl:
       return first != PR_SET_SYSCALL_USER_DISPATCH;
-    case SYS_setpriority:
-      return first == PRIO_PROCESS && IsOwnProcess(host, second);
     default:
-      return IsAmong(call.number, kAlwaysHarmless) || IsAmong(call.number, kReadingProcess) ||
-             (is_real_file && IsAmong(call.number, kReadingFile)) ||
-             (IsAmong(call.number, kChangingProcess) && IsOwnProcess(host, first));
+      break;
   }
+  if (IsAmong(call.number, kAlwaysHarmless) || IsAmong(call.number, kReadingProcess)) return true;
+  if (IsAmong(call.number, kReadingFile)) return is_real_file;
+  if (IsAmong(call.number, kChangingOwnFile)) return is_own_file || IsClosed(first);
+  if (IsAmong(call.number, kUsingSocket)) return is_real_file && !IsSocket(first);
+  if (const auto index = ProcessArgument(call))
+    return RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).has_value();
+  return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;  // it fails
 }
 
 std::string_view NameOfSystemCall(long number) {
@@ -180,9 +247,13 @@ void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
   using enum LibcCall;
   const HarnessScope harness;
   const int before = errno;
-  const bool reads = call == fstat || call == getsockname || call == getsockopt;
-  const bool writes = call == write || call == writev;
-  if (!reads && !(writes ? MayWrite(host, fd) : IsClosed(fd)))
+  const auto is = [call](auto... calls) { return ((call == calls) || ...); };
+  const long like = is(write, writev)                    ? SYS_write
+                    : is(fstat, getsockname, getsockopt) ? SYS_fstat
+                    : is(ftruncate, posix_fallocate, timerfd_settime, timerfd_gettime)
+                        ? SYS_ftruncate
+                        : SYS_sendto;
+  if (!IsHarmless(host, {like, {fd}}))
     RefuseByName(host, LibcCallName(call), " on a real descriptor");
   errno = before;
 }
@@ -191,13 +262,14 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
   auto& a = call.arguments;
   if (ConnectsToNameCache(call)) return -ENOENT;
+  if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
   RequireHarmless(host, call);
   // The client's own number is another process's on the machine.
-  if (IsAmong(call.number, kReadingProcess) || IsAmong(call.number, kChangingProcess)) {
-    if (IsOwnProcess(host, static_cast<pid_t>(a[0]))) a[0] = 0;
-  } else if (IsAmong(call.number, {SYS_getpriority, SYS_setpriority}) && a[0] == PRIO_PROCESS) {
-    if (IsOwnProcess(host, static_cast<pid_t>(a[1]))) a[1] = 0;
-  }
+  if (const auto index = ProcessArgument(call))
+    a[*index] = RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
+  if (IsAmong(call.number, {SYS_chdir, SYS_fchdir}) && g_left_directory[0] == '\0')
+    static_cast<void>(
+        RealSystemCall{SYS_getcwd, {reinterpret_cast<long>(&g_left_directory), PATH_MAX}}.Make());
   const long result = call.Make();
   if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
   if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
@@ -206,7 +278,15 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
 }
 
 pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking) {
-  return IsOwnProcess(host, process) ? 0 : host.NeedWorld(lacking);
+  const HarnessScope harness;
+  const auto number = RealNumberOfOwn(host, process);
+  return number ? *number : host.NeedWorld(lacking);
+}
+
+void RestoreDirectory() {
+  if (g_left_directory[0] == '\0') return;
+  static_cast<void>(RealSystemCall{SYS_chdir, {reinterpret_cast<long>(&g_left_directory)}}.Make());
+  g_left_directory[0] = '\0';
 }
 
 }  // namespace host

@@ -33,8 +33,10 @@ void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
 [[nodiscard]] std::string_view HarmOfOpening(int directory, const char* path, int flags);
 // Ends the run unless this function of the C library is harmless on that real descriptor.
 void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd);
-// Returns 0 if `process` is the client or the calling thread, and ends the run otherwise.
+// Returns Linux's number if `process` is the client or one of its threads. Ends the run otherwise.
 pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
+// Undoes the calls of chdir(2) that client code has made.
+void RestoreDirectory();
 // What gettid(2) returns to client code.
 [[nodiscard]] inline pid_t ThreadId(VirtualHost& host) { return kClientPid + host.RunningTask(); }
 

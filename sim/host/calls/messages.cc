@@ -73,6 +73,7 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 }  // namespace
 
 ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags) {
+  if (bytes == nullptr && size > 0) return -EFAULT;
   const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
   const bool is_pipe = file.As<PipeEnd>() != nullptr;
   const bool raises = is_pipe || file.As<ServiceStream>() != nullptr;
@@ -102,6 +103,7 @@ ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> part
 }
 
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
+  if (out == nullptr && size > 0) return -EFAULT;
   const bool peek = (flags & MSG_PEEK) != 0;
   const size_t most = call.injected.Most(size);
   bool has_more = false;

@@ -54,8 +54,14 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
     case SYS_getrandom:
       return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
     default:
-      return host.code() == ClientCode::kFuzzTarget ? MakeIfHarmless(host, call) : call.Make();
+      break;
   }
+  if (host.code() != ClientCode::kFuzzTarget) return call.Make();
+  const auto clock = static_cast<clockid_t>(a[0]);
+  if (call.number != SYS_clock_gettime || !IsClock(clock) || a[1] == 0)
+    return MakeIfHarmless(host, call);
+  *reinterpret_cast<timespec*>(a[1]) = ToTimespec(ReadClock(host, clock));
+  return 0;
 }
 
 }  // namespace

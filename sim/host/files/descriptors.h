@@ -55,7 +55,8 @@ class Descriptors {
 
   // Whether client code has opened this real file, itself or inside the C library.
   [[nodiscard]] bool IsOwn(int fd) const {
-    return fd >= 0 && !IsVirtual(fd) && (real_ | by_system_call_)[static_cast<size_t>(fd)];
+    const auto index = static_cast<size_t>(fd);
+    return fd >= 0 && !IsVirtual(fd) && (real_[index] || by_system_call_[index]);
   }
   // The C library may keep such a file for itself, so it is no leak, and outlasts the run.
   void NoteSystemCall(int fd, bool is_open) {
