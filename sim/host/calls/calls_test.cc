@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -113,7 +112,7 @@ TEST(CallsTest, TheFirstThreadHasTheNumberOfItsProcess) {
   TestHost& host = TestHost::Get();
   host.Run([&] {
     host->EnterClient();
-    is_same = gettid() == getpid() && syscall(SYS_gettid) == getpid();
+    is_same = gettid() == getpid();
     host->LeaveClient();
   });
   EXPECT_TRUE(is_same);

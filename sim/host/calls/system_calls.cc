@@ -43,20 +43,16 @@ bool TakesDescriptor(long number) {
 // Returns the result or -errno.
 long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
-  switch (call.number) {
-    case SYS_futex:
-      return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
-                   static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
-    case SYS_getpid:
-      return kClientPid;
-    case SYS_gettid:
-      return ThreadId(host);
-    case SYS_getrandom:
-      return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
-    default:
-      break;
+  if (call.number == SYS_futex) {
+    return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
+                 static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
   }
+  // A library's other calls are real, so the numbers that it passes between them must be real too.
   if (host.code() != ClientCode::kFuzzTarget) return call.Make();
+  if (call.number == SYS_getpid) return kClientPid;
+  if (call.number == SYS_gettid) return ThreadId(host);
+  if (call.number == SYS_getrandom && a[0] != 0)
+    return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
   const auto clock = static_cast<clockid_t>(a[0]);
   if (call.number != SYS_clock_gettime || !IsClock(clock) || a[1] == 0)
     return MakeIfHarmless(host, call);
