@@ -37,7 +37,7 @@ int OpenPipe(VirtualHost& host, int* fds, int flags);
 // eventfd(2).
 int OpenEventFile(VirtualHost& host, unsigned count, int flags);
 // signalfd(2).
-int OpenSignalFile(VirtualHost& host, int fd, const sigset_t& signals, int flags);
+int OpenSignalFile(VirtualHost& host, int fd, const sigset_t* signals, int flags);
 // timerfd_create(2).
 int OpenTimer(VirtualHost& host, clockid_t clock, int flags);
 // timerfd_gettime(2).

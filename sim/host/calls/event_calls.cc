@@ -31,17 +31,18 @@ int OpenEventFile(VirtualHost& host, unsigned count, int flags) {
                                  flags);
 }
 
-int OpenSignalFile(VirtualHost& host, int fd, const sigset_t& signals, int flags) {
+int OpenSignalFile(VirtualHost& host, int fd, const sigset_t* signals, int flags) {
+  if (signals == nullptr) return -EFAULT;
   if ((flags & ~kOpenFlags) != 0) return -EINVAL;
   if (fd == -1) {
     return host.descriptors().Open(
-        std::make_unique<SignalFile>(host.signals(), host.tasks(), MaskOf(signals)), flags);
+        std::make_unique<SignalFile>(host.signals(), host.tasks(), MaskOf(*signals)), flags);
   }
   if (fd >= 0 && !Descriptors::IsVirtual(fd)) host.NeedWorld("signalfd for a real descriptor");
   VirtualFile* const file = host.descriptors().Find(fd);
   if (file == nullptr) return -EBADF;
   if (file->As<SignalFile>() == nullptr) return -EINVAL;
-  file->As<SignalFile>()->SetSignals(MaskOf(signals));
+  file->As<SignalFile>()->SetSignals(MaskOf(*signals));
   return fd;
 }
 

@@ -377,6 +377,8 @@ TEST_F(LikeLinux, OtherInvalidArgumentsFail) {
     sem_t semaphore;
     NOTE(clock_nanosleep(99, 0, &time, nullptr));
     NOTE(clock_getres(99, &time));
+    const sigset_t* volatile no_signals = nullptr;
+    NOTE(signalfd(-1, no_signals, 0));
     NOTE(select(-1, nullptr, nullptr, nullptr, nullptr));
     NOTE(sem_init(&semaphore, 0, ~0U));
     NOTE(getrandom(&time, 1, 64));
