@@ -12,6 +12,7 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -24,12 +25,12 @@ std::string PathOf(const link_map& loaded) {
   // The program may have changed its directory since.
   const std::string maps = ReadWhole("/proc/self/maps").value_or("");
   const auto inside = reinterpret_cast<uintptr_t>(loaded.l_ld);
-  for (size_t at = 0, end = 0; (end = maps.find('\n', at)) != maps.npos; at = end + 1) {
+  for (const std::string_view line : SplitAt(maps, '\n')) {
+    const size_t path = line.find('/');
     char* dash = nullptr;
-    const size_t path = maps.find('/', at);
-    if (std::strtoul(&maps[at], &dash, 16) <= inside &&
-        inside < std::strtoul(dash + 1, nullptr, 16) && path < end)
-      return maps.substr(path, end - path);
+    if (path != line.npos && std::strtoul(line.data(), &dash, 16) <= inside &&
+        inside < std::strtoul(dash + 1, nullptr, 16))
+      return std::string(line.substr(path));
   }
   return name;
 }
