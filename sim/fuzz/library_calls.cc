@@ -53,7 +53,7 @@ void WriteLine(char mark, int64_t call, Fields fields) {
   line.End();
 }
 
-// A function without a parameter of this name has no key.
+// TRACED passes on `key`. A parameter of that name hides this one, which stands for no key.
 constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
 
 void NoteForSummary(std::string_view function, const char* name, cs_error_t result) {
