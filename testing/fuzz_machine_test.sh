@@ -51,8 +51,10 @@ client=("$work/plain")
 for what in chdir jumps profiled; do tries 0 $what; done
 
 # What cannot be simulated is refused too.
-tries 2 starts-early
-says "has started a thread before \`run\`"
+for what in starts-early starts-late; do
+  tries 2 $what
+  says "has started a thread before \`run\`"
+done
 tries 2 own-library
 says 'without the shared library libcmap'
 compile threads gcc -fsanitize=thread fixtures/fuzz/reaches_out.c -lqb

@@ -35,12 +35,15 @@ std::string ExitText(const std::string& status) {
 }
 
 // Such a thread would run in real time, and miss what the client tells it through simulated calls.
-void RefuseEarlierThreads() {
-  std::error_code error;
-  const std::filesystem::directory_iterator threads("/proc/self/task", error);
+void RefuseEarlierThreads(size_t own) {
   // A main thread may wait for the one that fuzzes.
-  const size_t expected = TheEngine().threads + (gettid() == getpid() ? 1 : 2);
-  if (static_cast<size_t>(std::distance(threads, {})) <= expected) return;
+  const size_t expected = own + TheEngine().threads + (gettid() == getpid() ? 1 : 2);
+  // Linux lists a thread for a moment after it was joined.
+  for (int tries = 0; tries < 100; ++tries, usleep(10'000)) {
+    std::error_code error;
+    const std::filesystem::directory_iterator threads("/proc/self/task", error);
+    if (static_cast<size_t>(std::distance(threads, {})) <= expected) return;
+  }
   Refuse(
       "the program has started a thread before `run`, which cmapsim cannot schedule; expected "
       "that `run` starts and joins all threads of the client");
@@ -67,7 +70,6 @@ Fuzzer::Fuzzer()
       host_(trace_, &shared_, ClientCode::kFuzzTarget,
             {.lacks = &RefuseCall, .has_long_trace = [] { current_->EmptyTrace(); }}) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
-  RefuseEarlierThreads();
   FindClockInterceptor();
   WatchCrashSignals();
   PrepareThreadForLibraries();
@@ -110,6 +112,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
 }
 
 void Fuzzer::Run(std::span<const uint8_t> input) {
+  if (HasStartedOtherThread() || inputs_ == 0) RefuseEarlierThreads(settling_ ? 1 : 0);
   decoder_->Decode(input, plan_);
   faults_ = plan_.faults;
   suspended_ = 0;

@@ -84,8 +84,8 @@ struct Deadline {
   // Converts a valid one to virtual time.
   [[nodiscard]] Nanos On(VirtualHost& host) const;
 };
-int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
-                 void* (*start)(void*), void* argument);
+// Whether code outside of a run has started a thread since this function was last called.
+[[nodiscard]] bool HasStartedOtherThread();
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until = {});
 int DetachThread(VirtualHost& host, pthread_t thread);
 int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)());

@@ -149,7 +149,7 @@ INTERPOSED(OwnLine, sem_timedwait, (semaphore, until), TakeSemaphore(call, semap
 INTERPOSED(OwnLine, sem_clockwait, (semaphore, clock, until), TakeSemaphore(call, semaphore, {until, clock}))
 
 // Threads.
-INTERPOSED(OnThreads, pthread_create, (thread, attributes, start, argument), CreateThread(host, thread, attributes, start, argument))
+INTERPOSED(ByHand, pthread_create)
 INTERPOSED(OnThreads, pthread_join, (thread, result), JoinThread(host, thread, result))
 INTERPOSED(OnThreads, pthread_clockjoin_np, (thread, result, clock, until), JoinThread(host, thread, result, {until, clock}))
 INTERPOSED(AsClient, pthread_detach, (thread), DetachThread(host, thread))

@@ -1,9 +1,14 @@
 // Threads that a library starts, and their data. Each is a task.
+#include <atomic>
+
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
 
 namespace cmapsim {
 inline namespace host {
+namespace {
+
+constinit std::atomic<bool> g_has_started_other = false;
 
 // The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
@@ -31,6 +36,10 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
   if (TraceWriter* const line = host.lines().Line("task")) line->Int(task->number).End();
   return 0;
 }
+
+}  // namespace
+
+bool HasStartedOtherThread() { return g_has_started_other.exchange(false); }
 
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until) {
   ClientThread* const task = host.tasks().FindThread(thread);
@@ -64,6 +73,20 @@ int YieldTurn(VirtualHost& host) {
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 
 extern "C" {
+
+int pthread_create(pthread_t* out, const pthread_attr_t* attributes, void* (*start)(void*),
+                   void* argument) noexcept {
+  if (!InClient()) {
+    g_has_started_other = true;
+    return Real().pthread_create(out, attributes, start, argument);
+  }
+  HostCall call(LibcCall::pthread_create);
+  int error = call.injected.error;
+  if (error == 0) error = CreateThread(call.host, out, attributes, start, argument);
+  call.host.lines().Result(call.id, error);
+  call.Leave(0);
+  return error;
+}
 
 void pthread_exit(void* result) {
   if (InClient() && g_host->RunningTask() == 0)
