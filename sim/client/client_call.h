@@ -5,6 +5,7 @@
 // While an InLibrary exists, `world` carries out the calls of the C library.
 #pragma once
 
+#include <cerrno>
 #include <cstdint>
 
 #include "sim/client/client_task.h"
@@ -29,6 +30,8 @@ class InLibrary {
 
 // What a library finds in the variables that it has not initialized.
 inline constinit uint64_t g_stack_filling = 0;
+// What it finds in errno.
+inline constinit int g_errno_before_calls = 0;
 
 // Fills the 4 KiB below the current frame, where the library's frame will be. After a broken reply
 // a library may return uninitialized stack memory. Then the trace must not depend on what the
@@ -48,6 +51,7 @@ template <typename Fn, typename... Args>
 int64_t Call(ClientEnvironment& world, Fn fn, Args... args) {
   if (fn == nullptr) return kNotOffered;
   const InLibrary in_library(world);
+  errno = g_errno_before_calls;
   ForgetBelowHere();
   const auto result = static_cast<int64_t>(fn(args...));
   return result == kCallNotOffered ? kNotOffered : result;

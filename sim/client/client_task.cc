@@ -127,6 +127,7 @@ void ClientTask::Reset() {
 void ClientTask::Run(const Plan& plan) {
   g_running = this;
   plan_ = &plan;
+  g_errno_before_calls = ErrnoBeforeCalls(plan);
   RunSteps(plan.steps);
   AwaitRest();  // a thread may still have to free what its connection had
   g_running = nullptr;

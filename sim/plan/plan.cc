@@ -1,6 +1,7 @@
 #include "sim/plan/plan.h"
 
 #include <algorithm>
+#include <cerrno>
 
 namespace cmapsim {
 inline namespace plan {
@@ -54,6 +55,12 @@ bool Step::operator==(const Step&) const = default;
 bool Task::operator==(const Task&) const = default;
 
 bool Plan::operator==(const Plan&) const = default;
+
+int ErrnoBeforeCalls(const Plan& plan) {
+  // Libraries branch on these. A prime number of them does not fall in step with lists of cases.
+  constexpr int kErrnos[] = {0, EINTR, EAGAIN, ETIMEDOUT, ENOMEM, ENOTCONN, EINVAL};
+  return kErrnos[plan.seed % std::size(kErrnos)];
+}
 
 bool IsOtherStep(const Step& step) {
   return step.by != Actor::kClient || HappensOutsideClient(step.op);

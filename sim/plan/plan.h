@@ -248,6 +248,9 @@ struct Plan {
 [[nodiscard]] bool IsOnlySimulated(const Plan& plan);
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
 
+// What errno holds when the client calls the library. The seed decides, and the seed 0 gives 0.
+[[nodiscard]] int ErrnoBeforeCalls(const Plan& plan);
+
 // Whether a typed setter for `type` can pass this value. A string must not contain zero bytes.
 [[nodiscard]] bool FitsTypedSetter(ValueType type, const Value& value);
 

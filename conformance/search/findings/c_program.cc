@@ -11,6 +11,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
+#include "sim/plan/host_calls.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -21,6 +22,7 @@ constexpr Nanos kLongestSleep = 60 * kSecond;
 
 constexpr std::string_view kHead = R"(
 #include <corosync/cmap.h>
+#include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
@@ -247,12 +249,6 @@ std::string Statement(const Step& step) {
                if_ok.empty() ? said + ";" : fmt::format("if ({}) {{\n      {} }}", said, if_ok));
 }
 
-std::string Body(const std::vector<Step>& steps, const std::string& indent) {
-  std::string text;
-  for (const Step& step : steps) text += indent + Statement(step) + "\n";
-  return text;
-}
-
 // Returns an error if a C program cannot make this step.
 ErrorOr<void> CheckPossible(const Step& step) {
   if (step.after_ns) return Error("a step happens while the client waits");
@@ -324,6 +320,14 @@ class Program {
   }
 
  private:
+  [[nodiscard]] std::string Body(const std::vector<Step>& steps, const std::string& indent) const {
+    const int error = ErrnoBeforeCalls(plan_);
+    const std::string before = indent + (error == 0 ? "" : "errno = " + ErrnoName(error) + "; ");
+    std::string text;
+    for (const Step& step : steps) text += before + Statement(step) + "\n";
+    return text;
+  }
+
   [[nodiscard]] bool NeedsPeer() const {
     return (plan_.keys && !plan_.keys->empty()) ||
            std::ranges::count(steps_, Actor::kPeer, &Step::by) > 0;
