@@ -41,6 +41,10 @@ constexpr char kOnlySimulated[] =
     "need what a real daemon does not show or survive: only simulated";
 constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
 constexpr char kOneThread[] = "need several threads: a driver has only one";
+// Why the plan of a finding does not show it.
+constexpr std::string_view kNeedsEarlierCases =
+    "it needs earlier cases: its plan does not fail in this way in a new process";
+constexpr std::string_view kNotAgain = "it did not fail in this way when it was run once more";
 constexpr int kPropertiesAnnounced = 3;  // properties of one clause
 // The maximum number of lines of a trace that are shown.
 constexpr size_t kLinesShown = 60;
@@ -441,33 +445,46 @@ class CheckRun {
                                         one.failing->case_index, one.job->cases);
         },
         .fails = [this](const Plan& plan,
-                        const Observation& seen) { return FailsAgain(plan, seen); },
+                        const Observation& seen) { return FailsAgain(plan, seen).has_value(); },
         .interrupted = options_.interrupted};
-    ShrinkFindings(findings, shrinking, deadline, [this](const ShrunkFinding& shrunk) {
-      FailingCase failing = *shrunk.finding.failing;
-      const SearchJob& job = *shrunk.finding.job;
-      // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
-      // first few findings run again for their trace.
-      const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
-      // The report shows the shrunk plan, so the description must come from a run of that plan.
-      if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
-        const auto observations = options_.judge(
-            shrunk.plan.plan, *trace, JudgeOptionsOf(info_, options_, observation_judge_));
-        if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
-      }
-      CaseFinding small(job.property->name, failing);
-      small.rank = CountSteps(shrunk.plan.plan);
-      if (Note(directory_.WriteShrunk(small, shrunk.plan, shrunk.reproduced)) && !late) {
-        Keep(small, shrunk.plan.plan);
-      }
-      examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
-    });
+    ShrinkFindings(findings, shrinking, deadline,
+                   [this](const ShrunkFinding& shrunk) { Reproduce(shrunk); });
   }
 
-  [[nodiscard]] bool FailsAgain(const Plan& plan, const Observation& seen) {
-    const auto ran = RunCase(*targets_[0], plan, live() ? TraceLevel::kApi : TraceLevel::kHost,
-                             options_, observation_judge_);
-    return ran && SeenAgain(ran->observations, seen);
+  // Runs a shrunk plan as `replay` would, and writes it.
+  void Reproduce(const ShrunkFinding& shrunk) {
+    const SearchJob& job = *shrunk.finding.job;
+    FailingCase failing = *shrunk.finding.failing;
+    ShrunkPlan shown = shrunk.plan;
+    // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
+    // first few findings run again.
+    const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
+    auto seen = late ? failing.seen : FailsAlone(shown.plan, failing.seen);
+    // Shrinking may have left out steps whose effect the process still had from an earlier plan.
+    if (!seen && shown.accepted > 0) {
+      ShrunkPlan whole = {CaseOf(job, failing.case_index), shown.tried, 0, shown.complete};
+      seen = FailsAlone(whole.plan, failing.seen);
+      if (seen) shown = std::move(whole);
+    }
+    // The report shows this plan, so the description must come from a run of it.
+    if (seen) failing.seen = *seen;
+    CaseFinding small(job.property->name, failing);
+    if (!seen) small.note = real_time() ? kNotAgain : kNeedsEarlierCases;
+    small.rank = CountSteps(shown.plan);
+    if (Note(directory_.WriteShrunk(small, shown)) && !late) Keep(small, shown.plan);
+    examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
+  }
+
+  [[nodiscard]] std::optional<Observation> FailsAlone(const Plan& plan, const Observation& seen) {
+    targets_[0]->Renew();
+    return FailsAgain(plan, seen);
+  }
+
+  [[nodiscard]] std::optional<Observation> FailsAgain(const Plan& plan, const Observation& seen) {
+    const auto ran = RunCase(*targets_[0], plan, TraceLevel::kHost, options_, observation_judge_);
+    if (!ran) return std::nullopt;
+    if (!ran->trace.empty()) last_run_.emplace(plan, ran->trace);
+    return SeenAgain(ran->observations, seen);
   }
 
   [[nodiscard]] std::optional<Observation> SeenAgain(const std::vector<Observation>& observations,
@@ -496,8 +513,9 @@ class CheckRun {
     shown_.push_back(plan);
     const std::string debug = DebugCommand(info_, path, "clause=" + small.id);
     options_.show(
-        "finding, shrunk: " + path + "\n" + BeginningOf(FormatPlan(plan)) + "trace:\n" +
-        IndentedApiTrace(*trace, kLinesShown) +
+        "finding, shrunk: " + path + "\n" +
+        (small.note.empty() ? "" : "note: " + std::string(small.note) + "\n") +
+        BeginningOf(FormatPlan(plan)) + "trace:\n" + IndentedApiTrace(*trace, kLinesShown) +
         (program
              ? "C program: " + std::filesystem::path(path).replace_extension(".c").string() + "\n"
              : "") +
@@ -515,6 +533,7 @@ class CheckRun {
     const CaseFinding& small = at->second;
     if (result.detail != Describe(tally.first_failing->seen) + result.note) return result;
     result.detail = small.detail + result.note;
+    if (!small.note.empty()) result.detail.append("; ").append(small.note);
     result.outcome = small.failing.seen.outcome;
     result.steps = small.rank;
     return result;

@@ -15,7 +15,7 @@
 //   steering    generates more cases for clauses that lack evidence (evidence.h).
 //   repeating   only in real time: runs failing cases again, alone (real_time/repeat.h).
 //   shrinking   makes each finding's plan small, within a time limit.
-//   reproducing runs the small plan once more.
+//   reproducing runs the small plan once more, in new processes.
 // If the machine fails in a phase (a worker is killed, a disk is full), later phases are left out.
 // The report then has the findings until that point, and its problem.
 #pragma once

@@ -54,6 +54,7 @@ class FakeTarget : public Target {
     std::string_view ending = "finished";
     std::atomic<int> runs_until_breakdown{1'000'000};
     std::atomic<int> runs{0};
+    std::atomic<int> runs_in_process{0};
     LostDaemons lost_daemons = {};
     bool keep_plans = false;
     std::mutex mutex;
@@ -75,6 +76,7 @@ class FakeTarget : public Target {
     for (const Step& step : plan.steps) sum += step.duration_ns;
     if (behaviour_->jitter) std::this_thread::sleep_for(std::chrono::microseconds(sum % 200));
     ++behaviour_->runs;
+    ++behaviour_->runs_in_process;
     if (behaviour_->keep_plans) {
       const std::lock_guard lock(behaviour_->mutex);
       behaviour_->plans.insert(FormatPlan(plan));
@@ -83,6 +85,7 @@ class FakeTarget : public Target {
     return trace_;
   }
   [[nodiscard]] LostDaemons AwaitCleanUp() override { return behaviour_->lost_daemons; }
+  void Renew() override { behaviour_->runs_in_process = 0; }
 
  private:
   std::shared_ptr<Behaviour> behaviour_;
@@ -346,6 +349,30 @@ TEST_F(Runs, ShrinkFindingsAsLongAsTheyFailInTheSameWay) {
         << text;
     EXPECT_NE(text.find("# outcome: " + result.detail), std::string::npos) << text;
   }
+}
+
+TEST_F(Runs, SayIfAFindingNeedsEarlierCases) {
+  options_.threads = 1;
+  options_.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
+    return (behaviour_->runs_in_process > 1 ? JudgeSleeps : JudgeLeniently)(plan, trace, options);
+  };
+  const TargetReport report = Check();
+  const Result& result = Find(report, kSleeps, "sleeps/a");
+  EXPECT_EQ(result.verdict, Verdict::kFail);
+  EXPECT_NE(result.detail.find("it needs earlier cases"), std::string::npos) << result.detail;
+  EXPECT_NE(Read(result.plan).find("# note: it needs earlier cases"), std::string::npos);
+}
+
+TEST_F(Runs, ShowTheGeneratedPlanIfOnlyThatFailsAlone) {
+  options_.threads = 1;
+  options_.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
+    const bool is_prepared = behaviour_->runs_in_process > 1 || plan.seed > 0;
+    return (is_prepared ? JudgeSleeps : JudgeLeniently)(plan, trace, options);
+  };
+  const TargetReport report = Check();
+  const std::string plan = Read(Find(report, kSleeps, "sleeps/a").plan);
+  EXPECT_NE(plan.find("# shrunk: 0 times"), std::string::npos) << plan;
+  EXPECT_EQ(plan.find("# note:"), std::string::npos) << plan;
 }
 
 TEST_F(Runs, ShowSmallFindingsWithTheirTraceAndHowToReplayThem) {

@@ -82,6 +82,8 @@ class Target {
   // Waits until the target is ready for another run, and returns what the last one cost. Calling
   // this is optional, because the next Run waits too.
   [[nodiscard]] virtual LostDaemons AwaitCleanUp() { return {}; }
+  // The next run has new processes, in which nothing is left of earlier runs.
+  virtual void Renew() {}
 };
 
 }  // namespace targets

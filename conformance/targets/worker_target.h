@@ -45,6 +45,7 @@ class WorkerTarget : public Target {
                                                       uint32_t repeat);
   [[nodiscard]] std::string unprepared() const override { return worker_->unprepared(); }
   [[nodiscard]] LostDaemons AwaitCleanUp() override;
+  void Renew() override { worker_->End(); }
   // The worker's process, for measuring it.
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }
   // The next run is in a new worker, which the debugger gets.

@@ -52,13 +52,11 @@ ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan&
   return Write(finding, "case-" + std::to_string(finding.failing.case_index), FormatPlan(plan));
 }
 
-ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
-                                            bool reproduced) const {
+ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const {
   FindingFacts facts = {{"shrunk", Count(shrunk.accepted, "time") + ", by trying " +
                                        Count(shrunk.tried, "plan") +
                                        (shrunk.complete ? "" : ", then the time was up")}};
-  if (!reproduced)
-    facts.emplace_back("note", "it did not fail in this way when it was run once more");
+  facts.emplace_back("note", finding.note);
   return Write(finding, finding.id, FindingHead(facts) + FormatPlan(shrunk.plan));
 }
 

@@ -35,6 +35,7 @@ struct CaseFinding : Finding {
 
   std::string property;
   FailingCase failing;
+  std::string_view note = {};  // why its plan may not fail again
 };
 
 // Writes the plans of one target's findings into the directory.
@@ -44,9 +45,7 @@ class FindingDirectory {
       : directory_(std::move(directory)), target_(target), seed_(seed) {}
 
   [[nodiscard]] ErrorOr<void> WriteGenerated(CaseFinding& finding, const Plan& plan) const;
-  // `reproduced`: whether it failed in the same way when it was run once more.
-  [[nodiscard]] ErrorOr<void> WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
-                                          bool reproduced) const;
+  [[nodiscard]] ErrorOr<void> WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const;
 
  private:
   [[nodiscard]] ErrorOr<void> Write(CaseFinding& finding, const std::string& which,

@@ -42,10 +42,7 @@ ShrunkFinding Shrink(const FindingToShrink& finding, const ShrinkCallbacks& shri
     smaller.accepted += small.accepted;
     small = std::move(smaller);
   }
-  // The small plan runs once more, unless the time is up. It then counts as reproduced, because it
-  // failed when it last ran.
-  const bool reproduced = !small.complete || fails(small.plan);
-  return {finding, std::move(small), reproduced, deadline};
+  return {finding, std::move(small), deadline};
 }
 
 }  // namespace

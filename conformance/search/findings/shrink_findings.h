@@ -32,7 +32,6 @@ struct FindingToShrink {
 struct ShrunkFinding {
   FindingToShrink finding;
   ShrunkPlan plan;
-  bool reproduced;  // it failed in the same way when it was run once more
   std::chrono::steady_clock::time_point deadline;  // its share of the time ends there
 };
 
