@@ -139,6 +139,7 @@ class HistoryReader {
     const Frame* const within = Innermost();
     if (within != nullptr) moment.operation = within->operation;
     if (!moment.event->Field("signal").empty()) return OnHandler(moment);
+    moment.is_stray_callback = within == nullptr && task_ != 0;
     if (within == nullptr || within->kind != Kind::kCall) return Kind::kMisfit;
     ++history_.operations[moment.operation].callbacks;
     moment.since = within->since;

@@ -84,6 +84,8 @@ struct Moment {
   Index<Operation> operation;
   // For callbacks: the line from which on the event may have been taken.
   int32_t since = 0;
+  // For misfits: it is a callback in a further thread, which is in no call.
+  bool is_stray_callback = false;
   // For calls: it passes an open handle, which the plan takes for an invalid one.
   bool has_issued_handle = false;
   // For callbacks: the track_add that user_data names. RelateOperations sets it.

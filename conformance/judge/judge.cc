@@ -111,6 +111,20 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
   }
 }
 
+// No model follows a callback in a thread of the library, so nothing else of the run is judged.
+std::optional<Observation> JudgeStrayCallback(const History& history) {
+  const auto stray = std::ranges::find(history.moments, Moment::Kind::kMisfit, &Moment::kind);
+  if (stray == history.moments.end() || !stray->is_stray_callback) return std::nullopt;
+  return Observation{
+      .clause = "cmap_dispatch.dispatches",
+      .situation = {},
+      .outcome = "a callback on another thread",
+      .conformity = Conformity::kDeparts,
+      .step = stray->event->step,
+      .detail = "a callback ran on another thread; expected it on the one that calls cmap_dispatch",
+      .aspect = ObservationTopic::kCallback};
+}
+
 // Judges the run once, with the assumptions of the state.
 std::vector<Observation> JudgeOnce(RunState& state, History& history, std::string_view trace) {
   state.observations.Reserve(2 * history.moments.size());
@@ -183,6 +197,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
   for (int walks = 1;; ++walks) {
     History history = ReadHistory(steps, plan.faults, *events);
     history.plan = &plan;
+    if (auto stray = JudgeStrayCallback(history)) return {*std::move(stray)};
     RunState state(plan, steps, options, assumed);
     std::vector<Observation> seen = JudgeOnce(state, history, trace);
     JudgeChangedArguments(history, seen);

@@ -573,3 +573,19 @@ cases:
       < 5 CS_OK
       = finished
     records: undocumented.dispatch_all.caused_by_callbacks [] left for a later call
+
+  # --- The thread of a callback
+  - name: a callback runs on a thread of the library
+    steps: |
+      CONNECT_AND_TRACK
+      SET_A
+      {op: dispatch, mode: ONE}
+    trace: |
+      CONNECTED
+      @ 2 set CS_OK
+      > 3 dispatch
+      ! 1 handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unset task=1
+      ~ 1 task=1
+      < 3 CS_OK
+      = finished
+    departs: cmap_dispatch.dispatches [] a callback on another thread
