@@ -13,6 +13,7 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
+#include "conformance/judge/timing.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -201,6 +202,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     RunState state(plan, steps, options, assumed);
     std::vector<Observation> seen = JudgeOnce(state, history, trace);
     JudgeChangedArguments(history, seen);
+    JudgeTimes(history, options, seen);
     AttributeToFailedCalls(history, known, seen);
     MarkUnknownAfterHandlerCall(history, known, seen);
     MarkDispatchRows(history, seen);

@@ -13,16 +13,6 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-// Tells whether the service died at this line.
-bool IsKill(const Moment& moment) {
-  if (moment.fault != nullptr) {
-    const FaultMeaning meaning = MeaningOf(moment.fault->kind);
-    return meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts;
-  }
-  return moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService &&
-         moment.step->action == ServiceAction::kKill;
-}
-
 class RelationFinder {
  public:
   explicit RelationFinder(History& history)
@@ -198,6 +188,15 @@ void RelateOperations(History& history) {
   history.stops = std::ranges::any_of(StepsById(plan), stops) ||
                   std::ranges::count(plan.faults, FaultKind::kServiceProcessStop, &Fault::kind) > 0;
   RelationFinder(history).Relate();
+}
+
+bool IsKill(const Moment& moment) {
+  if (moment.fault != nullptr) {
+    const FaultMeaning meaning = MeaningOf(moment.fault->kind);
+    return meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts;
+  }
+  return moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService &&
+         moment.step->action == ServiceAction::kKill;
 }
 
 bool OnlyDelays(const Fault& fault) {

@@ -19,6 +19,9 @@ inline namespace judge {
 // leaves to it. The history must have its plan, and each of its lines must fit that plan.
 void RelateOperations(History& history);
 
+// Tells whether the service died at this line.
+[[nodiscard]] bool IsKill(const Moment& moment);
+
 // Tells whether the fault only delays calls, so that none fails.
 [[nodiscard]] bool OnlyDelays(const Fault& fault);
 
