@@ -21,7 +21,15 @@ TEST_LIBRARIES = {
         "-Wl,--no-as-needed",
         "-l:libcmap.so.4",
     ],
+    "simulated/raw_call_library.cc": [
+        "-Wl,--no-as-needed",
+        "-l:libcmap.so.4",
+    ],
     "simulated/reader_library.cc": [
+        "-Wl,--no-as-needed",
+        "-l:libcmap.so.4",
+    ],
+    "simulated/runtime_library.cc": [
         "-Wl,--no-as-needed",
         "-l:libcmap.so.4",
     ],
@@ -125,7 +133,9 @@ cc_component_tests(
             ),
             "data": SIMULATED + [
                 ":event_loop_library.so",
+                ":raw_call_library.so",
                 ":reader_library.so",
+                ":runtime_library.so",
                 ":stack_bytes.so",
                 "//fixtures/plans:fault_traces",
                 "//fixtures/programs:plan_client",

@@ -51,7 +51,7 @@ void RefuseEarlierThreads(size_t own) {
 
 void WatchOrSaySo() {
   static bool has_said = false;
-  if (WatchThisThread() || std::exchange(has_said, true)) return;
+  if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
   Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "
       "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }

@@ -68,6 +68,33 @@ TEST(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
   }
 }
 
+TEST(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto target = OpenForTest(Transport::kShm, "conformance/targets/raw_call_library.so");
+  ASSERT_NE(target, nullptr);
+  std::string told;
+  target->OnNeedOfWorld([&told](std::string_view lacking) { told += lacking; });
+  const std::string begin(kBegin);
+  EXPECT_HAS(TraceOf(*target, PlanOf(begin + "- {op: inc, key: test.a}\n")), "< 2 CS_OK");
+  EXPECT_EQ(told, "");
+  const Plan in_task = PlanOf(begin +
+                              "- {op: start, task: 1}\n- {op: join, task: 1}\n"
+                              "tasks: [{task: 1, steps: [{op: dec, key: test.a}]}]\n");
+  EXPECT_HAS(TraceOf(*target, in_task), "1000000000 < 4 CS_OK");
+  EXPECT_HAS(TraceOf(*target, PlanOf(begin + "- {op: dec, key: test.a}\n")),
+             "1000000000 < 2 CS_OK");
+  EXPECT_EQ(told, "poll as a raw system call");
+}
+
+TEST(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto target = OpenForTest(Transport::kShm, "conformance/targets/runtime_library.so");
+  ASSERT_NE(target, nullptr);
+  const auto trace = target->Run(PlanOf(kBegin), TraceLevel::kApi);
+  ASSERT_FALSE(trace) << *trace;
+  EXPECT_HAS(trace.error(), "a thread that starts while the library is loaded");
+}
+
 TEST(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {
   CMAPSIM_NEEDS_LIBCMAP();
   const auto target = OpenForTest(Transport::kShm, "conformance/targets/reader_library.so");

@@ -9,6 +9,7 @@
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
+#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -60,15 +61,41 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   auto trace = WorkerTarget::Run(plan, level);
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
-  if (const std::string_view lacking = SummaryIn(*trace, "lacks"); told_ && !lacking.empty())
-    std::exchange(told_, nullptr)(lacking);
+  const std::string lacking(SummaryIn(*trace, "lacks"));
+  if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking);
   if (in_worlds_ == nullptr) {
     const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
     auto worker = WorkerProcess::Start(OptionsFor(sim / "process/guest_worker", info().library));
     if (!worker) return Error(worker.error());
     in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
   }
+  if (!SummaryIn(*trace, "bypassed").empty() && !std::exchange(has_tried_worlds_, true)) {
+    if (const auto works = in_worlds_->TryConnection(); !works) {
+      return Error("cmapsim cannot run this library, which needs " + lacking +
+                   ": even without a fault, " + works.error() +
+                   "; check it with --service=corosync --real-time");
+    }
+  }
   return in_worlds_->WorkerTarget::Run(plan, level);
+}
+
+void SimulatedTarget::Renew() {
+  WorkerTarget::Renew();
+  if (in_worlds_ != nullptr) in_worlds_->Renew();
+}
+
+ErrorOr<void> SimulatedTarget::TryConnection() {
+  Plan plan;
+  for (const Op op : {Op::kInitialize, Op::kFinalize}) plan.steps.emplace_back().op = op;
+  NumberSteps(plan);
+  const auto trace = WorkerTarget::Run(plan, TraceLevel::kApi);
+  if (!trace) return Error(trace.error());
+  const auto events = ParseTrace(*trace);
+  const auto succeeds = [](const TraceEvent& event) {
+    return event.mark == '<' && event.word == "CS_OK";
+  };
+  if (events && std::ranges::count_if(*events, succeeds) == std::ssize(plan.steps)) return {};
+  return Error("it does not connect and finalize in a world");
 }
 
 }  // namespace targets

@@ -24,6 +24,7 @@ class SimulatedTarget : public WorkerTarget {
   [[nodiscard]] static ErrorOr<std::unique_ptr<SimulatedTarget>> Open(const TargetSpec& spec);
 
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
+  void Renew() override;
   [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
   // `told` gets what the virtual host lacks, such as "socketpair", when the library first needs it.
   void OnNeedOfWorld(std::function<void(std::string_view)> told) { told_ = std::move(told); }
@@ -32,7 +33,11 @@ class SimulatedTarget : public WorkerTarget {
   SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)
       : WorkerTarget(std::move(info), std::move(worker)), executable_(std::move(executable)) {}
 
+  // Gives an error unless the library connects and finalizes.
+  [[nodiscard]] ErrorOr<void> TryConnection();
+
   const std::string executable_;
+  bool has_tried_worlds_ = false;
   std::function<void(std::string_view)> told_;
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it
 };

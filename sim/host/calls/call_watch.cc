@@ -1,11 +1,16 @@
 #include "sim/host/calls/call_watch.h"
 
+#include <dlfcn.h>
+#include <link.h>
+#include <sys/auxv.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <ucontext.h>
 
 #include <cstring>
+#include <span>
 
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 
@@ -20,7 +25,7 @@ namespace {
 static_assert(static_cast<int>(Caller::kHarness) == SYSCALL_DISPATCH_FILTER_ALLOW &&
               static_cast<int>(Caller::kClient) == SYSCALL_DISPATCH_FILTER_BLOCK);
 
-// The C library's code that returns from a handler. Only its system call is never watched.
+// The C library's code that returns from a handler. Its system call is never watched.
 greg_t g_restorer = 0;
 constexpr size_t kRestorerSize = 10;
 
@@ -32,6 +37,38 @@ bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
   // A thread with a new stack could not return from the handler.
   const bool changes_stack = call.number == SYS_clone && call.arguments[1] != 0;
   return begin != nullptr && address > begin && address < end && !changes_stack;
+}
+
+// The dynamic linker and the vDSO belong to the C library.
+bool IsOfLinker(const void* address) {
+  Dl_info file = {};
+  if (dladdr(address, &file) == 0) return false;
+  const auto base = reinterpret_cast<uintptr_t>(file.dli_fbase);
+  return base == getauxval(AT_BASE) || base == getauxval(AT_SYSINFO_EHDR);
+}
+
+// The segment of the C library that has its code.
+std::span<const char> CodeOfCLibrary() {
+  std::span<const char> code;
+  const auto look = [](dl_phdr_info* file, size_t /*size*/, void* out) {
+    for (const ElfW(Phdr) & segment : std::span(file->dlpi_phdr, file->dlpi_phnum)) {
+      const uintptr_t begin = file->dlpi_addr + segment.p_vaddr;
+      if (segment.p_type != PT_LOAD ||
+          static_cast<uintptr_t>(g_restorer) - begin >= segment.p_memsz)
+        continue;
+      *static_cast<std::span<const char>*>(out) = {reinterpret_cast<const char*>(begin),
+                                                   segment.p_memsz};
+    }
+    return 0;
+  };
+  dl_iterate_phdr(look, &code);
+  return code;
+}
+
+long CarryOutWatched(const RealSystemCall& call, const void* address) {
+  if (IsOfSanitizer(call, address)) return call.Make();
+  if (g_host->code() == ClientCode::kFuzzTarget) return MakeIfHarmless(*g_host, call);
+  return IsOfLinker(address) ? call.Make() : CarryOutSystemCall(*g_host, call);
 }
 
 void OnWatchedCall(int signal, siginfo_t* info, void* given) {
@@ -49,8 +86,7 @@ void OnWatchedCall(int signal, siginfo_t* info, void* given) {
   }
   const RealSystemCall call = {
       info->si_syscall, {r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]}};
-  r[REG_RAX] =
-      IsOfSanitizer(call, info->si_call_addr) ? call.Make() : MakeIfHarmless(*g_host, call);
+  r[REG_RAX] = CarryOutWatched(call, info->si_call_addr);
   // The return from this handler sets both from the context. Linux would end the process at a
   // watched call while SIGSYS is blocked.
   if (call.number == SYS_sigaltstack) sigaltstack(nullptr, &context.uc_stack);
@@ -78,14 +114,19 @@ bool InstallHandler() {
 
 }  // namespace
 
-bool WatchThisThread() {
+bool WatchThisThread(ClientCode code) {
+  if (code == ClientCode::kLibrary && t_is_watched) return true;
   static const bool has_handler = InstallHandler();
   // The program may have blocked it since the last run.
   const uint64_t mask = SignalBit(SIGSYS);
   Real().syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &mask, nullptr, sizeof mask);
   if (has_handler && !t_is_watched) {
-    t_is_watched = prctl(PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, g_restorer,
-                         kRestorerSize, &t_client) == 0;
+    const std::span<const char> unwatched =
+        code == ClientCode::kLibrary
+            ? CodeOfCLibrary()
+            : std::span(reinterpret_cast<const char*>(g_restorer), kRestorerSize);
+    t_is_watched = prctl(PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, unwatched.data(),
+                         unwatched.size(), &t_client) == 0;
   }
   return t_is_watched;
 }

@@ -1,17 +1,20 @@
-// Sees the system calls that client code makes past the interposed functions, for example inside
-// the C library, and lets only the harmless ones reach Linux (harmless_calls.h).
+// Sees the system calls that client code makes past the interposed functions, for example in the
+// assembly code of Rust or Go. Of a fuzzed client it also sees those inside the C library, and lets
+// only the harmless ones reach Linux (harmless_calls.h).
 //
-//   if (!WatchThisThread()) ...        // Linux before 5.11 does not offer it
+//   if (!WatchThisThread(ClientCode::kFuzzTarget)) ...   // Linux before 5.11 does not offer it
 //
 // It uses Linux's syscall user dispatch, with t_client as its switch. So a watched call raises
 // SIGSYS, and the harness's own calls cost nothing.
 #pragma once
 
+#include "sim/host/machine/virtual_host.h"
+
 namespace cmapsim {
 inline namespace host {
 
 // Call this as the harness in each thread before it runs client code, and again after a fork.
-bool WatchThisThread();
+bool WatchThisThread(ClientCode code);
 
 }  // namespace host
 }  // namespace cmapsim

@@ -148,6 +148,8 @@ int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
 // random(3). After srandom(3) it gives the numbers of the C library, and before those of the plan.
 long RandomNumber(VirtualHost& host);
 void SeedRandom(VirtualHost& host, unsigned seed);
+// A system call that client code makes by its number. Returns the result or -errno.
+long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call);
 // getrandom(2), from a deterministic generator.
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size);
 

@@ -194,14 +194,6 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;  // it fails
 }
 
-std::string_view NameOfSystemCall(long number) {
-  switch (number) {
-#include "sim/host/system_call_names.inc"
-    default:
-      return "an unknown system call";
-  }
-}
-
 // The text must outlast the run.
 [[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
   SetClient(Caller::kHarness);
@@ -210,6 +202,14 @@ std::string_view NameOfSystemCall(long number) {
 }
 
 }  // namespace
+
+std::string_view RealSystemCall::Name() const {
+  switch (number) {
+#include "sim/host/system_call_names.inc"
+    default:
+      return "an unknown system call";
+  }
+}
 
 long RealSystemCall::Make() const {
   const int before = errno;
@@ -238,8 +238,7 @@ std::string_view HarmOfOpening(int directory, const char* path, int flags) {
 void RequireHarmless(VirtualHost& host, const RealSystemCall& call) {
   const HarnessScope harness;
   const int before = errno;
-  if (!IsHarmless(host, call))
-    RefuseByName(host, NameOfSystemCall(call.number), " as a real system call");
+  if (!IsHarmless(host, call)) RefuseByName(host, call.Name(), " as a real system call");
   errno = before;
 }
 

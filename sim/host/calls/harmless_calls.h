@@ -19,6 +19,7 @@ struct RealSystemCall {
 
   // Returns Linux's result, or -errno. It leaves errno alone.
   [[nodiscard]] long Make() const;
+  [[nodiscard]] std::string_view Name() const;
 };
 
 // Whether a fuzzed client runs on this thread.

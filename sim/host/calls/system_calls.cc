@@ -1,11 +1,13 @@
-// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. Most other system calls
-// are real, but a fuzzed client may make only the harmless ones.
+// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. Other system calls
+// are real: of a library those that do not concern the virtual host, and of a fuzzed client the
+// harmless ones.
 #include <linux/futex.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
 #include <array>
 #include <climits>
+#include <string>
 
 #include "sim/host/calls/carry_out.h"
 
@@ -40,15 +42,43 @@ bool TakesDescriptor(long number) {
   return std::ranges::count(kCalls, number) > 0;
 }
 
-// Returns the result or -errno.
+// Tells whether the call needs nothing that the virtual host simulates: descriptors, shared files,
+// time, signals or threads.
+bool IsBesideHost(const RealSystemCall& call) {
+  constexpr long kAlways[] = {
+      SYS_getpid,    SYS_getppid,   SYS_gettid,    SYS_getuid,   SYS_geteuid,
+      SYS_getgid,    SYS_getegid,   SYS_uname,     SYS_sysinfo,  SYS_getcpu,
+      SYS_getrusage, SYS_getrlimit, SYS_prlimit64, SYS_prctl,    SYS_sched_getaffinity,
+      SYS_getrandom, SYS_kill,      SYS_madvise,   SYS_mprotect, SYS_membarrier};
+  const auto& a = call.arguments;
+  const auto first = static_cast<int>(a[0]);
+  if (call.number == SYS_openat) {
+    SetClient(Caller::kClient);
+    const bool is_virtual = IsVirtual(first, reinterpret_cast<const char*>(a[1]));
+    SetClient(Caller::kHarness);
+    return !is_virtual;
+  }
+  if (call.number == SYS_read || call.number == SYS_write || call.number == SYS_close)
+    return !Descriptors::IsVirtual(first);
+  return std::ranges::count(kAlways, call.number) > 0;
+}
+
+long MakeForLibrary(VirtualHost& host, const RealSystemCall& call) {
+  if (IsBesideHost(call)) return call.Make();
+  static auto& how = *new std::string;
+  host.NeedWorldForBypass(how.assign(call.Name()).append(" as a raw system call"));
+}
+
+}  // namespace
+
 long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   if (call.number == SYS_futex) {
     return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
                  static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
   }
-  // A library's other calls are real, so the numbers that it passes between them must be real too.
-  if (host.code() != ClientCode::kFuzzTarget) return call.Make();
+  // A library may call kill(2) in this way, so it must get the real number of its process.
+  if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
   if (call.number == SYS_getpid) return kClientPid;
   if (call.number == SYS_gettid) return ThreadId(host);
   if (call.number == SYS_getrandom && a[0] != 0)
@@ -60,7 +90,6 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   return 0;
 }
 
-}  // namespace
 }  // namespace host
 }  // namespace cmapsim
 

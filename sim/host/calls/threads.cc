@@ -17,7 +17,7 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
   if (attributes != nullptr) pthread_attr_getstacksize(attributes, &stack_size);
   ClientThread* const task = host.StartThread(
       [&host, start, argument] {
-        if (host.code() == ClientCode::kFuzzTarget) WatchThisThread();
+        WatchThisThread(host.code());
         SetClient(Caller::kClient);
         void* const result = start(argument);
         host.tasks().current().result = result;

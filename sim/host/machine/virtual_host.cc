@@ -8,6 +8,7 @@
 
 #include "sim/calls/forked_children.h"
 #include "sim/cmap/store.h"
+#include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/process/run_summary.h"
@@ -34,6 +35,7 @@ VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode cod
 VirtualHost::~VirtualHost() { g_host = nullptr; }
 
 void VirtualHost::EnterClient() {
+  if (code_ == ClientCode::kLibrary) WatchThisThread(code_);
   // A library that gets a broken reply, or another task's reply, may output old bytes of its stack.
   // They must not be bytes that the harness left there.
   if (!plan_->faults.empty() || !plan_->tasks.empty()) ForgetNearStack();
@@ -55,6 +57,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   shared_->calls.store(0, std::memory_order_relaxed);
   other_steps_.clear();
   lacking_ = {};
+  is_bypassed_ = false;
   client_random_ = Random(plan.seed);
   seeded_random_.reset();
   next_task_ = 1;
@@ -105,6 +108,7 @@ void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   WriteRunSummary(*this);
   if (code_ == ClientCode::kLibrary && !lacking_.empty())
     trace_.Begin(Now(), '|').Word("lacks").Word(lacking_).End();
+  if (is_bypassed_) trace_.Begin(Now(), '|').Word("bypassed").Word("yes").End();
   trace_.BeginLast(Now(), '=').Word(EndingName(kind));
   if (!detail.empty()) trace_.Word(detail);
   trace_.EndLast();

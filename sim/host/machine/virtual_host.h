@@ -89,6 +89,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     if (fuzz_hooks_.lacks != nullptr) fuzz_hooks_.lacks(lacking);
     End(EndingKind::kLimit, "world");
   }
+  // The same for a library that works past the C library. It may not run in a world either.
+  [[noreturn]] void NeedWorldForBypass(std::string_view how) {
+    is_bypassed_ = true;
+    NeedWorld(how);
+  }
   // What the last run has needed a world for. Empty: nothing.
   [[nodiscard]] std::string_view lacking() const { return lacking_; }
   // Calls the function at that instant of this run, as an event. Only one can be pending.
@@ -203,6 +208,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   std::optional<SeededRandom> seeded_random_;
   std::function<void()> callback_;
   std::string_view lacking_;
+  bool is_bypassed_ = false;
   EndingKind ending_ = EndingKind::kFinished;
 };
 
