@@ -6,10 +6,10 @@
 #include "conformance/fixed/project_plans.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/history.h"
+#include "conformance/spec/clause_filter.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/jobs.h"
 #include "conformance/targets/live/live_faults.h"
-#include "sim/core/match/glob.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
@@ -162,17 +162,18 @@ FixedCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& w
 ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOptions& options) {
   std::vector<FixedCase> cases;
   std::vector<WitnessRun> runs;
-  const Glob glob = Glob::Checked(options.clause_glob);
+  const ClauseFilter asked(options.clause_glob);
   for (const FunctionErrorCode& pair : ErrorPairs()) {
-    if (!glob.Matches(pair.clause->id)) continue;
+    const bool is_asked = asked.Needs(pair.clause->id);
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {
       if (!witness.AppliesTo(target.info().transport)) continue;
+      if (!is_asked && !(options.findings && asked.CanFailIn(witness.plan))) continue;
       const std::string why = CannotInject(witness.plan, target.info());
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));
     }
-    if (cases.size() > before) continue;
+    if (cases.size() > before || !is_asked) continue;
     cases.push_back(ErrorCase(pair).SawNothing(pair.reason.empty() ? kNoPlan : pair.reason));
   }
   if (auto ran = RunWitnesses(runs, target, options, cases); !ran) return Error(ran.error());

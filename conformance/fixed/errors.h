@@ -21,7 +21,8 @@
 namespace cmapsim {
 inline namespace fixed {
 
-// Runs and judges the plans of the error codes whose clauses match the options' glob.
+// Runs and judges the plans of the error codes whose clauses match the options' glob, and
+// those that can break another clause of the glob.
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target,
                                                             const FixedCaseOptions& options);
 

@@ -13,8 +13,8 @@
 #include "conformance/fixed/project_plans.h"
 #include "conformance/fixed/recorded_runs.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_filter.h"
 #include "conformance/spec/expectations.h"
-#include "sim/core/match/glob.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/trace/ending.h"
@@ -50,8 +50,10 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
   constexpr int kMostHangs = 2;
   static const ParsedPlans plans = ParseAll(TracedPlans());
   std::vector<PlanTrace> traces;
+  const ClauseFilter asked(options.clause_glob);
   int hangs = 0;
   for (auto [file, plan] : plans) {
+    if (!asked.CanFailIn(plan)) continue;
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
     if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
@@ -92,24 +94,23 @@ bool AsksForDispatchErrnos(std::string_view clause_glob) {
 
 ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options) {
   FixedCases all;
-  if (!options.live && options.clause_glob == "*") {
+  const ClauseFilter asked(options.clause_glob);
+  if (!options.live && asked.CanFailInPlans()) {
     auto traces = TracesOfPlans(target, options, all.cases);
     if (!traces) return Error(traces.error());
-    all.traces = std::move(*traces);
+    if (options.clause_glob == "*") all.traces = std::move(*traces);
   }
   auto errors = RunErrorCodes(target, options);
   if (!errors) return Error(errors.error());
   std::ranges::move(*errors, std::back_inserter(all.cases));
-  const Glob asked = Glob::Checked(options.clause_glob);
-  for (FixedCase& one : CheckAbi(target.info(), options.lacks)) {
-    if (asked.Matches(one.clause)) all.cases.push_back(std::move(one));
-  }
-  if (asked.Matches(kRecordedRunsClause)) {
+  std::ranges::move(CheckAbi(target.info(), options.lacks), std::back_inserter(all.cases));
+  if (asked.Needs(kRecordedRunsClause) || asked.CanFailInPlans()) {
     auto recorded = RunRecordedPlans(target, options);
     if (!recorded) return Error(recorded.error());
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
   }
-  const bool compare = asked.Matches(kDispatchErrnoClause);
+  std::erase_if(all.cases, [&asked](const FixedCase& one) { return !asked.Needs(one.clause); });
+  const bool compare = asked.Needs(kDispatchErrnoClause);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {
     const FixedCase matrix = {.clause = kDispatchErrnoClause, .property = "dispatch-errno"};

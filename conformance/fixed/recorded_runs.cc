@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "conformance/fixed/breakdowns.h"
+#include "conformance/spec/clause_filter.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "sim/trace/ending.h"
@@ -96,9 +97,11 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
   static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
   const TargetInfo& info = target.info();
   std::vector<FixedCase> cases;
+  const ClauseFilter asked(options.clause_glob);
   BreakdownCounter breakdowns;
   for (const auto& [file, plan] : plans) {
     if (breakdowns.Enough()) break;
+    if (!asked.Needs(kRecordedRunsClause) && !asked.CanFailIn(plan)) continue;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace && !target.unprepared().empty()) {

@@ -63,7 +63,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
   for (size_t i = 0; i < jobs.size(); ++i) {
     const SearchJob& job = jobs[i];
     // A property with a fixed table has no further cases to generate.
-    if (job.property->table > 0 || job.enumeration) continue;
+    if (job.property->table > 0 || job.enumeration || !job.is_asked) continue;
     const int64_t met = want.MetBy(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
     const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));
@@ -86,10 +86,11 @@ std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& job
   std::set<std::string_view> offered;
   std::map<std::string_view, std::vector<const ClauseTally*>> tallies;
   for (const SearchJob& job : jobs) {
+    for (const auto& [clause, tally] : job.tally.clauses()) tallies[clause].push_back(&tally);
+    if (!job.is_asked) continue;
     exercised.insert(job.property->clauses.begin(), job.property->clauses.end());
     if (job.not_offered.empty() || hopes)
       offered.insert(job.property->clauses.begin(), job.property->clauses.end());
-    for (const auto& [clause, tally] : job.tally.clauses()) tallies[clause].push_back(&tally);
   }
   std::set<std::string_view> shown;
   for (const FixedCase& one : fixed) {
@@ -144,7 +145,7 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
       round.push_back({.property = job.property,
                        .cases = count,
                        .begin = job.cases + generated[*place],
-                       .spread = job.cases,
+                       .spread = job.Spread(),
                        .tally = {}});
       generated[*place] += count;
       most -= count;

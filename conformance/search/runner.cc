@@ -17,12 +17,11 @@
 #include "conformance/search/lists.h"
 #include "conformance/search/real_time/repeat.h"
 #include "conformance/search/rehearsals.h"
+#include "conformance/search/search_jobs.h"
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/dispatch_modes.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause_filter.h"
-#include "conformance/targets/daemon/service_offer.h"
-#include "conformance/targets/live/live_faults.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
@@ -36,11 +35,6 @@ using std::chrono::milliseconds;
 
 // The number of findings of a target that are shown in full. The others are only files.
 constexpr int kFindingsShown = 3;
-// Why a property is skipped.
-constexpr char kOnlySimulated[] =
-    "need what a real daemon does not show or survive: only simulated";
-constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
-constexpr char kOneThread[] = "need several threads: a driver has only one";
 // Why the plan of a finding does not show it.
 constexpr std::string_view kNeedsEarlierCases =
     "it needs earlier cases: its plan does not fail in this way in a new process";
@@ -139,31 +133,6 @@ class CheckRun {
   }
 
  private:
-  // Returns why the property cannot run on this target. Empty: it can.
-  [[nodiscard]] std::string WhyNotRun(const Property& property) const {
-    if (!property.RunsWith(options_.generate)) {
-      return !live() ? kOneThread : property.in_world ? kOnlyVirtual : kOnlySimulated;
-    }
-    if (!live() || property.small_plans) return {};
-    if (info_.no_service_faults.empty() && info_.not_offered().empty()) return {};
-    constexpr int64_t kLooks = 4;
-    const auto generate = [&](int64_t i, int64_t count) {
-      return GenerateCase(property, options_.generate, options_.seed, i, count);
-    };
-    // If the target cannot inject faults of the service, look for one in some cases. Properties
-    // that need a world choose their faults at random, so look at more of their cases.
-    const int64_t looks = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
-    for (int64_t i = 0; i < looks; ++i) {
-      if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;
-    }
-    // The property is skipped only if each of several cases needs something that the target lacks.
-    std::string why = WhyServiceCannotRun(generate(0, kLooks), info_.not_offered());
-    for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
-      why = WhyServiceCannotRun(generate(i, kLooks), info_.not_offered());
-    }
-    return why;
-  }
-
   // Runs no further phase after one that could not be completed.
   template <typename Phase>
   void Attempt(Phase phase) {
@@ -182,54 +151,12 @@ class CheckRun {
   }
 
   ErrorOr<void> Search(const std::vector<Property>& properties) {
-    const std::vector<const Property*> run = Selected(properties);
-    const std::vector<int64_t> counts = SpreadCases(options_.cases, run);
-    for (size_t i = 0; i < run.size(); ++i) {
-      jobs_.push_back({.property = run[i], .cases = counts[i], .tally = {}});
-    }
-    for (const Property* property : Selected(options_.enumerated)) {
-      if (options_.interrupted()) return Error(std::string(kInterrupted));
-      const auto cases = std::make_shared<const Enumeration>(
-          property->small_plans(options_.generate), options_.generate);
-      jobs_.push_back(
-          {.property = property, .cases = cases->size(), .tally = {}, .enumeration = cases});
-    }
+    ChosenJobs chosen = ChooseJobs(properties, options_, info_);
+    if (options_.interrupted()) return Error(std::string(kInterrupted));
+    jobs_ = std::move(chosen.jobs);
+    for (const auto& [property, why] : chosen.skipped) Skip(*property, why);
     if (jobs_.empty()) return {};
-    int64_t first = 0;
-    for (SearchJob& job : jobs_) {
-      job.first = std::exchange(first, first + job.cases);
-      job.not_offered = LackingCallOf(job);
-    }
     return RunSearch(jobs_, targets_, options_, observation_judge_, announce_);
-  }
-
-  // Returns the properties that were asked for and can run. The report names the skipped ones.
-  std::vector<const Property*> Selected(std::span<const Property> properties) {
-    std::vector<const Property*> run;
-    for (const Property& property : properties) {
-      if (!asked_.Selects(property.clauses)) continue;
-      if (const std::string why = WhyNotRun(property); why.empty()) {
-        run.push_back(&property);
-      } else {
-        Skip(property, why);
-      }
-    }
-    return run;
-  }
-
-  // Returns a function that cases of the job call and the target lacks. Empty: there is none.
-  [[nodiscard]] std::string LackingCallOf(const SearchJob& job) const {
-    const std::vector<std::string> lacking = info_.lacking_functions;
-    CaseOptions as_written = options_;
-    as_written.generate.rehearse = {};
-    for (int64_t i = 0; i < job.cases && !lacking.empty(); ++i) {
-      const Plan plan = CaseOfJob(job, as_written, i);
-      for (const Step* const step : StepsById(plan)) {
-        if (step->by == Actor::kClient && IsListed(FunctionOf(step->op), lacking))
-          return FunctionOf(step->op);
-      }
-    }
-    return {};
   }
 
   void Skip(const Property& property, const std::string& why) {
@@ -442,7 +369,7 @@ class CheckRun {
           if (one.job->enumeration)
             return rc::shrinkable::just(CaseOf(*one.job, one.failing->case_index));
           return GenerateShrinkableCase(*one.job->property, options_.generate, options_.seed,
-                                        one.failing->case_index, one.job->cases);
+                                        one.failing->case_index, one.job->Spread());
         },
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen).has_value(); },
@@ -578,7 +505,7 @@ class CheckRun {
         out.push_back(ResultOf(job, clause, tally));
       }
       for (const std::string& clause : job.property->clauses) {
-        if (!IsFirstShard()) break;
+        if (!IsFirstShard() || !job.is_asked) break;
         if (job.tally.clauses().contains(clause)) continue;
         out.push_back(
             {.clause = clause, .property = job.property->name, .detail = WhyNotSeen(job)});

@@ -53,12 +53,12 @@ struct RunnerOptions : CaseOptions {
   int64_t cases = 10'000;  // spread over the properties
   // Properties whose cases are enumerated, and run besides these. They need `open_simulated`.
   std::span<const Property> enumerated = {};
+  double enumerated_share = 1;  // of their cases, which are taken at even distances
   // The maximum number of further cases, for clauses or parts that were seen too rarely
   // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates
   // them. It goes by its own evidence, because it does not know that of the others.
   int64_t steered_cases = 0;
-  // The glob selects the clauses to report. The check runs the properties that exercise them, or
-  // the clauses that they are judged as.
+  // The glob selects the clauses to report. search_jobs.h says which cases run for them.
   std::string clause_glob = "*";
   int threads = 2;
   std::chrono::milliseconds shrink_limit{10'000};  // for all findings of the target together

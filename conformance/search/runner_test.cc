@@ -217,7 +217,7 @@ class Steers : public Runs {
 
 TEST_F(Steers, ReportLackingEvidenceIfNoMoreCasesAreAllowed) {
   const TargetReport report = Check(rare_);
-  EXPECT_EQ(report.cases, 12);
+  EXPECT_EQ(report.cases, 12 + 4) << "the other property has its share of the whole check";
   ASSERT_EQ(report.lacking.size(), 1U) << "of what was asked for alone";
   EXPECT_EQ(report.lacking[0].clause, kRare);
   EXPECT_LT(report.lacking[0].cases, kCasesWanted);

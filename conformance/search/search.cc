@@ -76,7 +76,7 @@ class Searcher {
     if (IsLeftOut(run)) return done;
     for (int64_t i = options_.shard.From(job.first + run.first) - job.first; i < end;
          i += options_.shard.total) {
-      const int64_t number = job.begin + i;
+      const int64_t number = job.IndexOf(i);
       if (options_.interrupted()) return Error(std::string(kInterrupted));
       const Plan plan = CaseOfJob(job, options_, number);
       const auto ran = RunCase(target, plan, level, options_, observation_judge_);
@@ -161,8 +161,7 @@ class Searcher {
 
 Plan CaseOfJob(const SearchJob& job, const CaseOptions& options, int64_t index) {
   if (job.enumeration) return job.enumeration->CaseOf(index);
-  const int64_t spread = job.spread == 0 ? job.cases : job.spread;
-  return GenerateCase(*job.property, options.generate, options.seed, index, spread);
+  return GenerateCase(*job.property, options.generate, options.seed, index, job.Spread());
 }
 
 ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,

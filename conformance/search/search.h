@@ -38,6 +38,16 @@ struct SearchJob {
   Tally tally;
   std::string not_offered = {};  // a function that its cases call and the target lacks, if any
   std::shared_ptr<const Enumeration> enumeration = {};  // null: the cases are generated
+  std::vector<int64_t> chosen = {};  // the indices of its cases, if they are not consecutive
+  // False: the property is written for other clauses than those that were asked for. Its cases may
+  // still break one, but it owes no evidence.
+  bool is_asked = true;
+
+  [[nodiscard]] int64_t Spread() const { return spread == 0 ? cases : spread; }
+  // The index in the property of its nth case, from 0.
+  [[nodiscard]] int64_t IndexOf(int64_t nth) const {
+    return chosen.empty() ? begin + nth : chosen[static_cast<size_t>(nth)];
+  }
 };
 
 // Judges a plan's trace, as Judge does.

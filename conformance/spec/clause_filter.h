@@ -4,6 +4,7 @@
 //   asked.Fits("cmap.h.cmap_get.value")     // the user asked for its result
 //   asked.Needs("cmap_get.value")           // a clause that fits is judged as this one
 //   asked.Selects(property.clauses)         // a property that exercises one of them
+//   asked.CanFailIn(plan)                   // a run of the plan may break one of them
 #pragma once
 
 #include <set>
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include "sim/core/match/glob.h"
+#include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -26,11 +28,19 @@ class ClauseFilter {
   [[nodiscard]] bool Needs(std::string_view clause) const;
   // Tells whether a property that names these clauses can judge a clause that the user asked for.
   [[nodiscard]] bool Selects(const std::vector<std::string>& clauses) const;
+  // Tells whether the judge can find that a run of the plan, or of any plan, breaks a clause that
+  // is needed. It also holds for the plan with added faults.
+  [[nodiscard]] bool CanFailIn(const Plan& plan) const;
+  [[nodiscard]] bool CanFailInPlans() const { return in_any_plan_ || !pages_.empty(); }
 
  private:
+  void NoteWhereJudged(std::string_view clause);
+
   Glob glob_;
   std::set<std::string, std::less<>> bases_;
   std::set<std::string, std::less<>> functions_;  // functions that a case must call
+  std::set<Page> pages_;  // of calls without which a plan breaks no needed clause
+  bool in_any_plan_ = false;
 };
 
 }  // namespace spec

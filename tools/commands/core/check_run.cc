@@ -30,6 +30,8 @@ namespace {
 // Cases for each transport. They take some seconds simulated, and about 15 seconds live.
 constexpr int64_t kSimulatedCases = 10'000;
 constexpr int64_t kLiveCases = 1'000;
+// Fewer simulated cases, or fewer live ones than usual, get a share of the enumerated ones.
+constexpr int64_t kCasesWithAllEnumerated = 2'000;
 // If clauses lack evidence after these cases, up to a fifth more are run.
 constexpr int64_t kSteeredShare = 5;
 // In real time a case mostly waits: for the daemon, or to see that something does not happen. So
@@ -183,10 +185,13 @@ class Check {
     // If the user asks for fewer cases, none are added.
     if (runner.cases >= usual) {
       runner.steered_cases = usual / kSteeredShare;
-      runner.enumerated = EnumeratedProperties();
     } else {
       few_cases_ = runner.cases;
     }
+    runner.enumerated = EnumeratedProperties();
+    runner.enumerated_share =
+        std::min(1.0, static_cast<double>(runner.cases) /
+                          static_cast<double>(live ? kLiveCases : kCasesWithAllEnumerated));
     runner.generate = {.transport = transport, .live = live, .in_world = live && !setup_.real_time};
     runner.expectations = &expectations_;
     runner.open = [this, transport, live] {

@@ -46,7 +46,7 @@ if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
 fi
 
 # --test_arg comes behind the rule's attributes, and overrides them.
-in_bazel 0 --clause='cmap_initialize.*' --cases=9000 --transport=socket --cases=60
+in_bazel 0 --cases=9000 --transport=socket --cases=60
 [[ $(cases_run) == 60 ]] || fail "$last" "$(cases_run) cases, expected 60"
 xml_has 'classname="libcmap.simulated.socket"'
 

@@ -24,6 +24,8 @@ expectations:
   - {clause: cmap_get.value, accept: [wrong], reason: why, evidence: a.yaml}
   # Both libraries pass their requests on to corosync's.
   - {clause: "*.returns", situation: errno.in_request, calls: [send, sem_post, sem_timedwait], accept: [wrong result, wrong callback, event lost, crash], reason: stale replies, evidence: b.yaml}
+  - {clause: cmap_dec.returns, situation: handle.unchecked, accept: [CS_OK, an error], reason: unchecked, evidence: c.yaml}
+  - {clause: cmap_dec.returns, situation: concurrent.handle, accept: [no order explains it], reason: no lock, evidence: d.yaml}
 FILE
 check 1 'added: cmap_dec.decreases: ' "$wrong" --expectations="$old" --update-expectations="$new"
 # The new file differs only in the new entries, and with it the library passes.

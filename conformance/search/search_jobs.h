@@ -1,0 +1,28 @@
+// Chooses the cases that a check runs on one target.
+//
+//   const ChosenJobs chosen = ChooseJobs(AllProperties(), options, target.info());
+//
+// A check of some clauses must hide no failure of them. So it has each case of the check of all
+// clauses that can break one, and further cases of the properties that are written for them.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/search/runner.h"
+
+namespace cmapsim {
+inline namespace search {
+
+struct ChosenJobs {
+  std::vector<SearchJob> jobs;
+  // The properties that were asked for and cannot run on the target, each with the reason.
+  std::vector<std::pair<const Property*, std::string>> skipped;
+};
+
+[[nodiscard]] ChosenJobs ChooseJobs(const std::vector<Property>& properties,
+                                    const RunnerOptions& options, const TargetInfo& target);
+
+}  // namespace search
+}  // namespace cmapsim
