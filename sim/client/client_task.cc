@@ -431,13 +431,19 @@ void ClientTask::IterNext(const Step& step) {
       Call(world_, api_.cmap_iter_next, handle, IterHandle(step),
            step.null_output ? nullptr : key.Place(), step.null_value_len ? nullptr : len.Place(),
            step.null_type ? nullptr : type.Place<cmap_value_types_t>());
+  const bool has_key = result == CS_OK && !step.null_output;
+  const std::string name(key.Place(), has_key ? strnlen(key.Place(), CMAP_KEYNAME_MAXLEN + 1) : 0);
+  const ListedValue read =
+      has_key && step.buffer_size ? GetListed(step, name) : ListedValue{kNotOffered};
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK) {
-    if (!step.null_output) {
-      line.Field("key", GivenKey({key.Place(), strnlen(key.Place(), CMAP_KEYNAME_MAXLEN + 1)}));
-    }
+    if (has_key) line.Field("key", GivenKey(name));
     if (!step.null_type) line.Field("type", ValueTypeName(static_cast<ValueType>(type.Get())));
     if (!step.null_value_len) line.Field("len", static_cast<int64_t>(len.Get()));
+  }
+  if (read.result != kNotOffered) line.Field("get", CsErrorName(read.result));
+  if (read.result == CS_OK) {
+    line.Field("get_type", ValueTypeName(read.type)).Field("get_len", read.size);
   }
   EndReturn(line, result,
             {{"key", key.Touched()}, {"value_len", len.Touched()}, {"type", type.Touched()}});

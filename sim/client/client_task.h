@@ -161,6 +161,13 @@ class ClientTask {
   void FreeAsClient(void* memory);
   void IterInit(const Step& step);
   void IterNext(const Step& step);
+  struct ListedValue {
+    int64_t result;
+    ValueType type = ValueType::kUnset;
+    int64_t size = 0;
+  };
+  // Gets the key that cmap_iter_next has returned.
+  ListedValue GetListed(const Step& step, const std::string& name);
   void IterFinalize(const Step& step);
   [[nodiscard]] cmap_iter_handle_t IterHandle(const Step& step);
   void TrackAdd(const Step& step);

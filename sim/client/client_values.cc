@@ -174,6 +174,18 @@ void ClientTask::FreeAsClient(void* memory) {
   std::free(memory);
 }
 
+// The trace has no value, because those of a daemon's own keys depend on its life so far.
+ClientTask::ListedValue ClientTask::GetListed(const Step& step, const std::string& name) {
+  const OutputBytes value(outputs_, *step.buffer_size);
+  const Output<size_t> len(outputs_, *step.buffer_size);
+  const Output<uint32_t> type(outputs_);
+  const InputText key(outputs_, &name);
+  const int64_t result =
+      Call(world_, api_.cmap_get, Handle(step), key.Place(), static_cast<void*>(value.Place()),
+           len.Place(), type.Place<cmap_value_types_t>());
+  return ListedValue{result, static_cast<ValueType>(type.Get()), static_cast<int64_t>(len.Get())};
+}
+
 void ClientTask::Get(const Step& step) {
   TraceWriter& call = BeginCallWithKey(step);
   if (step.buffer_size) call.Field("buffer", *step.buffer_size);

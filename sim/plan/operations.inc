@@ -66,7 +66,7 @@ CMAPSIM_OPERATION(kDec, "dec", kCounts, kAnswer, kOfLibrary | kOnConnection | kB
 CMAPSIM_OPERATION(kIterInit, "iter_init", kIterates, kAnswer, kOfLibrary | kOnConnection,
     kWhose | Fields(kIterator, kKey, kOutput), 0)
 CMAPSIM_OPERATION(kIterNext, "iter_next", kIterates, kAnswer, kOfLibrary | kOnConnection,
-    kWhose | Fields(kIterator, kIterHandle, kValueLen, kType, kOutput), 0)
+    kWhose | Fields(kIterator, kIterHandle, kBuffer, kValueLen, kType, kOutput), 0)
 CMAPSIM_OPERATION(kIterFinalize, "iter_finalize", kIterates, kAnswer, kOfLibrary | kOnConnection,
     kWhose | Fields(kIterator, kIterHandle), 0)
 CMAPSIM_OPERATION(kTrackAdd, "track_add", kTracks, kAnswer, kOfLibrary | kOnConnection,

@@ -147,7 +147,8 @@ struct Step {
   // setters take only a value of their type (FitsTypedSetter). For them, nothing = NULL for
   // set_string, and zero for numbers.
   std::optional<Value> value;
-  // Get: size of the buffer in bytes, up to 16 MiB. Nothing = NULL as the value.
+  // Get: size of the buffer in bytes, up to 16 MiB. Nothing = NULL as the value. iter_next: the
+  // client then gets the returned key into such a buffer. Nothing = it does not.
   std::optional<uint32_t> buffer_size;
   // Get: what *value_len holds before the call. Nothing = the buffer's size.
   std::optional<uint64_t> value_len;

@@ -37,7 +37,7 @@ CMAPSIM_FIELD(kMode, "mode", step.mode,
 CMAPSIM_FIELD(kKey, "key", step.key, OrNull(Key()), step.key || step.op != Op::kIterInit, "")
 CMAPSIM_FIELD(kValue, "value", step.value, Own(), true, "")
 CMAPSIM_FIELD(kBuffer, "buffer", step.buffer_size, OrNull(Number(0U, kMaxBufferSize)),
-    step.buffer_size, "How many bytes get offers.")
+    step.buffer_size, "How many bytes get offers. With it, iter_next also gets the key that it returns.")
 // `null` sets null_value_len.
 CMAPSIM_FIELD(kValueLen, "value_len", step.value_len, Number<uint64_t>(),
     step.value_len || step.null_value_len,

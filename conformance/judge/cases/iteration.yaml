@@ -348,3 +348,38 @@ cases:
       > 2 get
       < 2 CS_OK type=uint8 len=1
       = finished
+
+  # --- a read of the returned key
+  - name: a listed key is read
+    plan: KEYS
+    steps: |
+      ITERATE
+      {op: iter_next, buffer: 8}
+    trace: |
+      BEGUN
+      > 2 iter_next
+      < 2 CS_OK key=test.a type=uint8 len=1 get=CS_OK get_type=uint8 get_len=1
+      = finished
+    conforms: cmap_get.value [] as listed
+  - name: a listed key cannot be read
+    plan: KEYS
+    steps: |
+      ITERATE
+      {op: iter_next, buffer: 8}
+    trace: |
+      BEGUN
+      > 2 iter_next
+      < 2 CS_OK key=test.a type=uint8 len=1 get=CS_ERR_NOT_EXIST
+      = finished
+    departs: cmap_get.returns [] CS_ERR_NOT_EXIST
+  - name: a listed key is read with another type
+    plan: KEYS
+    steps: |
+      ITERATE
+      {op: iter_next, buffer: 8}
+    trace: |
+      BEGUN
+      > 2 iter_next
+      < 2 CS_OK key=test.a type=uint8 len=1 get=CS_OK get_type=int8 get_len=1
+      = finished
+    departs: cmap_get.value [] another value

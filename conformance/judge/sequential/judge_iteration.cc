@@ -3,6 +3,7 @@
 #include <string>
 
 #include "conformance/judge/sequential/rules.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -101,6 +102,39 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   iterator.on = key;
 }
 
+// Judges the cmap_get that the step has made of its key. The model need not know that key.
+void JudgeListedKey(RunState& state, const Call& call) {
+  // An iterator may return a key that has gone since it began.
+  const Iterator* const iterator = state.iterators.Named(*call.step, call.connection);
+  if (iterator == nullptr || iterator->tree_changed ||
+      iterator->connections != state.ConnectionsSoFar())
+    return;
+  const std::string_view result = call.Output("get");
+  const auto listed = ParseNumber<uint32_t>(call.Output("len"));
+  const bool is_steady =
+      !state.injected && !call.perhaps_dead && call.others.empty() && state.under_way.empty();
+  if (result.empty() || !is_steady || !listed || *listed > *call.step->buffer_size) return;
+  const std::string_view key = call.Output("key");
+  if (result != "CS_OK") {
+    return call.Departs(
+        FunctionClauses(Op::kGet).returns, result,
+        fmt::format("expected CS_OK for {}, which the iteration has returned", key));
+  }
+  const std::string_view type = call.Output("get_type");
+  // corosync lists the texts of its statistics without their lengths.
+  const bool is_text_statistic =
+      !call.connection->modelled && type == ValueTypeName(ValueType::kString);
+  if ((call.step->null_type || call.Output("type") == type) &&
+      (is_text_statistic || call.Output("len") == call.Output("get_len"))) {
+    return call.ConformsOnce("cmap_get.value", "as listed");
+  }
+  call.Departs(
+      "cmap_get.value", "another value",
+      fmt::format(
+          "expected type={} len={} of {}, as the iteration has returned, got type={} len={}",
+          call.Output("type"), *listed, key, type, call.Output("get_len")));
+}
+
 // Judges an error of cmap_iter_next. Only CS_ERR_NO_SECTIONS after the last key is correct.
 void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
   const std::vector<std::string> owed =
@@ -175,6 +209,7 @@ void JudgeIterNext(RunState& state, const Call& call) {
   }
   RecordOutputsAfterError(call);
   if (JudgedWithoutService(state, call)) return;
+  JudgeListedKey(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   Iterator* iterator = state.iterators.Named(step, call.connection);
   if (iterator == nullptr || iterator->finalized) {

@@ -104,6 +104,9 @@ constexpr StepInC kStepsInC[] = {
      "struct pollfd entry = {{ -1, POLLIN, 0 }}; cs_error_t result = cmap_fd_get({handle}, &entry.fd); "
      "if (result == CS_OK) poll(&entry, 1, {ms});"},
     {Page::kSleep, false, "CS_OK", "", "struct timespec time = {{ {s}, {ns} }}; nanosleep(&time, NULL);"}};
+constexpr char kGetListed[] =
+    R"( static char value[{size}]; len = {given_len}; printf("  get: %d\n", (int)cmap_get({handle}, key, value, &len, &type));)"
+    R"( printf("  type: %d, length: %zu\n", (int)type, len);)";
 // clang-format on
 
 // Null: no C program can take this step.
@@ -244,7 +247,8 @@ std::string Statement(const Step& step) {
   };
   const std::string call = fill(row.call, step.null_output ? "NULL" : fill(row.output));
   const std::string said = fmt::format("said({}, \"{}\", {})", step.id, OpName(step.op), call);
-  const std::string if_ok = fill(row.if_ok);
+  const bool gets_listed = step.op == Op::kIterNext && step.buffer_size;
+  const std::string if_ok = fill(row.if_ok) + (gets_listed ? fill(kGetListed) : "");
   return Block(fill(row.before),
                if_ok.empty() ? said + ";" : fmt::format("if ({}) {{\n      {} }}", said, if_ok));
 }

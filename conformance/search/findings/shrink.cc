@@ -176,8 +176,12 @@ class PlanShrinker : public Shrinker<Plan> {
       SetFirst([&](Plan& plan) { return &*at(plan)->after_ns; }, SmallerTimes(*step.after_ns));
     }
     SetFirst([&](Plan& plan) { return &at(plan)->duration_ns; }, SmallerTimes(step.duration_ns));
-    SetFirst([&](Plan& plan) { return &*at(plan)->buffer_size; },
-             Smaller<uint32_t>(step.buffer_size.value_or(0), {0, 1, 8}));
+    if (step.op == Op::kGet) {
+      SetFirst([&](Plan& plan) { return &*at(plan)->buffer_size; },
+               Smaller<uint32_t>(step.buffer_size.value_or(0), {0, 1, 8}));
+    } else if (step.buffer_size) {
+      Try([&](Plan& plan) { at(plan)->buffer_size.reset(); });
+    }
     if (step.value) {
       SetFirst([&](Plan& plan) { return &*at(plan)->value; }, SimplerValues(*step.value));
     }
