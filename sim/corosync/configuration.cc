@@ -3,8 +3,10 @@
 namespace cmapsim {
 inline namespace corosync {
 
-std::string ConfigurationOf(const std::vector<ConfiguredNode>& nodes, std::string_view encryption) {
-  std::string text = "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n";
+std::string ConfigurationOf(const std::vector<ConfiguredNode>& nodes, std::string_view encryption,
+                            std::string_view transport) {
+  std::string text = "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: ";
+  text.append(transport).append("\n");
   text += encryption.empty() ? kWithoutEncryption : encryption;
   text += "}\nnodelist {\n";
   int id = 0;

@@ -30,7 +30,8 @@ struct ConfiguredNode {
 // Returns the sections `totem` and `nodelist`. `encryption` has lines for `totem`; if it is empty,
 // encryption is off.
 [[nodiscard]] std::string ConfigurationOf(const std::vector<ConfiguredNode>& nodes,
-                                          std::string_view encryption);
+                                          std::string_view encryption,
+                                          std::string_view transport = "knet");
 // Like ConfigurationOf, but with votequorum, and for nodes with the addresses 10.0.RING.NODE.
 [[nodiscard]] std::string ClusterConfigurationOf(const std::vector<std::string>& names, int rings,
                                                  std::string_view encryption);

@@ -56,6 +56,17 @@ bool Task::operator==(const Task&) const = default;
 
 bool Plan::operator==(const Plan&) const = default;
 
+const FirstKey& KeyOfUdpu() {
+  static const FirstKey key = {"totem.transport", Value::String("udpu"), /*read_only=*/true};
+  return key;
+}
+
+bool UsesKnet(const Plan& plan) {
+  return !plan.keys || std::ranges::none_of(*plan.keys, [](const FirstKey& first) {
+    return first.key == KeyOfUdpu().key && first.value == KeyOfUdpu().value;
+  });
+}
+
 int ErrnoBeforeCalls(const Plan& plan) {
   // Libraries branch on these. A prime number of them does not fall in step with lists of cases.
   constexpr int kErrnos[] = {0, EINTR, EAGAIN, ETIMEDOUT, ENOMEM, ENOTCONN, EINVAL};

@@ -249,6 +249,10 @@ struct Plan {
 [[nodiscard]] bool IsOnlySimulated(const Plan& plan);
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
 
+// As a first key, it has a real corosync started with the transport udpu, and so without knet.
+[[nodiscard]] const FirstKey& KeyOfUdpu();
+[[nodiscard]] bool UsesKnet(const Plan& plan);
+
 // What errno holds when the client calls the library. The seed decides, and the seed 0 gives 0.
 [[nodiscard]] int ErrnoBeforeCalls(const Plan& plan);
 

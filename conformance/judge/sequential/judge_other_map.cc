@@ -32,7 +32,9 @@ std::string_view ClauseOf(const Statistic& statistic) {
   return {};
 }
 
-void JudgePresence(const Call& call, const Statistic& statistic, bool there, std::string_view key) {
+void JudgePresence(const Plan& plan, const Call& call, const Statistic& statistic, bool there,
+                   std::string_view key) {
+  if (statistic.group == StatisticGroup::kLink && !UsesKnet(plan)) return;
   const ScopedPart about(call, statistic.name);
   if (there) return call.Conforms(ClauseOf(statistic), "there");
   call.Departs(ClauseOf(statistic), "missing",
@@ -91,7 +93,7 @@ void JudgeStatisticsEnd(RunState& state, const Call& call) {
     const bool there = std::any_of(
         iterator->given.begin(), iterator->given.end(),
         [&statistic](const std::string& key) { return FindStatistic(key) == &statistic; });
-    JudgePresence(call, statistic, there, list);
+    JudgePresence(state.plan, call, statistic, there, list);
   }
 }
 
@@ -127,7 +129,8 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   }
   const Statistic* const known = FindStatistic(key);
   if (known == nullptr) return;
-  if (call.Ok() || call.result == "CS_ERR_NOT_EXIST") JudgePresence(call, *known, call.Ok(), key);
+  if (call.Ok() || call.result == "CS_ERR_NOT_EXIST")
+    JudgePresence(state.plan, call, *known, call.Ok(), key);
   if (!call.Ok()) return;
   RecordType(call, *known);
   const std::string_view value = call.Output("value");

@@ -98,7 +98,13 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   is_unprepared_ = false;
   if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
   static_cast<void>(HasLostDaemon());
-  if (auto started = StartDaemon(); !started) return started;
+  daemon_.UseKnet(UsesKnet(plan));
+  if (auto started = StartDaemon(); !started) {
+    // A build may lack udpu, or demand encryption, which only knet has.
+    is_unprepared_ = !UsesKnet(plan);
+    daemon_.UseKnet(true);
+    return is_unprepared_ ? Error("without knet, " + started.error()) : started;
+  }
   if (auto prepared = Prepare(plan); !prepared) return prepared;
   if (auto given = GiveOrders(plan); !given) return given;
   if (auto launched = Launch(plan); !launched) return launched;

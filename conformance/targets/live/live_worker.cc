@@ -222,7 +222,9 @@ class Worker {
     // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
     // if the daemon has ended by itself, this world must first count that and replace it.
     // A plan whose clock jumps has a world to itself, because the daemon then forms a new cluster.
-    const bool needs_new = ReadsStatistics(*plan) || plan->clock_jumps;
+    // So has a plan for another daemon.
+    const bool is_alone = plan->clock_jumps || !UsesKnet(*plan);
+    const bool needs_new = ReadsStatistics(*plan) || is_alone;
     if (!std::exchange(is_new_, false) && in_world && needs_new && !case_.HasLostDaemon()) {
       return Next::kNewWorldAnswers;
     }
@@ -233,7 +235,7 @@ class Worker {
     // that failed.
     const char failure = case_.is_unprepared() ? 'P' : 'E';
     if (!control.Send(done ? "D" : failure + done.error())) return Next::kEnd;
-    const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn() || plan->clock_jumps);
+    const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn() || is_alone);
     if (!leaves) static_cast<void>(case_.CleanUp());
     const LostDaemons lost_daemons = case_.TakeLostDaemons();
     return after(control.Send('U' + std::string(reinterpret_cast<const char*>(&lost_daemons),

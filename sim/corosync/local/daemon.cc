@@ -150,6 +150,10 @@ ErrorOr<void> Daemon::Start() {
   }
 }
 
+void Daemon::UseKnet(bool uses_knet) {
+  if (IsCorosync() && std::exchange(uses_knet_, uses_knet) != uses_knet) Kill();
+}
+
 ErrorOr<void> Daemon::StartService() {
   std::error_code error;
   std::filesystem::create_directories(options_.directory, error);
@@ -196,7 +200,7 @@ std::string Daemon::Configuration() const {
   std::string system = TransportLine(options_.transport) + "  sched_rr: no\n";
   if (options_.shim.empty() && !GrantsKnetsBuffers())
     system += "  allow_knet_handle_fallback: yes\n";
-  return ConfigurationOf({{"node1", {"127.0.0.1"}}}, encryption) +
+  return ConfigurationOf({{"node1", {"127.0.0.1"}}}, encryption, uses_knet_ ? "knet" : "udpu") +
          ContainmentSections(options_.directory, system) + options_.configuration_appendix;
 }
 

@@ -64,6 +64,8 @@ class Daemon {
   [[nodiscard]] ErrorOr<void> Start();
   // Waits until the daemon accepts clients, for example after Continue.
   [[nodiscard]] ErrorOr<void> WaitUntilReady();
+  // Without knet, corosync gets the transport udpu. A change kills the daemon.
+  void UseKnet(bool uses_knet);
   void Kill();      // SIGKILL; it is gone when this returns
   void Stop();      // SIGSTOP; it stands still when this returns
   void Continue();  // SIGCONT
@@ -106,6 +108,7 @@ class Daemon {
   size_t crypto_ = 0;  // see kCryptos
   DaemonProcess process_;
   pid_t proc_id_ = -1;
+  bool uses_knet_ = true;
   bool has_started_ = false;
   bool stopped_ = false;
   std::string ended_by_;
