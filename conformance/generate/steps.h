@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/plan/plan.h"
 
@@ -144,6 +145,13 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
+// A step that starts or joins the second task.
+[[nodiscard]] inline Step OfTask(Op op) {
+  Step step = On(op, 0);
+  step.task = 1;
+  return step;
+}
+
 [[nodiscard]] inline Step Sleep(Nanos duration_ns) {
   Step step = On(Op::kSleep, 0);
   step.duration_ns = duration_ns;
@@ -173,6 +181,10 @@ inline constexpr int32_t kEmptySignal = 12;  // SIGUSR2
   Step step = On(Op::kPoll, connection);
   step.duration_ns = timeout_ns;
   return step;
+}
+
+inline void Append(std::vector<Step>& steps, const std::vector<Step>& more) {
+  steps.insert(steps.end(), more.begin(), more.end());
 }
 
 // Returns the step with this number in place of the connection's handle.

@@ -34,6 +34,7 @@ struct GenerateOptions {
   RehearseFn rehearse = {};
   bool service_faults = true;  // false: the service takes none, so none are added to other cases
   bool tasks = true;           // false: the client has one thread
+  bool is_corosync = false;    // the service is a build of corosync, which can do without knet
   WaitLimits waits = {};
 };
 
@@ -53,7 +54,8 @@ struct Property {
   std::function<std::vector<SmallPlan>(const GenerateOptions&)> small_plans = {};
   // False: no case gets faults that it does not ask for. They could end a long case early.
   bool gets_faults = true;
-  bool has_tasks = false;  // its cases need several threads in the client
+  bool has_tasks = false;    // its cases need several threads in the client
+  bool is_optional = false;  // a right service may be unable to start for its cases
 
   [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
     if (has_tasks && !options.tasks) return false;

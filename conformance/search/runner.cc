@@ -90,6 +90,10 @@ class CheckRun {
     for (const SearchJob& job : jobs_) {
       (job.enumeration ? report.cases_enumerated : report.cases) += job.cases_run;
       report.cases_injected += job.tally.injected();
+      if (job.property->is_optional && !job.unprepared.empty()) {
+        options_.say("note: " + info_.name + ": left out: " + job.unprepared.substr(0, job.unprepared.find('\n')));
+        continue;
+      }
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
@@ -553,6 +557,7 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
   Rehearsals rehearsals(options.open_simulated);
   RunnerOptions aimed = options;
   aimed.generate.tasks = targets[0]->info().schedules_client();
+  aimed.generate.is_corosync = targets[0]->info().service == "corosync";
   if (options.open_simulated) {
     aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
     aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();

@@ -34,7 +34,7 @@ class Injections {
 
   std::vector<Injection> List() {
     for (const InjectedCall& row : InjectedCalls()) AddOfHost(row);
-    if (coverage_ == Coverage::kDelays) return std::move(all_);
+    if (coverage_ == Coverage::kDelays || coverage_ == Coverage::kSilences) return std::move(all_);
     AddOfService();
     if (step_.op == Op::kDispatch) AddOfEvents();
     AddInWait();
@@ -67,6 +67,12 @@ class Injections {
     for (int64_t number = 1; number <= count; ++number) {
       if (!IsPlace(row, number, count)) continue;
       const int64_t nth = before + number;
+      if (coverage_ == Coverage::kSilences) {
+        if (!row.MayWait()) continue;
+        Add({.kind = FaultKind::kHostDelay, .call = row.call, .delay_ns = kLongDelay}, nth,
+            {ByPeer(Set("test.meanwhile", Value::Integer(ValueType::kUInt8, 1)), kSecond)});
+        continue;
+      }
       if (row.MayWait() && (all() || coverage_ == Coverage::kDelays)) {
         const bool is_short = options_.live || coverage_ == Coverage::kDelays;
         Add({.kind = FaultKind::kHostDelay,
@@ -178,6 +184,13 @@ std::vector<Injection> InjectionsOf(const SmallPlan& small, const GenerateOption
 
 }  // namespace
 }  // namespace suite
+
+SmallPlan AsWritten(const GenerateOptions& options, std::vector<Step> steps) {
+  SmallPlan small = {.plan = {}, .coverage = Coverage::kNone};
+  small.plan.transport = options.transport;
+  small.plan.steps = std::move(steps);
+  return small;
+}
 
 Enumeration::Enumeration(std::vector<SmallPlan> plans, const GenerateOptions& options)
     : plans_(std::move(plans)), waits_(options.waits) {

@@ -22,6 +22,7 @@ inline namespace generate {
 enum class Coverage : uint8_t {
   kNone,      // the plan runs only as it is
   kDelays,    // each call of the C library begins late
+  kSilences,  // the same for long, and in that time another client makes a request
   kLong,      // as kEachKind, but only the first and the last of many like calls get faults
   kEachKind,  // each place gets one fault of each kind
   kAll,       // each place gets each errno and each error code
@@ -33,6 +34,9 @@ struct SmallPlan {
   size_t step = 0;  // the place of the step into which faults are injected
   Coverage coverage = Coverage::kAll;
 };
+
+// Returns a plan of these steps that runs only as it is.
+[[nodiscard]] SmallPlan AsWritten(const GenerateOptions& options, std::vector<Step> steps);
 
 // The numbered list of all cases that some small plans give.
 class Enumeration {

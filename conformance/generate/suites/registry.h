@@ -127,6 +127,12 @@ void AddUnusualClientProperties(std::vector<Property>& out);
 // Clients that make no call for minutes or days.
 void AddQuietProperties(std::vector<Property>& out);
 
+// The properties of EnumeratedProperties.
+// Each fault at each place of one dispatch or request.
+void AddSmallPlans(std::vector<Property>& out);
+// What the service must get right: changes beside iterators, names, values and silent clients.
+void AddServicePlans(std::vector<Property>& out);
+
 // Returns a request of each kind, on a connection to the ordinary map. They change no key that
 // begins with "test.", and leave nothing behind.
 [[nodiscard]] std::vector<Step> RequestsOfEachKind(int32_t connection);

@@ -88,12 +88,6 @@ class Writer {
   }
 
  private:
-  static Step OfTask(Op op) {
-    Step step = On(op, 0);
-    step.task = 1;
-    return step;
-  }
-
   void AddEvents(int count) {
     for (int i = 0; i < count; ++i) Add({Change(i % 2 == 0 ? kFirstKey : kSecondKey)});
   }
@@ -293,29 +287,22 @@ std::vector<SmallPlan> RequestPlans(const Request& request, const GenerateOption
 
 }  // namespace
 }  // namespace small
-}  // namespace suite
 
-const std::vector<Property>& EnumeratedProperties() {
-  static const std::vector<Property> properties = [] {
-    std::vector<Property> all;
-    suite::AddForEachMode(all, "enumerated", "each fault is injected at each place", {}, nullptr);
-    for (Property& property : all) {
-      property.small_plans = std::bind_front(&suite::small::DispatchPlans, property.mode);
-    }
-    const suite::PropertyAdder add(all, "enumerated");
-    for (const suite::small::Request& request : suite::small::Requests()) {
-      add(request.name, "each fault is injected at each place of " + request.function,
-          {request.function + ".returns"}, nullptr)
-          .small_plans = std::bind_front(&suite::small::RequestPlans, request);
-    }
-    for (Property& property : all) {
-      property.live = false;
-      property.in_world = true;
-    }
-    return all;
-  }();
-  return properties;
+void AddSmallPlans(std::vector<Property>& out) {
+  const size_t first = out.size();
+  AddForEachMode(out, "enumerated", "each fault is injected at each place", {}, nullptr);
+  for (Property& property : std::span(out).subspan(first)) {
+    property.small_plans = std::bind_front(&small::DispatchPlans, property.mode);
+  }
+  const PropertyAdder add(out, "enumerated");
+  for (const small::Request& request : small::Requests()) {
+    add(request.name, "each fault is injected at each place of " + request.function,
+        {request.function + ".returns"}, nullptr)
+        .small_plans = std::bind_front(&small::RequestPlans, request);
+  }
 }
+
+}  // namespace suite
 
 }  // namespace generate
 }  // namespace cmapsim

@@ -103,5 +103,19 @@ const std::vector<Property>& AllProperties() {
   return properties;
 }
 
+const std::vector<Property>& EnumeratedProperties() {
+  static const std::vector<Property> properties = [] {
+    std::vector<Property> all;
+    suite::AddSmallPlans(all);
+    suite::AddServicePlans(all);
+    for (Property& property : all) {
+      property.live = false;
+      property.in_world = true;
+    }
+    return all;
+  }();
+  return properties;
+}
+
 }  // namespace generate
 }  // namespace cmapsim
