@@ -72,6 +72,8 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   if (!how.empty() && std::ranges::none_of(judged.observations, fails)) {
     judged.observations.push_back(JudgeLostService(plan, how));
   }
+  if (target.info().starts_threads && std::ranges::any_of(judged.observations, fails))
+    return Error(std::string(kCannotJudgeThreads));
   return judged;
 }
 

@@ -29,6 +29,11 @@ struct JudgedCase {
 // leaves. Nothing: no allocation fails in the plan, or it does not finish.
 [[nodiscard]] std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan);
 
+// Why a failure proves nothing if TargetInfo::starts_threads holds.
+inline constexpr char kCannotJudgeThreads[] =
+    "cmapsim cannot judge a failure of this library, which starts a thread while it is loaded: no "
+    "case can run that thread; start it in cmap_initialize, or check the library through --driver";
+
 // Runs the plan and judges its trace. An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                                           const CaseOptions& options,

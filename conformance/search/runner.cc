@@ -91,7 +91,8 @@ class CheckRun {
       (job.enumeration ? report.cases_enumerated : report.cases) += job.cases_run;
       report.cases_injected += job.tally.injected();
       if (job.property->is_optional && !job.unprepared.empty()) {
-        options_.say("note: " + info_.name + ": left out: " + job.unprepared.substr(0, job.unprepared.find('\n')));
+        options_.say("note: " + info_.name +
+                     ": left out: " + job.unprepared.substr(0, job.unprepared.find('\n')));
         continue;
       }
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
@@ -564,6 +565,7 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
     aimed.generate.waits = MeasureWaits(aimed.generate.rehearse);
   }
   TargetReport report = CheckRun(aimed, std::move(targets)).Run(properties);
+  if (report.target.starts_threads && IsBad(report)) return Error(std::string(kCannotJudgeThreads));
   if (const auto ran = rehearsals.Check(); !ran && report.problem.empty())
     report.problem = ran.error();
   return report;

@@ -57,6 +57,7 @@ class FakeTarget : public Target {
     std::atomic<int> runs_in_process{0};
     LostDaemons lost_daemons = {};
     bool keep_plans = false;
+    bool starts_threads = false;
     std::mutex mutex;
     std::multiset<std::string> plans;
   };
@@ -66,6 +67,7 @@ class FakeTarget : public Target {
     info_.library = "libfake.so";
     info_.library_sha256 = "00";
     info_.service = "sim";
+    info_.starts_threads = behaviour_->starts_threads;
   }
   [[nodiscard]] const TargetInfo& info() const override { return info_; }
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel) override {
@@ -400,6 +402,15 @@ TEST_F(Runs, TellTheFirstPropertiesThatBreakAClause) {
   ASSERT_TRUE(CheckTarget(many, options_));
   ASSERT_GE(said_.size(), 4U);
   EXPECT_EQ(said_[3].substr(0, 20), "and 2 more findings ");
+}
+
+TEST_F(Runs, BlameNoLibraryWhoseOwnThreadsCannotRun) {
+  behaviour_->starts_threads = true;
+  const TargetReport report = Check();
+  EXPECT_FALSE(IsBad(report));
+  EXPECT_NE(report.problem.find("starts a thread while it is loaded"), std::string::npos);
+  options_.judge = &JudgeLeniently;
+  EXPECT_EQ(Check().problem, "");
 }
 
 TEST_F(Runs, WriteNothingWithoutAFinding) {

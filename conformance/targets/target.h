@@ -44,6 +44,8 @@ struct TargetInfo {
   std::string no_service_faults = {};
   // A live target runs on the machine's clock, and not in a world.
   bool real_time = false;
+  // The library has started a thread while it was loaded. No case schedules that thread.
+  bool starts_threads = false;
 
   // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }

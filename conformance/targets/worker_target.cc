@@ -95,7 +95,8 @@ TargetInfo WorkerTarget::InfoOf(const TargetSpec& spec, std::string_view how,
           .service = "sim",
           .transport = spec.transport,
           .lacking_functions = ListOf(LineOf(said, "lacks")),
-          .is_driver = is_driver};
+          .is_driver = is_driver,
+          .starts_threads = !LineOf(said, "threads").empty()};
 }
 
 }  // namespace targets

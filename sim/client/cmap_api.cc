@@ -2,6 +2,8 @@
 
 #include <dlfcn.h>
 
+#include <filesystem>
+
 namespace cmapsim {
 inline namespace client {
 
@@ -22,6 +24,12 @@ std::vector<std::string> NotOffered(const CmapApi& api) {
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)
 #undef CMAPSIM_X
   return names;
+}
+
+size_t CountOwnThreads() {
+  std::error_code error;
+  return static_cast<size_t>(
+      std::distance(std::filesystem::directory_iterator("/proc/self/task", error), {}));
 }
 
 }  // namespace client

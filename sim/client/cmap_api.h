@@ -78,5 +78,8 @@ inline constexpr int64_t kCallNotOffered = 0x4e6f74;
 // The names of the functions that the library lacks.
 [[nodiscard]] std::vector<std::string> NotOffered(const CmapApi& api);
 
+// The number of threads of this process. Loading a library may add some.
+[[nodiscard]] size_t CountOwnThreads();
+
 }  // namespace client
 }  // namespace cmapsim

@@ -65,6 +65,9 @@ struct SharedState {
 };
 static_assert(sizeof(SharedState) <= kTraceTextOffset);
 
+// The line of a worker's information for a library that has started a thread while it was loaded.
+inline constexpr char kStartsThreads[] = "\nthreads: yes";
+
 // The path in a worker's argument --library=PATH. Empty if it has none.
 [[nodiscard]] inline const char* LibraryAmong(int argc, char** argv) {
   constexpr std::string_view kLibrary = "--library=";

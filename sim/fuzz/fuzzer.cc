@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 
+#include "sim/client/cmap_api.h"
 #include "sim/cmap/rules.h"
 #include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/engine.h"
@@ -40,9 +40,7 @@ void RefuseEarlierThreads(size_t own) {
   const size_t expected = own + TheEngine().threads + (gettid() == getpid() ? 1 : 2);
   // Linux lists a thread for a moment after it was joined.
   for (int tries = 0; tries < 100; ++tries, usleep(10'000)) {
-    std::error_code error;
-    const std::filesystem::directory_iterator threads("/proc/self/task", error);
-    if (static_cast<size_t>(std::distance(threads, {})) <= expected) return;
+    if (CountOwnThreads() <= expected) return;
   }
   Refuse(
       "the program has started a thread before `run`, which cmapsim cannot schedule; expected "

@@ -132,6 +132,8 @@ void AddQuietProperties(std::vector<Property>& out);
 void AddSmallPlans(std::vector<Property>& out);
 // What the service must get right: changes beside iterators, names, values and silent clients.
 void AddServicePlans(std::vector<Property>& out);
+// One thread is held, and another makes each kind of call.
+void AddThreadPairs(std::vector<Property>& out);
 
 // Returns a request of each kind, on a connection to the ordinary map. They change no key that
 // begins with "test.", and leave nothing behind.

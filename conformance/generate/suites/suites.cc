@@ -108,6 +108,7 @@ const std::vector<Property>& EnumeratedProperties() {
     std::vector<Property> all;
     suite::AddSmallPlans(all);
     suite::AddServicePlans(all);
+    suite::AddThreadPairs(all);
     for (Property& property : all) {
       property.live = false;
       property.in_world = true;

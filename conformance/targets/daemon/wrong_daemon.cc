@@ -13,12 +13,18 @@
 //   event_for_slot           addresses an event to the tracker that has the slot now
 //   untrack_drops_queue      empties a connection's queue when one of its trackers is deleted
 //   forgets_quiet_client     sends no events to a client whose last request is a minute old
+//   skips_after_deletion     lets an iterator skip a key after the one that it stands on is deleted
+//   frees_statistics         frees a statistic of a connection even if an iterator stands on it
+//   awaits_handshake         serves nobody until a new client has sent its first bytes
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
 #include <dlfcn.h>
+#include <poll.h>
 #include <qb/qbhdb.h>
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
+#include <qb/qbmap.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -123,6 +129,9 @@ int32_t DropLateEvents(qb_ipcs_connection_t* closed) {
   return g_on_closed[qb_ipcs_service_id_get(closed)](closed);
 }
 
+// The key on which each iterator stands. Empty: it was deleted.
+std::map<qb_map_iter_t*, std::string> g_positions;
+
 void BreakDownAtNthReply() {
   const size_t blank = Defect().find(' ');
   static int left = blank != std::string_view::npos ? std::atoi(&Defect()[blank]) : 0;
@@ -199,4 +208,40 @@ extern "C" int32_t qb_hdb_handle_get(qb_hdb* hdb, qb_handle_t handle_in, void** 
   const bool was_issued = handle_in >> 32 != 0;
   const bool unchecked = Defect() == "any_handle_of_slot" && was_issued;
   return genuine(hdb, unchecked ? handle_in | kUnchecked : handle_in, instance);
+}
+
+extern "C" const char* qb_map_iter_next(qb_map_iter_t* i, void** value) {
+  GENUINE(qb_map_iter_next);
+  const bool skips =
+      Defect() == "skips_after_deletion" && g_positions.contains(i) && g_positions[i].empty();
+  const char* const key = skips && genuine(i, value) == nullptr ? nullptr : genuine(i, value);
+  if (key != nullptr) g_positions[i] = key;
+  if (key == nullptr) g_positions.erase(i);
+  return key;
+}
+
+extern "C" void qb_map_iter_free(qb_map_iter_t* i) {
+  GENUINE(qb_map_iter_free);
+  g_positions.erase(i);
+  genuine(i);
+}
+
+extern "C" int32_t qb_map_rm(qb_map_t* map, const char* key) {
+  GENUINE(qb_map_rm);
+  for (auto& [iterator, position] : g_positions) {
+    if (position != key) continue;
+    position.clear();
+    if (Defect() != "frees_statistics" || !std::string_view(key).starts_with("stats.")) continue;
+    // A statistic has its name, and then a pointer to its type. The allocator overwrites both.
+    const auto get = reinterpret_cast<decltype(&qb_map_get)>(dlsym(RTLD_NEXT, "qb_map_get"));
+    static_cast<uintptr_t*>(get(map, key))[1] = 1;
+  }
+  return genuine(map, key);
+}
+
+extern "C" int accept(int fd, sockaddr* addr, socklen_t* addr_len) {
+  GENUINE(accept);
+  pollfd client = {genuine(fd, addr, addr_len), POLLIN, 0};
+  if (Defect() == "awaits_handshake" && client.fd >= 0) poll(&client, 1, -1);
+  return client.fd;
 }

@@ -174,9 +174,11 @@ class Worker {
       information = "corosync " + *version;
     }
     if (options_.driver.empty()) {
+      const size_t threads = CountOwnThreads();
       if (auto loaded = LoadLibrary(options_.library, api_); !loaded) {
         return Error(loaded.error());
       }
+      if (CountOwnThreads() > threads) information += kStartsThreads;
     } else {
       const auto hello = driver_.Introduce();
       if (!hello) return Error(hello.error());

@@ -83,7 +83,9 @@ TEST(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
   EXPECT_HAS(TraceOf(*target, in_task), "1000000000 < 4 CS_OK");
   EXPECT_HAS(TraceOf(*target, PlanOf(begin + "- {op: dec, key: test.a}\n")),
              "1000000000 < 2 CS_OK");
-  EXPECT_EQ(told, "poll as a raw system call");
+  EXPECT_HAS(HostTraceOf(*target, PlanOf(begin + "- {op: dec, key: test.a}\n- {op: finalize}\n")),
+             " | left fds=0 maps=0 ");
+  EXPECT_EQ(told, "close as a raw system call");
 }
 
 TEST(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
@@ -92,7 +94,9 @@ TEST(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
   ASSERT_NE(target, nullptr);
   const auto trace = target->Run(PlanOf(kBegin), TraceLevel::kApi);
   ASSERT_FALSE(trace) << *trace;
-  EXPECT_HAS(trace.error(), "a thread that starts while the library is loaded");
+  EXPECT_HAS(trace.error(), "does not connect and finalize in a world");
+  EXPECT_TRUE(target->info().starts_threads);
+  EXPECT_FALSE(OpenForTest(Transport::kShm)->info().starts_threads);
 }
 
 TEST(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {

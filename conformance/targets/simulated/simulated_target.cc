@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/process/files.h"
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
@@ -45,6 +46,11 @@ std::vector<std::string> CallsWithoutRow(const std::vector<std::string>& files) 
   return calls;
 }
 
+// The runtimes of Go and of rustix read the clock without the C library, and without a system call.
+bool NamesClockOfVdso(const std::string& file) {
+  return ReadWhole(file).value_or("").find("__vdso_clock_gettime") != std::string::npos;
+}
+
 }  // namespace
 
 ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec& spec) {
@@ -52,16 +58,25 @@ ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec
   if (!worker) return Error(worker.error());
   const std::string& said = (*worker)->information();
   TargetInfo info = InfoOf(spec, "simulated", said);
-  info.calls_without_row = CallsWithoutRow(OwnFiles(ListOf(LineOf(said, "files")), info.library));
-  return std::unique_ptr<SimulatedTarget>(
+  const std::vector<std::string> files = OwnFiles(ListOf(LineOf(said, "files")), info.library);
+  info.calls_without_row = CallsWithoutRow(files);
+  std::unique_ptr<SimulatedTarget> target(
       new SimulatedTarget(std::move(info), std::move(*worker), spec.worker));
+  target->reads_vdso_ = std::ranges::any_of(files, &NamesClockOfVdso);
+  return target;
 }
 
 ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel level) {
+  if (reads_vdso_) return RunInWorld(plan, level, "the clock of the vDSO", /*is_bypass=*/true);
   auto trace = WorkerTarget::Run(plan, level);
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
-  const std::string lacking(SummaryIn(*trace, "lacks"));
+  return RunInWorld(plan, level, std::string(SummaryIn(*trace, "lacks")),
+                    !SummaryIn(*trace, "bypassed").empty());
+}
+
+ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLevel level,
+                                                      const std::string& lacking, bool is_bypass) {
   if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking);
   if (in_worlds_ == nullptr) {
     const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
@@ -69,7 +84,7 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
     if (!worker) return Error(worker.error());
     in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
   }
-  if (!SummaryIn(*trace, "bypassed").empty() && !std::exchange(has_tried_worlds_, true)) {
+  if (is_bypass && !std::exchange(has_tried_worlds_, true)) {
     if (const auto works = in_worlds_->TryConnection(); !works) {
       return Error("cmapsim cannot run this library, which needs " + lacking +
                    ": even without a fault, " + works.error() +

@@ -33,10 +33,14 @@ class SimulatedTarget : public WorkerTarget {
   SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)
       : WorkerTarget(std::move(info), std::move(worker)), executable_(std::move(executable)) {}
 
+  // `is_bypass`: the library works past the C library.
+  [[nodiscard]] ErrorOr<std::string_view> RunInWorld(const Plan& plan, TraceLevel level,
+                                                     const std::string& lacking, bool is_bypass);
   // Gives an error unless the library connects and finalizes.
   [[nodiscard]] ErrorOr<void> TryConnection();
 
   const std::string executable_;
+  bool reads_vdso_ = false;
   bool has_tried_worlds_ = false;
   std::function<void(std::string_view)> told_;
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it

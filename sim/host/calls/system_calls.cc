@@ -46,10 +46,9 @@ bool TakesDescriptor(long number) {
 // time, signals or threads.
 bool IsBesideHost(const RealSystemCall& call) {
   constexpr long kAlways[] = {
-      SYS_getpid,    SYS_getppid,   SYS_gettid,    SYS_getuid,   SYS_geteuid,
-      SYS_getgid,    SYS_getegid,   SYS_uname,     SYS_sysinfo,  SYS_getcpu,
-      SYS_getrusage, SYS_getrlimit, SYS_prlimit64, SYS_prctl,    SYS_sched_getaffinity,
-      SYS_getrandom, SYS_kill,      SYS_madvise,   SYS_mprotect, SYS_membarrier};
+      SYS_getppid,           SYS_getuid,    SYS_geteuid,   SYS_getgid,    SYS_getegid,   SYS_uname,
+      SYS_sysinfo,           SYS_getcpu,    SYS_getrusage, SYS_getrlimit, SYS_prlimit64, SYS_prctl,
+      SYS_sched_getaffinity, SYS_getrandom, SYS_madvise,   SYS_mprotect,  SYS_membarrier};
   const auto& a = call.arguments;
   const auto first = static_cast<int>(a[0]);
   if (call.number == SYS_openat) {
@@ -65,6 +64,10 @@ bool IsBesideHost(const RealSystemCall& call) {
 
 long MakeForLibrary(VirtualHost& host, const RealSystemCall& call) {
   if (IsBesideHost(call)) return call.Make();
+  // No handler or mask, and so nothing simulated, concerns these signals.
+  if (call.number == SYS_kill && call.arguments[0] == kClientPid &&
+      (call.arguments[1] == SIGKILL || call.arguments[1] == SIGSTOP))
+    return RealSystemCall{SYS_kill, {Real().getpid(), call.arguments[1]}}.Make();
   static auto& how = *new std::string;
   host.NeedWorldForBypass(how.assign(call.Name()).append(" as a raw system call"));
 }
@@ -77,10 +80,9 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
     return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
                  static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
   }
-  // A library may call kill(2) in this way, so it must get the real number of its process.
-  if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
   if (call.number == SYS_getpid) return kClientPid;
   if (call.number == SYS_gettid) return ThreadId(host);
+  if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
   if (call.number == SYS_getrandom && a[0] != 0)
     return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
   const auto clock = static_cast<clockid_t>(a[0]);

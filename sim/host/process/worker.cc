@@ -23,7 +23,6 @@
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/cmap/store.h"
-#include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
@@ -67,9 +66,9 @@ class Worker {
   // Returns an empty text, or why the library cannot be used.
   std::string Load(const std::string& library) {
     std::vector<std::string> before = LoadedFiles();
-    static_cast<void>(HasStartedOtherThread());
+    const size_t threads = CountOwnThreads();
     void* handle = dlopen(library.c_str(), RTLD_NOW | RTLD_LOCAL);
-    has_threads_ = HasStartedOtherThread();
+    starts_threads_ = CountOwnThreads() > threads;
     if (handle == nullptr) return std::string("cannot load the library: ") + dlerror();
     for (const std::string& file : LoadedFiles()) {
       if (std::find(before.begin(), before.end(), file) == before.end()) own_files_.push_back(file);
@@ -83,7 +82,8 @@ class Worker {
   }
 
   [[nodiscard]] std::string Information() const {
-    return "files: " + Join(own_files_) + "\nlacks: " + Join(NotOffered(api_));
+    return "files: " + Join(own_files_) + "\nlacks: " + Join(NotOffered(api_)) +
+           (starts_threads_ ? kStartsThreads : "");
   }
 
   // Serves until the command goes away.
@@ -105,15 +105,12 @@ class Worker {
  private:
   void RunPlan(const Plan& plan, const RunRequest& request) {
     const cmap::KeyTable table = cmap::FirstKeysOf(plan);
-    const std::function<void()> client = [&] {
-      if (has_threads_) host_.NeedWorldForBypass("a thread that starts while the library is loaded");
-      task_.Run(plan);
-    };
+    const std::function<void()> client = [&] { task_.Run(plan); };
     for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
       task_.Reset();
       stack_.ForgetBelow();
       host_.Run(plan, table, static_cast<TraceLevel>(request.level), client);
-      if (!has_threads_) memory_.Restore();
+      memory_.Restore();
     }
   }
 
@@ -123,7 +120,7 @@ class Worker {
   TargetMemory memory_;
   CmapApi api_;
   std::vector<std::string> own_files_;
-  bool has_threads_ = false;  // that the virtual host does not schedule
+  bool starts_threads_ = false;
   TraceWriter trace_;
   VirtualHost host_;
   ClientTask task_;

@@ -1,5 +1,8 @@
 #include "sim/process/guest/guest_client.h"
 
+#include <fcntl.h>
+#include <sys/mman.h>
+
 #include <algorithm>
 #include <string>
 
@@ -37,12 +40,19 @@ int64_t OccurredInWorld(const Fault& fault) {
 
 void NoteLeft(std::optional<int64_t> heap_blocks) {
   const ServiceLeftovers left = LeftInService();
+  // A raw close(2) or munmap(2) is not counted when it is made.
+  const auto& counted = g_world_client->counted_fds;
+  for (int fd = 0; TheProgram().open_fds > 0 && fd < std::ssize(counted); ++fd) {
+    if (counted[static_cast<size_t>(fd)] && Real().fcntl(fd, F_GETFD) < 0) SetCounted(fd, false);
+  }
   std::string fields = "fds=" + std::to_string(TheProgram().open_fds);
   const auto add = [&fields](const char* name, int64_t count) {
     fields.append(" ").append(name).append("=").append(std::to_string(count));
   };
   add("maps", std::ranges::count_if(g_world_client->mappings, [&](const auto& one) {
-        return heap_blocks || one.second.has_file;
+        unsigned char is_resident = 0;
+        return (heap_blocks || one.second.has_file) &&
+               mincore(reinterpret_cast<void*>(one.first), 1, &is_resident) == 0;
       }));
   add("files", left.files);
   add("heap_blocks", heap_blocks.value_or(0));

@@ -65,6 +65,14 @@ says 'by reused-slot/iterator'
 check 1 event_for_slot cmap_track_add.notify_fn 150
 says 'by reused-slot/tracker'
 
+# --- What only an enumerated case reaches
+check 1 skips_after_deletion cmap_iter_next.next 300
+says 'by enumerated/iteration,'
+check 1 frees_statistics cmap_iter_next.errors.CS_ERR_LIBRARY 500
+says 'by enumerated/iteration-of-statistics'
+check 1 awaits_handshake cmap_initialize.returns 1000
+says 'by enumerated/silent-client'
+
 # --- The genuine daemon waits for the byte that announces a request, and never sends the reply.
 cat >"$work/blocked.yaml" <<'PLAN'
 cmapsim: 1

@@ -1,0 +1,246 @@
+// Enumerates pairs of threads: one is held in a call on connection 0, or has ended, while the other
+// makes each kind of call on that connection or on another. It also enumerates waits in which
+// signals come again and again while the service dies.
+#include <functional>
+
+#include "conformance/generate/faults/enumeration.h"
+#include "conformance/generate/faults/fault_points.h"
+#include "conformance/generate/suites/registry.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace pairs {
+namespace {
+
+using Steps = std::vector<Step>;
+using Plans = std::vector<SmallPlan>;
+
+constexpr Nanos kHeld = 60 * kSecond;
+constexpr int32_t kNew = 2;  // the slot of a connection or a tracker that a call makes
+// Each connection has the tracker of its number, on one of these keys.
+constexpr const char* kTracked[] = {"test.a", "test.b"};
+
+Step Change(int32_t connection, uint32_t number) {
+  return ByPeer(Set(kTracked[connection], Small(number)));
+}
+
+// One kind of call, with the steps that it needs.
+struct SecondCall {
+  Steps steps;
+  bool asks = false;  // it sends a request over the connection
+  // A library may let it wait for a running callback of the connection, whose data it frees.
+  bool may_await_callback = false;
+};
+
+std::vector<SecondCall> SecondCalls(int32_t c) {
+  const std::string key = kTracked[c];
+  std::vector<SecondCall> calls = {
+      {{FdGet(c)}},
+      {{ContextSet(7, c), ContextGet(c)}},
+      {{Initialize(kNew), Get(key, 8, kNew), Finalize(kNew)}},
+      {{InitializeMap(kIcmap, kNew), Finalize(kNew)}},
+      {{Set(key, Small(5), c)}, true},
+      {{Get(key, 8, c)}, true},
+      {{GetTyped(ValueType::kString, "test.text", c)}, true},
+      {{OnKey(Op::kInc, key, c)}, true},
+      {{OnKey(Op::kDec, key, c)}, true},
+      {{IterInit(0, "test.text", c), IterNext(0, c), IterNext(0, c), IterFinalize(0, c)}, true},
+      {{TrackAdd(kNew, key, kTrackAll, c)}, true},
+      {{Delete("test.text", c)}, true},
+      {{Dispatch(kDispatchAll, c)}},
+      {{Dispatch(kDispatchOneNonblocking, c)}}};
+  uint32_t number = 10;
+  for (const int32_t mode :
+       {kDispatchAll, kDispatchOneNonblocking, kDispatchOne, kDispatchBlocking}) {
+    calls.push_back({{Change(c, ++number), Dispatch(mode, c)}});
+  }
+  calls.push_back({{TrackDelete(c, c)}, true, true});
+  calls.push_back({{Finalize(c)}, false, true});
+  return calls;
+}
+
+SmallPlan Connected(const GenerateOptions& options) {
+  SmallPlan small = AsWritten(
+      options,
+      {Change(0, 1), Change(1, 1), ByPeer(Set("test.text", Value::String("text"))), Initialize(1),
+       TrackAdd(1, kTracked[1], kTrackAll, 1), Initialize(0), TrackAdd(0, kTracked[0], kTrackAll)});
+  small.plan.horizon_ns = 2 * kHeld;
+  return small;
+}
+
+// Each of these adds the steps in which one thread is held and the other makes the call. It returns
+// false if the pair cannot be asked.
+using Hold = std::function<bool(Plan& plan, const SecondCall& call, bool same_connection,
+                                const GenerateOptions& options)>;
+
+bool InCallback(int32_t mode, Plan& plan, const SecondCall& call, bool same_connection,
+                const GenerateOptions& /*options*/) {
+  const bool joins = !(same_connection && call.may_await_callback);
+  plan.steps.back().on_callback.push_back(
+      {1, {OfTask(Op::kStart), joins ? OfTask(Op::kJoin) : Sleep(kSecond)}});
+  plan.tasks.push_back({1, call.steps});
+  Append(plan.steps, {Change(0, 2), Dispatch(mode), OfTask(Op::kJoin)});
+  return true;
+}
+
+void Beside(const Step& held, Plan& plan, const SecondCall& call) {
+  plan.tasks.push_back({1, {held}});
+  Append(plan.steps, {OfTask(Op::kStart), Sleep(kSecond)});
+  Append(plan.steps, call.steps);
+  Append(plan.steps, {Change(0, 2), OfTask(Op::kJoin)});
+}
+
+bool InWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call, bool /*same_connection*/,
+                    const GenerateOptions& /*options*/) {
+  Beside(Dispatch(mode), plan, call);
+  return true;
+}
+
+// The last of `steps` is the call that waits.
+bool InWaitForService(FaultKind delay, const Steps& steps, Plan& plan, const SecondCall& call,
+                      bool same_connection, const GenerateOptions& options) {
+  const Step& held = steps.back();
+  // corosync's library lets two requests over one handle take each other's reply.
+  if (!options.service_faults || (same_connection && call.asks && UsesConnection(held.op)))
+    return false;
+  plan.steps.insert(plan.steps.end(), steps.begin(), steps.end() - 1);
+  const auto before = RehearseSteps(plan, plan.steps.size(), options);
+  if (!before) return false;
+  Fault fault = {.kind = delay, .delay_ns = kHeld};
+  fault.nth = StepPoints{*before, *before}.RangeOf(fault).first + 1;
+  plan.faults.push_back(fault);
+  Beside(held, plan, call);
+  return true;
+}
+
+// The other thread has made connection 0 and its tracker, and has dispatched.
+bool AfterEnd(Plan& plan, const SecondCall& call, bool /*same_connection*/,
+              const GenerateOptions& /*options*/) {
+  Steps own(plan.steps.end() - 2, plan.steps.end());
+  plan.steps.resize(plan.steps.size() - own.size());
+  Append(own, {Set(kTracked[0], Small(2)), Dispatch(kDispatchAll), FdGet(), ContextSet(3),
+               IterInit(1, "test.a")});
+  own.push_back(IterNext(1));
+  plan.tasks.push_back({1, std::move(own)});
+  Append(plan.steps,
+         {OfTask(Op::kStart), OfTask(Op::kJoin), ContextGet(), IterNext(1), IterFinalize(1)});
+  Append(plan.steps, call.steps);
+  return true;
+}
+
+// Joins the calls that end nothing and do not wait, because a case costs far more than its calls.
+std::vector<SecondCall> Joined(const std::vector<SecondCall>& calls) {
+  std::vector<SecondCall> joined = {{}, {{}, true}};
+  for (const SecondCall& call : calls) {
+    const Step& last = call.steps.back();
+    const bool may_wait =
+        last.op == Op::kDispatch && (last.mode == kDispatchOne || last.mode == kDispatchBlocking);
+    if (!call.may_await_callback && !may_wait) Append(joined[call.asks ? 1 : 0].steps, call.steps);
+  }
+  return joined;
+}
+
+// Each kind of request that a thread can be held in, on keys that the other thread leaves alone.
+std::vector<Hold> HoldsInRequests() {
+  constexpr char kKey[] = "test.held";
+  constexpr int32_t kSlot = kNew + 1;
+  const Step set = Set(kKey, Small(1));
+  const Step track = TrackAdd(kSlot, kKey, kTrackAll);
+  const Step iterate = IterInit(kSlot, kKey);
+  std::vector<Hold> holds;
+  for (const Steps& steps : std::vector<Steps>{{set, Get(kKey, 8)},
+                                               {set},
+                                               {set, OnKey(Op::kInc, kKey)},
+                                               {set, OnKey(Op::kDec, kKey)},
+                                               {set, Delete(kKey)},
+                                               {track},
+                                               {track, TrackDelete(kSlot)},
+                                               {set, iterate},
+                                               {set, iterate, IterNext(kSlot)},
+                                               {set, iterate, IterFinalize(kSlot)},
+                                               {InitializeMap(kIcmap, kSlot)}}) {
+    holds.emplace_back(std::bind_front(&InWaitForService, FaultKind::kServiceReplyDelay, steps));
+  }
+  return holds;
+}
+
+// The first `single` holds get a case for each call. A real service gets only those holds.
+Plans PairsOf(const std::vector<Hold>& holds, size_t single, const GenerateOptions& options) {
+  Plans plans;
+  for (size_t i = 0; i < (options.live ? single : holds.size()); ++i) {
+    const Hold& hold = holds[i];
+    for (const int32_t connection : {0, 1}) {
+      for (const SecondCall& call : options.live || i >= single ? Joined(SecondCalls(connection))
+                                                                : SecondCalls(connection)) {
+        SmallPlan small = Connected(options);
+        if (!hold(small.plan, call, connection == 0, options)) continue;
+        for (const int32_t each : {0, 1}) {
+          Append(small.plan.steps, {Change(each, 3), Dispatch(kDispatchAll, each),
+                                    Get(kTracked[each], 8, each), Finalize(each)});
+        }
+        plans.push_back(std::move(small));
+      }
+    }
+  }
+  return plans;
+}
+
+// A library that begins its wait afresh after each signal never looks whether the service lives.
+Plans DeathsUnderSignals(const GenerateOptions& options) {
+  constexpr Nanos kSignalled = 8 * kSecond;
+  Plans plans;
+  for (const Nanos period_ns : {900 * kMillisecond, 90 * kMillisecond, 9 * kMillisecond}) {
+    for (const Step& call : {Get(kTracked[0], 8), Set(kTracked[0], Small(2)), Initialize(kNew),
+                             Dispatch(kDispatchOne), Dispatch(kDispatchBlocking)}) {
+      for (const bool restart : {false, true}) {
+        // Each such case costs a new daemon.
+        if (options.live && (restart || period_ns != 90 * kMillisecond || call.op == Op::kSet))
+          continue;
+        Steps steps = {EmptyHandler(restart), Initialize(), TrackAdd(0, kTracked[0], kTrackAll),
+                       OfService(ServiceAction::kStop),
+                       OfService(ServiceAction::kKill, period_ns / 2)};
+        for (Nanos at_ns = period_ns; at_ns < kSignalled; at_ns += period_ns)
+          steps.push_back(EmptySignal(at_ns));
+        Append(steps, {call, Sleep(kSignalled), Finalize()});
+        plans.push_back(AsWritten(options, std::move(steps)));
+      }
+    }
+  }
+  return plans;
+}
+
+}  // namespace
+}  // namespace pairs
+
+void AddThreadPairs(std::vector<Property>& out) {
+  const PropertyAdder adder(out, "enumerated/threads", TargetNeeds::kTasks);
+  const auto add = [&adder](std::string_view name, const std::string& state,
+                            std::vector<pairs::Hold> holds, size_t single) {
+    adder(name, "a thread makes each kind of call while another " + state,
+          {"cmap_get.returns", "cmap_dispatch.all"}, nullptr)
+        .small_plans = std::bind_front(&pairs::PairsOf, std::move(holds), single);
+  };
+  std::vector<pairs::Hold> callbacks;
+  for (const int32_t mode : kDispatchModes)
+    callbacks.emplace_back(std::bind_front(&pairs::InCallback, mode));
+  add("callback", "is in a callback", std::move(callbacks), std::size(kDispatchModes));
+  add("event", "waits for an event",
+      {std::bind_front(&pairs::InWaitForEvent, kDispatchOne),
+       std::bind_front(&pairs::InWaitForEvent, kDispatchBlocking)},
+      2);
+  add("reply", "waits for a reply", pairs::HoldsInRequests(), 1);
+  add("connecting", "connects",
+      {std::bind_front(&pairs::InWaitForService, FaultKind::kServiceAcceptDelay,
+                       pairs::Steps{Initialize(pairs::kNew + 1)})},
+      1);
+  add("ended", "has ended", {&pairs::AfterEnd}, 1);
+  PropertyAdder(out, "enumerated")(
+      "death-under-signals", "a call sees the death of the service under periodic signals",
+      {"cmap_get.errors.CS_ERR_LIBRARY", "cmap_dispatch.errors.CS_ERR_LIBRARY"}, nullptr)
+      .small_plans = &pairs::DeathsUnderSignals;
+}
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim
