@@ -47,6 +47,12 @@ void ClientTask::OpenFiles(const Step& step) {
   BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
 }
 
+// After a failed socket(2), libqb closes descriptor 0. A later connection would get that number,
+// and the next failure would close it.
+void ClientEnvironment::AfterFailedConnect() {
+  if (fcntl(STDIN_FILENO, F_GETFD) < 0) open("/dev/null", O_RDONLY);
+}
+
 bool ClientEnvironment::OpenFiles() {
   constexpr rlim_t kWanted = kFirstFreeDescriptor + 512;
   rlimit limit = {};

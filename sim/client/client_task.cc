@@ -288,6 +288,7 @@ void ClientTask::Initialize(const Step& step) {
   const int64_t result = step.op == Op::kInitialize ? Call(world_, api_.cmap_initialize, out)
                                                     : Call(world_, api_.cmap_initialize_map, out,
                                                            static_cast<cmap_map_t>(step.mode));
+  if (result != CS_OK) world_.AfterFailedConnect();
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && out != nullptr) {
     Slot(handles_, step.connection) = handle.Get();

@@ -66,6 +66,8 @@ class ClientEnvironment {
   [[nodiscard]] virtual int32_t RunningTask() { return 0; }
   // The client is about to call fork(2), and the child must share its descriptors.
   virtual void BeforeFork() {}
+  // cmap_initialize has returned an error. By default, a closed descriptor 0 is opened again.
+  virtual void AfterFailedConnect();
   // Takes all free descriptors below kFirstFreeDescriptor, by default with real files. Returns
   // false, and takes none, if the process may not have so many.
   [[nodiscard]] virtual bool OpenFiles();

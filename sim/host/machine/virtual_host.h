@@ -113,6 +113,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   int32_t RunningTask() override { return tasks_.current().number; }
   // A child would share no virtual descriptor with its parent. The library lacks nothing here.
   void BeforeFork() override { NeedWorld({}); }
+  void AfterFailedConnect() override {}  // no virtual descriptor has the number 0
   bool OpenFiles() override {
     descriptors_.FillBelow(kFirstFreeDescriptor);
     return true;

@@ -88,6 +88,21 @@ call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
 call 1 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
 says 'known departure: '
 
+# --- libqb closes descriptor 0 after each failed socket, and no connection may have that number.
+cat >"$work/sockets.yaml" <<'PLAN'
+cmapsim: 1
+faults:
+  - {fault: host.socket.errno, errno: EMFILE, nth: 1}
+  - {fault: host.socket.errno, errno: EMFILE, nth: 3}
+steps:
+  - {op: initialize, connection: 1}
+  - {op: initialize}
+  - {op: initialize, connection: 1}
+  - {op: dispatch, mode: ALL}
+PLAN
+call 0 replay --service=corosync "$work/sockets.yaml"
+prints '< 3 CS_OK'
+
 # --- A daemon may send an event after its reply.
 check 0 event_after_reply 'cmap_dispatch.all*' 60
 
