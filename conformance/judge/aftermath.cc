@@ -68,8 +68,14 @@ class Aftermath {
     const auto is_open_there = [&](const Operation& other) {
       return other.returned == kNotReturned && MayShareConnection(other, *failed.in);
     };
+    // A read that gets a stale reply may damage the memory of any connection.
+    const auto has_read_there = [&](const Operation& other) {
+      return EffectOf(other.step->op) == OpEffect::kReads && other.called > failed.hit.line &&
+             MayShareConnection(other, *failed.in);
+    };
     if (call->returned == kNotReturned && history_.ending == EndingKind::kCrash &&
-        std::ranges::any_of(history_.operations, is_open_there)) {
+        (std::ranges::any_of(history_.operations, is_open_there) ||
+         std::ranges::any_of(history_.operations, has_read_there))) {
       return true;
     }
     const Op op = call->step->op;

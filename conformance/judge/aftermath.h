@@ -16,7 +16,8 @@
 //   event late                 the event may still come with the next request; else as event lost
 //   wrong after a slow reply   any of these, once the service has been slow to answer again
 //
-// It covers that connection, and what others see of the keys that it changes. A failed allocation
+// It covers that connection, and what others see of the keys that it changes. After a read on it,
+// it covers a crash anywhere. A failed allocation
 // of a connection or a tracker also covers later attempts to make one. An expectation can narrow
 // this to some functions (`in`), and to what has happened since the failed call (`after`), as long
 // as the failed call is the only fault of the run.

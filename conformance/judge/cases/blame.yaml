@@ -155,3 +155,27 @@ cases:
       < 4 CS_ERR_NOT_EXIST
       = finished
     departs: cmap_inc.returns [concurrent.tasks] no order explains it
+  - name: a read with a stale reply damages the memory of another connection
+    plan: |
+      transport: socket
+      keys: []
+      faults: [{fault: host.recv.errno, nth: 5, errno: ECONNREFUSED}]
+    steps: |
+      {op: initialize, connection: 0}
+      {op: initialize, connection: 1}
+      {op: iter_init, connection: 1, key: test.a}
+      {op: get, connection: 1, key: test.a, buffer: 8}
+      {op: finalize, connection: 0}
+    trace: |
+      > 0 initialize connection=0
+      < 0 CS_OK handle=h1
+      > 1 initialize connection=1
+      < 1 CS_OK handle=h2
+      > 2 iter_init connection=1 prefix=test.a
+      * 0 host.recv.errno nth=5
+      < 2 CS_ERR_LIBRARY
+      > 3 get connection=1 key=test.a
+      < 3 CS_ERR_NOT_EXIST
+      > 4 finalize connection=0
+      = crash SIGABRT
+    departs: cmap_iter_init.returns [errno.in_request(recv.ECONNREFUSED)] crash
