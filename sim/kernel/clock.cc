@@ -46,12 +46,11 @@ bool IsCpuTimeClock(int clock) {
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
   if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
-  if (Me().process == TheClock().suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
-    return -TheClock().suspended_for;
-  }
-  // cmapsim's own processes rely on this clock being equal to TheClock().now.
-  if (!IsRealTime(clock)) return IsOwn(Me()) ? 0 : UptimeOf(Me().node) - TheClock().now;
-  return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
+  if (IsRealTime(clock)) return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
+  // A world's `init` and its forks rely on this clock being equal to TheClock().now.
+  if (IsOwn(Me()) && !TheConfig().init.empty()) return 0;
+  const bool is_behind = Me().process == TheClock().suspended && clock != CLOCK_BOOTTIME;
+  return UptimeOf(Me().node) - TheClock().now - (is_behind ? TheClock().suspended_for : 0);
 }
 
 // Whether a process has not yet taken a signal.

@@ -59,7 +59,10 @@ TESTS = {
         "//fixtures/programs:debugged.c",
         "//fixtures/wrong:dec_does_nothing.so",
     ],
-    "genuine_test": ["//fixtures/drivers:sources"],
+    "genuine_test": [
+        "//conformance/targets:wrong_daemon.so",
+        "//fixtures/drivers:sources",
+    ],
     "interposers_test": [
         "//fixtures/drivers:sources",
         "//fixtures/fuzz",

@@ -18,6 +18,7 @@
 //   awaits_handshake         serves nobody until a new client has sent its first bytes
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
+// So it is with knows_uptime, which ends it unless its clock shows a world's first minutes.
 #include <dlfcn.h>
 #include <poll.h>
 #include <qb/qbhdb.h>
@@ -156,6 +157,7 @@ extern "C" qb_ipcs_service_t* qb_ipcs_create(const char* name, int32_t service_i
 extern "C" ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   GENUINE(qb_ipcs_response_send);
   BreakDownAtNthReply();
+  if (Defect() == "knows_uptime" && MonotonicSeconds() / 1000 != 1) _exit(1);
   std::string reply(static_cast<const char*>(data), size);
   const auto id = Load<int32_t>(reply, 0);
   if (Defect() == "forgets_quiet_client") ClientOf(c).last_request = MonotonicSeconds();

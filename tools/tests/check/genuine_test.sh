@@ -38,6 +38,16 @@ steps() { printf '  - {op: %s}\n' "$@"; }
 tracks() { steps 'track_add, key: test., track: [modify, prefix]'; }
 is_accepted() { call 0 shrink --service=corosync --seconds=1 "$work/plan.yaml"; }
 
+# --- The daemon's monotonic clock counts from 1,000 s, also after a day that it has not seen.
+cat >"$work/with_uptime" <<SCRIPT
+#!/bin/sh
+LD_PRELOAD="\$LD_PRELOAD:$PWD/conformance/targets/wrong_daemon.so" WRONG_DAEMON=knows_uptime exec $corosync "\$@"
+SCRIPT
+chmod +x "$work/with_uptime"
+steps 'sleep, duration: 1d' 'inc, key: test.b' | plan shm
+call 0 replay --corosync="$work/with_uptime" "$work/plan.yaml"
+prints '< 2 CS_OK'
+
 # The newest tracker of a key is told first, so the event of the oldest one is held back.
 { steps 'track_add, key: test.a, track: [modify], tracker: '{0..4} && sets {1..3} && steps 'dispatch, mode: ALL'; } | plan socket
 is_accepted
