@@ -89,8 +89,11 @@ class JobChooser {
   void AddEnumerated(const Property& property) {
     const bool is_asked = asked_.Selects(property.clauses);
     if (!is_asked && !asked_.CanFailInPlans()) return;
-    const auto all = std::make_shared<const Enumeration>(property.small_plans(options_.generate),
-                                                         options_.generate);
+    std::vector<SmallPlan> plans = property.small_plans(options_.generate);
+    for (SmallPlan& small : plans) NumberSteps(small.plan);
+    const auto can_fail = [this](const SmallPlan& small) { return asked_.CanFailIn(small.plan); };
+    if (!is_asked && std::ranges::none_of(plans, can_fail)) return;
+    const auto all = std::make_shared<const Enumeration>(std::move(plans), options_.generate);
     SearchJob job = {.property = &property, .tally = {}, .enumeration = all, .is_asked = is_asked};
     const int64_t count =
         std::llround(options_.enumerated_share * static_cast<double>(all->size()));
