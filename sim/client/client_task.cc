@@ -433,9 +433,10 @@ void ClientTask::IterNext(const Step& step) {
            step.null_output ? nullptr : key.Place(), step.null_value_len ? nullptr : len.Place(),
            step.null_type ? nullptr : type.Place<cmap_value_types_t>());
   const bool has_key = result == CS_OK && !step.null_output;
-  const std::string name(key.Place(), has_key ? strnlen(key.Place(), CMAP_KEYNAME_MAXLEN + 1) : 0);
+  const std::string_view name(key.Place(),
+                              has_key ? strnlen(key.Place(), CMAP_KEYNAME_MAXLEN + 1) : 0);
   const ListedValue read =
-      has_key && step.buffer_size ? GetListed(step, name) : ListedValue{kNotOffered};
+      has_key && step.buffer_size ? GetListed(step, std::string(name)) : ListedValue{kNotOffered};
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK) {
     if (has_key) line.Field("key", GivenKey(name));
