@@ -17,6 +17,18 @@ std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api) {
   return missing;
 }
 
+ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api) {
+  const size_t threads = CountOwnThreads();
+  void* const library = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
+  if (library == nullptr) return Error(std::string("cannot load the library: ") + dlerror());
+  std::string missing;
+  for (const std::string& name : ResolveCmapApi(library, api))
+    missing += (missing.empty() ? "" : ", ") + name;
+  if (!missing.empty())
+    return Error("the library " + path + " lacks " + missing + "; is it a libcmap?");
+  return CountOwnThreads() > threads;
+}
+
 std::vector<std::string> NotOffered(const CmapApi& api) {
   std::vector<std::string> names;
 #define CMAPSIM_X(name, needed) \

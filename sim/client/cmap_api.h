@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/error_or.h"
+
 namespace cmapsim {
 inline namespace client {
 
@@ -74,6 +76,9 @@ inline constexpr int64_t kCallNotOffered = 0x4e6f74;
 // Fills `api` from a dlopen handle; returns the names of the needed functions that the library
 // lacks.
 [[nodiscard]] std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api);
+
+// Loads the library under test, and fills `api`. Returns whether that has started a thread.
+[[nodiscard]] ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api);
 
 // The names of the functions that the library lacks.
 [[nodiscard]] std::vector<std::string> NotOffered(const CmapApi& api);

@@ -12,7 +12,6 @@
 // The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the
 // daemon and the peer get an environment without it. This program links neither libcmap nor libqb.
 
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <malloc.h>
 #include <signal.h>
@@ -141,18 +140,6 @@ std::optional<Options> ParseArguments(int argc, char** argv) {
   return options;
 }
 
-ErrorOr<void> LoadLibrary(const std::string& path, CmapApi& api) {
-  void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
-  if (library == nullptr) {
-    return Error("cannot load the library under test: " + std::string(dlerror()));
-  }
-  const std::vector<std::string> missing = ResolveCmapApi(library, api);
-  if (missing.empty()) return {};
-  std::string names;
-  for (const std::string& name : missing) names += " " + name;
-  return Error(path + " is no libcmap, it lacks" + names);
-}
-
 // Everything that runs beside the plans, inside the sandbox.
 class Worker {
  public:
@@ -174,11 +161,9 @@ class Worker {
       information = "corosync " + *version;
     }
     if (options_.driver.empty()) {
-      const size_t threads = CountOwnThreads();
-      if (auto loaded = LoadLibrary(options_.library, api_); !loaded) {
-        return Error(loaded.error());
-      }
-      if (CountOwnThreads() > threads) information += kStartsThreads;
+      const auto starts_threads = LoadCmapApi(options_.library, api_);
+      if (!starts_threads) return Error(starts_threads.error());
+      if (*starts_threads) information += kStartsThreads;
     } else {
       const auto hello = driver_.Introduce();
       if (!hello) return Error(hello.error());

@@ -1,7 +1,6 @@
 // The simulated worker: a process that loads one target library and runs plans on it on the virtual
 // host. See worker_protocol.h. It links neither libcmap nor libqb, because the dynamic linker would
 // bind the target's own calls to them.
-#include <dlfcn.h>
 #include <link.h>
 #include <malloc.h>
 #include <sys/mman.h>
@@ -66,16 +65,11 @@ class Worker {
   // Returns an empty text, or why the library cannot be used.
   std::string Load(const std::string& library) {
     std::vector<std::string> before = LoadedFiles();
-    const size_t threads = CountOwnThreads();
-    void* handle = dlopen(library.c_str(), RTLD_NOW | RTLD_LOCAL);
-    starts_threads_ = CountOwnThreads() > threads;
-    if (handle == nullptr) return std::string("cannot load the library: ") + dlerror();
+    const auto starts_threads = LoadCmapApi(library, api_);
+    if (!starts_threads) return starts_threads.error();
+    starts_threads_ = *starts_threads;
     for (const std::string& file : LoadedFiles()) {
       if (std::find(before.begin(), before.end(), file) == before.end()) own_files_.push_back(file);
-    }
-    const std::vector<std::string> missing = ResolveCmapApi(handle, api_);
-    if (!missing.empty()) {
-      return "the library " + library + " lacks " + Join(missing) + "; is it a libcmap?";
     }
     memory_.Watch(own_files_);
     return {};

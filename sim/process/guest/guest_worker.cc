@@ -1,6 +1,5 @@
 // The worker (sim/client/worker_protocol.h) for plans in which a library needs more than the
 // virtual host has. A copy of it runs each plan as the guest of a new world.
-#include <dlfcn.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -24,9 +23,8 @@ int main(int argc, char** argv) {
   dup2(kWorkerLogFd, STDERR_FILENO);
   // Use the virtual host's stack, so that addresses which a library leaks are the same as there.
   return (new StackMemory)->Run([&] {
-    void* const library = dlopen(LibraryAmong(argc, argv), RTLD_NOW | RTLD_LOCAL);
     CmapApi api;
-    if (library == nullptr || !ResolveCmapApi(library, api).empty()) _exit(2);
+    if (!LoadCmapApi(LibraryAmong(argc, argv), api)) _exit(2);
     std::error_code error;
     const Plan plan = ServeCases(std::filesystem::read_symlink("/proc/self/exe", error),
                                  "process/libcmapsim_preload.so", {});
