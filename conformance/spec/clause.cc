@@ -42,7 +42,8 @@ void FillIn(YamlNode& node, std::string_view word, std::string_view value) {
   for (YamlNode& child : node.children) FillIn(child, word, value);
 }
 
-// Returns the fields of an entry and of one of its rows, with the row's words filled in.
+// Returns the fields of an entry and of one of its rows, with the row's words filled in. If both
+// have a field, the entry's holds.
 YamlNode WithRow(const YamlNode& entry, const YamlNode& row, const std::string& page) {
   YamlNode clause = {YamlNode::Kind::kMap, entry.line, entry.column, {}, {}};
   std::vector<std::pair<std::string, std::string>> words = {{"$page", BareName(page)}};
@@ -52,7 +53,8 @@ YamlNode WithRow(const YamlNode& entry, const YamlNode& row, const std::string& 
       const YamlNode& value = map->children[i + 1];
       if (name.text.starts_with('$')) {
         words.emplace_back(name.text, value.text);
-      } else if (name.text != "each" && name.text != "shared") {
+      } else if (name.text != "each" && name.text != "shared" &&
+                 (map == &entry || FieldReader(entry, "").Find(name.text) == nullptr)) {
         clause.children.insert(clause.children.end(), {name, value});
       }
     }
@@ -75,8 +77,26 @@ std::vector<YamlNode> ClausesOf(const YamlNode& entry, const YamlNode& shared,
   return clauses;
 }
 
+using Pages = decltype(Clause::fails_in);
+
+Pages ReadFailsIn(FieldReader& fields, const Pages& usual) {
+  const std::vector<std::string> words = fields.TextsOrNone("fails_in");
+  if (words.empty()) return usual;
+  std::vector<Page> pages;
+  for (const std::string& word : words) {
+    if (word == "any plan") return std::nullopt;
+    if (const auto op = ParseOp(word)) {
+      pages.push_back(PageOf(*op));
+    } else if (word != "own cases") {
+      fields.Refuse("fails_in", "expected operations of steps, own cases, or any plan");
+    }
+  }
+  return pages;
+}
+
 ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
-                           std::string_view usual_level, std::string_view file) {
+                           std::string_view usual_level, const Pages& usual_pages,
+                           std::string_view file) {
   FieldReader fields(node, file);
   Clause clause;
   clause.id = fields.Text("id");
@@ -95,6 +115,7 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
     fields.Refuse("id", "the id does not begin with its page");
   }
   clause.judged_as = fields.TextsOrNone("judged_as");
+  clause.fails_in = ReadFailsIn(fields, usual_pages);
   clause.offered = fields.TextOr("offered", "");
   clause.not_judged = fields.TextOr("not_judged", "");
   if ((clause.id + clause.place + clause.text).find('$') != std::string::npos) {
@@ -135,11 +156,12 @@ ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& fi
     FieldReader fields(*root, file.name);
     const std::string page = fields.TextOr("page", "");
     const std::string level = fields.TextOr("level", "must");
+    const Pages pages = ReadFailsIn(fields, std::nullopt);
     for (const YamlNode* entry : fields.Maps("clauses")) {
       const std::vector<YamlNode> nodes = ClausesOf(*entry, *shared, page);
       if (nodes.empty()) fields.RefuseAt(*entry, "expected rows, or a list of shared.yaml");
       for (const YamlNode& node : nodes) {
-        auto clause = ReadClause(node, page, level, file.name);
+        auto clause = ReadClause(node, page, level, pages, file.name);
         if (!clause) return Error(clause.error());
         if (all.Find(clause->id) != nullptr) return Error(clause->id + " is there twice");
         all.clauses_.push_back(std::move(*clause));

@@ -14,6 +14,11 @@
 //   offered: cmap_set                # it promises that this function exists
 //   not_judged: 'Advice to programs' # why no run can show whether it is kept
 //
+// `fails_in`, of a clause or of its file, says which plans a selection of the clause must run:
+//   fails_in: [fd_get, poll]         # those with such a step, or with one of the same page
+//   fails_in: own cases              # none: only the cases that are written for it judge it
+//   fails_in: any plan               # the default
+//
 // A clause without `level` has the level of its file, or else "must". `sentences.py PAGE` prints
 // the hashes. An entry with rows stands for one clause a row, with the fields of both:
 //   - id: cmap_get.shortcuts.$type   # $page is the page's name, and rows define other words
@@ -22,12 +27,14 @@
 //   - shared: errors                 # the rows are this list of clauses/shared.yaml
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "conformance/spec/embedded.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -53,6 +60,8 @@ struct Clause {
   std::vector<std::string> judged_as;  // clauses that are exercised themselves
   std::string offered;                 // a function
   std::string not_judged;              // the reason
+  // Only a plan with a step of one of these pages can break it. Nothing: any plan can.
+  std::optional<std::vector<Page>> fails_in;
 };
 
 // The list of all clauses.

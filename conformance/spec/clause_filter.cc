@@ -1,41 +1,11 @@
 #include "conformance/spec/clause_filter.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "conformance/spec/clause.h"
 
 namespace cmapsim {
 inline namespace spec {
-namespace {
-
-// Clauses that only a plan with a certain call can break. Any plan can break the others: nearly
-// each has their functions, or gets them with its faults.
-constexpr std::pair<std::string_view, Page> kNeededCalls[] = {
-    {"cmap_set.", Page::kSet},
-    {"cmap_delete.", Page::kDelete},
-    {"cmap_inc.", Page::kInc},
-    {"cmap_dec.", Page::kDec},
-    {"cmap_iter_init.", Page::kIterInit},
-    {"cmap_iter_next.", Page::kIterNext},
-    {"cmap_iter_finalize.", Page::kIterFinalize},
-    {"cmap_context_get.", Page::kContextGet},
-    {"cmap_context_set.", Page::kContextSet},
-    {"cmap_fd_get.", Page::kFdGet},
-    {"cmap_fd_get.", Page::kPoll},
-    {"cmap_initialize_map.", Page::kInitializeMap},
-    {"cmap_keys.", Page::kInitializeMap}};
-
-// Tells whether the clause has written cases of its own, and the judge never names it as broken.
-bool HasOnlyOwnCases(std::string_view clause) {
-  const bool of_code = clause.find(".errors.") != clause.npos;
-  return (of_code && !clause.ends_with(".CS_ERR_LIBRARY") &&
-          !clause.starts_with("cmap_dispatch.")) ||
-         clause.starts_with("undocumented.abi.") || clause == "undocumented.recorded_runs" ||
-         clause == "undocumented.dispatch_errno";
-}
-
-}  // namespace
 
 ClauseFilter::ClauseFilter(std::string_view glob) : glob_(Glob::Checked(glob)) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
@@ -46,18 +16,10 @@ ClauseFilter::ClauseFilter(std::string_view glob) : glob_(Glob::Checked(glob)) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     const bool is_judged =
         clause.judged_as.empty() && clause.offered.empty() && clause.not_judged.empty();
-    if (is_judged && Needs(clause.id) && !HasOnlyOwnCases(clause.id)) NoteWhereJudged(clause.id);
+    if (!is_judged || !Needs(clause.id)) continue;
+    if (clause.fails_in) pages_.insert(clause.fails_in->begin(), clause.fails_in->end());
+    in_any_plan_ = in_any_plan_ || !clause.fails_in;
   }
-}
-
-void ClauseFilter::NoteWhereJudged(std::string_view clause) {
-  bool needs_call = false;
-  for (const auto& [prefix, page] : kNeededCalls) {
-    if (!clause.starts_with(prefix)) continue;
-    pages_.insert(page);
-    needs_call = true;
-  }
-  in_any_plan_ = in_any_plan_ || !needs_call;
 }
 
 bool ClauseFilter::CanFailIn(const Plan& plan) const {

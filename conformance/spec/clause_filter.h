@@ -34,8 +34,6 @@ class ClauseFilter {
   [[nodiscard]] bool CanFailInPlans() const { return in_any_plan_ || !pages_.empty(); }
 
  private:
-  void NoteWhereJudged(std::string_view clause);
-
   Glob glob_;
   std::set<std::string, std::less<>> bases_;
   std::set<std::string, std::less<>> functions_;  // functions that a case must call

@@ -1,5 +1,6 @@
 # The promises of cmap_context_get(3), sentence by sentence.
 page: cmap_context_get(3)
+fails_in: [context_get]
 clauses:
   - id: cmap_context_get.name
     place: 'NAME'

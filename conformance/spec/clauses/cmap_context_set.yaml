@@ -1,5 +1,6 @@
 # The promises of cmap_context_set(3), sentence by sentence.
 page: cmap_context_set(3)
+fails_in: [context_set]
 clauses:
   - id: cmap_context_set.name
     place: 'NAME'

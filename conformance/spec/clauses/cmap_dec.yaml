@@ -1,5 +1,6 @@
 # The promises of cmap_dec(3), sentence by sentence.
 page: cmap_dec(3)
+fails_in: [dec]
 clauses:
   - id: cmap_dec.name
     place: 'NAME'
@@ -63,6 +64,7 @@ clauses:
   - shared: read_only
   - shared: errors
   - id: cmap_dec.errors.CS_ERR_NOT_EXIST
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_NOT_EXIST error is ... calling cmap_set(3) first).'
     sha256: 38761111cd7ec8ba939037fe1a87b49ad9f01a23e893d7edef25a3143799d1c6

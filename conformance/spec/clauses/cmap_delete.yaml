@@ -1,5 +1,6 @@
 # The promises of cmap_delete(3), sentence by sentence.
 page: cmap_delete(3)
+fails_in: [delete]
 clauses:
   - id: cmap_delete.name
     place: 'NAME'
@@ -60,6 +61,7 @@ clauses:
       It returns CS_ERR_ACCESS for a key that corosync made read-only.
   - shared: errors
   - id: cmap_delete.errors.CS_ERR_NOT_EXIST
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'For nonexisting ... returned.'
     sha256: 1c4a2f21d16d259c32b4da7948a02e64125885d4af2bc506d1e72bbbdd3fa172

@@ -108,3 +108,4 @@ clauses:
       Only keys that cmap_track_add tracks cause callbacks.
   - shared: returns_or_error
   - shared: errors
+    fails_in: any plan

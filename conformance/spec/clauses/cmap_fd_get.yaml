@@ -1,5 +1,6 @@
 # The promises of cmap_fd_get(3), sentence by sentence.
 page: cmap_fd_get(3)
+fails_in: [fd_get, poll]
 clauses:
   - id: cmap_fd_get.name
     place: 'NAME'

@@ -46,6 +46,7 @@ clauses:
       It refuses a handle that was never valid, or no longer is, with CS_ERR_BAD_HANDLE.
   - shared: errors
   - id: cmap_finalize.errors.CS_ERR_BAD_HANDLE
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_BAD_HANDLE error is ... handle is invalid.'
     sha256: 9d9058c7873ddb69720c7618b06194e975f16226130c9e75e35843f8be8a5d2d

@@ -220,6 +220,7 @@ clauses:
       A function for one type returns CS_ERR_INVALID_PARAM if the key has another type.
   - shared: errors
   - id: cmap_get.errors.CS_ERR_NOT_EXIST
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'If key doesn''t ... error is returned.'
     sha256: 2a599a02947846f84138b6e5d87695ef3de8af4830a41481a8bbe7dea5e91a6c

@@ -1,5 +1,6 @@
 # The promises of cmap_initialize_map(3), sentence by sentence.
 page: cmap_initialize_map(3)
+fails_in: [initialize_map]
 clauses:
   - id: cmap_initialize_map.name
     place: 'NAME'

@@ -1,5 +1,6 @@
 # The promises of cmap_iter_finalize(3), sentence by sentence.
 page: cmap_iter_finalize(3)
+fails_in: [iter_finalize]
 clauses:
   - id: cmap_iter_finalize.name
     place: 'NAME'
@@ -34,6 +35,7 @@ clauses:
   - shared: returns
   - shared: errors
   - id: cmap_iter_finalize.errors.CS_ERR_BAD_HANDLE
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_BAD_HANDLE error is ... iter_handle is invalid.'
     sha256: 08a01437544f255b3a2ec85af2ce69897d73ad9b28a3226e7ef3242c9619b1f0

@@ -1,5 +1,6 @@
 # The promises of cmap_iter_init(3), sentence by sentence.
 page: cmap_iter_init(3)
+fails_in: [iter_init]
 clauses:
   - id: cmap_iter_init.name
     place: 'NAME'
@@ -61,6 +62,7 @@ clauses:
       It returns CS_ERR_NO_SECTIONS if no key begins with the prefix.
   - shared: errors
   - id: cmap_iter_init.errors.CS_ERR_NO_SECTIONS
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'If there are ... CS_ERR_NO_SECTIONS is returned.'
     sha256: af707bdb1d4f82db129c8629edce773178b5f98de3e00aa9fe257aae542a546e

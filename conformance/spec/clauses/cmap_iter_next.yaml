@@ -1,5 +1,6 @@
 # The promises of cmap_iter_next(3), sentence by sentence.
 page: cmap_iter_next(3)
+fails_in: [iter_next]
 clauses:
   - id: cmap_iter_next.name
     place: 'NAME'
@@ -64,6 +65,7 @@ clauses:
       After the last key it returns CS_ERR_NO_SECTIONS. The page writes CS_NO_SECTION.
   - shared: errors
   - id: cmap_iter_next.errors.CS_ERR_NO_SECTIONS
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'If there are ... CS_NO_SECTION error code is returned.'
     sha256: e6dfc234a6a7d58b271bbd7c2594ee0159d587a13278b589d866d432a43ba518

@@ -1,5 +1,6 @@
 # The promises of cmap_keys(7) on the statistics of links and connections. cmap_keys.yaml has the others.
 page: cmap_keys(7)
+fails_in: [initialize_map]
 clauses:
   - id: cmap_keys.stats.knet
     place: 'STATS KEYS, stats.knet.nodeX.linkY'

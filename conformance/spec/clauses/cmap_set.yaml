@@ -1,5 +1,6 @@
 # The promises of cmap_set(3), sentence by sentence.
 page: cmap_set(3)
+fails_in: [set]
 clauses:
   - id: cmap_set.name
     place: 'NAME'
@@ -176,6 +177,7 @@ clauses:
   - shared: read_only
   - shared: errors
   - id: cmap_set.errors.CS_ERR_NAME_TOO_LONG
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'Too short or ... CS_ERR_NAME_TOO_LONG error code.'
     sha256: 9d592bae0aa316d5a8619f4840c6dee835457c85e029d1b80919dca865c436d3

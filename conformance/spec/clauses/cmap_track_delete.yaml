@@ -42,6 +42,7 @@ clauses:
       CS_ERR_BAD_HANDLE.
   - shared: errors
   - id: cmap_track_delete.errors.CS_ERR_BAD_HANDLE
+    fails_in: own cases
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_BAD_HANDLE error is ... track_handle is invalid.'
     sha256: caf22b0cfb1684d8922f6bbfff8c24c51bf6b920bcca4a68c02f15a8278a5d70

@@ -99,18 +99,21 @@ read_only:
       It returns CS_ERR_ACCESS for a key that corosync made read-only.
 errors:
   - id: $page.errors.CS_ERR_TRY_AGAIN
+    fails_in: own cases
     place: 'list of errors, CS_ERR_TRY_AGAIN'
     sentence: 'CS_ERR_TRY_AGAIN Resource ... unavailable'
     sha256: d779507a48d155ccb9a8d682fc30215e2545440bb39f28b85541d2495a6e818e
     text: >-
       A resource is not available just now. The same call may succeed later.
   - id: $page.errors.CS_ERR_INVALID_PARAM
+    fails_in: own cases
     place: 'list of errors, CS_ERR_INVALID_PARAM'
     sentence: 'CS_ERR_INVALID_PARAM Invalid argument'
     sha256: 73d19a76a97dba55d934c17cd2b1f5922af2bc1717586e0346598135a380c6f7
     text: >-
       An argument is invalid.
   - id: $page.errors.CS_ERR_ACCESS
+    fails_in: own cases
     place: 'list of errors, CS_ERR_ACCESS'
     sentence: 'CS_ERR_ACCESS Permission denied'
     sha256: 6fd47852e179f406aa05085b1e00d5e28ee40d20aedfbbc1073c6f87d8515bd9
@@ -123,24 +126,28 @@ errors:
     text: >-
       The connection is broken because the service is gone, or the library cannot make it.
   - id: $page.errors.CS_ERR_INTERRUPT
+    fails_in: own cases
     place: 'list of errors, CS_ERR_INTERRUPT'
     sentence: 'CS_ERR_INTERRUPT System ... signal'
     sha256: 0e80c25abc1f89cf6c28a4a5758df08ad153e6d169b48bad4d64be9d046812fc
     text: >-
       A signal interrupted a system call.
   - id: $page.errors.CS_ERR_NOT_SUPPORTED
+    fails_in: own cases
     place: 'list of errors, CS_ERR_NOT_SUPPORTED'
     sentence: 'CS_ERR_NOT_SUPPORTED The ... supported'
     sha256: 226377f8cc0e89975293460b0897fecf82b4d75960322d2ea8c875288d4fee83
     text: >-
       The service or the library does not support the protocol or the function.
   - id: $page.errors.CS_ERR_MESSAGE_ERROR
+    fails_in: own cases
     place: 'list of errors, CS_ERR_MESSAGE_ERROR'
     sentence: 'CS_ERR_MESSAGE_ERROR Incorrect ... received'
     sha256: 0721a478970825ac3f199be8beb3e4a424a3e672e5f2e4bed002a0d4e7fcc07c
     text: >-
       The library received a wrong message as the reply to its authentication.
   - id: $page.errors.CS_ERR_NO_MEMORY
+    fails_in: own cases
     place: 'list of errors, CS_ERR_NO_MEMORY'
     sentence: 'CS_ERR_NO_MEMORY Not enough ... the requested task'
     sha256: a361327e8ec9c83b7a0c7b1e790b7f46506f37a03e19fc2058324bca6999ed97

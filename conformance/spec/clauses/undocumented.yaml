@@ -77,11 +77,13 @@ clauses:
     text: >-
       What a call that asks the service does while the service is stopped.
   - id: undocumented.dispatch_errno
+    fails_in: own cases
     place: cmap_dispatch(3), list of errors
     text: >-
       What a dispatch does if a call of the C library fails within it: what it returns,
       how many callbacks run, and whether a pending event is dispatched later or lost.
   - id: undocumented.recorded_runs
+    fails_in: own cases
     place: every page
     text: >-
       What a run shows from its first line to its last, if its plan is recorded. Such plans hold
@@ -150,15 +152,18 @@ clauses:
     text: >-
       Whether a library removes or truncates files of a living service in /dev/shm.
   - id: undocumented.abi.soname
+    fails_in: own cases
     place: lib/libcmap.verso of corosync
     text: >-
       The library's soname is libcmap.so.4. Programs that are linked with corosync's libcmap ask for it.
   - id: undocumented.abi.symbol_versions
+    fails_in: own cases
     place: lib/libcmap.versions of corosync
     text: >-
       Functions have the symbol version COROSYNC_CMAP_1.0, or none beside one that has it. Programs that
       are linked with corosync's libcmap ask for it.
   - id: undocumented.abi.functions
+    fails_in: own cases
     place: corosync/cmap.h
     text: >-
       The library has every function of the header. What others see of structures and numbers, the clauses
