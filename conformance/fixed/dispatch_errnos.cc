@@ -35,7 +35,7 @@ FixedCase CompareCall(FixedCase one, const Cells& cells) {
         "corosync 3.1.7 was not seen to make this call: " + situation.Sentence() + ": " + outcome,
         situation, Conformity::kUndocumented);
   }
-  one.finding = cell->MakePlan();
+  one.cell = *cell;
   return one.SawUnlikeCorosync(
       outcome,
       fmt::format("expected {} as corosync 3.1.7, got {}: {}", cell->of_corosync->Sentence(),

@@ -75,10 +75,11 @@ TEST(DispatchErrnosTest, FailWithAPlanIfOneCellDiffers) {
       "expected CS_ERR_INTERRUPT, 0 callbacks, event lost, later CS_OK as corosync 3.1.7, got "
       "CS_OK, 1 callback, event dispatched, later CS_OK: ONE, an event pending, recv number 1 "
       "fails with EINTR");
-  ASSERT_TRUE(cases[0].finding.has_value());
-  ASSERT_EQ(cases[0].finding->faults.size(), 1U);
-  EXPECT_EQ(cases[0].finding->faults[0].nth, 3);
-  EXPECT_EQ(cases[0].finding->faults[0].number, EINTR);
+  ASSERT_TRUE(cases[0].cell.has_value());
+  const Plan plan = cases[0].cell->MakePlan();
+  ASSERT_EQ(plan.faults.size(), 1U);
+  EXPECT_EQ(plan.faults[0].nth, 3);
+  EXPECT_EQ(plan.faults[0].number, EINTR);
 }
 
 TEST(DispatchErrnosTest, DoNotJudgeACallThatIsNotInTheRecord) {

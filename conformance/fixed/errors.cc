@@ -168,7 +168,8 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {
       if (!witness.AppliesTo(target.info().transport)) continue;
-      if (!is_asked && !(options.findings && asked.CanFailIn(witness.plan))) continue;
+      const bool is_own = is_asked && options.Takes(ErrorCase(pair, witness).property);
+      if (!is_own && !(options.Judges(witness.path) && asked.CanFailIn(witness.plan))) continue;
       const std::string why = CannotInject(witness.plan, target.info());
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));

@@ -47,12 +47,24 @@ FixedCase FixedCase::Unprepared(std::string why) const {
   return one;
 }
 
+std::string PropertyOfPlan(const std::string& path) {
+  constexpr std::string_view kDirectory = "fixtures/";
+  return path.substr(kDirectory.size(), path.rfind('.') - kDirectory.size());
+}
+
+bool FixedCaseOptions::Takes(const std::string& property) const {
+  return group.empty() || property == group || property.starts_with(group + "/");
+}
+
+bool FixedCaseOptions::Judges(const std::string& path) const {
+  return findings && Takes(PropertyOfPlan(path));
+}
+
 void FixedCaseOptions::AddFindings(const std::string& path, Plan plan, Transport ran_over,
                                    std::string_view trace, std::vector<FixedCase>& cases) const {
-  if (!findings) return;
+  if (!Judges(path)) return;
   plan.transport = ran_over;
-  constexpr std::string_view kDirectory = "fixtures/";
-  const std::string property = path.substr(kDirectory.size(), path.rfind('.') - kDirectory.size());
+  const std::string property = PropertyOfPlan(path);
   std::set<std::tuple<std::string_view, std::string, std::string>> broken;
   for (Observation& seen : findings(plan, trace)) {
     if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome).second) continue;

@@ -42,8 +42,8 @@ struct FixedCase {
   std::string tolerated = {};
   int64_t cases = 1;        // the number of cases behind this result
   std::string detail = {};  // the explanation, even for a pass
-  // The plan of a finding that no file has yet.
-  std::optional<Plan> finding = {};
+  // The cell of the errno matrix that shows a finding. No file has its plan yet.
+  std::optional<DispatchCell> cell = {};
 
   // These return the case with its result. `outcome`: what was seen, in a few words.
   [[nodiscard]] FixedCase Saw(std::string outcome, std::string why = {}, Situation situation = {},
@@ -72,9 +72,14 @@ struct FixedCases {
   std::vector<DispatchCell> dispatch_cells = {};  // of the errno matrix, if it was run
 };
 
+// The property of what the judge finds in a shipped plan: "plans/scenarios/whole".
+[[nodiscard]] std::string PropertyOfPlan(const std::string& path);
+
 // Which fixed cases to run, and how.
 struct FixedCaseOptions {
   std::string clause_glob = "*";
+  // The property of one case, or its beginning up to a slash: "errors/cmap_set". Empty: all.
+  std::string group = {};
   bool live = false;
   // Further targets of the same kind, to run cases on at the same time.
   std::vector<Target*> others = {};
@@ -83,6 +88,10 @@ struct FixedCaseOptions {
   // Judges a run, and returns its departures, also the known ones. Empty: nobody does.
   std::function<std::vector<Observation>(const Plan&, std::string_view trace)> findings = {};
 
+  // Tells whether the cases of this property belong to the group.
+  [[nodiscard]] bool Takes(const std::string& property) const;
+  // Tells whether the judge is to see the run of this shipped plan.
+  [[nodiscard]] bool Judges(const std::string& path) const;
   // Adds a case for each way in which the run of a shipped plan breaks a clause.
   void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
                    std::vector<FixedCase>& cases) const;

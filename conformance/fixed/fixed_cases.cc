@@ -52,8 +52,9 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOpt
   std::vector<PlanTrace> traces;
   const ClauseFilter asked(options.clause_glob);
   int hangs = 0;
-  for (auto [file, plan] : plans) {
-    if (!asked.CanFailIn(plan)) continue;
+  for (const auto& [file, written] : plans) {
+    if (!options.Takes(PropertyOfPlan(file.path)) || !asked.CanFailIn(written)) continue;
+    Plan plan = written;
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
     if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
@@ -103,13 +104,17 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   auto errors = RunErrorCodes(target, options);
   if (!errors) return Error(errors.error());
   std::ranges::move(*errors, std::back_inserter(all.cases));
-  std::ranges::move(CheckAbi(target.info(), options.lacks), std::back_inserter(all.cases));
+  if (options.Takes("abi"))
+    std::ranges::move(CheckAbi(target.info(), options.lacks), std::back_inserter(all.cases));
   if (asked.Needs(kRecordedRunsClause) || asked.CanFailInPlans()) {
     auto recorded = RunRecordedPlans(target, options);
     if (!recorded) return Error(recorded.error());
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
   }
-  std::erase_if(all.cases, [&asked](const FixedCase& one) { return !asked.Needs(one.clause); });
+  std::erase_if(all.cases, [&](const FixedCase& one) {
+    return !asked.Needs(one.clause) || !options.Takes(one.property);
+  });
+  if (!options.Takes("dispatch-errno")) return all;
   const bool compare = asked.Needs(kDispatchErrnoClause);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {

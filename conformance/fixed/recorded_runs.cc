@@ -54,6 +54,10 @@ std::string DigestsOf(std::string_view text) {
   return digests;
 }
 
+FixedCase RecordedCase(const ProjectPlan& plan) {
+  return {.clause = kRecordedRunsClause, .property = "recorded/" + plan.stem(), .plan = plan.path};
+}
+
 std::string Quoted(std::string_view line) {
   return line.empty() ? "the end" : "\"" + std::string(line) + "\"";
 }
@@ -73,8 +77,7 @@ std::string RecordingOf(std::string_view trace) {
 
 FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
                                std::string_view trace) {
-  const FixedCase one = {
-      .clause = kRecordedRunsClause, .property = "recorded/" + plan.stem(), .plan = plan.path};
+  const FixedCase one = RecordedCase(plan);
   if (trace.find(" NOT_OFFERED") != trace.npos) {
     return one.SawNothing("not offered: a function that the plan calls");
   }
@@ -101,11 +104,12 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
   BreakdownCounter breakdowns;
   for (const auto& [file, plan] : plans) {
     if (breakdowns.Enough()) break;
-    if (!asked.Needs(kRecordedRunsClause) && !asked.CanFailIn(plan)) continue;
+    const FixedCase one = RecordedCase(file);
+    const bool is_own = asked.Needs(one.clause) && options.Takes(one.property);
+    if (!is_own && !(options.Judges(file.path) && asked.CanFailIn(plan))) continue;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace && !target.unprepared().empty()) {
-      const FixedCase one = {.clause = kRecordedRunsClause, .property = "recorded/" + file.stem()};
       cases.push_back(one.Unprepared(target.unprepared()));
       continue;
     }

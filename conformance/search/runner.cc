@@ -104,11 +104,11 @@ class CheckRun {
       auto run = RunFixedCases();
       if (!run) return Error(run.error());
       fixed = std::move(*run);
-      auto flaky =
-          RepeatFixedCases(fixed.cases, *targets_[0], options_.fixed_cases, observation_judge_);
+      auto flaky = RepeatFixedCases(fixed.cases, *targets_[0], options_.fixed_cases,
+                                    OptionsOfFixed(), observation_judge_);
       if (!flaky) return Error(flaky.error());
       flaky_fixed_ = std::move(*flaky);
-      return {};
+      return ReproduceFixed(fixed.cases);
     });
     for (const FixedCase& one : fixed.cases) {
       if (!report.unprepared.empty() || one.unprepared.empty()) continue;
@@ -290,8 +290,7 @@ class CheckRun {
     examples_.insert_or_assign({job.property, clause}, std::move(flaky));
   }
 
-  ErrorOr<FixedCases> RunFixedCases() {
-    if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
+  [[nodiscard]] FixedCaseOptions OptionsOfFixed() const {
     FixedCaseOptions fixed = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
     fixed.waits = options_.generate.waits;
@@ -304,8 +303,31 @@ class CheckRun {
       });
       return seen;
     };
+    return fixed;
+  }
+
+  ErrorOr<FixedCases> RunFixedCases() {
+    if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
+    FixedCaseOptions fixed = OptionsOfFixed();
     for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
     return options_.fixed_cases(*targets_[0], fixed);
+  }
+
+  // Runs the first failing case of each clause as `replay` would. A new daemon is costly, so only a
+  // few get one.
+  ErrorOr<void> ReproduceFixed(std::vector<FixedCase>& cases) {
+    std::set<std::string_view> clauses;
+    for (FixedCase& one : cases) {
+      if (real_time() || (live() && std::ssize(clauses) == kFindingsShown)) break;
+      if (!one.seen || !observation_judge_.Fails(JudgementOf(one, observation_judge_))) continue;
+      if (!clauses.insert(one.clause).second) continue;
+      targets_[0]->Renew();
+      const auto fails = FailsOnceMore(one, *targets_[0], options_.fixed_cases, OptionsOfFixed(),
+                                       observation_judge_);
+      if (!fails) return Error(fails.error());
+      if (!*fails) one.detail.append("; ").append(kNeedsEarlierCases);
+    }
+    return {};
   }
 
   [[nodiscard]] Plan CaseOf(const SearchJob& job, int64_t index) const {
@@ -330,9 +352,10 @@ class CheckRun {
   }
 
   void Announce(const FixedCase& fixed, Result& result) const {
-    if (fixed.finding) {
+    if (fixed.cell) {
+      const Plan plan = fixed.cell->MakePlan();
       CaseFinding found(fixed.property, {0, *fixed.seen});
-      if (Note(directory_.WriteGenerated(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
+      if (Note(directory_.WriteGenerated(found, plan))) KeepTrace(found, plan);
       result.plan = found.path;
     }
     options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
@@ -484,7 +507,7 @@ class CheckRun {
     result.compatible = judgement.compatible;
     result.cases = fixed.cases;
     result.situation = fixed.seen->situation.Id();
-    if (!fixed.plan.empty() || fixed.finding) result.outcome = fixed.seen->outcome;
+    if (!fixed.plan.empty() || fixed.cell) result.outcome = fixed.seen->outcome;
     if (const Expectation* known = observation_judge_.ExpectationFor(*fixed.seen)) {
       result.reason = known->reason;
     }

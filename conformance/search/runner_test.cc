@@ -647,13 +647,13 @@ TEST_F(Runs, GiveAResultForEachFixedCase) {
   options_.judge = &JudgeLeniently;
   std::vector<std::string> asked_for;
   options_.fixed_cases = [&](Target&, const FixedCaseOptions& asked) -> ErrorOr<FixedCases> {
-    asked_for.push_back(asked.clause_glob);
+    asked_for.push_back(asked.clause_glob + " " + asked.group);
     FixedCases fixed;
     fixed.cases = {Written("kept", Conformity::kConforms), Written("broken", Conformity::kDeparts),
                    Written("unlike", Conformity::kConforms),
                    Written("none", Conformity::kConforms)};
     fixed.cases[2].unlike_corosync = true;
-    fixed.cases[2].finding.emplace().steps = {suite::Sleep(7)};
+    fixed.cases[2].cell.emplace();
     fixed.cases[3].seen.reset();
     fixed.tables = {"a table"};
     return fixed;
@@ -668,9 +668,10 @@ TEST_F(Runs, GiveAResultForEachFixedCase) {
   const Result& unlike = Find(report, "test.written", "unlike");
   EXPECT_EQ(unlike.verdict, Verdict::kPass);
   EXPECT_EQ(unlike.compatible, Verdict::kFail);
-  EXPECT_NE(Read(unlike.plan).find("op: sleep"), std::string::npos) << "the plan that shows it";
+  EXPECT_NE(Read(unlike.plan).find("op: dispatch"), std::string::npos) << "the plan that shows it";
   EXPECT_EQ(said_.size(), 2U) << "each finding, when it is made";
-  EXPECT_EQ(asked_for, std::vector<std::string>{"test.*"}) << "nothing is run again";
+  EXPECT_EQ(asked_for, (std::vector<std::string>{"test.* ", "test.written broken"}));
+  EXPECT_EQ(Find(report, "test.written", "broken").detail, "told");
 }
 
 TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
@@ -688,8 +689,9 @@ TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
   EXPECT_FALSE(IsBad(report));
   options_.generate.in_world = true;
   runs = 0;
-  EXPECT_EQ(Find(Check(), "test.written", "once").verdict, Verdict::kFail);
-  EXPECT_EQ(runs, 1);
+  const Result once = Find(Check(), "test.written", "once");
+  EXPECT_EQ(once.verdict, Verdict::kFail);
+  EXPECT_NE(once.detail.find("it needs earlier cases"), std::string::npos) << once.detail;
 }
 
 TEST_F(Runs, ReportFixedCasesThatCannotRun) {

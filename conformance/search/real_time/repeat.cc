@@ -5,6 +5,7 @@
 #include <set>
 
 #include "conformance/search/lists.h"
+#include "conformance/search/tally/situations_met.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -162,14 +163,6 @@ bool IsSuspect(const FixedCase& one, const ObservationJudge& observation_judge) 
   return observation_judge.MustRepeat(*one.seen, observation_judge.Of(*one.seen));
 }
 
-bool FailsAgain(const FixedCase& one, const std::vector<FixedCase>& again,
-                const ObservationJudge& observation_judge) {
-  return std::any_of(again.begin(), again.end(), [&](const FixedCase& other) {
-    return other.property == one.property && other.plan == one.plan && other.seen &&
-           observation_judge.Fails(observation_judge.Of(*other.seen));
-  });
-}
-
 }  // namespace
 
 ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
@@ -186,8 +179,26 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
   }
 }
 
+ErrorOr<bool> FailsOnceMore(const FixedCase& one, Target& target, const FixedCasesFn& run,
+                            FixedCaseOptions options, const ObservationJudge& observation_judge) {
+  if (one.cell) {
+    return RunDispatchCell(target, *one.cell).map([&](const CellOutcome& outcome) {
+      return outcome == one.cell->outcome;
+    });
+  }
+  options.clause_glob = one.clause;
+  options.group = one.property;
+  const auto again = run(target, options);
+  if (!again) return Error(again.error());
+  return std::ranges::any_of(again->cases, [&](const FixedCase& other) {
+    return other.property == one.property && other.seen &&
+           observation_judge.Fails(JudgementOf(other, observation_judge));
+  });
+}
+
 ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases, Target& target,
                                                      const FixedCasesFn& run,
+                                                     const FixedCaseOptions& options,
                                                      const ObservationJudge& observation_judge) {
   std::set<const FixedCase*> flaky;
   int repeated = 0;
@@ -198,9 +209,9 @@ ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cas
     ++repeated;
     bool again = false;
     for (int of = 0; !again && of < kFixedTries; ++of) {
-      auto more = run(target, {.clause_glob = one.clause, .live = true});
-      if (!more) return Error(more.error());
-      again = FailsAgain(one, more->cases, observation_judge);
+      const auto fails = FailsOnceMore(one, target, run, options, observation_judge);
+      if (!fails) return Error(fails.error());
+      again = *fails;
     }
     if (again) {
       ++failed_again;

@@ -41,12 +41,17 @@ using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_
 // Marks each finding as flaky that still had to be repeated, for a check that can run no more.
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 
+// Runs a failing fixed case by itself, and tells whether it fails again.
+[[nodiscard]] ErrorOr<bool> FailsOnceMore(const FixedCase& one, Target& target,
+                                          const FixedCasesFn& run, FixedCaseOptions options,
+                                          const ObservationJudge& observation_judge);
+
 // Repeats the failing fixed cases that rest on time, up to three times.
 // Returns the flaky ones, which did not fail again, and notes that in
 // their details. An error means that they could not be run.
 [[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(
     std::vector<FixedCase>& cases, Target& target, const FixedCasesFn& run,
-    const ObservationJudge& observation_judge);
+    const FixedCaseOptions& options, const ObservationJudge& observation_judge);
 
 }  // namespace search
 }  // namespace cmapsim
