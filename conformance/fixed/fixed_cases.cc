@@ -80,12 +80,12 @@ bool IsDispatchErrno(const Clause* clause) { return clause->id == kDispatchErrno
 }  // namespace
 
 bool AsksForErrorCodes(std::string_view clause_glob) {
-  const auto asked = ClauseRegister::Get().Match(clause_glob);
+  const auto asked = ClauseRegister::Get().Select(clause_glob);
   return !asked.empty() && std::ranges::all_of(asked, &IsErrorClause);
 }
 
 bool AsksForDispatchErrnos(std::string_view clause_glob) {
-  const auto asked = ClauseRegister::Get().Match(clause_glob);
+  const auto asked = ClauseRegister::Get().Select(clause_glob);
   const bool in_particular = std::ranges::all_of(
       asked, [](const Clause* clause) { return IsErrorClause(clause) || IsDispatchErrno(clause); });
   return in_particular && std::ranges::any_of(asked, [](const Clause* clause) {

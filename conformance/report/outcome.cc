@@ -166,7 +166,7 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
                            scope.shard.index + 1, scope.shard.total)};
   }
   if (!few.empty()) {
-    const size_t asked = ClauseRegister::Get().Match(scope.clause_glob).size();
+    const size_t asked = ClauseRegister::Get().Select(scope.clause_glob).size();
     return {0, fmt::format("conforms in what was asked: {} of {} judged, {} left out ({}){}",
                            judged, Count(asked, "clause"),
                            ClauseRegister::Get().clauses().size() - judged, few, Skipped(reports))};

@@ -267,7 +267,7 @@ class Summary {
 
 bool HasSummary(std::string_view clause_glob) {
   const ClauseRegister& all = ClauseRegister::Get();
-  return clause_glob == "*" || all.Match(clause_glob) == all.Match("cmap_dispatch.*");
+  return clause_glob == "*" || all.Select(clause_glob) == all.Match("cmap_dispatch.*");
 }
 
 std::string FormatSummary(const CheckResults& check, const TextOptions& options) {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/yaml_fields.h"
-#include "sim/core/match/glob.h"
 #include "sim/core/yaml_tree.h"
 
 namespace cmapsim {
@@ -140,6 +140,15 @@ ErrorOr<void> CheckBases(const ClauseRegister& clauses, const Clause& clause) {
   return {};
 }
 
+std::vector<const Clause*> Matching(const std::vector<Clause>& clauses,
+                                    const ClausePattern& pattern) {
+  std::vector<const Clause*> found;
+  for (const Clause& clause : clauses) {
+    if (pattern.Matches(clause.id)) found.push_back(&clause);
+  }
+  return found;
+}
+
 }  // namespace
 
 std::string_view ClauseLevelName(ClauseLevel level) { return kLevels[static_cast<size_t>(level)]; }
@@ -185,13 +194,12 @@ const Clause* ClauseRegister::Find(std::string_view id) const {
   return at == clauses_.end() ? nullptr : &*at;
 }
 
-std::vector<const Clause*> ClauseRegister::Match(std::string_view text) const {
-  const Glob glob = Glob::Checked(text);
-  std::vector<const Clause*> found;
-  for (const Clause& clause : clauses_) {
-    if (glob.Matches(clause.id)) found.push_back(&clause);
-  }
-  return found;
+std::vector<const Clause*> ClauseRegister::Match(std::string_view glob) const {
+  return Matching(clauses_, {{Glob::Checked(glob)}, {}});
+}
+
+std::vector<const Clause*> ClauseRegister::Select(std::string_view pattern) const {
+  return Matching(clauses_, ClausePattern::Checked(pattern));
 }
 
 std::string_view LackingFunction(const std::vector<std::string>& missing, std::string_view clause) {

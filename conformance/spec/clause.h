@@ -72,6 +72,8 @@ class ClauseRegister {
   // Returns the clauses whose id matches the glob, in the register's order. Returns none if the
   // glob is invalid.
   [[nodiscard]] std::vector<const Clause*> Match(std::string_view glob) const;
+  // The same for a ClausePattern.
+  [[nodiscard]] std::vector<const Clause*> Select(std::string_view pattern) const;
   [[nodiscard]] const std::vector<Clause>& clauses() const { return clauses_; }
 
   // Reads files of clauses. The error says what is wrong with them.

@@ -7,7 +7,7 @@
 namespace cmapsim {
 inline namespace spec {
 
-ClauseFilter::ClauseFilter(std::string_view glob) : glob_(Glob::Checked(glob)) {
+ClauseFilter::ClauseFilter(std::string_view pattern) : pattern_(ClausePattern::Checked(pattern)) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     if (!Fits(clause.id)) continue;
     bases_.insert(clause.judged_as.begin(), clause.judged_as.end());
@@ -28,7 +28,7 @@ bool ClauseFilter::CanFailIn(const Plan& plan) const {
          });
 }
 
-bool ClauseFilter::Fits(std::string_view clause) const { return glob_.Matches(clause); }
+bool ClauseFilter::Fits(std::string_view clause) const { return pattern_.Matches(clause); }
 
 bool ClauseFilter::Needs(std::string_view clause) const {
   return Fits(clause) || bases_.contains(clause);

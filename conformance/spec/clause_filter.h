@@ -12,16 +12,16 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/core/match/glob.h"
+#include "conformance/spec/clause_pattern.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace spec {
 
-// Selects clauses by a glob of their ids.
+// Selects clauses by a pattern of their ids.
 class ClauseFilter {
  public:
-  explicit ClauseFilter(std::string_view glob);
+  explicit ClauseFilter(std::string_view pattern);
 
   [[nodiscard]] bool Fits(std::string_view clause) const;
   // The clause fits, or a clause that fits is judged as this one.
@@ -34,7 +34,7 @@ class ClauseFilter {
   [[nodiscard]] bool CanFailInPlans() const { return in_any_plan_ || !pages_.empty(); }
 
  private:
-  Glob glob_;
+  ClausePattern pattern_;
   std::set<std::string, std::less<>> bases_;
   std::set<std::string, std::less<>> functions_;  // functions that a case must call
   std::set<Page> pages_;  // of calls without which a plan breaks no needed clause

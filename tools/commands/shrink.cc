@@ -14,9 +14,9 @@
 #include "conformance/generate/explicit_schedule.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/c_program.h"
+#include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/plan_findings.h"
-#include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
@@ -51,9 +51,9 @@ struct ShrinkCommandOptions {
 
 // Returns the first finding whose clause matches. An empty `clause` matches all.
 const PlanFinding* Choose(const std::vector<PlanFinding>& findings, const std::string& clause) {
-  const Glob glob = Glob::Checked(clause);
+  const ClausePattern pattern = ClausePattern::Checked(clause);
   for (const PlanFinding& finding : findings) {
-    if (clause.empty() || glob.Matches(finding.clause)) return &finding;
+    if (clause.empty() || pattern.Matches(finding.clause)) return &finding;
   }
   return nullptr;
 }

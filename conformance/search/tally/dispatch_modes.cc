@@ -27,7 +27,7 @@ std::optional<std::string> EffectOf(const Expectations& known, std::string_view 
 }
 
 bool AsksForDispatchErrors(std::string_view clause_glob) {
-  return std::ranges::any_of(ClauseRegister::Get().Match(clause_glob), [](const Clause* clause) {
+  return std::ranges::any_of(ClauseRegister::Get().Select(clause_glob), [](const Clause* clause) {
     return clause->id.starts_with(kDispatchErrorClauses) || clause->id == kDispatchErrnoClause;
   });
 }

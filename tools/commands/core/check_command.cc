@@ -12,7 +12,6 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
-#include "sim/core/match/glob.h"
 #include "sim/host/process/imports.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"
@@ -63,8 +62,7 @@ ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions
   const auto compare =
       search.old_results.empty() ? CompareCheck() : extensions.read_baseline(search);
   if (!compare) return Error(compare.error());
-  options.check.is_brief =
-      Glob::Parse(search.clause) && HasSummary(search.clause) && !search.verbose;
+  options.check.is_brief = HasSummary(search.clause) && !search.verbose;
   InstallInterruptHandlers();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_pattern.h"
 #include "sim/core/machine/runfiles.h"
-#include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 
 namespace cmapsim {
@@ -83,13 +83,21 @@ std::string NearestClauseHint(std::string_view glob) {
   return NearestIdHint(glob, ids);
 }
 
-ErrorOr<void> CheckLibraryClauses(const std::string& glob) {
-  if (const auto parsed = Glob::Parse(glob); !parsed) {
-    return Error("--clause=" + glob + ": " + parsed.error());
+ErrorOr<void> CheckLibraryClauses(const std::string& text) {
+  const std::string option = "--clause=" + text + ": ";
+  const auto pattern = ClausePattern::Parse(text);
+  if (!pattern) return Error(option + pattern.error());
+  const std::string help = " (`cmapsim explain PAGE` lists the clauses of a manual page)";
+  std::vector<Glob> globs = pattern->included;
+  globs.insert(globs.end(), pattern->excluded.begin(), pattern->excluded.end());
+  const auto idle = std::ranges::find_if(
+      globs, [](const Glob& glob) { return ClauseRegister::Get().Match(glob.text()).empty(); });
+  if (idle != globs.end()) {
+    return Error(option + "no clause matches" + (idle->text() == text ? "" : " " + idle->text()) +
+                 NearestClauseHint(idle->text()) + help);
   }
-  if (!ClauseRegister::Get().Match(glob).empty()) return {};
-  return Error("--clause=" + glob + ": no clause matches" + NearestClauseHint(glob) +
-               " (`cmapsim explain PAGE` lists the clauses of a manual page)");
+  if (ClauseRegister::Get().Select(text).empty()) return Error(option + "no clause matches" + help);
+  return {};
 }
 
 }  // namespace tools

@@ -26,7 +26,7 @@ inline namespace tools {
 [[nodiscard]] std::string NearestClauseHint(std::string_view glob);
 
 // Fails, with a hint, if the glob of --clause is malformed or matches no clause of a library.
-[[nodiscard]] ErrorOr<void> CheckLibraryClauses(const std::string& glob);
+[[nodiscard]] ErrorOr<void> CheckLibraryClauses(const std::string& text);
 
 }  // namespace tools
 }  // namespace cmapsim

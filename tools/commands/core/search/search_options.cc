@@ -88,7 +88,8 @@ constexpr OptionRow kOptionRows[] = {
     {kChecks | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--clause", "GLOB", o.clause,
-                      "Only clauses and findings whose id matches count (default: *)");
+                      "Only clauses and findings whose id matches count; for libraries, A:B "
+                      "selects both and A-B leaves B out (default: *)");
      }},
     {kChecks | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
