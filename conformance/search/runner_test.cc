@@ -432,10 +432,10 @@ TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
 
 TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {
   options_.threads = 1;  // with more, the target may break down in another property
-  behaviour_->runs_until_breakdown = 20;
+  behaviour_->runs_until_breakdown = 1;
   const TargetReport report = Check();
   EXPECT_NE(report.problem.find("worn out"), std::string::npos) << report.problem;
-  EXPECT_NE(report.problem.find("sleeps/a"), std::string::npos) << report.problem;
+  EXPECT_NE(report.problem.find("sleeps/b"), std::string::npos) << report.problem;
   EXPECT_EQ(report.cases_left_out, 0) << "they are not left out for being dear";
   EXPECT_EQ(Find(report, kSleeps, "sleeps/b").detail, "the check did not complete");
 }
@@ -460,13 +460,13 @@ TEST_F(Runs, StopTryingALibraryThatHangsCrashesOrLoops) {
   EXPECT_EQ(Check().cases, 30);
   behaviour_->ending = "crash SIGSEGV";
   behaviour_->runs = 0;
+  options_.threads = 1;
   const TargetReport report = Check();
-  EXPECT_EQ(report.cases, 150);
-  EXPECT_EQ(report.cases_left_out, 3 * 640 - 150);
-  EXPECT_EQ(behaviour_->runs, 150);
+  EXPECT_EQ(report.cases, 159) << "eight in the first turns, and five of each later run";
+  EXPECT_EQ(report.cases_left_out, 3 * 640 - 159);
+  EXPECT_EQ(behaviour_->runs, 159);
   behaviour_->ending = "deadlock poll";
   EXPECT_EQ(Check().cases, 3 * 640);
-  options_.threads = 1;
   behaviour_->ending = "livelock calls";
   EXPECT_EQ(Check().cases, 640) << "of 600, all of the runs of cases that were begun";
 }
@@ -560,10 +560,16 @@ TEST_F(Runs, LeaveOutTheSameCasesForAnyTiming) {
     behaviour_->jitter = threads > 1;
     const TargetReport report = Check();
     EXPECT_EQ(report.cases, 60);
-    EXPECT_EQ(Find(report, kSleeps, "sleeps/a").cases, 60);
-    EXPECT_EQ(Find(report, kSleeps, "sleeps/b").detail,
-              "left out, after others that crashed, hung, or cost a new daemon");
+    EXPECT_EQ(Find(report, kSleeps, "sleeps/a").cases, 28);
+    EXPECT_EQ(Find(report, kSleeps, "sleeps/b").cases, 16);
   }
+}
+
+TEST_F(Runs, LetThePropertiesTakeTurns) {
+  options_.threads = 1;
+  options_.judge = &JudgeLeniently;
+  behaviour_->runs_until_breakdown = 3;
+  EXPECT_EQ(Find(Check(), kSleeps, "simulated/only").cases, 1);
 }
 
 TEST_F(Runs, TellHowFarTheyAre) {

@@ -1,6 +1,7 @@
 #include "conformance/search/search.h"
 
 #include <algorithm>
+#include <map>
 #include <mutex>
 #include <utility>
 
@@ -19,6 +20,9 @@ namespace {
 // Live cases take long, so threads take them one at a time.
 constexpr int64_t kCasesPerRun = 64;
 constexpr int64_t kLiveCasesPerRun = 1;
+// The cases in a job's first turn. Enumerated ones are many, and short.
+constexpr int64_t kFirstTurn = 1;
+constexpr int64_t kFirstEnumeratedTurn = 16;
 
 // Some consecutive cases of one job.
 struct CaseRun {
@@ -35,9 +39,19 @@ class Searcher {
         options_(options),
         observation_judge_(observation_judge),
         on_finding_(on_finding) {
-    for (const SearchJob& job : jobs) {
-      total_ += job.cases;
-      first_runs_.push_back(first_runs_.back() + (job.cases + length_ - 1) / length_);
+    for (const SearchJob& job : jobs) total_ += job.cases;
+    // The jobs take turns, so that each kind of defect shows early. Each turn is as long as all
+    // earlier ones together.
+    for (int64_t round = 0, planned = 0; planned < total_; ++round) {
+      for (size_t job = 0; job < jobs.size(); ++job) {
+        const int64_t end = (jobs[job].enumeration ? kFirstEnumeratedTurn : kFirstTurn) << round;
+        const int64_t first = round == 0 ? 0 : end / 2;
+        const int64_t count = std::min(end, jobs[job].cases) - first;
+        if (count <= 0) continue;
+        turns_.push_back({job, first, count});
+        first_runs_.push_back(first_runs_.back() + (count + length_ - 1) / length_);
+        planned += count;
+      }
     }
   }
 
@@ -61,9 +75,9 @@ class Searcher {
 
   [[nodiscard]] CaseRun RunOf(size_t number) const {
     const auto at = std::ranges::upper_bound(first_runs_, static_cast<int64_t>(number)) - 1;
-    const auto job = static_cast<size_t>(at - first_runs_.begin());
+    const CaseRun& turn = turns_[static_cast<size_t>(at - first_runs_.begin())];
     const int64_t first = (static_cast<int64_t>(number) - *at) * length_;
-    return {job, first, std::min(length_, jobs_[job].cases - first)};
+    return {turn.job, turn.first + first, std::min(length_, turn.count - first)};
   }
 
   // Runs the shard's cases of `run`.
@@ -122,14 +136,21 @@ class Searcher {
 
   [[nodiscard]] bool IsLeftOut(const CaseRun& run) {
     const std::lock_guard lock(mutex_);
-    return budget_.IsSpent(run.job);
+    return IsSpent(run);
+  }
+
+  // A job's short first runs count as one, which a hang or a few crashes end.
+  [[nodiscard]] bool IsSpent(const CaseRun& run) {
+    return budget_.IsSpent(run.job) || (run.first < length_ && early_costs_[run.job].EndsRun());
   }
 
   void Merge(const CaseRun& run, Finished done) {
     const std::lock_guard lock(mutex_);
     // A thread may have run these cases before the budget was spent. They are dropped then, so that
     // the result does not depend on the timing of threads.
-    if (!budget_.IsSpent(run.job)) {
+    if (!IsSpent(run)) {
+      early_costs_[run.job].hangs += done.cost.hangs;
+      early_costs_[run.job].deaths += done.cost.deaths;
       budget_.Spend(run.job, done.cost);
       SearchJob& job = jobs_[run.job];
       job.cases_run += done.cases;
@@ -149,11 +170,13 @@ class Searcher {
   const ObservationJudge& observation_judge_;
   const FindingFn& on_finding_;
   const int64_t length_ = options_.generate.live ? kLiveCasesPerRun : kCasesPerRun;
-  std::vector<int64_t> first_runs_ = {0};  // the number of each job's first run, and of all runs
+  std::vector<CaseRun> turns_;
+  std::vector<int64_t> first_runs_ = {0};  // the number of each turn's first run, and of all runs
   int64_t total_ = 0;
 
   std::mutex mutex_;                       // guards all below
   Budget budget_{options_.generate.live};  // of the runs that were merged
+  std::map<size_t, Cost> early_costs_;     // by job
   int64_t done_ = 0;
 };
 

@@ -2,8 +2,8 @@
 //
 //   auto done = RunSearch(jobs, targets, options, judge, on_finding);   // a thread for each target
 //
-// Threads take short runs of cases. Their tallies are merged in the order of the cases, so the
-// result does not depend on timing.
+// The jobs take turns, and threads take short runs of cases. Their tallies are merged in that
+// order, so the result does not depend on timing.
 #pragma once
 
 #include <cstdint>
