@@ -19,7 +19,6 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-constexpr size_t kCausesShown = 5;
 constexpr size_t kAlsoNamed = 6;
 constexpr size_t kLackingInSummary = 5;
 constexpr size_t kPartsInSummary = 3;

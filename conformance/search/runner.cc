@@ -21,6 +21,7 @@
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/dispatch_modes.h"
 #include "conformance/search/tally/situations_met.h"
+#include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -81,12 +82,7 @@ class CheckRun {
       options_.show("and " + Count(unannounced_, "more finding") +
                     " of these clauses, by other properties; the report has all");
     }
-    const Clock::time_point searched = Clock::now();
-    if (problem_.empty()) {
-      MakeSmaller(std::min(searched + options_.shrink_limit, options_.shrink_deadline));
-    }
-    report.search_time = std::chrono::duration_cast<milliseconds>(searched - begin);
-    report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
+    report.search_time = std::chrono::duration_cast<milliseconds>(Clock::now() - begin);
     for (const SearchJob& job : jobs_) {
       (job.enumeration ? report.cases_enumerated : report.cases) += job.cases_run;
       report.cases_injected += job.tally.injected();
@@ -117,17 +113,18 @@ class CheckRun {
     if (IsFirstShard() && problem_.empty()) {
       report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
     }
-    AddResults(fixed.cases, report.results);
     report.situations = SituationsMet(jobs_, fixed.cases, observation_judge_, info_);
     std::erase_if(report.situations,
                   [this](const SituationSummary& met) { return !asked_.Fits(met.clause); });
-    std::vector<const Result*> failing;
-    for (Result& result : report.results) {
-      if (!IsBad(report, result)) continue;
-      if (real_time()) result.detail += "; found in real time";
-      failing.push_back(&result);
+    for (const FixedCase& one : fixed.cases) fixed_results_.push_back(ResultOf(one));
+    WriteResults(report);
+    if (problem_.empty() && !first_findings_.empty()) {
+      const Clock::time_point searched = Clock::now();
+      MakeSmaller(report.causes,
+                  std::min(searched + options_.shrink_limit, options_.shrink_deadline));
+      report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
+      WriteResults(report);
     }
-    report.causes = CausesOf(jobs_, failing, report.situations);
     report.dispatch_modes =
         DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
@@ -336,19 +333,26 @@ class CheckRun {
 
   [[nodiscard]] const char* ClockNote() const { return real_time() ? ", in real time" : ""; }
 
-  // Writes and announces a finding at once, before anything else can fail. A defect breaks a clause
-  // in many properties, so only the first few are announced, and the others are counted.
+  // Announces a finding at once, before anything else can fail. A defect breaks a clause in many
+  // properties, so only the first one's plan is written, a few more are named, and the others are
+  // counted.
   void Announce(const SearchJob& job, std::string_view clause) {
-    CaseFinding found(job.property->name, *job.tally.clauses().at(clause).first_failing);
-    const auto written = directory_.WriteGenerated(found, CaseOf(job, found.failing.case_index));
-    if (!written && unwritten_.empty()) unwritten_ = written.error();
-    if (written && ++announced_[clause] > kPropertiesAnnounced) {
+    const FailingCase& failing = *job.tally.clauses().at(clause).first_failing;
+    CaseFinding found(job.property->name, failing);
+    std::string line = "finding: " + info_.name + ": " + found.id + " by " + found.property +
+                       ", seed " + std::to_string(options_.seed) + ClockNote();
+    if (++announced_[clause] > kPropertiesAnnounced) {
       ++unannounced_;
       return;
     }
-    options_.announce("finding: " + info_.name + ": " + found.id + " by " + found.property +
-                      ", seed " + std::to_string(options_.seed) + ClockNote() + ": " +
-                      (written ? found.path : written.error()));
+    if (announced_[clause] == 1) {
+      first_findings_.push_back({&job, &failing});
+      const auto written = directory_.WriteGenerated(found, CaseOf(job, failing.case_index));
+      if (!written && unwritten_.empty()) unwritten_ = written.error();
+      line += ": " + (written ? found.path : written.error());
+      examples_.insert_or_assign({job.property, clause}, std::move(found));
+    }
+    options_.announce(line);
   }
 
   void Announce(const FixedCase& fixed, Result& result) const {
@@ -384,14 +388,31 @@ class CheckRun {
     return &last_run_->second;
   }
 
-  void MakeSmaller(Clock::time_point deadline) {
-    std::vector<FindingToShrink> findings;
-    for (const SearchJob& job : jobs_) {
-      for (const auto& [clause, tally] : job.tally.clauses()) {
-        if (!tally.first_failing || !asked_.Needs(clause)) continue;
-        findings.push_back({&job, &*tally.first_failing});
+  // Returns one finding of each clause: that which a cause names, or else the first one.
+  [[nodiscard]] std::vector<FindingToShrink> ChooseFindings(
+      std::span<const CheckCause> causes) const {
+    std::vector<FindingToShrink> findings = first_findings_;
+    auto next = findings.begin();
+    for (const CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
+      // A clause that is judged as another one is a cause only if that was not selected.
+      const Clause* const clause = ClauseRegister::Get().Find(cause.clause);
+      const auto its = std::find_if(next, findings.end(), [&](const FindingToShrink& one) {
+        const std::string_view broken = one.failing->seen.clause;
+        return broken == cause.clause || (clause != nullptr && IsListed(broken, clause->judged_as));
+      });
+      if (its == findings.end()) continue;
+      for (const SearchJob& job : jobs_) {
+        if (job.property->name != cause.property) continue;
+        const auto& failing = job.tally.clauses().at(cause.clause).first_failing;
+        if (failing) *its = {&job, &*failing};
       }
+      its->is_cause = true;
+      std::rotate(next++, its, its + 1);
     }
+    return findings;
+  }
+
+  void MakeSmaller(std::span<const CheckCause> causes, Clock::time_point deadline) {
     const ShrinkCallbacks shrinking = {
         .generate = [this](const FindingToShrink& one) -> rc::Shrinkable<Plan> {
           if (one.job->enumeration)
@@ -402,7 +423,8 @@ class CheckRun {
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen).has_value(); },
         .interrupted = options_.interrupted};
-    ShrinkFindings(findings, shrinking, deadline,
+    is_shrunk_ = true;
+    ShrinkFindings(ChooseFindings(causes), shrinking, deadline,
                    [this](const ShrunkFinding& shrunk) { Reproduce(shrunk); });
   }
 
@@ -413,7 +435,7 @@ class CheckRun {
     ShrunkPlan shown = shrunk.plan;
     // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
     // first few findings run again.
-    const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
+    const bool late = live() && ++reproduced_ > kFindingsShown && Clock::now() > shrunk.deadline;
     auto seen = late ? failing.seen : FailsAlone(shown.plan, failing.seen);
     // Shrinking may have left out steps whose effect the process still had from an earlier plan.
     if (!seen && shown.accepted > 0) {
@@ -426,7 +448,8 @@ class CheckRun {
     CaseFinding small(job.property->name, failing);
     if (!seen) small.note = real_time() ? kNotAgain : kNeedsEarlierCases;
     small.rank = CountSteps(shown.plan);
-    if (Note(directory_.WriteShrunk(small, shown)) && !late) Keep(small, shown.plan);
+    if (Note(directory_.WriteShrunk(small, shown)) && !late && shrunk.finding.is_cause)
+      Keep(small, shown.plan);
     examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
   }
 
@@ -455,7 +478,6 @@ class CheckRun {
   void Keep(const CaseFinding& small, const Plan& plan) {
     const std::string* const trace = KeepTrace(small, plan);
     if (trace == nullptr) return;
-    ++kept_;
     const std::string& path = small.path;
     // If the finding needs no faults or tasks, a C program can show it without cmapsim.
     const auto program =
@@ -483,8 +505,16 @@ class CheckRun {
     result.clause = clause;
     result.property = job.property->name;
     const auto at = examples_.find({job.property, clause});
-    result.plan = at != examples_.end() ? at->second.path : tally.evidence;
-    if (at == examples_.end() || !tally.first_failing) return result;
+    result.plan = at != examples_.end() ? at->second.path
+                  : tally.first_failing ? ""
+                                        : tally.evidence;
+    if (!tally.first_failing) return result;
+    // The causes choose by these which case is to be shrunk.
+    if (!is_shrunk_) {
+      result.outcome = tally.first_failing->seen.outcome;
+      result.steps = static_cast<size_t>(std::max(tally.first_failing->seen.step, 0)) + 1;
+    }
+    if (at == examples_.end() || at->second.rank == 0) return result;
     const CaseFinding& small = at->second;
     if (result.detail != Describe(tally.first_failing->seen) + result.note) return result;
     result.detail = small.detail + result.note;
@@ -527,7 +557,10 @@ class CheckRun {
            (job.not_offered.empty() ? "" : "; not offered: " + job.not_offered);
   }
 
-  void AddResults(const std::vector<FixedCase>& fixed_cases, std::vector<Result>& out) const {
+  // Replaces the results and the causes of the report, which has its situations.
+  void WriteResults(TargetReport& report) const {
+    std::vector<Result>& out = report.results;
+    out.clear();
     for (const SearchJob& job : jobs_) {
       for (const auto& [clause, tally] : job.tally.clauses()) {
         out.push_back(ResultOf(job, clause, tally));
@@ -539,9 +572,21 @@ class CheckRun {
             {.clause = clause, .property = job.property->name, .detail = WhyNotSeen(job)});
       }
     }
-    for (const FixedCase& fixed : fixed_cases) out.push_back(ResultOf(fixed));
+    // The sum of a clause has the words and the plan of its first failure.
+    const auto others = std::ranges::stable_partition(
+        out, [&](const Result& one) { return one.steps > 0 && !one.plan.empty(); });
+    std::ranges::stable_partition(
+        others, [&](const Result& one) { return IsBad(report, one) && !one.plan.empty(); });
+    out.insert(out.end(), fixed_results_.begin(), fixed_results_.end());
     if (IsFirstShard()) out.insert(out.end(), skipped_.begin(), skipped_.end());
     CompleteResults(info_, asked_, IsFirstShard(), out);
+    std::vector<const Result*> failing;
+    for (Result& result : out) {
+      if (!IsBad(report, result)) continue;
+      if (real_time()) result.detail += "; found in real time";
+      failing.push_back(&result);
+    }
+    report.causes = CausesOf(jobs_, failing, report.situations);
   }
 
   const RunnerOptions& options_;
@@ -555,11 +600,14 @@ class CheckRun {
   };
   std::vector<SearchJob> jobs_;
   std::vector<Result> skipped_;  // of properties that cannot run on this target
-  // The plans that results name: shrunk ones with their steps as their rank, and flaky ones.
+  std::vector<Result> fixed_results_;
+  std::vector<FindingToShrink> first_findings_;  // of each clause
+  // The plans that results name. Only a shrunk one has a rank, which is its number of steps.
   std::map<std::pair<const Property*, std::string_view>, CaseFinding> examples_;
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
   std::vector<Plan> shown_;
-  int kept_ = 0;
+  int reproduced_ = 0;
+  bool is_shrunk_ = false;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
   std::set<const FixedCase*> flaky_fixed_;

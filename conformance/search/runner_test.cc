@@ -152,6 +152,10 @@ class Runs : public testing::Test {
     return none;
   }
 
+  static const Result& Shown(const TargetReport& report) {
+    return Find(report, kSleeps, report.causes.at(0).property);
+  }
+
   static std::string Read(const std::string& path) {
     const auto text = ReadWhole(path);
     EXPECT_TRUE(text) << path;
@@ -320,37 +324,53 @@ TEST_F(Runs, JudgeARequestedClauseByTheOnesItIsJudgedAs) {
   EXPECT_TRUE(fs::exists(report->results[0].plan)) << "which is a finding";
 }
 
-TEST_F(Runs, SayEachFindingOnceAndWriteItsPlanAtOnce) {
+TEST_F(Runs, SayEachFindingOnceAndWriteTheFirstPlanAtOnce) {
   options_.shrink_limit = milliseconds{0};
   Check();
   ASSERT_EQ(said_.size(), 3u);
   for (const std::string& line : said_) {
     EXPECT_NE(line.find(kSleeps), std::string::npos) << line;
     EXPECT_NE(line.find("seed 1"), std::string::npos) << line;
-    const Plan plan = ReadPlan(line.substr(line.rfind(' ') + 1));
-    EXPECT_EQ(JudgeSleeps(plan, "", {})[0].conformity, Conformity::kDeparts);
   }
+  const Plan plan = ReadPlan(said_[0].substr(said_[0].rfind(' ') + 1));
+  EXPECT_EQ(JudgeSleeps(plan, "", {})[0].conformity, Conformity::kDeparts);
+}
+
+TEST_F(Runs, KeepOnePlanOfAClauseBesideThatOfTheCause) {
+  std::vector<Property> many;
+  for (const char* name : {"a", "b", "c", "d", "e"}) {
+    many.push_back({name, {std::string(kSleeps)}, "", true, &GenSleeps});
+  }
+  options_.shrink_limit = milliseconds{0};
+  options_.judge = [](auto&&...) {
+    return std::vector{Seen(kSleeps, Conformity::kDeparts, "so"),
+                       Seen(kNever, Conformity::kDeparts, "so")};
+  };
+  const fs::path plan = Check(many).causes.at(0).plan;
+  std::set<std::string> files;
+  for (const auto& entry : fs::directory_iterator(plan.parent_path()))
+    files.insert(entry.path().filename());
+  EXPECT_EQ(files, (std::set<std::string>{"a.test.sleeps.yaml", "a.test.sleeps.trace",
+                                          "a.test.sleeps.c", "a.test.never.yaml"}));
 }
 
 TEST_F(Runs, ShrinkFindingsAsLongAsTheyFailInTheSameWay) {
   const TargetReport report = Check();
   EXPECT_TRUE(IsBad(report));
-  for (const char* property : {"sleeps/a", "sleeps/b"}) {
-    const Result& result = Find(report, kSleeps, property);
-    EXPECT_EQ(result.verdict, Verdict::kFail);
-    const std::string text = Read(result.plan);
-    const Plan plan = ReadPlan(result.plan);
-    if (result.detail == "too long") {
-      ASSERT_EQ(plan.steps.size(), 1u) << text;
-      EXPECT_EQ(plan.steps[0].duration_ns, 77);
-    } else {
-      ASSERT_EQ(plan.steps.size(), 10u) << text;
-      EXPECT_EQ(plan.steps[0].duration_ns, 0);
-    }
-    EXPECT_NE(text.find("# replay: cmapsim replay --library=" + kFakeLibrary), std::string::npos)
-        << text;
-    EXPECT_NE(text.find("# outcome: " + result.detail), std::string::npos) << text;
+  const Result& result = Shown(report);
+  EXPECT_EQ(result.verdict, Verdict::kFail);
+  const std::string text = Read(result.plan);
+  const Plan plan = ReadPlan(result.plan);
+  if (result.detail == "too long") {
+    ASSERT_EQ(plan.steps.size(), 1u) << text;
+    EXPECT_EQ(plan.steps[0].duration_ns, 77);
+  } else {
+    ASSERT_EQ(plan.steps.size(), 10u) << text;
+    EXPECT_EQ(plan.steps[0].duration_ns, 0);
   }
+  EXPECT_NE(text.find("# replay: cmapsim replay --library=" + kFakeLibrary), std::string::npos)
+      << text;
+  EXPECT_NE(text.find("# outcome: " + result.detail), std::string::npos) << text;
 }
 
 TEST_F(Runs, SayIfAFindingNeedsEarlierCases) {
@@ -359,7 +379,7 @@ TEST_F(Runs, SayIfAFindingNeedsEarlierCases) {
     return (behaviour_->runs_in_process > 1 ? JudgeSleeps : JudgeLeniently)(plan, trace, options);
   };
   const TargetReport report = Check();
-  const Result& result = Find(report, kSleeps, "sleeps/a");
+  const Result& result = Shown(report);
   EXPECT_EQ(result.verdict, Verdict::kFail);
   EXPECT_NE(result.detail.find("it needs earlier cases"), std::string::npos) << result.detail;
   EXPECT_NE(Read(result.plan).find("# note: it needs earlier cases"), std::string::npos);
@@ -372,7 +392,7 @@ TEST_F(Runs, ShowTheGeneratedPlanIfOnlyThatFailsAlone) {
     return (is_prepared ? JudgeSleeps : JudgeLeniently)(plan, trace, options);
   };
   const TargetReport report = Check();
-  const std::string plan = Read(Find(report, kSleeps, "sleeps/a").plan);
+  const std::string plan = Read(Shown(report).plan);
   EXPECT_NE(plan.find("# shrunk: 0 times"), std::string::npos) << plan;
   EXPECT_EQ(plan.find("# note:"), std::string::npos) << plan;
 }
@@ -382,7 +402,7 @@ TEST_F(Runs, ShowSmallFindingsWithTheirTraceAndHowToReplayThem) {
   options_.show = [&shown](const std::string& text) { shown.push_back(text); };
   const TargetReport report = Check();
   ASSERT_EQ(shown.size(), 1U) << "all findings shrink to the same plan";
-  const std::string path = Find(report, kSleeps, "sleeps/a").plan;
+  const std::string path = Shown(report).plan;
   const std::string trace = Read(fs::path(path).replace_extension(".trace"));
   EXPECT_EQ(EndingOf(trace).value().kind, EndingKind::kFinished);
   EXPECT_NE(Read(fs::path(path).replace_extension(".c")).find("nanosleep"), std::string::npos);
@@ -635,7 +655,7 @@ TEST_F(Runs, OpenOneTargetForEachThreadAndGiveAllToTheFixedCases) {
 TEST_F(Runs, ShrinkNoLongerThanToTheDeadline) {
   options_.shrink_deadline = std::chrono::steady_clock::now();
   const TargetReport report = Check();
-  const std::string text = Read(Find(report, kSleeps, "sleeps/a").plan);
+  const std::string text = Read(Shown(report).plan);
   EXPECT_NE(text.find("by trying 0 plans, then the time was up"), std::string::npos) << text;
 }
 

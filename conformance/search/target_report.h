@@ -96,6 +96,9 @@ struct CheckCause {
   std::vector<std::string> also = {};  // other clauses that failed in the same cases
 };
 
+// The number of causes that a report shows.
+inline constexpr size_t kCausesShown = 5;
+
 // A clause that can be judged and has less evidence than it needs (evidence.h).
 struct ClauseLackingEvidence {
   std::string clause;

@@ -25,10 +25,9 @@ bool IsOurs(const fs::path& path) {
 
 }  // namespace
 
-ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& which,
-                                      const std::string& text) const {
+ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& text) const {
   const std::string path = directory_ + "/" + FileNameOf(target_.name) + "/" +
-                           FileNameOf(finding.property) + "." + which + ".yaml";
+                           FileNameOf(finding.property) + "." + finding.id + ".yaml";
   const Observation& seen = finding.failing.seen;
   FindingFacts facts = {{"clause", finding.id}};
   if (!seen.situation.IsUsual()) {
@@ -49,7 +48,7 @@ ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& w
 }
 
 ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan& plan) const {
-  return Write(finding, "case-" + std::to_string(finding.failing.case_index), FormatPlan(plan));
+  return Write(finding, FormatPlan(plan));
 }
 
 ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const {
@@ -57,7 +56,7 @@ ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPl
                                        Count(shrunk.tried, "plan") +
                                        (shrunk.complete ? "" : ", then the time was up")}};
   facts.emplace_back("note", finding.note);
-  return Write(finding, finding.id, FindingHead(facts) + FormatPlan(shrunk.plan));
+  return Write(finding, FindingHead(facts) + FormatPlan(shrunk.plan));
 }
 
 ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,

@@ -1,14 +1,13 @@
-// The directory of a check's findings. It has the plan that failed as it was generated, and the
-// smallest plan that fails in the same way. The head of each plan says what it shows and how to run
-// it again. An index lists the findings, their files and the command.
+// The directory of a check's findings. A plan is first written as it was generated, and then
+// replaced by the smallest that fails in the same way. The head of each plan says what it shows and
+// how to run it again. An index lists the findings, their files and the command.
 //
 //   FindingDirectory directory(FindingDirectoryOf("cmapsim-findings", sha256, seed), info, seed);
 //   CaseFinding finding(property, failing);
 //   auto written = directory.WriteGenerated(finding, plan);       // sets finding.path
 //   written = WriteBeside(finding, ".trace", trace);
 //
-// The first file creates the directory. File names depend only on target, property, clause and
-// case.
+// The first file creates the directory. File names depend only on target, property and clause.
 #pragma once
 
 #include <cstdint>
@@ -48,8 +47,7 @@ class FindingDirectory {
   [[nodiscard]] ErrorOr<void> WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const;
 
  private:
-  [[nodiscard]] ErrorOr<void> Write(CaseFinding& finding, const std::string& which,
-                                    const std::string& text) const;
+  [[nodiscard]] ErrorOr<void> Write(CaseFinding& finding, const std::string& text) const;
 
   std::string directory_;
   const TargetInfo& target_;

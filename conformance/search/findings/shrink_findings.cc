@@ -55,13 +55,10 @@ bool FailsInTheSameWay(const Observation& a, const Observation& b) {
 void ShrinkFindings(const std::vector<FindingToShrink>& findings, const ShrinkCallbacks& shrinking,
                     Clock::time_point deadline,
                     const std::function<void(const ShrunkFinding& shrunk)>& done) {
-  std::vector<FindingToShrink> first_of_kind;
+  std::vector<FindingToShrink> causes;
   std::vector<FindingToShrink> others;
   for (const FindingToShrink& finding : findings) {
-    const bool known = std::ranges::any_of(first_of_kind, [&](const FindingToShrink& earlier) {
-      return FailsInTheSameWay(earlier.failing->seen, finding.failing->seen);
-    });
-    (known ? others : first_of_kind).push_back(finding);
+    (finding.is_cause ? causes : others).push_back(finding);
   }
   const auto shrink_evenly = [&](const std::vector<FindingToShrink>& all, Clock::time_point end) {
     auto left = static_cast<int64_t>(all.size());
@@ -73,7 +70,7 @@ void ShrinkFindings(const std::vector<FindingToShrink>& findings, const ShrinkCa
     }
   };
   const Clock::duration left = deadline - Clock::now();
-  shrink_evenly(first_of_kind, others.empty() ? deadline : deadline - left / 4);
+  shrink_evenly(causes, others.empty() ? deadline : deadline - left / 4);
   shrink_evenly(others, deadline);
 }
 

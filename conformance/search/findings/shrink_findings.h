@@ -3,8 +3,8 @@
 //   ShrinkFindings(findings, {.generate = ..., .fails = ..., .interrupted = ...}, deadline,
 //                  [&](const ShrunkFinding& shrunk) { Write(shrunk.plan); });
 //
-// One defect may show in a hundred properties. The first finding of each kind gets most of the
-// time, in even shares; the others share what is left.
+// One defect may break a hundred clauses. The causes get most of the time, in even shares; the
+// others share what is left.
 #pragma once
 
 #include <rapidcheck.h>
@@ -26,6 +26,7 @@ inline namespace search {
 struct FindingToShrink {
   const SearchJob* job;
   const FailingCase* failing;  // in the job's tally
+  bool is_cause = false;       // a report shows it
 };
 
 // A finding with its plan after shrinking.
