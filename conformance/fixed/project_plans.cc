@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/spec/embedded.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -63,6 +64,14 @@ const ProjectPlan* FindProjectPlan(std::string_view path) {
   const std::vector<ProjectPlan>& all = ProjectPlans();
   const auto at = std::ranges::find(all, path, &ProjectPlan::path);
   return at == all.end() ? nullptr : &*at;
+}
+
+std::string TextOfPlan(const std::string& path) {
+  for (const ProjectPlan& recorded : PlansIn("recorded")) {
+    if (recorded.path == path) return std::string(recorded.text);
+  }
+  const ProjectPlan* const shipped = FindProjectPlan(path);
+  return shipped != nullptr ? std::string(shipped->text) : ReadFile(path).value_or("");
 }
 
 }  // namespace fixed

@@ -35,5 +35,8 @@ using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
 // Returns null if no plan has this path.
 [[nodiscard]] const ProjectPlan* FindProjectPlan(std::string_view path);
 
+// Returns the text of the project's plan with this path, or else of the file. Empty: there is none.
+[[nodiscard]] std::string TextOfPlan(const std::string& path);
+
 }  // namespace fixed
 }  // namespace cmapsim

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -19,6 +20,7 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
+constexpr size_t kFramesShown = 8;
 constexpr size_t kAlsoNamed = 6;
 constexpr size_t kLackingInSummary = 5;
 constexpr size_t kPartsInSummary = 3;
@@ -213,6 +215,7 @@ class Summary {
       }
     }
     size_t number = 0;
+    bool has_stack = false;
     for (const auto& [clause, one] : told) {
       const auto& [cause, targets, debug] = one;
       if (number == kCausesShown) {
@@ -223,6 +226,11 @@ class Summary {
       out_ += fmt::format("{}. {}: fails in {} of {} ({})\n", ++number, cause->clause, cause->cases,
                           Count(cause->of, "case"), targets);
       if (!cause->detail.empty()) out_ += fmt::format("   {}\n", cause->detail);
+      if (!cause->stack.empty() && !std::exchange(has_stack, true)) {
+        const auto frames =
+            std::span(cause->stack).first(std::min(cause->stack.size(), kFramesShown));
+        out_ += fmt::format("   stack: {}\n", fmt::join(frames, "\n          "));
+      }
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
       if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
       if (!cause->also.empty())

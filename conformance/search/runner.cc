@@ -1,11 +1,15 @@
 #include "conformance/search/runner.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "conformance/fixed/project_plans.h"
 #include "conformance/generate/cases.h"
 #include "conformance/search/case_budget.h"
 #include "conformance/search/derived_results.h"
@@ -125,6 +129,7 @@ class CheckRun {
       report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
       WriteResults(report);
     }
+    if (problem_.empty() && options_.crash_stack) AddStack(report.causes);
     report.dispatch_modes =
         DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
@@ -451,6 +456,18 @@ class CheckRun {
     if (Note(directory_.WriteShrunk(small, shown)) && !late && shrunk.finding.is_cause)
       Keep(small, shown.plan);
     examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
+  }
+
+  // Gives the first shown cause that is a crash its stack.
+  void AddStack(std::span<CheckCause> causes) const {
+    for (CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
+      const auto plan = ParsePlan(TextOfPlan(cause.plan), cause.plan);
+      if (plan && !options_.interrupted()) cause.stack = options_.crash_stack(*targets_[0], *plan);
+      if (cause.stack.empty()) continue;
+      options_.show(fmt::format("stack of the crash in {}:\n  {}", cause.plan,
+                                fmt::join(cause.stack, "\n  ")));
+      return;
+    }
   }
 
   [[nodiscard]] std::optional<Observation> FailsAlone(const Plan& plan, const Observation& seen) {

@@ -68,6 +68,8 @@ struct RunnerOptions : CaseOptions {
   std::string findings_directory = "cmapsim-findings";
   // Runs after the search, on one target object. Empty: there are no fixed cases.
   FixedCasesFn fixed_cases;
+  // Returns the lines that say where a plan crashes, if it does. Empty: nobody asks.
+  std::function<std::vector<std::string>(Target&, const Plan&)> crash_stack;
   // Prints findings for the user as soon as they are made.
   std::function<void(const std::string& line)> announce = [](const std::string&) {};
   // Prints all other notes.

@@ -93,7 +93,8 @@ struct CheckCause {
   std::string detail = {};
   std::string plan = {};
   std::string property = {};
-  std::vector<std::string> also = {};  // other clauses that failed in the same cases
+  std::vector<std::string> also = {};   // other clauses that failed in the same cases
+  std::vector<std::string> stack = {};  // of the crash in its plan; result files do not have it
 };
 
 // The number of causes that a report shows.

@@ -111,7 +111,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
                                                   {trace_.fd(), kWorkerTraceFd},
                                                   {log_.fd(), kWorkerLogFd}};
   if (const int link = debugger_ == nullptr ? -1 : debugger_->NewLink(); link >= 0) {
-    descriptors.emplace_back(link, kWorkerLogFd + 1);
+    descriptors.emplace_back(link, kWorkerWatcherFd);
     words.push_back("--watcher-fd=" + std::to_string(descriptors.back().second));
   }
   // The worker gets nothing of the caller's environment, because that could reach a trace.

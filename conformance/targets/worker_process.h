@@ -52,8 +52,8 @@ struct WorkerOptions {
 class WorkerDebugger {
  public:
   virtual ~WorkerDebugger() = default;
-  // A socket for the next worker, which has worlds (sim/world/stops/watcher_link.h). It stays
-  // the debugger's. -1: the worker itself is debugged.
+  // A socket for the next worker, if it has worlds (sim/world/stops/watcher_link.h), or else a file
+  // for the frames of its crash. It stays the debugger's. -1: the worker itself is debugged.
   [[nodiscard]] virtual int NewLink() = 0;
   // Returns SharedState::trap_size.
   [[nodiscard]] virtual uint64_t Attach(pid_t worker, const std::string& executable) = 0;

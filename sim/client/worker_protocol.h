@@ -32,7 +32,8 @@ inline namespace client {
 // The descriptors that a worker is started with.
 inline constexpr int kWorkerControlFd = 3;
 inline constexpr int kWorkerTraceFd = 4;
-inline constexpr int kWorkerLogFd = 5;  // for the output of client code
+inline constexpr int kWorkerLogFd = 5;      // for the output of client code
+inline constexpr int kWorkerWatcherFd = 6;  // only if the last argument is --watcher-fd
 
 inline constexpr size_t kTraceFileSize = size_t{64} << 20;
 inline constexpr size_t kTraceTextOffset = 4096;

@@ -26,6 +26,7 @@
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
+#include "sim/host/process/crash_frames.h"
 #include "sim/plan/plan_codec.h"
 
 namespace cmapsim {
@@ -164,6 +165,8 @@ int Main(int argc, char** argv, StackMemory& stack) {
     static_cast<void>(command.Send("E" + problem));
     return 2;
   }
+  if (std::string_view(argv[argc - 1]).starts_with("--watcher-fd="))
+    WriteFramesAtCrash(kWorkerWatcherFd);
   if (command.Send("R" + worker->Information())) worker->Serve();
   std::_Exit(0);  // does not run the target's destructors
 }

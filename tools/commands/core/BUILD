@@ -7,6 +7,7 @@ cc_component(
     apart = ["command_line.cc"],
     as_one = True,
     deps = [
+        "//conformance/debug",
         "//conformance/report",
         "@system//:cli11",
     ],

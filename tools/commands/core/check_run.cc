@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/debug/crash_stack.h"
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/junit.h"
@@ -243,6 +244,7 @@ class Check {
       if (!options_.is_brief) runner.show = runner.say;
       runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
       runner.fixed_cases = &RunFixedCases;
+      runner.crash_stack = &CrashStackOf;
       runner.interrupted = [this] { return search_.limits.Stops(); };
       progress_.Begin(target.name);
       auto report = CheckTarget(AllProperties(), runner);

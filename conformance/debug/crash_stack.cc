@@ -1,0 +1,110 @@
+#include "conformance/debug/crash_stack.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+#include "conformance/debug/unwind.h"
+#include "conformance/search/lists.h"
+#include "conformance/targets/worker_target.h"
+#include "sim/core/match/ubsan.h"
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+#include "sim/trace/ending.h"
+#include "sim/world/stops/watcher_link.h"
+
+namespace cmapsim {
+inline namespace debug {
+namespace {
+
+// Takes the stack of the first crash from a live worker's world, or from a simulated worker.
+class CrashWatch : public WorkerDebugger {
+ public:
+  explicit CrashWatch(bool in_world) {
+    if (!in_world || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link_.data()) != 0)
+      return;
+    StopRequest request;
+    request.Add(StopReason::kCrash);
+    WatcherLink(link_[0]).Ask(request);
+  }
+  ~CrashWatch() override { std::ranges::for_each(link_, &close); }
+  CrashWatch(const CrashWatch&) = delete;
+  CrashWatch& operator=(const CrashWatch&) = delete;
+
+  int NewLink() override { return link_[1] >= 0 ? link_[1] : frames_.fd(); }
+
+  uint64_t Attach(pid_t /*worker*/, const std::string& executable) override {
+    worker_ = executable;
+    return 0;
+  }
+
+  State Look(const std::function<std::string_view()>& /*trace*/) override {
+    constexpr int kNextStopMs = 20;
+    const auto on_stop = [this](WorldStop& stop) {
+      if (stack_.frames.empty()) stack_ = StackOf(stop, stop.subject());
+    };
+    while (link_[0] >= 0 && WatcherLink(link_[0]).Attend(on_stop, kNextStopMs)) {
+    }
+    return State::kGone;
+  }
+
+  [[nodiscard]] std::vector<std::string> Lines() {
+    lseek(frames_.fd(), 0, SEEK_SET);
+    if (link_[0] < 0) stack_ = StackOf(SplitLines(ReadAll(frames_.fd()).value_or("")));
+    const auto name = [](const std::filesystem::path& path) { return path.filename().string(); };
+    std::vector<CallFrame>& frames = stack_.frames;
+    if (const CallFrame* own = stack_.OwnFrame(); own && name(own->module) == name(worker_))
+      stack_.advice.clear();
+    std::erase_if(frames, [&](const CallFrame& one) { return name(one.module) == name(worker_); });
+    while (!frames.empty() && IsSystemLibrary(name(frames.back().module))) frames.pop_back();
+    return LinesOf(stack_);
+  }
+
+ private:
+  std::array<int, 2> link_ = {-1, -1};
+  MemoryFile frames_{"cmapsim-frames"};
+  std::string worker_;
+  CallStack stack_;
+};
+
+bool Crashes(Target& target, const Plan& plan) {
+  const auto ending = EndingOf(target.Run(plan, TraceLevel::kApi).value_or(""));
+  const bool shows =
+      ending && (ending->kind == EndingKind::kCrash || !ending->service_ended.empty());
+  return target.AwaitCleanUp().daemons_ended > 0 || shows;
+}
+
+// Returns the first line of the first report in the log, and its stack.
+std::vector<std::string> SanitizerReportIn(std::string_view log) {
+  std::vector<std::string> lines;
+  while (!log.empty()) {
+    std::string_view line = Trimmed(TakeTo(log, "\n"));
+    if (!lines.empty() && line.empty()) break;
+    if (const size_t name = line.find("ERROR: AddressSanitizer: "); name != line.npos) {
+      line.remove_prefix(name);
+    } else if (lines.empty() && !HasUbsanReport(line)) {
+      continue;
+    }
+    lines.emplace_back(line);
+  }
+  return lines;
+}
+
+}  // namespace
+
+std::vector<std::string> CrashStackOf(Target& target, const Plan& plan) {
+  auto* const worker = dynamic_cast<WorkerTarget*>(&target);
+  if (worker == nullptr || !Crashes(target, plan)) return {};
+  CrashWatch watch(target.info().in_world());
+  worker->UseDebugger(target.info().schedules_client() ? &watch : nullptr);
+  const bool crashes = Crashes(target, plan);
+  const std::vector<std::string> report = SanitizerReportIn(worker->LogTail(SIZE_MAX));
+  worker->UseDebugger(nullptr);
+  return !crashes || !report.empty() ? report : watch.Lines();
+}
+
+}  // namespace debug
+}  // namespace cmapsim
