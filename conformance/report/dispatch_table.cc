@@ -121,7 +121,9 @@ std::string Grid(std::span<const ServiceCells> services, std::span<const size_t>
   }
   std::string out =
       fmt::format("cmap_dispatch with the {} service{}\n", names, counted ? ", in cases" : "");
+  const auto situations = std::ranges::lower_bound(rows, kDispatchSituations.size()) - rows.begin();
   for (const auto& line : lines) {
+    if (&line - lines.data() == situations + 1) out += "error codes (CS_ERR_):\n";
     for (size_t i = 0; i < line.size(); ++i) {
       out += line[i].painted;
       out += i == kModeCount ? "\n" : std::string(widths[i] - line[i].plain.size(), ' ');

@@ -156,10 +156,6 @@ class ErrorCodes {
 
 bool IsErrorCodeResult(const Result& result) { return result.property.starts_with(kProperty); }
 
-std::string CountErrorCodes(const std::vector<Result>& results) {
-  return ErrorCodes(results).Counts();
-}
-
 std::string FormatErrorCodes(const std::vector<Result>& results, bool details) {
   return ErrorCodes(results).Text(details);
 }

@@ -24,9 +24,5 @@ inline namespace report {
 // Formats the matrix. Empty: no result belongs to it. `details` also lists each plan and reason.
 [[nodiscard]] std::string FormatErrorCodes(const std::vector<Result>& results, bool details);
 
-// "pairs of function and error code: 192 witnessed, 38 not reached of 230", without an end of line.
-// Empty: no result belongs to the matrix.
-[[nodiscard]] std::string CountErrorCodes(const std::vector<Result>& results);
-
 }  // namespace report
 }  // namespace cmapsim

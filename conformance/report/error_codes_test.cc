@@ -41,8 +41,8 @@ TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
 }
 
 TEST(ErrorCodesTable, CountsAFlakyPair) {
-  EXPECT_EQ(CountErrorCodes({Code("cmap_get", "CS_ERR_LIBRARY", kFlaky)}),
-            "pairs of function and error code: 1 flaky of 1");
+  EXPECT_TRUE(FormatErrorCodes({Code("cmap_get", "CS_ERR_LIBRARY", kFlaky)}, false)
+                  .ends_with("pairs of function and error code: 1 flaky of 1\n"));
 }
 
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "conformance/report/dispatch_table.h"
-#include "conformance/report/error_codes.h"
+#include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
@@ -50,10 +50,10 @@ class Summary {
     if (!check_.identity.files.empty()) out_ += FormatIdentity(check_.identity);
     WriteTargets();
     WriteEnumerated();
+    WriteNotReached();
     WriteWaits();
     WriteModes();
     WriteFunctions();
-    WriteErrorCodes();
     WriteUnmet();
     WriteMended();
     WriteCauses();
@@ -67,7 +67,7 @@ class Summary {
     }
     if (fails_ && !check_.identity.command.empty()) WriteNext();
     if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.scope).line + "\n";
-    return WrapLines(out_, options_.width);
+    return WrapLines(WithPathsFrom(options_.directory, out_), options_.width);
   }
 
  private:
@@ -98,6 +98,19 @@ class Summary {
     if (cases == 0) return;
     out_ +=
         fmt::format("{} of these cases are enumerated, and are the same at every seed\n", cases);
+  }
+
+  // Only a check that has all its evidence can say that nothing is missing.
+  void WriteNotReached() {
+    const auto lacks = [](const TargetReport& report) {
+      return !report.lacking.empty() || !report.target.not_offered().empty();
+    };
+    if (fails_ || !IsWhole() || check_.scope.shard.total > 1 || check_.scope.clause_glob != "*" ||
+        reports_.empty() || std::ranges::any_of(reports_, lacks))
+      return;
+    out_ +=
+        "not reached: no case can show the clause there, as with advice to programmers; -v says "
+        "why\n";
   }
 
   void WriteWaits() {
@@ -133,7 +146,7 @@ class Summary {
     // The table is followed by the known departures of cmap_dispatch, and -v has the others. Beside
     // them, a list of the pages that pass would suggest that the rest fail.
     if (lines.erase(Verdict::kExpectedFail) > 0) lines.erase(Verdict::kPass);
-    if (!pages.empty()) out_ += "\n";
+    if (!lines.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {
       if (lines.contains(verdict)) out_ += fmt::format("{}: {}\n", WordOf(verdict), lines[verdict]);
     }
@@ -152,27 +165,14 @@ class Summary {
     }
   }
 
-  void WriteErrorCodes() {
-    InOrder<std::string, std::string> counts;  // with the targets that have them
-    for (const TargetReport& report : reports_) {
-      const std::string count = CountErrorCodes(report.results);
-      if (!count.empty()) AddListed(counts[count], ShortName(report), "; ");
-    }
-    for (const auto& [count, targets] : counts) {
-      out_ += counts.size() == 1 ? count + "\n" : fmt::format("{} ({})\n", count, targets);
-    }
-  }
-
   void WriteUnmet() {
     if (check_.scope.clause_glob != "*" || reports_.empty()) return;
     const SituationCoverage coverage = CoverageOf(reports_);
+    if (coverage.unmet.empty() || !IsWhole()) return;
     out_ +=
-        fmt::format("situations: {} of {} met", coverage.all - coverage.unmet.size(), coverage.all);
-    if (!coverage.unmet.empty() && IsWhole()) {
-      out_ +=
-          InRed(fmt::format("; no case reached: {}", fmt::join(coverage.unmet, ", ")), options_);
-    }
-    out_ += "\n";
+        InRed(fmt::format("No case reached these situations: {}", fmt::join(coverage.unmet, ", ")),
+              options_) +
+        "\n";
   }
 
   // Tells whether the check had as many cases as usual, and finished.

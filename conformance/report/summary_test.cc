@@ -146,11 +146,18 @@ TEST(Summary, BeginsWithTheIdentity) {
 TEST(Summary, NamesSituationsThatNoCaseMet) {
   const std::vector<TargetReport> reports = {Named("t, simulated, shm")};
   const std::string text = SummaryOf(reports);
-  EXPECT_TRUE(Has(text, "\nsituations: 2 of "));
-  EXPECT_TRUE(Has(text, "; no case reached: "));
+  EXPECT_TRUE(Has(text, "\nNo case reached these situations: "));
   const auto unmet = CoverageOf(reports).unmet;
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.only"), 0);
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.first"), 1);
+}
+
+TEST(Summary, ExcusesUnreachedClausesOnlyIfNoEvidenceIsMissing) {
+  TargetReport report = Named("t, simulated, shm");
+  report.results = {{.clause = "cmap_get.header"}};
+  EXPECT_TRUE(Has(SummaryOf({report}), "not reached: no case can show"));
+  report.lacking = {{"cmap_get.value", 0, {}}};
+  EXPECT_FALSE(Has(SummaryOf({report}), "not reached: no case can show"));
 }
 
 TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {

@@ -9,6 +9,7 @@
 
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/error_codes.h"
+#include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
@@ -321,7 +322,7 @@ std::string FormatTable(const CheckResults& check, const TextOptions& options) {
   }
   for (const std::string& line : skipped) AddListed(text, line + "\n", "\n");
   if (!reports.empty()) text += "\n" + OutcomeOf(reports, scope).line + "\n";
-  return WrapLines(text, options.width);
+  return WrapLines(WithPathsFrom(options.directory, text), options.width);
 }
 
 }  // namespace report

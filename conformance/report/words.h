@@ -27,6 +27,7 @@ struct TextOptions {
   bool error_details = false;
   // Shows the situations, and all clauses that lack evidence with all of their parts.
   bool verbose = false;
+  std::string directory = {};  // paths below it are shown as relative ones; empty: none are
 };
 
 // All verdicts, in the order of reports.

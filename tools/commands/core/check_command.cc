@@ -9,6 +9,7 @@
 #include "conformance/report/progress.h"
 #include "conformance/report/results/update_expectations.h"
 #include "conformance/report/summary.h"
+#include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
@@ -74,7 +75,8 @@ ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions
   const auto told =
       Tell(search, ReportOfCheck(*outcome, {.colour = is_on_screen && OutputHasColours(),
                                             .width = is_on_screen ? OutputWidth() : 0,
-                                            .verbose = search.verbose}));
+                                            .verbose = search.verbose,
+                                            .directory = is_on_screen ? WorkingDirectory() : ""}));
   if (!told) {
     const int status = FailWith(told.error());
     return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;

@@ -9,6 +9,7 @@
 #include <mutex>
 #include <utility>
 
+#include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
@@ -128,7 +129,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
       options.library = tree.library;
       said += ", library " + tree.library;
     }
-    Inform(said);
+    Inform(WithPathsFrom(WorkingDirectory(), said));
   }
   if (IsDirectory(options.library)) {
     const BuildTree tree = LookIntoTree(options.library);
@@ -137,7 +138,8 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
                    ": there is no libcmap in this directory; looked for " + PlacesOfLibrary() +
                    "; build it (make) or name the file");
     }
-    Inform("cmapsim: --library=" + options.library + ": library " + tree.library);
+    Inform("cmapsim: --library=" + options.library + ": library " +
+           WithPathsFrom(WorkingDirectory(), tree.library));
     options.library = tree.library;
   }
   return {};
