@@ -360,11 +360,19 @@ class CheckRun {
     options_.announce(line);
   }
 
-  void Announce(const FixedCase& fixed, Result& result) const {
-    if (fixed.cell) {
-      const Plan plan = fixed.cell->MakePlan();
+  // Returns the plan of a fixed case, if no file has it with the target's transport.
+  [[nodiscard]] std::optional<Plan> UnwrittenPlanOf(const FixedCase& fixed) const {
+    auto plan = fixed.cell ? fixed.cell->MakePlan() : ParsePlan(TextOfPlan(fixed.plan), fixed.plan);
+    if (!plan || (!fixed.cell && plan->transport == info_.transport)) return std::nullopt;
+    plan->transport = info_.transport;
+    return std::move(*plan);
+  }
+
+  void Announce(const FixedCase& fixed, Result& result) {
+    const auto plan = UnwrittenPlanOf(fixed);
+    if (plan && announced_[fixed.seen->clause]++ == 0) {
       CaseFinding found(fixed.property, {0, *fixed.seen});
-      if (Note(directory_.WriteGenerated(found, plan))) KeepTrace(found, plan);
+      if (Note(directory_.WriteGenerated(found, *plan)) && fixed.cell) KeepTrace(found, *plan);
       result.plan = found.path;
     }
     options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
@@ -541,7 +549,7 @@ class CheckRun {
     return result;
   }
 
-  [[nodiscard]] Result ResultOf(const FixedCase& fixed) const {
+  [[nodiscard]] Result ResultOf(const FixedCase& fixed) {
     Result result = {.clause = fixed.clause,
                      .property = fixed.property,
                      .detail = fixed.detail,

@@ -56,6 +56,7 @@ class FakeTarget : public Target {
     std::atomic<int> runs{0};
     std::atomic<int> runs_in_process{0};
     LostDaemons lost_daemons = {};
+    Transport transport = Transport::kShm;
     bool keep_plans = false;
     bool starts_threads = false;
     std::mutex mutex;
@@ -67,6 +68,7 @@ class FakeTarget : public Target {
     info_.library = "libfake.so";
     info_.library_sha256 = "00";
     info_.service = "sim";
+    info_.transport = behaviour_->transport;
     info_.starts_threads = behaviour_->starts_threads;
   }
   [[nodiscard]] const TargetInfo& info() const override { return info_; }
@@ -698,6 +700,16 @@ TEST_F(Runs, GiveAResultForEachFixedCase) {
   EXPECT_EQ(said_.size(), 2U) << "each finding, when it is made";
   EXPECT_EQ(asked_for, (std::vector<std::string>{"test.* ", "test.written broken"}));
   EXPECT_EQ(Find(report, "test.written", "broken").detail, "told");
+}
+
+TEST_F(Runs, ReportAWrittenPlanWithTheTransportOverWhichItFailed) {
+  options_.fixed_cases = [](auto&&...) -> ErrorOr<FixedCases> {
+    return FixedCases{{Written("plans/scenarios/whole", Conformity::kDeparts)}, {}, {}};
+  };
+  const auto path = [this] { return Find(Check(), "test.written", "plans/scenarios/whole").plan; };
+  EXPECT_EQ(path(), "fixtures/plans/scenarios/whole.yaml");
+  behaviour_->transport = Transport::kSocket;
+  EXPECT_NE(Read(path()).find("\ntransport: socket\n"), std::string::npos);
 }
 
 TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
