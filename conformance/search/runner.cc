@@ -58,10 +58,10 @@ std::string BeginningOf(const std::string& plan) {
 // One check of one target.
 class CheckRun {
  public:
-  CheckRun(const RunnerOptions& options, std::vector<std::unique_ptr<Target>> targets)
+  CheckRun(const RunnerOptions& options, std::vector<std::unique_ptr<Target>>& targets)
       : options_(options),
         asked_(options.clause_glob),
-        targets_(std::move(targets)),
+        targets_(targets),
         info_(targets_[0]->info()),
         observation_judge_(*options.expectations, {info_.version, info_.libqb}, real_time()),
         directory_(options.findings_directory, info_, options.seed) {}
@@ -239,10 +239,11 @@ class CheckRun {
     if (!real_time() || !AnythingFails()) return {};
     // No other target may load the machine while cases are repeated. So all are closed, and one
     // that waits longer replaces them.
-    targets_.clear();
+    targets_.resize(1);
+    targets_[0]->Renew();
     auto opened = options_.open_patient ? options_.open_patient() : options_.open();
     if (!opened) return Error(opened.error());
-    targets_.push_back(std::move(*opened));
+    targets_[0] = std::move(*opened);
     return RepeatFindings(
         jobs_, [this](const SearchJob& job, int64_t index) { return RunAgain(job, index); },
         asked_);
@@ -616,7 +617,7 @@ class CheckRun {
 
   const RunnerOptions& options_;
   const ClauseFilter asked_;
-  std::vector<std::unique_ptr<Target>> targets_;  // one for each thread, until Repeat
+  std::vector<std::unique_ptr<Target>>& targets_;  // one for each thread, until Repeat
   const TargetInfo info_;
   ObservationJudge observation_judge_;
   FindingDirectory directory_;
@@ -643,28 +644,39 @@ class CheckRun {
 
 }  // namespace
 
-ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
-                                  const RunnerOptions& options) {
-  std::vector<std::unique_ptr<Target>> targets;
+ErrorOr<TargetChecker> TargetChecker::Open(const RunnerOptions& options) {
+  TargetChecker checker;
   for (int i = 0; i < options.threads; ++i) {
     auto opened = options.open();
     if (!opened) return Error(opened.error());
-    targets.push_back(std::move(*opened));
+    checker.targets_.push_back(std::move(*opened));
   }
-  Rehearsals rehearsals(options.open_simulated);
-  RunnerOptions aimed = options;
-  aimed.generate.tasks = targets[0]->info().schedules_client();
-  aimed.generate.is_corosync = targets[0]->info().service == "corosync";
+  checker.options_ = options;
+  checker.rehearsals_ = std::make_shared<Rehearsals>(options.open_simulated);
+  GenerateOptions& aimed = checker.options_.generate;
+  aimed.tasks = checker.info().schedules_client();
+  aimed.is_corosync = checker.info().service == "corosync";
   if (options.open_simulated) {
-    aimed.generate.rehearse = [&](const Plan& plan) { return rehearsals.Run(plan); };
-    aimed.generate.service_faults = targets[0]->info().no_service_faults.empty();
-    aimed.generate.waits = MeasureWaits(aimed.generate.rehearse);
+    aimed.rehearse = std::bind_front(&Rehearsals::Run, checker.rehearsals_.get());
+    aimed.service_faults = checker.info().no_service_faults.empty();
+    aimed.waits = MeasureWaits(aimed.rehearse);
   }
-  TargetReport report = CheckRun(aimed, std::move(targets)).Run(properties);
+  return checker;
+}
+
+ErrorOr<TargetReport> TargetChecker::Check(const std::vector<Property>& properties,
+                                           const RunnerOptions& options) {
+  TargetReport report = CheckRun(options, targets_).Run(properties);
   if (report.target.starts_threads && IsBad(report)) return Error(std::string(kCannotJudgeThreads));
-  if (const auto ran = rehearsals.Check(); !ran && report.problem.empty())
+  if (const auto ran = rehearsals_->Check(); !ran && report.problem.empty())
     report.problem = ran.error();
   return report;
+}
+
+ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
+                                  const RunnerOptions& options) {
+  return TargetChecker::Open(options).and_then(
+      [&](TargetChecker checker) { return checker.Check(properties, checker.options()); });
 }
 
 }  // namespace search

@@ -79,6 +79,26 @@ struct RunnerOptions : CaseOptions {
   std::function<void(const std::string& text)> show = [](const std::string&) {};
 };
 
+class Rehearsals;
+
+// An open target, on which several checks can run one after the other.
+class TargetChecker {
+ public:
+  [[nodiscard]] static ErrorOr<TargetChecker> Open(const RunnerOptions& options);
+
+  // The given options, with what the target has shown of itself.
+  [[nodiscard]] const RunnerOptions& options() const { return options_; }
+  [[nodiscard]] const TargetInfo& info() const { return targets_[0]->info(); }
+  // As CheckTarget. `options` are a copy of options(), which may ask for other cases.
+  [[nodiscard]] ErrorOr<TargetReport> Check(const std::vector<Property>& properties,
+                                            const RunnerOptions& options);
+
+ private:
+  RunnerOptions options_;
+  std::vector<std::unique_ptr<Target>> targets_;  // one for each thread
+  std::shared_ptr<Rehearsals> rehearsals_;
+};
+
 // Runs all phases of a check. An error means that a target could not be opened. If the check is
 // interrupted, its report has what was found so far, and its problem is kInterrupted.
 [[nodiscard]] ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
