@@ -19,17 +19,13 @@
 #include "conformance/report/words.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/core/search/search_report.h"
-#include "tools/commands/core/target/target_options.h"
+#include "tools/commands/core/target/check_targets.h"
 
 namespace cmapsim {
 inline namespace tools {
 
 // The options of `cmapsim check`.
-struct CheckOptions {
-  TargetOptions target;
-  std::string service = "both";
-  std::string transport = "both";
-  std::string expectations;  // a file; empty: the known departures of corosync
+struct CheckOptions : CheckTargetOptions {
   double shrink_seconds = 10;
   SearchOptions search;
 

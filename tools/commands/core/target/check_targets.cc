@@ -1,0 +1,136 @@
+#include "tools/commands/core/target/check_targets.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/debug/crash_stack.h"
+#include "conformance/fixed/fixed_cases.h"
+#include "conformance/targets/daemon/service_offer.h"
+#include "tools/commands/core/search/expectations_file.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+// Cases for each transport. They take some seconds simulated, and about 15 seconds live.
+constexpr int64_t kSimulatedCases = 10'000;
+constexpr int64_t kLiveCases = 1'000;
+// Fewer simulated cases, or fewer live ones than usual, get a share of the enumerated ones.
+constexpr int64_t kCasesWithAllEnumerated = 2'000;
+// If clauses lack evidence after these cases, up to a fifth more are run.
+constexpr int64_t kSteeredShare = 5;
+// In real time a case mostly waits: for the daemon, or to see that something does not happen. So
+// threads help. Each has its own daemon.
+constexpr int kLiveThreadsOfJob = 3;
+
+// Empty if the user has asked for no particular daemon.
+std::string NamedDaemon(const TargetOptions& target) {
+  if (!target.corosync.empty()) return "the daemon of --corosync";
+  return target.corosync_library_dir.empty() ? "" : "the daemon with --corosync-library-dir";
+}
+
+}  // namespace
+
+void AddCheckTargetOptions(CommandLine& command, CheckTargetOptions& options) {
+  AddTargetOptions(command, options.target);
+  command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
+                    "Service to run against (default: both)");
+  command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
+                    "Transport of libqb (default: both)");
+  command.AddOption("--expectations", takes::kInputFile, options.expectations,
+                    "Known departures of the target (default: those of corosync 3.1)");
+}
+
+ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t cases, int jobs) {
+  const bool is_other = !options.target.service_command.empty();
+  auto expectations = ReadExpectations(options.expectations, is_other);
+  if (!expectations) return Error(expectations.error());
+  expectations_ = std::move(*expectations);
+  TargetOptions target = options.target;
+  target.served = options.service == "served";
+  auto setup = PrepareTestSetup(target);
+  if (!setup) return Error(setup.error());
+  setup_ = std::move(*setup);
+  const std::vector<Transport> transports = TransportsOf(options.transport);
+  if (std::ranges::none_of(transports, [this](Transport one) { return setup_.Speaks(one); })) {
+    return Error("--service-command=" + setup_.service_command + ": speaks no " +
+                 options.transport + "; expected no --transport beside it");
+  }
+  // Another service may differ from corosync where the manual pages say nothing.
+  if (is_other && options.expectations.empty()) expectations_.compatible = false;
+  TakeVersions(expectations_, setup_.library);
+  if (options.service != "corosync" && !target.served && !is_other) {
+    for (const Transport transport : transports) Add(transport, /*live=*/false, cases, jobs);
+  } else if (!setup_.no_live.empty()) {
+    return Error("--service=" + options.service + ": " + setup_.no_live);
+  }
+  const std::string daemon = NamedDaemon(target);
+  if (options.service == "sim") {
+    if (!daemon.empty())
+      skipped_.push_back("live: skipped: " + daemon + " was not run: --service=sim");
+    return {};
+  }
+  if (!setup_.no_live.empty()) {
+    skipped_.push_back("live: skipped: " + setup_.no_live);
+    if (!daemon.empty()) unchecked_ = daemon + " did not run: " + setup_.no_live;
+  }
+  for (const Transport transport : transports) Add(transport, /*live=*/true, cases, jobs);
+  return {};
+}
+
+void CheckTargets::Add(Transport transport, bool live, int64_t cases, int jobs) {
+  const std::string service = !setup_.service_command.empty() ? "service"
+                              : setup_.served                 ? "served"
+                              : live                          ? "live"
+                                                              : "simulated";
+  const std::string name = service + ", " + std::string(TransportName(transport));
+  PlannedTarget& target = all_.emplace_back(
+      PlannedTarget{service, (setup_.driver.empty() ? "libcmap, " : "driver, ") + name,
+                    OptionsFor(transport, live, cases, jobs)});
+  if (live) target.why_not = setup_.no_live;
+  if (setup_.Speaks(transport)) return;
+  target.why_not = "the service does not speak it";
+  skipped_.push_back(name + ": skipped: " + target.why_not);
+}
+
+RunnerOptions CheckTargets::OptionsFor(Transport transport, bool live, int64_t cases, int jobs) {
+  RunnerOptions runner;
+  const int64_t usual = live ? kLiveCases : kSimulatedCases;
+  runner.cases = cases > 0 ? cases : usual;
+  // If the user asks for fewer cases, none are added.
+  if (runner.cases >= usual) {
+    runner.steered_cases = usual / kSteeredShare;
+  } else {
+    few_cases_ = runner.cases;
+  }
+  runner.enumerated = EnumeratedProperties();
+  runner.enumerated_share =
+      std::min(1.0, static_cast<double>(runner.cases) /
+                        static_cast<double>(live ? kLiveCases : kCasesWithAllEnumerated));
+  runner.generate = {.transport = transport, .live = live, .in_world = live && !setup_.real_time};
+  runner.expectations = &expectations_;
+  runner.open = [this, transport, live] {
+    return live ? setup_.OpenLive(transport) : setup_.OpenSimulated(transport);
+  };
+  if (!live || !setup_.real_time) {
+    runner.open_simulated = [this, transport] { return setup_.OpenSimulated(transport); };
+  }
+  runner.threads = jobs;
+  if (live && setup_.real_time) {
+    runner.threads *= kLiveThreadsOfJob;
+    runner.open_patient = [this, transport] {
+      return setup_.OpenLive(transport, /*patient=*/true);
+    };
+  }
+  // Ignores cases that need a feature that the service does not offer.
+  runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
+    const bool beyond = !WhyServiceCannotRun(plan, setup_.service.not_offered).empty();
+    return beyond ? std::vector<Observation>() : Judge(plan, trace, options);
+  };
+  runner.fixed_cases = &RunFixedCases;
+  runner.crash_stack = &CrashStackOf;
+  return runner;
+}
+
+}  // namespace tools
+}  // namespace cmapsim
