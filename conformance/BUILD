@@ -1,1 +1,17 @@
+load("@rules_shell//shell:sh_test.bzl", "sh_test")
+load("//tools/bazel:component.bzl", "NO_SANITIZER")
+
 exports_files(["defs.bzl"])
+
+# The conformance suite as tests of GoogleTest, for the machine's libcmap and corosync.
+sh_test(
+    name = "cmap_test",
+    size = "large",
+    srcs = ["//tools:cmap_test"],
+    data = [
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    tags = NO_SANITIZER,
+    visibility = ["//visibility:public"],
+)

@@ -69,6 +69,17 @@ cc_binary(
     ],
 )
 
+# The program of //conformance:cmap_test.
+cc_binary(
+    name = "cmap_test",
+    srcs = ["cmap_test_main.cc"],
+    data = FOR_CHECK,
+    deps = [
+        ":for_bazel",
+        "@system//:gtest",
+    ],
+)
+
 cc_binary(
     name = "client_test",
     srcs = ["client_test_main.cc"],
@@ -91,16 +102,6 @@ cmap_conformance_test(
     shards = 2,
     # Under a sanitizer the library's memory is checked beside its promises, and the installed one
     # has its defects.
-    tags = NO_SANITIZER,
-)
-
-# Named like a user's file, the shipped one demands its departures of Debian's build.
-cmap_conformance_test(
-    name = "installed_library_live_test",
-    size = "large",
-    cases = 1000,
-    expectations = "//fixtures/expectations:corosync.yaml",
-    service = "both",
     tags = NO_SANITIZER,
 )
 

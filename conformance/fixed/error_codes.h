@@ -38,6 +38,8 @@ struct FunctionErrorCode {
   std::string code;      // "CS_ERR_TRY_AGAIN"
   std::vector<ErrorWitness> witnesses = {};
   std::string reason = {};  // if there are no witnesses: why
+
+  [[nodiscard]] std::string property() const { return "errors/" + function + "/" + code; }
 };
 
 // Returns all pairs of a function and a code, in the order of the clause register.

@@ -22,9 +22,7 @@ constexpr char kNoPlan[] = "nobody has said yet how it comes about, or why it ca
 
 FixedCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
   const std::string way = witness.way.empty() ? "" : "/" + witness.way;
-  return {.clause = pair.clause->id,
-          .property = "errors/" + pair.function + "/" + pair.code + way,
-          .plan = witness.path};
+  return {.clause = pair.clause->id, .property = pair.property() + way, .plan = witness.path};
 }
 
 // Returns why the judged call shows nothing about the code. Empty: it shows something.

@@ -93,6 +93,21 @@ bool AsksForDispatchErrnos(std::string_view clause_glob) {
          });
 }
 
+std::vector<FixedGroup> FixedGroups() {
+  std::vector<FixedGroup> groups = {{"abi"},
+                                    {"recorded"},
+                                    {"dispatch-errno", false},
+                                    {"plans/errors"},
+                                    {"plans/recorded"},
+                                    {"plans/expectations", false},
+                                    {"plans/scenarios", false},
+                                    {"plans/tasks", false}};
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
+    if (!pair.witnesses.empty()) groups.push_back({pair.property(), true, pair.clause->id});
+  }
+  return groups;
+}
+
 ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options) {
   FixedCases all;
   const ClauseFilter asked(options.clause_glob);

@@ -25,5 +25,14 @@ inline namespace fixed {
 // the clause of cmap_dispatch's errnos, and at least one of them must be about cmap_dispatch.
 [[nodiscard]] bool AsksForDispatchErrnos(std::string_view clause_glob);
 
+// Some fixed cases, as FixedCaseOptions select them.
+struct FixedGroup {
+  std::string name;
+  bool runs_live = true;
+  std::string clause_glob = "*";
+};
+// Each fixed case belongs to one of these.
+[[nodiscard]] std::vector<FixedGroup> FixedGroups();
+
 }  // namespace fixed
 }  // namespace cmapsim

@@ -351,8 +351,8 @@ class CheckRun {
       ++unannounced_;
       return;
     }
-    if (announced_[clause] == 1) {
-      first_findings_.push_back({&job, &failing});
+    if (announced_[clause] == 1) first_findings_.push_back({&job, &failing});
+    if (announced_[clause] == 1 && !options_.keeps_one_plan) {
       const auto written = directory_.WriteGenerated(found, CaseOf(job, failing.case_index));
       if (!written && unwritten_.empty()) unwritten_ = written.error();
       line += ": " + (written ? found.path : written.error());
@@ -423,6 +423,7 @@ class CheckRun {
       its->is_cause = true;
       std::rotate(next++, its, its + 1);
     }
+    if (options_.keeps_one_plan) findings.resize(1);
     return findings;
   }
 

@@ -65,6 +65,7 @@ struct RunnerOptions : CaseOptions {
   // Shrinking ends at this time, even if the limit is not reached.
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
+  bool keeps_one_plan = false;  // that of the first cause, and not one for each failing clause
   std::string findings_directory = "cmapsim-findings";
   // Runs after the search, on one target object. Empty: there are no fixed cases.
   FixedCasesFn fixed_cases;

@@ -36,6 +36,7 @@ filegroup(
         "//testing:cmapsim-fuzz.pc.in",
         "//testing:fuzz_files",
         "//testing:library_file",
+        "//tools:cmap_test",
         "//tools:install",
     ],
 )

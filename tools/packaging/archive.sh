@@ -35,7 +35,7 @@ for program in "${programs[@]}"; do
 done
 
 # These are linked statically.
-for package in libarchive-dev libexpat1-dev libssl-dev libyaml-cpp-dev; do
+for package in libarchive-dev libexpat1-dev libgtest-dev libssl-dev libyaml-cpp-dev; do
   cp "/usr/share/doc/$package/copyright" "$licences/${package%-dev}"
 done
 
@@ -43,9 +43,10 @@ done
 latest() {
   readelf --version-info "${programs[@]}" "$libraries"/* | grep -oE "Name: $1_[0-9.]+" | sed 's/.*_//' | sort -V | tail -n 1
 }
-rm "$prefix/bin/cmapsim"
+rm "$prefix"/bin/{cmapsim,cmap_test}
 sed -e "s/@GLIBC@/$(latest GLIBC)/" -e "s/@GLIBCXX@/GLIBCXX_$(latest GLIBCXX)/" \
   "$(dirname "${BASH_SOURCE[0]}")/launcher.sh" >"$prefix/bin/cmapsim"
-chmod 755 "$prefix/bin/cmapsim"
+sed 's/^program=.*/program=cmap_test/' "$prefix/bin/cmapsim" >"$prefix/bin/cmap_test"
+chmod 755 "$prefix"/bin/{cmapsim,cmap_test}
 # shellcheck disable=SC2016 # for pkg-config
 sed -i 's|^prefix=.*|prefix=${pcfiledir}/../..|' "$prefix"/lib/pkgconfig/*.pc

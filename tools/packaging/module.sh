@@ -16,7 +16,21 @@ package() { # DIRECTORY: reads its BUILD file from standard input
   mkdir -p "$1"
   cat >"$1/BUILD"
 }
-package conformance </dev/null
+package conformance <<'END'
+load("@rules_shell//shell:sh_test.bzl", "sh_test")
+
+sh_test(
+    name = "cmap_test",
+    size = "large",
+    srcs = ["//tools:cmap_test.sh"],
+    data = [
+        "//:files",
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    visibility = ["//visibility:public"],
+)
+END
 package conformance/cluster </dev/null
 package tools/bazel <<<'exports_files(["system.BUILD"])'
 
@@ -80,7 +94,7 @@ load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 
 package(default_visibility = ["//visibility:public"])
 
-exports_files(["for_user.sh"])
+exports_files(["cmap_test.sh", "for_user.sh"])
 
 [sh_binary(
     name = launcher[:-len(".sh")],

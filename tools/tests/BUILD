@@ -39,6 +39,7 @@ TESTS = {
         "//fixtures/clusters",
     ],
     "cluster_verdicts_test": ["//fixtures/clusters/daemon:defects.so"],
+    "cmap_test_test": ["//tools:cmap_test"],
     "cmapsim_test": [
         "//:CHANGELOG.md",
         "//fixtures/wrong:crashes.so",

@@ -29,12 +29,13 @@ class Injections {
   Injections(const SmallPlan& small, const StepPoints& points, const GenerateOptions& options)
       : step_(small.plan.steps[small.step]),
         coverage_(small.coverage),
+        error_(small.error),
         points_(points),
         options_(options) {}
 
   std::vector<Injection> List() {
     for (const InjectedCall& row : InjectedCalls()) AddOfHost(row);
-    if (coverage_ == Coverage::kDelays || coverage_ == Coverage::kSilences) return std::move(all_);
+    if (coverage_ <= Coverage::kSilences) return std::move(all_);
     AddOfService();
     if (step_.op == Op::kDispatch) AddOfEvents();
     AddInWait();
@@ -67,6 +68,13 @@ class Injections {
     for (int64_t number = 1; number <= count; ++number) {
       if (!IsPlace(row, number, count)) continue;
       const int64_t nth = before + number;
+      if (coverage_ == Coverage::kOneErrno) {
+        // After an interrupted wait a dispatch may say that nothing is pending, with another code.
+        const bool fits =
+            row.kind == CallKind::kReceives || (row.kind == CallKind::kWaits && error_ != EINTR);
+        if (fits) Add({.kind = FaultKind::kHostErrno, .call = row.call, .number = error_}, nth);
+        continue;
+      }
       if (coverage_ == Coverage::kSilences) {
         if (!row.MayWait()) continue;
         Add({.kind = FaultKind::kHostDelay, .call = row.call, .delay_ns = kLongDelay}, nth,
@@ -164,6 +172,7 @@ class Injections {
 
   const Step& step_;
   const Coverage coverage_;
+  const int error_;
   const StepPoints& points_;
   const GenerateOptions& options_;
   std::vector<Injection> all_;

@@ -21,6 +21,7 @@ inline namespace generate {
 // How many faults the step of a small plan gets.
 enum class Coverage : uint8_t {
   kNone,      // the plan runs only as it is
+  kOneErrno,  // each call that waits or receives fails with SmallPlan::error
   kDelays,    // each call of the C library begins late
   kSilences,  // the same for long, and in that time another client makes a request
   kLong,      // as kEachKind, but only the first and the last of many like calls get faults
@@ -33,6 +34,7 @@ struct SmallPlan {
   Plan plan;
   size_t step = 0;  // the place of the step into which faults are injected
   Coverage coverage = Coverage::kAll;
+  int error = 0;
 };
 
 // Returns a plan of these steps that runs only as it is.

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "conformance/generate/suite.h"
 #include "conformance/generate/suites/registry.h"
 
@@ -116,6 +118,24 @@ const std::vector<Property>& EnumeratedProperties() {
     return all;
   }();
   return properties;
+}
+
+std::vector<const Property*> EveryProperty() {
+  std::vector<const Property*> every;
+  for (const auto* list : {&AllProperties(), &EnumeratedProperties(), &DispatchCodeProperties()}) {
+    for (const Property& property : *list) every.push_back(&property);
+  }
+  return every;
+}
+
+std::string TestNameOf(std::string name, int32_t mode) {
+  std::ranges::replace(name, '-', '_');
+  if (mode == 0) return name;
+  const size_t begin = name.find('/') + 1;
+  const size_t end = name.find('/', begin);
+  // A name of three parts has the mode in the middle.
+  if (end == name.npos) return name.insert(begin, DispatchModeName(mode) + "/");
+  return name.replace(begin, end - begin, DispatchModeName(mode));
 }
 
 }  // namespace generate

@@ -6,6 +6,8 @@
 
 #include "conformance/generate/faults/enumeration.h"
 #include "conformance/generate/suites/registry.h"
+#include "conformance/spec/dispatch_errors.h"
+#include "conformance/spec/errno_codes.h"
 
 namespace cmapsim {
 inline namespace generate {
@@ -78,6 +80,15 @@ class Writer {
     small_.step = small_.plan.steps.size();
     Add({step, OfTask(Op::kJoin)});
     small_.coverage = Coverage::kDelays;
+    return std::move(small_);
+  }
+
+  // Nothing follows the call under test, so only its own result is judged.
+  SmallPlan TestAlone(const Step& step, int error = 0) {
+    small_.step = small_.plan.steps.size();
+    Add({step});
+    small_.coverage = error == 0 ? Coverage::kNone : Coverage::kOneErrno;
+    small_.error = error;
     return std::move(small_);
   }
 
@@ -175,6 +186,20 @@ std::vector<SmallPlan> DispatchPlans(int32_t mode, const GenerateOptions& option
   }
   if (options.tasks) {
     plans.push_back(Writer(options, State::kOneEvent).TestBesideThread(Dispatch(mode)));
+  }
+  return plans;
+}
+
+std::vector<SmallPlan> PlansOfCode(int32_t mode, std::string_view code,
+                                   const GenerateOptions& options) {
+  if (code == "CS_ERR_LIBRARY")
+    return {Writer(options, State::kServiceGone).TestAlone(Dispatch(mode))};
+  if (code == "CS_ERR_TRY_AGAIN")
+    return {Writer(options, State::kNoEvent).TestAlone(Dispatch(mode))};
+  std::vector<SmallPlan> plans;
+  for (const int error : kCausesOfDispatchErrors) {
+    if (StandsFor(code, error))
+      plans.push_back(Writer(options, State::kOneEvent).TestAlone(Dispatch(mode), error));
   }
   return plans;
 }
@@ -303,6 +328,24 @@ void AddSmallPlans(std::vector<Property>& out) {
 }
 
 }  // namespace suite
+
+const std::vector<Property>& DispatchCodeProperties() {
+  static const std::vector<Property> properties = [] {
+    std::vector<Property> all;
+    for (const std::string_view code : kDispatchErrorCodes) {
+      const size_t first = all.size();
+      suite::AddForEachMode(all, code, "the cause of " + std::string(code) + " arises",
+                            {std::string(kDispatchErrorClauses).append(code)}, nullptr);
+      for (Property& property : std::span(all).subspan(first)) {
+        property.small_plans = std::bind_front(&suite::small::PlansOfCode, property.mode, code);
+        property.live = false;
+        property.in_world = true;
+      }
+    }
+    return all;
+  }();
+  return properties;
+}
 
 }  // namespace generate
 }  // namespace cmapsim

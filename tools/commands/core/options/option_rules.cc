@@ -4,9 +4,7 @@
 
 namespace cmapsim {
 inline namespace tools {
-namespace {
 
-// For the options of AddTargetOptions, beside a --service.
 void DeclareTargetRules(CommandLine& line) {
   line.Excludes({"--driver"}, {"--library"}, "a driver names its library itself");
   line.Excludes({"--service-command"},
@@ -16,6 +14,8 @@ void DeclareTargetRules(CommandLine& line) {
                 "that is cmapsim's own service");
   line.Excludes({"--real-time"}, {"--service=sim"}, "the simulated service has a virtual clock");
 }
+
+namespace {
 
 // For the options of AddPlanOptions.
 void DeclarePlanRules(CommandLine& line) {

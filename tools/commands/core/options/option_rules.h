@@ -25,6 +25,8 @@ void DeclareRunRules(CommandLine& line);
 void DeclareServeRules(CommandLine& line);
 void DeclareShrinkRules(CommandLine& line);
 void DeclareSweepRules(CommandLine& line);
+// For the options of AddTargetOptions, beside a --service.
+void DeclareTargetRules(CommandLine& line);
 
 }  // namespace tools
 }  // namespace cmapsim

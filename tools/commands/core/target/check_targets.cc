@@ -84,9 +84,9 @@ void CheckTargets::Add(Transport transport, bool live, int64_t cases, int jobs) 
                               : live                          ? "live"
                                                               : "simulated";
   const std::string name = service + ", " + std::string(TransportName(transport));
-  PlannedTarget& target = all_.emplace_back(
-      PlannedTarget{service, (setup_.driver.empty() ? "libcmap, " : "driver, ") + name,
-                    OptionsFor(transport, live, cases, jobs)});
+  PlannedTarget& target =
+      all_.emplace_back(PlannedTarget{(setup_.driver.empty() ? "libcmap, " : "driver, ") + name,
+                                      OptionsFor(transport, live, cases, jobs)});
   if (live) target.why_not = setup_.no_live;
   if (setup_.Speaks(transport)) return;
   target.why_not = "the service does not speak it";

@@ -25,7 +25,6 @@ struct CheckTargetOptions {
 void AddCheckTargetOptions(CommandLine& command, CheckTargetOptions& options);
 
 struct PlannedTarget {
-  std::string service;       // "simulated", "live", "served" or "service"
   std::string name;          // "libcmap, simulated, shm"
   RunnerOptions runner;      // they refer to the CheckTargets
   std::string why_not = {};  // empty: it can be run

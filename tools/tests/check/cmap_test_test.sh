@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# Tests cmap_test, the conformance suite as a program of GoogleTest.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+unset XML_OUTPUT_FILE TEST_UNDECLARED_OUTPUTS_DIR TESTBRIDGE_TEST_ONLY
+
+# suite STATUS FILTER OPTION...
+suite() { ends "$1" tools/cmap_test --gtest_filter="$2" --gtest_output="xml:$work/result.xml" "${@:3}"; }
+failed() { grep -B 1 '<failure' "$work/result.xml" | sed -n 's/.*<testcase name="\([^"]*\)".*/\1/p'; }
+readonly one=simulated_shm.dispatch/ONE/one_pending
+
+suite 0 '*ONE_NONBLOCKING*' --gtest_list_tests
+prints $'live_socket.\n  dispatch/ONE_NONBLOCKING/'
+suite 0 simulated_shm.dispatch/ONE/deleted_tracker
+prints 'known departure from cmap_dispatch.one: '
+suite 0 simulated_shm.enumerated/without_knet
+prints 'nothing was judged'
+suite 2 no.such.test
+GTEST_TOTAL_SHARDS=2 GTEST_SHARD_INDEX=0 suite 2 no.such.test
+suite 0 $one --transport=socket
+prints 'the options leave this target out'
+suite 2 $one --corosync="$work/absent"
+suite 1 $one --library="$(gcc -print-file-name=libqb.so)"
+prints 'not judged: '
+
+RC_PARAMS='max_success=7 noshrink=1' suite 0 $one
+says 'noshrink=1 has no effect'
+grep -qE 'cases(" value)?="7"' "$work/result.xml" || fail "$last" 'expected 7 cases'
+RC_PARAMS=seed=x suite 2 $one
+
+# plant STATEMENT: builds a library whose cmap_dispatch ends with it.
+plant() {
+  gcc -g -shared -fPIC -o "$work/planted.so" -x c - -Wl,--no-as-needed -lcmap <<END
+#define _GNU_SOURCE
+#include <corosync/cmap.h>
+#include <dlfcn.h>
+static __typeof__(cmap_dispatch) *genuine;
+__attribute__((constructor)) static void find(void) { genuine = dlsym(RTLD_NEXT, "cmap_dispatch"); }
+cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
+  cs_error_t result = genuine(handle, mode);
+  $1;
+  return result;
+}
+END
+}
+
+# --- One wrong code in one mode fails the test of that name, and none of another code or mode.
+for mode in ONE ALL BLOCKING ONE_NONBLOCKING; do
+  for code in CS_ERR_{TRY_AGAIN,INVALID_PARAM,ACCESS,LIBRARY,INTERRUPT,NOT_SUPPORTED,MESSAGE_ERROR,NO_MEMORY}; do
+    [[ $code != CS_ERR_TRY_AGAIN || $mode == ONE_NONBLOCKING ]] || continue
+    plant "if (mode == CS_DISPATCH_$mode && result == $code) result = CS_ERR_NO_SPACE"
+    suite 1 'simulated_shm.*dispatch/*CS_ERR_*' --library="$work/planted.so"
+    [[ $(failed | grep -vx "errors/cmap_dispatch/$code") == "dispatch/$mode/$code" ]] || fail "$mode, $code" "$(failed)"
+  done
+done
+
+# --- A failure has the promise, the stack of a crash, the plan and a command that shows it again.
+plant '*(volatile int *)8 = 0'
+for target in simulated_socket live_shm; do
+  RC_PARAMS='seed=5 max_success=1' suite 1 "$one:$target.dispatch/ONE/CS_ERR_LIBRARY" --library="$work/planted.so"
+  prints 'seen at seed 5'
+  [[ $out != *SKIPPED* ]] || continue
+  out=${out##*RUN}
+  prints 'broken promise cmap_dispatch.'
+  prints $'stack:\n  in cmap_dispatch at '
+  prints 'op: dispatch'
+  eval "call 0 $(sed -n 's/^replay: cmapsim //p' <<<"$out")"
+  prints '= crash SIGSEGV'
+done
+finish
