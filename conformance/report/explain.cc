@@ -191,9 +191,28 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
   return out;
 }
 
-std::string ListSituations() {
+std::string ListProperties(const Glob& glob) {
+  std::vector<const Property*> found = EveryProperty();
+  std::erase_if(found, [&glob](const Property* one) {
+    const std::string test = TestNameOf(one->name, one->mode);
+    return !glob.Matches(one->name) && !glob.Matches(test) && !glob.text().ends_with("." + test);
+  });
+  std::string out;
+  for (const Property* one : found) out += one->name + ": a property\n" + Wrapped(one->sentence);
+  if (found.size() != 1) return out;
+  const Property& property = *found[0];
+  out += property.small_plans ? "  Its cases are enumerated, and are the same at every seed.\n"
+                              : "  Its cases are generated from the seed.\n";
+  return out + fmt::format(
+                   "\nclauses that it exercises:\n  {}\n\nto run it:\n  cmap_test "
+                   "--gtest_filter='*.{}'\n",
+                   fmt::join(property.clauses, "\n  "), TestNameOf(property.name, property.mode));
+}
+
+std::string ListSituations(const Glob& glob) {
   std::string out;
   for (const SituationRow& row : SituationTable()) {
+    if (!glob.Matches(row.id)) continue;
     out += IdWithForm(row);
     if (!row.sentence.empty()) out += ": " + std::string(row.sentence);
     out += "\n";

@@ -15,6 +15,7 @@
 #include "conformance/generate/suite.h"
 #include "conformance/spec/expectations.h"
 #include "sim/core/error_or.h"
+#include "sim/core/match/glob.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -36,11 +37,15 @@ struct ClauseKnowledge {
                                            const Expectations& expectations);
 
 // Lists every situation on its own line: its id, the form of its parameter, and its sentence.
-[[nodiscard]] std::string ListSituations();
+[[nodiscard]] std::string ListSituations(const Glob& glob = Glob::Checked("*"));
 
 // Lists the clauses whose id matches the shell glob or is below `glob`, each with its level and its
 // text. Empty: there is none.
 [[nodiscard]] std::string ListClauses(std::string_view glob);
+
+// Explains the properties whose names, or names in cmap_test, match the glob. If that is only one,
+// its clauses follow.
+[[nodiscard]] std::string ListProperties(const Glob& glob);
 
 }  // namespace report
 }  // namespace cmapsim

@@ -175,6 +175,7 @@ std::string Unknown(const std::string& word) {
   for (const FindingKind kind : AllFindingKinds()) known.push_back(FindingKindName(kind));
   for (const StepRow& row : StepRows()) known.push_back(row.name());
   for (const std::string_view id : SituationIds()) known.push_back(id);
+  for (const Property* property : EveryProperty()) known.push_back(property->name);
   std::string message = "unknown clause, situation or fault " + Quoted(word);
   if (const auto near = NearestWord(word, known)) {
     return message + "; did you mean " + Quoted(*near) + "?";
@@ -209,11 +210,12 @@ int Run(const std::string& word) {
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
-  } else if (const auto id = CheckIdGlob(word, nullptr); !id && cluster::CheckClauseGlob(word)) {
+  } else if (const auto id = CheckIdGlob(word, nullptr);
+             !id && cluster::CheckClauseGlob(word) && ListProperties(*glob).empty()) {
     return FailWith(id.error());
   } else if (text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
                     ListRemedies(word, *glob) + ListProgramFindings(word, *glob) +
-                    ListFaults(*glob);
+                    ListFaults(*glob) + ListProperties(*glob) + ListSituations(*glob);
              text.empty()) {
     return FailWith(Unknown(word));
   }
@@ -229,7 +231,8 @@ Command AddExplain(CommandLine& line) {
   explain
       .AddOption(
           "clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
-          "Id of a clause or a situation, or name of a fault, a finding, a remedy or a cluster's "
+          "Id of a clause or a situation, or name of a property, a fault, a finding, a remedy or a "
+          "cluster's "
           "step; a glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
       .Required();
   explain.SetFooter(
@@ -238,6 +241,7 @@ Command AddExplain(CommandLine& line) {
       "  cmapsim explain cmap_set\n"
       "  cmapsim explain 'cmap_get.shortcuts.*'\n"
       "  cmapsim explain deleted_tracker.only\n"
+      "  cmapsim explain dispatch/one/one-pending\n"
       "  cmapsim explain quorum.split\n"
       "  cmapsim explain service.reply.delay");
   return {&explain, [word] { return Run(*word); }};
