@@ -52,6 +52,8 @@ inline namespace targets {
   } else if (target.live()) {
     command += " --service=" + target.service + OptionsOfDaemon();
   }
+  if (target.service != "corosync" && !target.libqb_directory.empty())
+    command += " --corosync-library-dir=" + AbsoluteWord(target.libqb_directory);
   if (target.real_time) command += " --real-time";
   return command + " " + AbsoluteWord(plan);
 }

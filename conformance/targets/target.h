@@ -27,9 +27,10 @@ struct TargetInfo {
   std::string name;     // "libcmap, simulated, shm"
   std::string library;  // path; with a driver its command, for a shell
   std::string library_sha256;
-  std::string version;     // empty: unknown
-  std::string libqb = {};  // the version of its libqb; empty: unknown
-  std::string service;     // "sim", "corosync", or "served": ours in a real daemon's place
+  std::string version;               // empty: unknown
+  std::string libqb = {};            // the version of its libqb; empty: unknown
+  std::string libqb_directory = {};  // of the daemon's own libqb, which the library gets too
+  std::string service;  // "sim", "corosync", or "served": ours in a real daemon's place
   Transport transport = Transport::kShm;
   // Calls of the library or its own dependencies that the table of interposed calls lacks: "<call>
   // of <file>". They reach the real host. Only simulated targets have this.

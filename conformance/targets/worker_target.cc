@@ -8,6 +8,7 @@
 
 #include "conformance/targets/killed_worker.h"
 #include "sim/core/text.h"
+#include "sim/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -44,21 +45,13 @@ LostDaemons WorkerTarget::AwaitCleanUp() {
   return lost_daemons;
 }
 
-WorkerOptions WorkerTarget::OptionsFor(const std::string& executable, const std::string& library) {
-  const size_t slash = library.rfind('/');
-  const bool bare = slash == std::string::npos;
+WorkerOptions WorkerTarget::OptionsFor(const std::string& executable, const std::string& library,
+                                       const std::string& libqb_directory) {
+  const bool bare = library.find('/') == std::string::npos;
   WorkerOptions options;
   options.executable = executable;
   options.arguments = {"--library=" + (bare ? "./" + library : library)};
-  options.library_directory = bare ? "." : library.substr(0, slash);
-  // In corosync's build tree, libcorosync_common and libqb are in other directories than libcmap.
-  constexpr std::string_view kOfTree = "lib/.libs";
-  if (options.library_directory.ends_with(kOfTree)) {
-    const std::string tree =
-        options.library_directory.substr(0, options.library_directory.size() - kOfTree.size());
-    options.library_directory +=
-        ":" + tree + "common_lib/.libs:" + tree + "libqb/lib/.libs:" + tree + "../libqb/lib/.libs";
-  }
+  options.library_directory = DirectoriesOfLibrary(library, libqb_directory);
   return options;
 }
 
@@ -92,6 +85,7 @@ TargetInfo WorkerTarget::InfoOf(const TargetSpec& spec, std::string_view how,
           .library_sha256 = spec.library_sha256,
           .version = spec.version,
           .libqb = spec.libqb,
+          .libqb_directory = spec.libqb_directory,
           .service = "sim",
           .transport = spec.transport,
           .lacking_functions = ListOf(LineOf(said, "lacks")),

@@ -22,6 +22,7 @@ struct TargetSpec {
   std::string library_sha256 = {};
   std::string version = {};               // of the library; empty: unknown
   std::string libqb = {};                 // the version of its libqb; empty: unknown
+  std::string libqb_directory = {};       // as in TargetInfo
   std::string corosync = {};              // path of the daemon
   std::string corosync_library_dir = {};  // the daemon's own libraries; empty: the system's
   Transport transport = Transport::kShm;
@@ -61,10 +62,10 @@ class WorkerTarget : public Target {
  protected:
   WorkerTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker)
       : info_(std::move(info)), worker_(std::move(worker)) {}
-  // Returns the options of a worker for this library. The library's directory comes first on the
-  // library path. A name without a slash is a file in the current directory.
+  // Returns the options of a worker for this library.
   [[nodiscard]] static WorkerOptions OptionsFor(const std::string& executable,
-                                                const std::string& library);
+                                                const std::string& library,
+                                                const std::string& libqb_directory);
   // Returns the rest of the line that begins with `name` and ": ". Empty: there is none.
   [[nodiscard]] static std::string_view LineOf(std::string_view information, std::string_view name);
   // Splits "a, b".

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace corosync {
@@ -89,6 +90,34 @@ BuildTree LookIntoTree(const std::string& directory) {
   for (const std::string_view place : kOthers)
     AddDirectory(root + std::string(place), tree.directories);
   return tree;
+}
+
+std::string DirectoriesOfLibrary(const std::string& library, const std::string& more) {
+  const size_t slash = library.rfind('/');
+  const std::string own = slash == library.npos ? "." : library.substr(0, slash);
+  std::string directories = IsOfSystem(library) ? "" : own;
+  const auto add_of_tree = [&](std::string_view place) {
+    if (own.ends_with(kLibraries[0]))
+      AddDirectory(own.substr(0, own.size() - kLibraries[0].size()).append(place), directories);
+  };
+  add_of_tree(kOthers[0]);
+  AddDirectory(more, directories);
+  if (IsOfSystem(library)) AddDirectory(own, directories);
+  std::ranges::for_each(std::span(kOthers).subspan(1), add_of_tree);
+  return directories;
+}
+
+std::string DirectoryWith(std::string_view file, std::string_view directories) {
+  while (!directories.empty()) {
+    std::string directory(TakeTo(directories, ":;"));
+    if (!directory.empty() && IsFile((directory + "/").append(file))) return directory;
+  }
+  return {};
+}
+
+bool IsOfSystem(const std::string& library) {
+  return std::ranges::any_of(std::array{"/usr/lib/", "/lib/", "/usr/lib64/", "/lib64/"},
+                             [&](const char* begin) { return library.starts_with(begin); });
 }
 
 std::string PlacesOfDaemon() { return Listed(kDaemons, ""); }

@@ -24,6 +24,8 @@ inline constexpr std::array<std::string_view, 6> kCorosyncLibraries = {
     "libcfg.so.7", "libcmap.so.4",   "libcorosync_common.so.4",
     "libcpg.so.4", "libquorum.so.5", "libvotequorum.so.8"};
 
+inline constexpr std::string_view kLibqbFile = "libqb.so.100";
+
 // The paths of the parts of corosync that LookIntoTree has found.
 struct BuildTree {
   std::string daemon;
@@ -36,6 +38,15 @@ struct BuildTree {
 
 // Searches `directory` for the daemon, libraries and tools. It loads nothing and runs nothing.
 [[nodiscard]] BuildTree LookIntoTree(const std::string& directory);
+
+// The directories for LD_LIBRARY_PATH with which a libcmap is loaded. Its own come first, unless
+// they are the system's, and then `more`. A name without a slash is in the working directory.
+[[nodiscard]] std::string DirectoriesOfLibrary(const std::string& library,
+                                               const std::string& more = {});
+// Returns the first of these directories that has the file. Empty: none has.
+[[nodiscard]] std::string DirectoryWith(std::string_view file, std::string_view directories);
+// Tells whether the file is in one of the system's directories for libraries.
+[[nodiscard]] bool IsOfSystem(const std::string& library);
 
 // The places that LookIntoTree searches, for messages.
 [[nodiscard]] std::string PlacesOfDaemon();

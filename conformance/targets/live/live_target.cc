@@ -15,7 +15,7 @@ inline namespace targets {
 
 ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bool may_lag) {
   const bool is_driver = !spec.driver.empty();
-  WorkerOptions worker_options = OptionsFor(spec.worker, spec.library);
+  WorkerOptions worker_options = OptionsFor(spec.worker, spec.library, spec.libqb_directory);
   if (is_driver) {
     worker_options.arguments = {"--driver=" + spec.driver};
     worker_options.library_directory.clear();

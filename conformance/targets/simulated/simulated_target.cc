@@ -1,12 +1,12 @@
 #include "conformance/targets/simulated/simulated_target.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <string_view>
 #include <vector>
 
 #include "sim/core/process/files.h"
+#include "sim/corosync/build_tree.h"
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
@@ -24,9 +24,7 @@ std::vector<std::string> OwnFiles(const std::vector<std::string>& files,
   namespace fs = std::filesystem;
   std::vector<std::string> own;
   const fs::path directory = fs::path(library).parent_path();
-  const bool of_system =
-      std::ranges::any_of(std::array{"/usr/lib/", "/lib/", "/usr/lib64/", "/lib64/"},
-                          [&](const char* begin) { return library.starts_with(begin); });
+  const bool of_system = IsOfSystem(library);
   for (const fs::path file : files) {
     const std::string name = file.filename();
     const bool known =
@@ -54,7 +52,7 @@ bool NamesClockOfVdso(const std::string& file) {
 }  // namespace
 
 ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec& spec) {
-  auto worker = WorkerProcess::Start(OptionsFor(spec.worker, spec.library));
+  auto worker = WorkerProcess::Start(OptionsFor(spec.worker, spec.library, spec.libqb_directory));
   if (!worker) return Error(worker.error());
   const std::string& said = (*worker)->information();
   TargetInfo info = InfoOf(spec, "simulated", said);
@@ -80,7 +78,8 @@ ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLev
   if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking);
   if (in_worlds_ == nullptr) {
     const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
-    auto worker = WorkerProcess::Start(OptionsFor(sim / "process/guest_worker", info().library));
+    auto worker = WorkerProcess::Start(
+        OptionsFor(sim / "process/guest_worker", info().library, info().libqb_directory));
     if (!worker) return Error(worker.error());
     in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
   }

@@ -22,6 +22,7 @@
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -80,7 +81,9 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   for (const GivenOption& option : options.line->Given()) {
     if (option.name == "--corosync-library-dir") options.builds.libraries = option.value;
   }
-  return CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
+  auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
+  if (builds) NoteIgnoredLibraryPath("the daemon", builds->first.libraries);
+  return builds;
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,

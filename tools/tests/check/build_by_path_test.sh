@@ -150,6 +150,24 @@ says "daemon $tree/exec/.libs/corosync, library $tree/lib/.libs/libcmap.so.4"
 grep -qF "\"library\": \"$tree/lib/.libs/libcmap.so.4\"" "$work/out" || fail "$last" 'another library was tested'
 call 0 "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library="$tree"
 says "library $tree/lib/.libs/libcmap.so.4"
+# The summary names a libqb that is built beside the tree, with its version.
+libqb=$work/libqb/lib/.libs
+mkdir -p "$libqb" && cp -L "$libraries/libqb.so.100" "$libqb/"
+echo 'Version: 2.0.1' >"$libqb/../libqb.pc"
+names_libqb() {
+  grep -qE '^libqb +2\.0\.1 .*libqb/lib/\.libs/' <<<"$out" || fail "$last" 'expected the libqb of the build' "$out"
+  [[ $out != *'libqb of corosync'* ]] || fail "$last" 'expected one libqb for both sides' "$out"
+}
+quick=(check --transport=shm --cases=1 --clause='undocumented.abi.*')
+call 0 "${quick[@]}" --corosync="$tree"
+names_libqb
+LD_LIBRARY_PATH=$libqb call 0 "${quick[@]}" --corosync-library-dir="$libqb"
+names_libqb
+[[ $err != *LD_LIBRARY_PATH* ]] || fail "$last" 'that libqb is loaded' "$err"
+LD_LIBRARY_PATH=$libqb call 0 "${quick[@]}" --service=sim
+says "LD_LIBRARY_PATH has $libqb/libqb.so.100, which the client does not load"
+call 2 replay --corosync-library-dir="$work/daemon" "$plans/scenarios/whole.yaml"
+says "$work/daemon/libqb.so.100"
 # cmapsim uses the tree's libcorosync_common: with a broken one, the check fails.
 echo 'no library' >"$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
 call 2 "${small[@]}" --transport=shm --library="$tree"

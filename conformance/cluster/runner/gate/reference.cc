@@ -6,6 +6,7 @@
 #include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
+#include "sim/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -22,8 +23,7 @@ std::optional<Builds> BuildsOf(const RecordedTarget& old) {
   BuildOptions options = {old.target.library};
   for (const std::string_view role : {"libknet", "libqb"}) {
     const FileIdentity* const file = old.identity.Find(role);
-    if (file == nullptr || file->path.starts_with("/lib") || file->path.starts_with("/usr/lib"))
-      continue;
+    if (file == nullptr || IsOfSystem(file->path)) continue;
     if (!is_intact(file->path, file->sha256)) return std::nullopt;
     AddListed(options.libraries, file->path.substr(0, file->path.rfind('/')), ":");
   }

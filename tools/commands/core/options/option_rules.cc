@@ -23,8 +23,6 @@ void DeclarePlanRules(CommandLine& line) {
   line.Needs({"--real-time"},
              {"--corosync", "--service=corosync", "--service=served", "--service-command"},
              "the simulated service has a virtual clock");
-  line.Needs({"--corosync-library-dir"}, {"--corosync", "--service=corosync", "--service-command"},
-             "the simulated service loads no libraries");
   line.Excludes({"--corosync"}, {"--service=sim"},
                 "the daemon is not run; only a library in its directory is used")
       .OnlyNote();

@@ -20,7 +20,7 @@ inline namespace tools {
 namespace {
 
 // Libraries that belong to corosync, by the beginning of their file's name.
-constexpr std::string_view kShown[] = {"libqb", "libcorosync_common"};
+constexpr std::string_view kShown[] = {"libqb", "libcorosync_common", "libknet"};
 constexpr std::string_view kShownOfPrograms[] = {"libcmap", "libqb", "libcorosync_common"};
 constexpr std::string_view kShownOfDaemons[] = {
     "libknet",      "libqb",         "libcorosync_common", "libcmap",
@@ -114,8 +114,9 @@ Identity IdentityOf(const TestSetup& setup, bool live) {
     return identity;
   }
   files.push_back({.role = "libcmap", .path = setup.library.path});
-  const std::string directory = std::filesystem::path(setup.library.path).parent_path();
-  for (FileIdentity& file : LibrariesOf(setup.library.path, directory)) {
+  const std::string directories =
+      DirectoriesOfLibrary(setup.library.path, setup.library.libqb_directory);
+  for (FileIdentity& file : LibrariesOf(setup.library.path, directories)) {
     files.push_back(std::move(file));
   }
   if (!setup.service_command.empty()) {
@@ -127,6 +128,7 @@ Identity IdentityOf(const TestSetup& setup, bool live) {
     for (FileIdentity& file : LibrariesOf(setup.corosync, setup.corosync_library_dir)) {
       const FileIdentity* other = identity.Find(file.role);
       if (other != nullptr && other->path == file.path) continue;
+      if (file.role == "libknet" && IsOfSystem(file.path)) continue;
       file.role += " of corosync";
       files.push_back(std::move(file));
     }

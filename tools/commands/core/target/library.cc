@@ -1,6 +1,7 @@
 #include "tools/commands/core/target/library.h"
 
 #include <elf.h>
+#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,6 +19,8 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/spec/versions.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
@@ -174,6 +177,26 @@ Versions VersionsByOwner(const std::vector<std::string>& paths) {
   return versions;
 }
 
+// The file is in pkgconfig after an installation, and above libtool's .libs after a build. The
+// version of libcmap is that of the daemon.
+std::string VersionForPkgConfig(const std::filesystem::path& library) {
+  const std::string file = library.filename();
+  const std::string name = file.substr(0, file.find('.'));
+  if (name != "libqb" && name != "libknet") return {};
+  const auto directory = std::filesystem::path(RealPath(library)).parent_path();
+  const char* const place = directory.filename() == ".libs" ? ".." : "pkgconfig";
+  std::istringstream words(ReadWhole(directory / place / (name + ".pc")).value_or(""));
+  for (std::string word; words >> word;) {
+    if (word == "Version:" && words >> word && IsVersion(word)) return word;
+  }
+  return {};
+}
+
+std::string DirectoryInEnvironment(std::string_view file) {
+  const char* const directories = std::getenv("LD_LIBRARY_PATH");
+  return DirectoryWith(file, directories == nullptr ? "" : directories);
+}
+
 // "\tlibqb.so.100 => /lib/x86_64-linux-gnu/libqb.so.100 (0x00007f6e67826000)"
 std::string PathOfLine(std::string_view line, std::string_view name) {
   constexpr std::string_view kArrow = " => ";
@@ -217,10 +240,10 @@ std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) 
     versions[i] = VersionOf(names, usual);
     if (versions[i].empty()) others.insert(others.end(), names.begin(), names.end());
   }
-  if (others.empty()) return versions;
-  const Versions known = VersionsByOwner(others);
+  const Versions known = others.empty() ? Versions() : VersionsByOwner(others);
   for (size_t i = 0; i < paths.size(); ++i) {
     if (versions[i].empty()) versions[i] = VersionOf(NamesInPackages(paths[i]), known);
+    if (versions[i].empty()) versions[i] = VersionForPkgConfig(paths[i]);
   }
   return versions;
 }
@@ -230,13 +253,24 @@ std::string FileSha256(const std::string& path) {
   return bytes ? Sha256Hex(*bytes) : std::string();
 }
 
-ErrorOr<std::string> FindLibcmap() {
-  const char* const variable = std::getenv("LD_LIBRARY_PATH");
-  for (std::string_view directories = variable == nullptr ? "" : variable; !directories.empty();) {
-    const std::string_view directory = TakeTo(directories, ":;");
-    std::string path = std::string(directory) + "/" + std::string(kName);
-    if (!directory.empty() && IsFile(path)) return path;
+void NoteIgnoredLibraryPath(std::string_view who, const std::string& directories,
+                            std::span<const std::string_view> files) {
+  for (const std::string_view file : files) {
+    const std::string wanted = DirectoryInEnvironment(file);
+    const std::string used = DirectoryWith(file, directories);
+    if (wanted.empty() ||
+        (used.empty() ? IsOfSystem(wanted + "/") : RealPath(used) == RealPath(wanted)))
+      continue;
+    Inform(
+        fmt::format("cmapsim: note: LD_LIBRARY_PATH has {}/{}, which {} does not load; name its "
+                    "directory with {}",
+                    wanted, file, who, file == kName ? "--library" : "--corosync-library-dir"));
   }
+}
+
+ErrorOr<std::string> FindLibcmap() {
+  if (const std::string directory = DirectoryInEnvironment(kName); !directory.empty())
+    return directory + "/" + std::string(kName);
   if (auto cached = InLinkerCache(); cached && IsFile(*cached)) return *cached;
   for (const std::string_view directory : kStandardDirectories) {
     std::string path = std::string(directory) + "/" + std::string(kName);
@@ -247,7 +281,8 @@ ErrorOr<std::string> FindLibcmap() {
       "with --library=PATH");
 }
 
-ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
+ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned,
+                                    const std::string& libqb_directory) {
   struct stat status = {};
   if (stat(path.c_str(), &status) != 0) {
     return SystemError("library " + path);
@@ -259,11 +294,11 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
   if (const std::string wrong = WrongElf(*bytes); !wrong.empty()) {
     return Error("library " + path + ": " + wrong);
   }
-  LibraryFile library = {path, Sha256Hex(*bytes), {}};
+  LibraryFile library = {path, Sha256Hex(*bytes), {}, {}, libqb_directory};
   if (!versioned) return library;
   std::vector<std::string> files = {path};
-  const std::string directory = std::filesystem::path(path).parent_path();
-  for (LinkedLibrary& libqb : LinkedLibraries(path, directory, kLibqb)) {
+  const std::string directories = DirectoriesOfLibrary(path, libqb_directory);
+  for (LinkedLibrary& libqb : LinkedLibraries(path, directories, kLibqb)) {
     files.push_back(std::move(libqb.path));
   }
   const std::vector<std::string> versions = PackageVersions(files);

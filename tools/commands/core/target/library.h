@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
+#include "sim/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -19,9 +20,15 @@ inline namespace tools {
 struct LibraryFile {
   std::string path;
   std::string sha256;
-  std::string version;     // empty: unknown
-  std::string libqb = {};  // the version of its libqb; empty: unknown
+  std::string version;               // empty: unknown
+  std::string libqb = {};            // the version of its libqb; empty: unknown
+  std::string libqb_directory = {};  // where its libqb is looked for too; empty: nowhere
 };
+
+inline constexpr std::string_view kFilesOfClient[] = {"libcmap.so.4", kLibqbFile,
+                                                      "libcorosync_common.so.4"};
+inline constexpr std::string_view kFilesOfDaemon[] = {"libknet.so.1", kLibqbFile,
+                                                      "libcorosync_common.so.4"};
 
 // A shared library that another file depends on, and where the dynamic linker finds it.
 struct LinkedLibrary {
@@ -35,16 +42,22 @@ struct LinkedLibrary {
                                                          const std::string& directories,
                                                          std::span<const std::string_view> names);
 
+// Prints a note if LD_LIBRARY_PATH has a library of corosync, libqb or knet that is not loaded from
+// there with these directories. `who` would load it.
+void NoteIgnoredLibraryPath(std::string_view who, const std::string& directories,
+                            std::span<const std::string_view> files = kFilesOfDaemon);
+
 // Where the dynamic linker would find libcmap.so.4. The error says what to install.
 [[nodiscard]] ErrorOr<std::string> FindLibcmap();
 
 // Returns the hash and the versions of a library. Fails if the file is missing or is not a shared
 // library for this machine. The worker that loads it checks the symbols. Without `versioned` the
 // version stays unknown, because finding it takes longer than most plans.
-[[nodiscard]] ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned = true);
+[[nodiscard]] ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned = true,
+                                                  const std::string& libqb_directory = {});
 
-// The upstream versions of the packages that installed these files, in the same order. Empty for a
-// file of no package.
+// The upstream versions of the packages that installed these files, in the same order. A libqb or
+// libknet of no package has the version in its file for pkg-config. Empty: it is unknown.
 [[nodiscard]] std::vector<std::string> PackageVersions(const std::vector<std::string>& paths);
 
 // Empty if the file cannot be read.

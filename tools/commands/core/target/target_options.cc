@@ -11,6 +11,7 @@
 
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
 #include "conformance/targets/live/live_target.h"
@@ -102,7 +103,8 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
                     "(default: the machine's)");
   command.AddOption("--corosync-library-dir", takes::kLibraryDirectory,
                     options.corosync_library_dir,
-                    "Directory with the libraries of that daemon (default: the system's)");
+                    "Directory with the libraries of that daemon; a libqb there serves the client "
+                    "too (default: the system's)");
   command.AddOption("--service-command", takes::kCommand, options.service_command,
                     "Shell command that starts a service other than corosync, listening as cmap");
   command.AddFlag("--real-time", options.real_time,
@@ -124,7 +126,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
     }
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
     options.corosync = tree.daemon;
-    if (options.corosync_library_dir.empty()) options.corosync_library_dir = tree.directories;
+    if (!tree.directories.empty()) AddListed(options.corosync_library_dir, tree.directories, ":");
     if (options.library.empty() && options.driver.empty() && !tree.library.empty()) {
       options.library = tree.library;
       said += ", library " + tree.library;
@@ -158,9 +160,12 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
     if (!found) return Error(std::move(found.error()));
     path = std::move(*found);
   }
-  auto library = InspectLibrary(path, options.versioned);
+  auto library = InspectLibrary(path, options.versioned,
+                                DirectoryWith(kLibqbFile, options.corosync_library_dir));
   if (!library) return Error(std::move(library.error()));
   setup.library = std::move(*library);
+  NoteIgnoredLibraryPath("the client", DirectoriesOfLibrary(path, setup.library.libqb_directory),
+                         kFilesOfClient);
   return {};
 }
 
@@ -175,10 +180,10 @@ ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
 }
 
 // A script that starts the daemon does not show its libraries, and so gets no note.
-void NoteUnusedLibraries(const TestSetup& setup) {
+void NoteUnusedLibraries(const TestSetup& setup, const std::string& directories) {
   constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
-  const std::string& directories = setup.corosync_library_dir;
-  const std::vector<LinkedLibrary> loaded = LinkedLibraries(setup.corosync, directories, kOwn);
+  const std::vector<LinkedLibrary> loaded =
+      LinkedLibraries(setup.corosync, setup.corosync_library_dir, kOwn);
   for (const LinkedLibrary& library : loaded) {
     for (const std::string_view directory : SplitAt(directories, ':')) {
       std::error_code error;
@@ -198,6 +203,7 @@ TargetSpec SpecOf(const TestSetup& setup, std::string worker, Transport transpor
           .library_sha256 = setup.library.sha256,
           .version = setup.library.version,
           .libqb = setup.library.libqb,
+          .libqb_directory = setup.library.libqb_directory,
           .corosync = setup.corosync,
           .corosync_library_dir = setup.corosync_library_dir,
           .transport = transport,
@@ -247,7 +253,8 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
     setup.corosync = FindCorosync().value_or("");
   }
   OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", setup.corosync_library_dir);
-  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(setup);
+  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(setup, given.corosync_library_dir);
+  if (!setup.served) NoteIgnoredLibraryPath("the daemon", setup.corosync_library_dir);
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;
   } else if (const auto unavailable = SandboxUnavailable()) {
