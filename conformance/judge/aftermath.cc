@@ -62,7 +62,8 @@ class Aftermath {
     if (call->returned < failed.hit.line) return false;
     // One that has succeeded may still be blamed, as the last call, for the service's end.
     const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
-    if (fails_to_finalize && !MayBreakFinalize(failed, *call)) return false;
+    if (fails_to_finalize && !MayBreakFinalize(failed, *call) && !GaveDeadHandle(failed))
+      return false;
     if (MayShareConnection(*call, *failed.in)) return true;
     // A trace does not say which task has crashed.
     const auto is_open_there = [&](const Operation& other) {
@@ -114,6 +115,8 @@ class Aftermath {
              (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
+    if (call != nullptr && call->returned != kNotReturned && GaveDeadHandle(failed))
+      outcomes.emplace_back("dead handle");
     if (seen.aspect == ObservationTopic::kMissingEvent && !StaysMissing(seen))
       outcomes.emplace_back("event late");
     if (std::ranges::any_of(history_.operations, is_slow))
@@ -153,6 +156,18 @@ class Aftermath {
   }
 
  private:
+  // Tells whether the call has made a connection whose handle is refused, and has never worked.
+  [[nodiscard]] bool GaveDeadHandle(const FailedCall& failed) const {
+    bool is_refused = false;
+    for (const Operation& call : history_.operations) {
+      if (&call == failed.in || connections_[call.index.number()] != failed.in) continue;
+      if (!IsLibraryCall(call.step->op) || call.step->raw_handle) continue;
+      if (call.Ok()) return false;
+      is_refused = is_refused || call.result == "CS_ERR_BAD_HANDLE";
+    }
+    return is_refused && failed.in->Ok();
+  }
+
   // Tells whether the event did not even come after another request of its connection.
   [[nodiscard]] bool StaysMissing(const Observation& seen) const {
     const Operation* const missed_by = CallOf(history_, seen);

@@ -16,7 +16,7 @@ Known KnownOf(const Expectation* expectation, const Observation& seen,
               const TestedVersions& build) {
   if (expectation == nullptr) return {};
   const bool accepted = expectation->Accepts(seen.outcome);
-  const bool mended = expectation->IsMendedIn(build);
+  const bool mended = expectation->IsAbsentFrom(build);
   return {.accepted = accepted && !mended, .required = !mended && expectation->IsRequiredOf(build)};
 }
 

@@ -351,6 +351,7 @@ std::string ExpectationsSchema() {
                            "Those of libqb, where the cause is there.")},
        {"mended", Described({{"type", {"string", "number"}}},
                             "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
+       {"since", Described(kText, "The first version of libqb that shows it: libqb 2.0.9.")},
        {"of", Described({{"enum", {"library", "service"}}}, "What causes it.")},
        {"reason", kText},
        {"effect", Described(kText, "What a caller gets, for the lines below the table.")},

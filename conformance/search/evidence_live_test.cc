@@ -19,7 +19,7 @@ TEST_P(EvidenceLiveTest, ShowsDeparturesWhereTheyAreNamed) {
   auto live = OpenLiveForTest(GetParam());
   if (!live) GTEST_SKIP() << live.error();
   const std::string place = "live " + std::string(TransportName(GetParam()));
-  for (const Expectation& e : CorosyncExpectations().list()) {
+  for (const Expectation& e : ExpectationsOfEachLibqb()) {
     if (!IsDeparture(e)) continue;
     const bool named = std::find(e.shows.begin(), e.shows.end(), place) != e.shows.end();
     const auto seen = ObserveEvidence(e.evidence, **live, {.live = true});

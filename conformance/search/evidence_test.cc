@@ -40,7 +40,7 @@ class EvidenceTest : public testing::Test {
 };
 
 TEST_F(EvidenceTest, ShowsWhatIsExpected) {
-  for (const Expectation& e : CorosyncExpectations().list()) {
+  for (const Expectation& e : ExpectationsOfEachLibqb()) {
     EXPECT_TRUE(Shows(e, Observe(e.evidence))) << Describe(e);
   }
 }
@@ -48,7 +48,7 @@ TEST_F(EvidenceTest, ShowsWhatIsExpected) {
 // The departure must not show over other transports. //conformance/search:evidence_live_test checks
 // live runs.
 TEST_F(EvidenceTest, ShowsItOverTheTransportsThatAreNamed) {
-  for (const Expectation& e : CorosyncExpectations().list()) {
+  for (const Expectation& e : ExpectationsOfEachLibqb()) {
     if (e.shows.empty()) continue;
     for (const auto& [transport, target] : targets_) {
       const std::string place(TransportName(transport));

@@ -53,6 +53,13 @@ inline bool IsDeparture(const Expectation& e) {
          ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
 }
 
+// The entries that each libqb shows, and so the machine's too.
+inline std::vector<Expectation> ExpectationsOfEachLibqb() {
+  std::vector<Expectation> all = CorosyncExpectations().list();
+  std::erase_if(all, [](const Expectation& e) { return !e.since_libqb.empty(); });
+  return all;
+}
+
 // Returns "clause [situation] in evidence", for the messages of tests.
 inline std::string Describe(const Expectation& e) {
   return e.clause + " [" + e.situation.Id() + "] in " + e.evidence;

@@ -83,6 +83,15 @@ void ReadMended(FieldReader& fields, Expectation& e) {
   }
 }
 
+std::string ReadSince(FieldReader& fields) {
+  const std::string text = fields.TextOr("since", "");
+  std::string_view version = text;
+  if (!text.empty() && (TakeTo(version, " ") != "libqb" || !IsVersion(version)))
+    fields.Refuse("since",
+                  Quoted(text) + " is no version of libqb; expected one such as libqb 2.0.9");
+  return std::string(BareVersion(version));
+}
+
 // Without quotes, YAML takes [CS_OK, 0 callbacks] for two outcomes, and neither would ever match.
 std::vector<std::string> ReadOutcomes(FieldReader& fields) {
   std::vector<std::string> outcomes = fields.Texts("accept");
@@ -182,6 +191,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.versions = ReadVersions(fields, "versions");
   e.libqb = ReadVersions(fields, "libqb");
   ReadMended(fields, e);
+  e.since_libqb = ReadSince(fields);
   const std::string of = fields.TextOr("of", "library");
   e.concerns_service = of == "service";
   if (!e.concerns_service && of != "library") fields.Refuse("of", "expected library or service");
@@ -244,9 +254,10 @@ bool Expectation::IsRequiredOf(const TestedVersions& build) const {
          (libqb.empty() || IncludesVersion(libqb, build.libqb));
 }
 
-bool Expectation::IsMendedIn(const TestedVersions& build) const {
+bool Expectation::IsAbsentFrom(const TestedVersions& build) const {
   return (!mended.empty() && IsAtLeast(build.corosync, mended)) ||
-         (!mended_libqb.empty() && IsAtLeast(build.libqb, mended_libqb));
+         (!mended_libqb.empty() && IsAtLeast(build.libqb, mended_libqb)) ||
+         IsBefore(build.libqb, since_libqb);
 }
 
 void Expectations::Add(Expectation expectation) {

@@ -18,6 +18,7 @@
 //       versions: 3.0.0..3.1.10   # optional: those known to show it; a version, a range, or a list
 //       libqb: 1.0.3..2.0.10    # optional: the versions of libqb, if the cause is there
 //       mended: 3.2.0           # optional: the first version without it, or "libqb 2.1.0"
+//       since: libqb 2.0.9      # optional: the first version of libqb with it
 //       of: service             # optional: the service causes it, with any library
 //       reason: why it departs, in a sentence
 //       effect: what a caller gets, in a sentence   # optional: shown below the table
@@ -35,7 +36,7 @@
 // The effect depends on the version of the build under test:
 //   `versions` (and `libqb`, if there is one) has it: a conforming outcome that is not accepted is
 //     an unexpected pass. A shipped entry passes it, because a distribution may have the fix.
-//   `mended`, or a later version: the departure is a failure again
+//   `mended`, a later version, or one before `since`: the departure is a failure
 //   any other version, or unknown: accepted outcomes and conforming ones both pass
 #pragma once
 
@@ -83,6 +84,7 @@ struct Expectation {
   std::vector<std::string> libqb = {};
   std::string mended = {};
   std::string mended_libqb = {};
+  std::string since_libqb = {};
   std::string reason;
   std::string effect = {};
   int64_t added = 0;  // the revision of corosync's file that brought the entry; 0: the first
@@ -97,8 +99,8 @@ struct Expectation {
   [[nodiscard]] bool Accepts(std::string_view outcome) const;
   // Tells whether such a build is known to show the departure.
   [[nodiscard]] bool IsRequiredOf(const TestedVersions& build) const;
-  // Tells whether the departure is mended in such a build.
-  [[nodiscard]] bool IsMendedIn(const TestedVersions& build) const;
+  // Tells whether the departure is mended in such a build, or not yet there.
+  [[nodiscard]] bool IsAbsentFrom(const TestedVersions& build) const;
 };
 
 // A whole file of expectations: the entries, and what it says about the target.

@@ -165,14 +165,18 @@ TEST(ExpectationsTest, VersionsDecideWhichBuildsMustOrMayNotDepart) {
   e.mended = "3.2.0";
   EXPECT_TRUE(e.IsRequiredOf({"3.1.7"}));
   EXPECT_FALSE(e.IsRequiredOf({"3.1.11"})) << "nobody has looked";
-  EXPECT_FALSE(e.IsMendedIn({"3.1.11"}));
-  EXPECT_TRUE(e.IsMendedIn({"3.2.0"}));
-  EXPECT_FALSE(e.IsMendedIn({}));
+  EXPECT_FALSE(e.IsAbsentFrom({"3.1.11"}));
+  EXPECT_TRUE(e.IsAbsentFrom({"3.2.0"}));
+  EXPECT_FALSE(e.IsAbsentFrom({}));
   e.libqb = {"1.0.3..2.0.10"};
   e.mended_libqb = "2.1.0";
   EXPECT_TRUE(e.IsRequiredOf({"3.1.7", "2.0.6"}));
   EXPECT_FALSE(e.IsRequiredOf({"3.1.7", ""}));
-  EXPECT_TRUE(e.IsMendedIn({"3.1.7", "2.1.0"}));
+  EXPECT_TRUE(e.IsAbsentFrom({"3.1.7", "2.1.0"}));
+  e.since_libqb = "2.0.9";
+  EXPECT_TRUE(e.IsAbsentFrom({"3.1.7", "2.0.8"}));
+  EXPECT_FALSE(e.IsAbsentFrom({"3.1.7", "2.0.10"}));
+  EXPECT_FALSE(e.IsAbsentFrom({"3.1.7", ""}));
 }
 
 TEST(ExpectationsTest, CorosyncsAreCompiledIn) {

@@ -28,6 +28,10 @@ inline namespace spec {
                                    std::string_view build);
 // Tells whether `build` is `version` or a later one. False for an unknown (empty) build.
 [[nodiscard]] bool IsAtLeast(std::string_view build, std::string_view version);
+// Tells whether both are versions, and `build` is the earlier one.
+[[nodiscard]] inline bool IsBefore(std::string_view build, std::string_view version) {
+  return IsVersion(build) && IsVersion(version) && !IsAtLeast(build, version);
+}
 // Formats versions for people: "3.0.0 to 3.1.10, 3.2.1".
 [[nodiscard]] std::string VersionWords(const std::vector<std::string>& versions);
 

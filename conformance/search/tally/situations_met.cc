@@ -45,7 +45,7 @@ SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
           clause.id, tally.situation, tally.outcomes.empty() ? "" : tally.outcomes[0].outcome)) {
     if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
     // A departure is not reported as mended if its expectation already says so for this version.
-    met.mended = !known->is_inherited && !known->IsMendedIn(observation_judge.build()) &&
+    met.mended = !known->is_inherited && !known->IsAbsentFrom(observation_judge.build()) &&
                  IsMended(tally, *known, observation_judge.build()) &&
                  clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
   }

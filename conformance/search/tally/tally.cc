@@ -79,7 +79,7 @@ bool ObservationJudge::MustRepeat(const Observation& seen, const Judgement& judg
 
 const Expectation* ObservationJudge::ExpectationFor(const Observation& seen) const {
   const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
-  const bool holds = known != nullptr && !known->IsMendedIn(build_);
+  const bool holds = known != nullptr && !known->IsAbsentFrom(build_);
   return holds && known->Accepts(seen.outcome) ? known : nullptr;
 }
 
@@ -87,7 +87,9 @@ std::string ObservationJudge::NoteOn(const Observation& seen) const {
   const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
   if (known == nullptr) return {};
   if (known->Accepts(seen.outcome)) {
-    if (!known->IsMendedIn(build_)) return {};
+    if (!known->IsAbsentFrom(build_)) return {};
+    if (IsBefore(build_.libqb, known->since_libqb))
+      return " (known only since libqb " + known->since_libqb + ")";
     return known->mended.empty() ? " (fixed in libqb " + known->mended_libqb + ")"
                                  : " (fixed in " + known->mended + ")";
   }
