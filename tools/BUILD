@@ -6,6 +6,7 @@ package(default_visibility = ["//visibility:public"])
 # What a check of a library starts. The worker brings the files of a world.
 FOR_CHECK = [
     "//conformance/targets:live_worker",
+    "//fixtures/expectations:corosync_ubsan.txt",
     "//sim/driver:libcmapsim_driver.so",
     "//sim/host:worker",
     "//sim/server:corosync",

@@ -10,9 +10,8 @@
 #include "conformance/debug/unwind.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/worker_target.h"
-#include "sim/core/match/ubsan.h"
 #include "sim/core/process/files.h"
-#include "sim/core/text.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/trace/ending.h"
 #include "sim/world/stops/watcher_link.h"
 
@@ -75,22 +74,6 @@ bool Crashes(Target& target, const Plan& plan) {
   const bool shows =
       ending && (ending->kind == EndingKind::kCrash || !ending->service_ended.empty());
   return target.AwaitCleanUp().daemons_ended > 0 || shows;
-}
-
-// Returns the first line of the first report in the log, and its stack.
-std::vector<std::string> SanitizerReportIn(std::string_view log) {
-  std::vector<std::string> lines;
-  while (!log.empty()) {
-    std::string_view line = Trimmed(TakeTo(log, "\n"));
-    if (!lines.empty() && line.empty()) break;
-    if (const size_t name = line.find("ERROR: AddressSanitizer: "); name != line.npos) {
-      line.remove_prefix(name);
-    } else if (lines.empty() && !HasUbsanReport(line)) {
-      continue;
-    }
-    lines.emplace_back(line);
-  }
-  return lines;
 }
 
 }  // namespace

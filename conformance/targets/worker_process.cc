@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <iterator>
 #include <utility>
 
 #include "conformance/targets/hang_watch.h"
@@ -20,6 +21,7 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
@@ -117,9 +119,8 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   // The worker gets nothing of the caller's environment, because that could reach a trace.
   std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=" + options_.path,
                                         "LD_BIND_NOW=1"};
-  if (!options_.library_directory.empty()) {
-    variables.push_back("LD_LIBRARY_PATH=" + options_.library_directory);
-  }
+  std::ranges::move(VariablesOfBuild(options_.library_directory, BuildUser::kWorker),
+                    std::back_inserter(variables));
   if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
   variables.insert(variables.end(), options_.variables.begin(), options_.variables.end());
 

@@ -51,11 +51,11 @@ class WorkerTarget : public Target {
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }
   // The next run is in a new worker, which the debugger gets.
   void UseDebugger(WorkerDebugger* debugger) {
-    worker_->End();
+    Renew();
     worker_->UseDebugger(debugger);
   }
   // The last lines that the client printed.
-  [[nodiscard]] std::string LogTail(size_t lines) const { return worker_->LogTail(lines); }
+  [[nodiscard]] virtual std::string LogTail(size_t lines) const { return worker_->LogTail(lines); }
   // What the worker said when it was ready.
   [[nodiscard]] const std::string& information() const { return worker_->information(); }
 

@@ -4,6 +4,8 @@
 
 #include <filesystem>
 
+#include "sim/client/build_library.h"
+
 namespace cmapsim {
 inline namespace client {
 
@@ -19,10 +21,10 @@ std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api) {
 
 ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api) {
   const size_t threads = CountOwnThreads();
-  void* const library = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
-  if (library == nullptr) return Error(std::string("cannot load the library: ") + dlerror());
+  const auto library = OpenLibraryOfBuild(path);
+  if (!library) return Error("cannot load the library: " + library.error());
   std::string missing;
-  for (const std::string& name : ResolveCmapApi(library, api))
+  for (const std::string& name : ResolveCmapApi(*library, api))
     missing += (missing.empty() ? "" : ", ") + name;
   if (!missing.empty())
     return Error("the library " + path + " lacks " + missing + "; is it a libcmap?");

@@ -10,6 +10,7 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/corosync/build_tree.h"
 #include "sim/corosync/configuration.h"
 
@@ -22,7 +23,8 @@ std::string EncryptionFor(const std::string& daemon, const std::string& librarie
   if (ReadWhole(daemon).value_or("").find(" enforce_encryption") == std::string::npos) return {};
   std::string lines(kWithEncryption);
   // corosync's default crypto model is nss. If its knet lacks that, name the first one it has.
-  const std::string said = OutputOf({daemon, "-v"}, {"LD_LIBRARY_PATH=" + libraries}).value_or("");
+  const std::string said =
+      OutputOf({daemon, "-v"}, VariablesOfBuild(libraries, BuildUser::kDaemon)).value_or("");
   constexpr std::string_view kModels = "Available crypto models: ";
   const size_t at = said.find(kModels);
   if (at == said.npos) return lines;
@@ -78,9 +80,11 @@ void UseLibraries(const std::string& library_dir) {
 ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::string& library_dir) {
   std::array<int, 2> output;
   if (pipe2(output.data(), O_CLOEXEC) != 0) return Error("cannot make a pipe");
+  std::vector<std::string> variables = VariablesOfBuild(library_dir, BuildUser::kDaemon);
   const pid_t pid = fork();
   if (pid == 0) {
     UseLibraries(library_dir);
+    for (std::string& variable : variables) putenv(variable.data());
     dup2(output[1], STDOUT_FILENO);
     dup2(output[1], STDERR_FILENO);
     execl(binary.c_str(), "corosync", "-v", nullptr);

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "sim/client/build_library.h"
 #include "sim/init/corosync_library.h"
 #include "sim/init/virtual_time.h"
 #include "sim/plan/operations.h"
@@ -23,20 +24,20 @@ bool Find(void* library, const char* name, Function& function) {
 }  // namespace
 
 tl::expected<void, std::string> CorosyncClient::Load() {
-  void* const cmap = dlopen("libcmap.so.4", RTLD_NOW);
-  if (cmap == nullptr) return tl::unexpected(std::string(dlerror()));
-  void* const quorum = dlopen("libquorum.so.5", RTLD_NOW);
-  if (quorum == nullptr) return tl::unexpected(std::string(dlerror()));
-  const bool found = Find(cmap, "cmap_initialize", initialize_) &&
-                     Find(cmap, "cmap_finalize", finalize_) && Find(cmap, "cmap_get", get_) &&
-                     Find(cmap, "cmap_set", set_) && Find(cmap, "cmap_delete", delete_) &&
-                     Find(cmap, "cmap_inc", inc_) && Find(cmap, "cmap_dec", dec_) &&
-                     Find(cmap, "cmap_iter_init", iter_init_) &&
-                     Find(cmap, "cmap_iter_next", iter_next_) &&
-                     Find(cmap, "cmap_iter_finalize", iter_finalize_) &&
-                     Find(quorum, "quorum_initialize", quorum_initialize_) &&
-                     Find(quorum, "quorum_getquorate", quorum_getquorate_) &&
-                     Find(quorum, "quorum_finalize", quorum_finalize_);
+  const auto cmap = OpenLibraryOfBuild("libcmap.so.4");
+  if (!cmap) return Error(cmap.error());
+  const auto quorum = OpenLibraryOfBuild("libquorum.so.5");
+  if (!quorum) return Error(quorum.error());
+  const bool found = Find(*cmap, "cmap_initialize", initialize_) &&
+                     Find(*cmap, "cmap_finalize", finalize_) && Find(*cmap, "cmap_get", get_) &&
+                     Find(*cmap, "cmap_set", set_) && Find(*cmap, "cmap_delete", delete_) &&
+                     Find(*cmap, "cmap_inc", inc_) && Find(*cmap, "cmap_dec", dec_) &&
+                     Find(*cmap, "cmap_iter_init", iter_init_) &&
+                     Find(*cmap, "cmap_iter_next", iter_next_) &&
+                     Find(*cmap, "cmap_iter_finalize", iter_finalize_) &&
+                     Find(*quorum, "quorum_initialize", quorum_initialize_) &&
+                     Find(*quorum, "quorum_getquorate", quorum_getquorate_) &&
+                     Find(*quorum, "quorum_finalize", quorum_finalize_);
   if (!found) return tl::unexpected(std::string(dlerror()));
   return {};
 }

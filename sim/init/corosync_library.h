@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/client/build_library.h"
 #include "sim/core/time.h"
 #include "sim/init/virtual_time.h"
 
@@ -25,9 +26,11 @@ inline constexpr Nanos kReconnect = 20 * kMillisecond;
 class CorosyncLibrary {
  public:
   // Ends the process if there is no such library.
-  explicit CorosyncLibrary(const char* name) : library_(dlopen(name, RTLD_NOW)) {
-    if (library_ != nullptr) return;
-    std::fprintf(stderr, "cmapsim: %s\n", dlerror());
+  explicit CorosyncLibrary(const char* name) {
+    const auto opened = OpenLibraryOfBuild(name);
+    library_ = opened.value_or(nullptr);
+    if (opened) return;
+    std::fprintf(stderr, "cmapsim: %s\n", opened.error().c_str());
     _exit(1);
   }
   template <typename... Arguments>

@@ -17,6 +17,7 @@
 
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/corosync/configuration.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/init/simulated_nodes.h"
@@ -27,27 +28,15 @@ inline namespace init {
 namespace {
 
 std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
-  std::vector<std::string> variables = {
-      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-      "LD_LIBRARY_PATH=" + start.libraries};
+  std::vector<std::string> variables = VariablesOfBuild(start.libraries, BuildUser::kDaemon);
+  variables.emplace_back("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
   if (!start.shim.empty()) {
-    // ASan aborts unless its library is loaded first, so that check is off for the preloaded shim.
-    variables.insert(variables.end(), {"LD_PRELOAD=" + start.shim, std::string(kServesWorld) + "=1",
-                                       "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"});
-    return variables;
-  }
-  // Every corosync leaks at exit, so leak detection is off unless the user's options turn it on.
-  const auto options = [](const std::string& name, const std::string& usual) {
-    const char* const given = std::getenv(name.c_str());
-    return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
-  };
-  std::string usual = "detect_leaks=0";
-  if (!start.coverage_directory.empty()) {
+    variables.insert(variables.end(),
+                     {"LD_PRELOAD=" + start.shim, std::string(kServesWorld) + "=1"});
+  } else if (!start.coverage_directory.empty()) {
     variables.insert(variables.end(), {"LD_PRELOAD=" + start.coverage_library,
                                        "GCOV_PREFIX=" + start.coverage_directory});
-    usual += ":verify_asan_link_order=0";
   }
-  variables.insert(variables.end(), {options("ASAN_OPTIONS", usual), options("UBSAN_OPTIONS", "")});
   return variables;
 }
 

@@ -125,6 +125,7 @@ TESTS = {
         "//sim/kernel/tests:sockets_test_program.py",
         "//sim/kernel/tests:without_dispatch",
     ],
+    "sanitized_build_test": [],
     "serve_hostile_test": ["//fixtures/programs:hostile"],
     "serve_test": [
         "//fixtures/isolation:static_setter",
@@ -198,6 +199,7 @@ SIZES = {
     "program_sweep_test": "large",
     "report_test": "large",
     "run_programs_test": "large",
+    "sanitized_build_test": "large",
     "service_command_test": "enormous",
     "shards_test": "large",
     "wrong_daemons_test": "enormous",

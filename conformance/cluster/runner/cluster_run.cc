@@ -32,6 +32,7 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
@@ -161,6 +162,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
     if (bytes->find(std::string_view(".gcda\0", 6)) != std::string::npos)
       builds.has_coverage = true;
+    if (IsSanitized(build->daemon, build->libraries)) builds.is_sanitized = true;
     builds.sha256 = Sha256Hex(*bytes);
   }
   const auto word = [](const std::string& build) {
@@ -226,7 +228,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
       .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(),
                             .disks = plan.disks,
                             .is_real = builds.real_time},
-      .variables = VariablesOfNodes(plan, builds.first),
+      .variables = VariablesOfNodes(plan, builds.first, builds.is_sanitized),
       .corosync = *corosync,
       .files = {.changes =
                     options.is_single && !builds.real_time ? FileSpec::kNodes : FileSpec::kPrivate,

@@ -26,6 +26,7 @@ struct Builds {
   // corosync can be built without udpu.
   bool has_udpu = true;
   bool has_coverage = false;  // a daemon is built with --coverage
+  bool is_sanitized = false;  // a daemon or a library is built with ASan or UBSan
   bool real_time = false;     // the daemons run without the simulator
   std::string sha256 = {};    // of the first daemon
   std::string words = {};     // the options that name the builds, each after a space

@@ -8,6 +8,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/world/environment.h"
 
 namespace cmapsim {
@@ -63,10 +64,13 @@ std::string PathOfStack() {
 
 }  // namespace
 
-std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan, const CorosyncBuild& corosync) {
-  std::vector<std::string> variables =
-      HasOwnCommands(plan) ? ProgramEnvironment({})
-                           : ProgramEnvironment({"PATH=" + PathOfStack(), "HOME=/nonexistent"});
+std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan, const CorosyncBuild& corosync,
+                                          bool is_sanitized) {
+  // With other builds, the options of sanitizers concern only the user's programs.
+  std::vector<std::string> own;
+  if (is_sanitized) own = VariablesOfBuild(corosync.libraries, BuildUser::kNodes);
+  if (!HasOwnCommands(plan)) own.insert(own.end(), {"PATH=" + PathOfStack(), "HOME=/nonexistent"});
+  std::vector<std::string> variables = ProgramEnvironment(own);
   std::erase_if(variables, [](const std::string& variable) {
     return variable.starts_with("LD_LIBRARY_PATH=");
   });

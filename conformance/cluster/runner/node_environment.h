@@ -16,7 +16,8 @@ inline namespace cluster {
 
 // Returns the variables as "NAME=value".
 [[nodiscard]] std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan,
-                                                        const CorosyncBuild& corosync);
+                                                        const CorosyncBuild& corosync,
+                                                        bool is_sanitized = false);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -22,6 +22,7 @@
 #include "sim/calls/forked_children.h"
 #include "sim/calls/injector.h"
 #include "sim/calls/turns.h"
+#include "sim/client/build_library.h"
 #include "sim/client/client_task.h"
 #include "sim/client/trace_writer.h"
 #include "sim/init/persistent/persistent_world.h"
@@ -231,13 +232,10 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   }
   const rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
-#if !defined(__SANITIZE_ADDRESS__)
-  // A client that allocates memory without end must fail before the machine has none left. There is
-  // no limit with a sanitizer, because its shadow memory is larger.
+  // A client that allocates memory without end must fail before the machine has none left.
   constexpr rlim_t kMostMemory = rlim_t{256} << 20;
   const rlimit memory = {kMostMemory, kMostMemory};
-  setrlimit(RLIMIT_DATA, &memory);
-#endif
+  if (!HasAddressSanitizer()) setrlimit(RLIMIT_DATA, &memory);
   // A client that prints without end gets SIGXFSZ.
   constexpr rlim_t kMostPrinted = rlim_t{256} << 20;
   const rlimit printed = {kMostPrinted, kMostPrinted};

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/core/process/files.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/corosync/build_tree.h"
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
@@ -61,6 +62,8 @@ ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec
   std::unique_ptr<SimulatedTarget> target(
       new SimulatedTarget(std::move(info), std::move(*worker), spec.worker));
   target->reads_vdso_ = std::ranges::any_of(files, &NamesClockOfVdso);
+  target->is_sanitized_ =
+      std::ranges::any_of(files, [](const std::string& file) { return IsSanitized(file, ""); });
   return target;
 }
 
@@ -69,6 +72,8 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   auto trace = WorkerTarget::Run(plan, level);
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
+  // The case may have ended inside the runtime, whose locks no worker restores.
+  if (is_sanitized_) WorkerTarget::Renew();
   return RunInWorld(plan, level, std::string(SummaryIn(*trace, "lacks")),
                     !SummaryIn(*trace, "bypassed").empty());
 }

@@ -25,6 +25,9 @@ class SimulatedTarget : public WorkerTarget {
 
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
   void Renew() override;
+  [[nodiscard]] std::string LogTail(size_t lines) const override {
+    return WorkerTarget::LogTail(lines) + (in_worlds_ != nullptr ? in_worlds_->LogTail(lines) : "");
+  }
   [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
   // `told` gets what the virtual host lacks, such as "socketpair", when the library first needs it.
   void OnNeedOfWorld(std::function<void(std::string_view)> told) { told_ = std::move(told); }
@@ -41,6 +44,7 @@ class SimulatedTarget : public WorkerTarget {
 
   const std::string executable_;
   bool reads_vdso_ = false;
+  bool is_sanitized_ = false;
   bool has_tried_worlds_ = false;
   std::function<void(std::string_view)> told_;
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it

@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "sim/corosync/build.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/corosync/configuration.h"
 #include "sim/corosync/handshake.h"
 #include "sim/corosync/local/daemon_places.h"
@@ -371,6 +372,10 @@ std::string Daemon::LastLogLines(size_t count) const {
 }
 
 std::string Daemon::WithLog(const std::string& what) const {
+  std::string report;
+  for (const std::string& line : SanitizerReportIn(LastLogLines(SIZE_MAX)))
+    report += "  " + line + "\n";
+  if (!report.empty()) return what + "; a sanitizer has reported:\n" + report;
   const std::string lines = LastLogLines();
   return what + (lines.empty() ? "; its log is empty: " + options_.log_path
                                : "; the last lines of its log:\n" + lines);

@@ -196,6 +196,9 @@ ImportClass ClassifyImport(std::string_view symbol) {
     }
     return all;
   }();
+  for (const std::string_view of_sanitizer : {"__asan_", "__ubsan_", "__sanitizer_"}) {
+    if (symbol.starts_with(of_sanitizer)) return ImportClass::kHarmless;
+  }
   const auto at = classes.find(symbol);
   return at == classes.end() ? ImportClass::kUnknown : at->second;
 }

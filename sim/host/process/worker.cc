@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "sim/calls/forked_children.h"
+#include "sim/client/build_library.h"
 #include "sim/client/client_task.h"
 #include "sim/client/cmap_api.h"
 #include "sim/client/message_channel.h"
@@ -53,6 +54,14 @@ std::string Join(const std::vector<std::string>& words) {
   return text;
 }
 
+// A case may end inside the library, whose frames then stay poisoned for ASan.
+void ForgetShadowOfStacks() {
+  constexpr uintptr_t kShadow = 0x7fff8000;  // on x86-64; it has one byte for eight
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  madvise(reinterpret_cast<void*>(kShadow + kStacks / 8), (kMaxTask + 1) * kStackStep / 8,
+          MADV_DONTNEED);
+}
+
 class Worker {
  public:
   Worker(const MessageChannel& command, char* mapping, StackMemory& stack)
@@ -70,7 +79,9 @@ class Worker {
     if (!starts_threads) return starts_threads.error();
     starts_threads_ = *starts_threads;
     for (const std::string& file : LoadedFiles()) {
-      if (std::find(before.begin(), before.end(), file) == before.end()) own_files_.push_back(file);
+      if (std::find(before.begin(), before.end(), file) == before.end() &&
+          !IsSanitizerRuntime(file))
+        own_files_.push_back(file);
     }
     memory_.Watch(own_files_);
     return {};
@@ -103,6 +114,7 @@ class Worker {
     const std::function<void()> client = [&] { task_.Run(plan); };
     for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
       task_.Reset();
+      if (HasAddressSanitizer()) ForgetShadowOfStacks();
       stack_.ForgetBelow();
       host_.Run(plan, table, static_cast<TraceLevel>(request.level), client);
       memory_.Restore();

@@ -14,6 +14,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/process/process.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_processes.h"
 #include "sim/init/program/service_plan.h"
@@ -63,13 +65,13 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   setsid();
   fcntl(ready, F_SETFD, 0);
   fcntl(input, F_SETFD, 0);
-  const std::string libraries =
-      std::string("LD_LIBRARY_PATH=") + CorosyncStateOf(TheMemory()).libraries.c_str();
-  const std::array<const char*, 3> variables = {
-      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", libraries.c_str(),
-      nullptr};
+  // The options of sanitizers in this world are meant for the program.
+  clearenv();
+  std::vector<std::string> variables =
+      VariablesOfBuild(CorosyncStateOf(TheMemory()).libraries.c_str(), BuildUser::kDaemon);
+  variables.emplace_back("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
   execle("/proc/self/exe", kCorosyncRole, std::to_string(ready).c_str(),
-         std::to_string(input).c_str(), nullptr, variables.data());
+         std::to_string(input).c_str(), nullptr, Pointers(variables).data());
   _exit(1);
 }
 

@@ -11,10 +11,12 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "sim/corosync/build_environment.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
@@ -83,6 +85,7 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   }
   auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
   if (builds) NoteIgnoredLibraryPath("the daemon", builds->first.libraries);
+  if (builds && builds->is_sanitized) Inform(kNoteOnSanitizers);
   return builds;
 }
 

@@ -5,7 +5,9 @@
 
 #include "conformance/debug/crash_stack.h"
 #include "conformance/fixed/fixed_cases.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
+#include "sim/corosync/build_environment.h"
 #include "tools/commands/core/search/expectations_file.h"
 
 namespace cmapsim {
@@ -51,6 +53,9 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   auto setup = PrepareTestSetup(target);
   if (!setup) return Error(setup.error());
   setup_ = std::move(*setup);
+  if (IsSanitized(setup_.corosync, setup_.corosync_library_dir) ||
+      IsSanitized(setup_.library.path, ""))
+    Inform(kNoteOnSanitizers);
   const std::vector<Transport> transports = TransportsOf(options.transport);
   if (std::ranges::none_of(transports, [this](Transport one) { return setup_.Speaks(one); })) {
     return Error("--service-command=" + setup_.service_command + ": speaks no " +

@@ -1,0 +1,39 @@
+// Makes the environment of each process that loads the files of a build of corosync.
+//
+//   VariablesOfBuild("/b/lib/.libs", BuildUser::kDaemon)   // LD_LIBRARY_PATH=..., ASAN_OPTIONS=...
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace corosync {
+
+enum class BuildUser : uint8_t {
+  // A worker of `check`, with its daemon. A sanitizer's report ends the process, as a crash does.
+  kWorker,
+  // The nodes of a cluster, whose judge reads the reports.
+  kNodes,
+  // A process that is started in a world. It inherits the options of that world.
+  kDaemon,
+};
+
+// `libraries`: directories with colons between them; empty: the system's.
+[[nodiscard]] std::vector<std::string> VariablesOfBuild(const std::string& libraries,
+                                                        BuildUser user);
+
+// Tells whether the file, or a library of corosync, libqb or knet in these directories, was built
+// with ASan or UBSan.
+[[nodiscard]] bool IsSanitized(const std::string& file, const std::string& libraries);
+
+// Returns the first line of the first report of a sanitizer in the log, and its stack.
+[[nodiscard]] std::vector<std::string> SanitizerReportIn(std::string_view log);
+
+inline constexpr char kNoteOnSanitizers[] =
+    "cmapsim: note: the build has a sanitizer. corosync's misaligned accesses and its leaks at "
+    "exit are known, and ASan does not watch the heap of cmapsim's own clients";
+
+}  // namespace corosync
+}  // namespace cmapsim
