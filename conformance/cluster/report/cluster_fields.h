@@ -113,6 +113,7 @@ void FieldsOfClusters(auto& field, RecordedTarget& report) {
   field("fixed_plans", clusters.fixed_plans, of_clusters);
   field("reference", clusters.reference, Key::kIfSet);
   field("lacks_reference", clusters.lacks_reference, Key::kIfSet);
+  field("skipped_plans", clusters.skipped_plans, Key::kIfSet);
   field("lacks_memory", clusters.lacks_memory, Key::kIfSet);
   field("baseline_sha256", clusters.old_build_sha256, Key::kIfSet);
   field("cases_partial", clusters.partial, Key::kIfSet);

@@ -38,6 +38,8 @@ std::string LineOfSearch(const RecordedTarget& results) {
   if (once > 0) line += "; " + Count(once, "rare finding") + " did not come again";
   if (tally.partial > 0) line += "; the end of " + Count(tally.partial, "run") + " is not judged";
   if (tally.lacks_memory) line += "; the daemons' memory is not judged";
+  if (!tally.skipped_plans.empty())
+    line += fmt::format("; skipped: {}", fmt::join(tally.skipped_plans, ", "));
   if (tally.lacks_reference) {
     line +=
         tally.reference.empty() ? "; there is no reference" : "; the reference cannot run a plan";

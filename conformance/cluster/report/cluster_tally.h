@@ -92,6 +92,7 @@ struct ClusterTally {
   std::string omitted = {};                       // by the last run
   FailureTable table = {};                        // without rows: it is another search
   std::vector<std::string> fixed_plans = {};      // that have run
+  std::vector<std::string> skipped_plans = {};    // fixed ones, each with its reason
   std::map<std::string, RunsOnBoth> absent = {};  // ids of only the reference or old results
   std::string reference = {};                     // the path of its daemon
   bool lacks_reference = false;                   // a check had none, or one that cannot run a plan

@@ -42,6 +42,8 @@ void AddTally(const ClusterTally& more, ClusterTally& sum) {
   if (!more.old_build_sha256.empty()) sum.old_build_sha256 = more.old_build_sha256;
   if (!more.reference.empty()) sum.reference = more.reference;
   sum.lacks_reference |= more.lacks_reference;
+  sum.skipped_plans.insert(sum.skipped_plans.end(), more.skipped_plans.begin(),
+                           more.skipped_plans.end());
   sum.lacks_memory |= more.lacks_memory;
   AddTable(more.table, sum.table);
 }

@@ -23,6 +23,7 @@
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
+#include "conformance/spec/versions.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/cluster/plan/cluster_scenario.h"
@@ -185,8 +186,18 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
   return CheckWritable().map([&] { return builds; });
 }
 
+std::string UnmetNeed(const ClusterPlan& plan, const CorosyncBuild& build) {
+  for (const std::string& need : plan.needs) {
+    const std::string version = CorosyncVersion(build.daemon, build.libraries).value_or("");
+    if (IsBefore(version, need.substr(need.find(' ') + 1))) return need;
+  }
+  return {};
+}
+
 ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                const ClusterRunOptions& options) {
+  if (const std::string need = UnmetNeed(plan, builds.first); !need.empty())
+    return Error("the plan needs " + need + ", and " + builds.first.daemon + " is older");
   const auto configuration = ConfigurationFor(plan, builds);
   if (!configuration) return Error(configuration.error());
   const auto corosync = SetupFor(plan, builds, *configuration);

@@ -38,6 +38,9 @@ struct Builds {
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options,
                                          const std::string& option = "--corosync");
 
+// Returns what the plan `needs` and a build is too old for. Empty: there is nothing.
+[[nodiscard]] std::string UnmetNeed(const ClusterPlan& plan, const CorosyncBuild& build);
+
 struct ClusterRunOptions {
   PlanSource source = {};
   bool logs = false;       // whether to log each system call

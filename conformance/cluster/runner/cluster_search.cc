@@ -120,6 +120,13 @@ class Searcher {
   // Returns whether the search goes on.
   bool Take(int64_t number, const std::string& result) {
     last_ = number;
+    const FixedPlan* const fixed = number < std::ssize(search_.fixed_plans)
+                                       ? &search_.fixed_plans[static_cast<size_t>(number)]
+                                       : nullptr;
+    if (fixed != nullptr && !fixed->unmet_need.empty()) {
+      results_.clusters.skipped_plans.push_back(fixed->name + " (needs " + fixed->unmet_need + ")");
+      return true;
+    }
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
       progress_.Say("run " + std::to_string(number + 1) + ": " +
@@ -133,9 +140,6 @@ class Searcher {
     last_trace_ = TraceIn(result);
     AddIdsOfRun(*trace, ids_);
     SayNotes(number, *trace);
-    const FixedPlan* const fixed = number < std::ssize(search_.fixed_plans)
-                                       ? &search_.fixed_plans[static_cast<size_t>(number)]
-                                       : nullptr;
     if (fixed != nullptr) results_.clusters.fixed_plans.push_back(fixed->name);
     AddClusterRun(*trace, results_);
     if (fixed != nullptr && !fixed->is_evidence)

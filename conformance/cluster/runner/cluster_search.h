@@ -21,8 +21,9 @@ inline namespace cluster {
 // A plan that cmapsim ships.
 struct FixedPlan {
   std::string name;
-  std::string promise = {};  // the comment at its head
-  bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
+  std::string promise = {};     // the comment at its head
+  bool is_evidence = false;     // the plan shows a known defect, so a genuine build fails it
+  std::string unmet_need = {};  // why it is skipped; empty: it runs
 };
 
 // What a search runs: how many plans, and the function that gives the plan of each run.

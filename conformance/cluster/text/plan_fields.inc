@@ -66,6 +66,9 @@ OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     "Your invariants: commands that run beside each corosync when the cluster has recovered, and must "
     "exit with 0. `{name: NAME, run: COMMAND}` gives one a name.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
+PLAIN(needs, Texts("a release", &CheckRelease),
+      "The first release that has the plan's settings, as in `corosync 3.1.7`. With an earlier one, "
+      "`check --cluster` skips the plan, and other commands refuse it.")
 PLAIN(allow, Globs(),
       "Globs of ids that are remarks instead of findings, and of rows of the table of failures, such "
       "as `alpha dies`, that may be `down`, `degraded` or `unstable`.")

@@ -10,6 +10,7 @@
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/sections_parse.h"
+#include "conformance/spec/versions.h"
 #include "sim/cluster/plan/client_calls.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
@@ -139,6 +140,12 @@ namespace units {
 void CheckOwnPath(const YamlNode& node, const std::string& path) {
   if (path.starts_with("/run/") && path.size() > 5 && path[5] != '/') return;
   Fail(node, Quoted(path) + " is not a node's own; expected a file below /run");
+}
+
+void CheckRelease(const YamlNode& node, const std::string& text) {
+  std::string_view version = text;
+  if (TakeTo(version, " ") == "corosync" && IsVersion(version)) return;
+  Fail(node, Quoted(text) + " is no release; expected one such as corosync 3.1.7");
 }
 
 Unit<int64_t> Number(const std::string& form, int least, int most) {

@@ -65,6 +65,7 @@ enum class Among : uint8_t {
 using TextCheck = void(const YamlNode&, const std::string&);
 // Accepts only a path below /run, which the nodes do not share.
 TextCheck CheckOwnPath;
+TextCheck CheckRelease;
 
 Unit<int64_t> Number(const std::string& form, int least, int most);
 // One of `words`, as its index. `what` names the value in error messages, here and below.

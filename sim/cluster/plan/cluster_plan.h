@@ -118,6 +118,7 @@ struct ClusterPlan {
   std::vector<PlannedOracle> oracles;
   std::vector<std::string> once;
   std::vector<ClusterGlob> allow;
+  std::vector<std::string> needs;  // "corosync 3.1.7"
   std::vector<ClusterStep> steps;
   Nanos until = 0;
 

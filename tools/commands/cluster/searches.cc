@@ -193,6 +193,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
     described.push_back(DescriptionOf(text));
+    described.back().unmet_need = UnmetNeed(fixed.back(), builds->first);
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }
   const auto has_id = [&](const ClusterPlan& plan) {
