@@ -18,10 +18,13 @@ namespace {
 
 ErrorOr<KnownDefect> ReadDefect(const YamlNode& node, std::string_view file_name) {
   FieldReader fields(node, file_name);
-  KnownDefect defect = {fields.TextsOrNone("also"), fields.Texts("versions"),
-                        fields.TextOr("mended", ""), fields.Text("reason"),
-                        fields.Text("evidence")};
-  defect.ids.insert(defect.ids.begin(), fields.Text("id"));
+  KnownDefect defect = {fields.TextsOrNone("also"),      fields.Texts("versions"),
+                        fields.TextOr("mended", ""),     fields.Text("reason"),
+                        fields.Text("evidence"),         fields.TextOr("since", ""),
+                        fields.TextOr("since_knet", ""), fields.TextOr("in_evidence", ""),
+                        fields.TextOr("text", "")};
+  if (defect.in_evidence.empty() || fields.Find("id") != nullptr)
+    defect.ids.insert(defect.ids.begin(), fields.Text("id"));
   for (const std::string& id : defect.ids) {
     if (std::ranges::count(ClusterClauses(), ClauseOfId(id), &ClusterClause::id) == 0) {
       fields.Refuse("id", "expected the id of a finding");
@@ -30,8 +33,9 @@ ErrorOr<KnownDefect> ReadDefect(const YamlNode& node, std::string_view file_name
   if (!std::ranges::all_of(defect.versions, &AreVersions)) {
     fields.Refuse("versions", "expected a version, or a range such as 3.1.0..3.1.7");
   }
-  if (!defect.mended.empty() && !IsVersion(defect.mended)) {
-    fields.Refuse("mended", "expected one version");
+  for (const std::string_view name : {"mended", "since", "since_knet"}) {
+    if (fields.Find(name) != nullptr && !IsVersion(fields.Text(name)))
+      fields.Refuse(name, "expected one version");
   }
   if (auto error = fields.Finish()) return Error(*error);
   return defect;
@@ -61,11 +65,15 @@ const std::vector<KnownDefect>& CorosyncDefects() {
   return defects;
 }
 
+bool KnownDefect::IsIn(std::string_view corosync, std::string_view knet) const {
+  return (mended.empty() || !IsAtLeast(corosync, mended)) &&
+         (since.empty() || IsAtLeast(corosync, since)) && !IsBefore(knet, since_knet);
+}
+
 const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects, std::string_view id,
                                    std::string_view version) {
   const auto found = std::ranges::find_if(defects, [&](const KnownDefect& defect) {
-    return std::ranges::count(defect.ids, id) != 0 &&
-           (defect.mended.empty() || !IsAtLeast(version, defect.mended));
+    return std::ranges::count(defect.ids, id) != 0 && defect.IsIn(version);
   });
   return found == defects.end() ? nullptr : &*found;
 }

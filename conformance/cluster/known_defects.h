@@ -4,10 +4,14 @@
 //
 // A file:
 //   defects:
-//     - id: group.leave
+//     - id: group.leave        # optional with `in_evidence`
 //       also: [...]            # optional: its ids under further circumstances
 //       versions: 3.1.7        # those known to show it: a version, a range, or a list
 //       mended: 3.2.0          # optional: from this version on it counts again
+//       since: 3.0.0           # optional: only a build that is known to be that late has it
+//       since_knet: 1.35       # optional: a knet that is known to be earlier does not have it
+//       in_evidence: command.expected/step   # optional: an id that it has only in that plan,
+//       text: ...              # and only with this text
 //       reason: what goes wrong, in a sentence
 //       evidence: fixtures/clusters/findings/leave-without-join.yaml
 #pragma once
@@ -28,6 +32,18 @@ struct KnownDefect {
   std::string mended;
   std::string reason;
   std::string evidence;
+  std::string since;
+  std::string since_knet;
+  std::string in_evidence;
+  std::string text;
+
+  // Tells whether a build with these versions may have it. An empty one is unknown.
+  [[nodiscard]] bool IsIn(std::string_view corosync, std::string_view knet = {}) const;
+  // The shipped plans are written for a build without such a defect, so any of them may meet it.
+  [[nodiscard]] bool is_of_other_releases() const { return !since.empty() || !since_knet.empty(); }
+  [[nodiscard]] bool HasEvidence(const std::string& name) const {
+    return evidence.ends_with("/" + name);
+  }
 };
 
 // Parses the text of such a file. `file_name` is for error messages.

@@ -33,6 +33,18 @@ TEST(KnownDefects, CountAgainOnceCorosyncHasFixedThem) {
   EXPECT_NE(FindKnownDefect(CorosyncDefects(), "members.stable/late-pings", newest), nullptr);
 }
 
+TEST(KnownDefects, OfOtherReleasesHoldOnlyThere) {
+  const KnownDefect old =
+      Loaded("id: group.gap, versions: 3.1.5, since: 3.0.0, mended: 3.1.6")->at(0);
+  EXPECT_TRUE(old.IsIn("3.1.5"));
+  for (const char* const version : {"3.1.6", "", "UNKNOWN"})
+    EXPECT_FALSE(old.IsIn(version)) << version;
+  const KnownDefect of_knet = Loaded("in_evidence: x, versions: 3.1.7, since_knet: 1.35")->at(0);
+  EXPECT_TRUE(of_knet.IsIn("3.1.7", "1.35"));
+  EXPECT_TRUE(of_knet.IsIn("3.1.7", ""));
+  EXPECT_FALSE(of_knet.IsIn("3.1.7", "1.25"));
+}
+
 TEST(KnownDefects, HaveIdsAndVersions) {
   EXPECT_FALSE(Loaded("id: 'group.*', versions: 3.1.7"));
   EXPECT_FALSE(Loaded("id: group.leave, versions: new"));
@@ -49,6 +61,7 @@ TEST(KnownDefects, HaveAFixedPlanThatNamesTheirId) {
   for (const KnownDefect& defect : CorosyncDefects()) {
     if (defect.evidence.starts_with("fixtures/clusters/findings/rare/")) continue;
     EXPECT_TRUE(std::ranges::any_of(kCheckedClusters, [&](const EmbeddedText& plan) {
+      if (!defect.in_evidence.empty()) return defect.HasEvidence(std::string(plan.name));
       return defect.evidence == "fixtures/clusters/findings/" + std::string(plan.name) &&
              FirstComment(plan.text).starts_with(defect.ids.front() + ":");
     })) << defect.evidence;

@@ -129,6 +129,8 @@ ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause) 
 
 std::string WhyNotComplete(const RecordedTarget& results) {
   const ClusterTally& tally = results.clusters;
+  if (results.problem.empty() && results.cases == 0 && !tally.skipped_plans.empty())
+    return "each plan was skipped";
   if (!results.problem.empty() || tally.skipped == 0) return results.problem;
   // A skipped run in real time may have had a finding, and no other run repeats it.
   if (tally.is_real) return "in " + Count(tally.skipped, "run") + ", " + tally.omitted;

@@ -150,8 +150,12 @@ class Searcher {
       once.example = number + 1;
       once.numbers = {once.example};
       if (fixed != nullptr) {
+        const KnownDefect* const defect = fixed->broken_by;
+        once.is_expected =
+            defect != nullptr && defect->in_evidence == event.id && defect->text == event.text;
+        if (once.is_expected) once.known = defect->reason;
         // The best example is a plan that a right build is known to pass.
-        once.rank = fixed->is_evidence ? 1 : 0;
+        once.rank = fixed->is_evidence || once.is_expected ? 1 : 0;
         once.fixed_plans = {fixed->name};
         once.fixed_plan = fixed->name;
         once.promise = fixed->promise;

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/report/progress.h"
@@ -21,8 +22,10 @@ inline namespace cluster {
 // A plan that cmapsim ships.
 struct FixedPlan {
   std::string name;
-  std::string promise = {};     // the comment at its head
-  bool is_evidence = false;     // the plan shows a known defect, so a genuine build fails it
+  std::string promise = {};  // the comment at its head
+  bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
+  // A defect of this release, by which it breaks the promise. Null: there is none.
+  const KnownDefect* broken_by = nullptr;
   std::string unmet_need = {};  // why it is skipped; empty: it runs
 };
 

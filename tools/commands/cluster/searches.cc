@@ -41,13 +41,26 @@ GeneratorOptions GeneratorOptionsFor(const Builds& builds) {
           .needs_cipher = !builds.first.encryption.empty() || !builds.other.encryption.empty()};
 }
 
-FixedPlan DescriptionOf(const EmbeddedText& file) {
+// Empty: it is unknown. A script that starts the daemon does not show its libraries.
+std::string VersionOfKnet(const CorosyncBuild& build) {
+  constexpr std::string_view kKnet[] = {"libknet"};
+  const auto loaded = LinkedLibraries(build.daemon, build.libraries, kKnet);
+  return loaded.empty() ? "" : PackageVersions({loaded[0].path})[0];
+}
+
+FixedPlan DescriptionOf(const EmbeddedText& file, const std::string& version,
+                        const std::string& knet) {
   FixedPlan plan = {std::string(file.name)};
   for (std::string_view lines = file.text; lines.starts_with("# ");)
     AddListed(plan.promise, std::string(TakeTo(lines, "\n").substr(2)), " ");
-  plan.is_evidence = std::ranges::any_of(CorosyncDefects(), [&](const KnownDefect& defect) {
-    return defect.evidence.ends_with("/" + plan.name);
-  });
+  for (const KnownDefect& defect : CorosyncDefects()) {
+    if (!defect.HasEvidence(plan.name)) continue;
+    if (defect.in_evidence.empty()) {
+      plan.is_evidence = true;
+    } else if (defect.IsIn(version, knet)) {
+      plan.broken_by = &defect;
+    }
+  }
   return plan;
 }
 
@@ -190,9 +203,11 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const PlanSeries series(seed, GeneratorOptionsFor(*builds));
   std::vector<ClusterPlan> fixed;
   std::vector<FixedPlan> described;
+  const std::string version = VersionOf(*builds);
+  const std::string knet = VersionOfKnet(builds->first);
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
-    described.push_back(DescriptionOf(text));
+    described.push_back(DescriptionOf(text, version, knet));
     described.back().unmet_need = UnmetNeed(fixed.back(), builds->first);
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }

@@ -99,7 +99,7 @@ def read_sections() -> dict[str, dict[str, str]]:
 
 def ids_of(proof: ClusterProof) -> set[str]:
     """With those that the same defect has in other circumstances."""
-    defects = {one['id']: one for one in yaml.safe_load(KNOWN_DEFECTS.read_text())['defects']}
+    defects = {one.get('id'): one for one in yaml.safe_load(KNOWN_DEFECTS.read_text())['defects']}
     also = defects.get(proof.id, {}).get('also', [])
     return {proof.id, *([also] if isinstance(also, str) else also)}
 

@@ -25,6 +25,40 @@ grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the
 call 0 compare "$work/new.json" "$work/old.json"
 prints '0 newly failing, 1 fixed'
 
+call 1 "${first[@]}" "$wrong" --reference="$work/exit"
+cp "$work/exit" "$work/earlier" && echo >>"$work/earlier"
+call 0 "${first[@]}" "$wrong" --reference="$work/earlier"
+prints 'The reference fails ended-process-joins.yaml in the same way'
+call 1 "${first[@]}" "$wrong" --reference="$(command -v corosync)"
+
+# --- older releases
+
+# release VERSION [EDIT]: a daemon that says so, and that first edits its corosync.conf. By default
+# it waits too long to give up a silent node.
+release() {
+  cat >"$work/release" <<END
+#!/bin/sh
+[ "\$1" != -v ] || exec echo "Corosync Cluster Engine, version '$1'"
+sed -i '${2-s/token: 1000/&0/}' /etc/corosync/corosync.conf
+exec $(command -v corosync) "\$@"
+END
+  chmod +x "$work/release"
+}
+shipped=("${gate[@]}" --corosync="$work/release" --cases=139 --clause=command.expected)
+release 3.1.6
+call 0 "${shipped[@]}" --shard=65/139
+prints 'known: command.expected/votequorum_getinfo'
+call 2 "${shipped[@]}" --shard=105/139
+prints 'skipped: knet-packets.yaml (needs corosync 3.1.7)'
+pair 2 'needs: corosync 3.1.7' --corosync="$work/release"
+says 'the plan needs corosync 3.1.7'
+release 3.1.7
+call 1 "${shipped[@]}" --shard=65/139
+# A script may start any knet, but none is known to accept an unlisted address.
+release 3.1.7 's/token: 1000/&\nblock_unlisted_ips: no/'
+call 1 "${shipped[@]}" --shard=121/139
+prints 'does not print "dropped"'
+
 # --- the build's own tools
 
 mkdir -p "$work/build/exec" "$work/build/tools"

@@ -17,8 +17,11 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
   const auto is_evidence = [&](const std::string& name) {
     return std::ranges::find(search_.fixed_plans, name, &FixedPlan::name)->is_evidence;
   };
+  if (finding.id == sought_) finding.is_expected = false;
+  if (defect == nullptr) return;
   // A fixed plan that is no evidence meets no known defect, so its finding only looks like one.
-  if (defect == nullptr || !std::ranges::all_of(finding.fixed_plans, is_evidence)) return;
+  if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.fixed_plans, is_evidence))
+    return;
   finding.known = defect->reason;
   finding.is_expected = search_.expects_known && finding.id != sought_;
 }

@@ -49,7 +49,7 @@ ErrorOr<std::optional<Reference>> ChooseReference(const std::string& name, const
   if (!name.empty()) {
     const auto named = FindReference(name, tested);
     if (!named) return Error(named.error());
-    return Reference{*named, old != nullptr && named->sha256 == old->target.library_sha256};
+    return Reference{*named, old != nullptr && named->sha256 == old->target.library_sha256, true};
   }
   if (const auto builds = old != nullptr ? BuildsOf(*old) : std::nullopt)
     return Reference{WithEncryptionOf(tested, *builds), true};

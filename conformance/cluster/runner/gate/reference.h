@@ -13,6 +13,7 @@ inline namespace cluster {
 struct Reference {
   Builds builds;
   bool comes_from_old_results = false;
+  bool is_named = false;  // by --reference
 };
 
 // Finds the build that --reference names, and prepares it to run the same plans as `tested`.

@@ -10,6 +10,7 @@
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
 
 namespace cmapsim {
@@ -131,8 +132,44 @@ RepeatedRuns Repeater::WithDelays(const ClusterFinding& finding, int64_t first,
       [&](const std::string& id) { return id == finding.id; }, builds);
 }
 
+bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
+  const Builds& reference = reference_->builds;
+  if (reference.sha256 == builds_.sha256 && reference.first.libraries == builds_.first.libraries)
+    return false;
+  // What the old results have is for their comparison to say.
+  if (!reference_->is_named || reference_->comes_from_old_results || IsIdOfCrash(finding.id) ||
+      finding.runs != std::ssize(finding.fixed_plans) ||
+      finding.runs != std::ssize(finding.numbers) || !done_) {
+    return false;
+  }
+  const auto words_on = [&](const Builds& builds, int64_t i) {
+    const auto run =
+        RunCluster(search_.plan_of(finding.numbers[static_cast<size_t>(i)] - 1), builds);
+    std::string words;
+    for (const ev::Finding& one : run ? run->trace.findings() : std::vector<ev::Finding>()) {
+      if (one.id == finding.id) words += one.text;
+    }
+    return words;
+  };
+  const auto common_id = [&](int64_t i) {
+    const std::string words = words_on(reference, i);
+    return !words.empty() && words == words_on(builds_, i) ? finding.id : "";
+  };
+  int64_t same = 0;
+  done_ = InProcesses(finding.runs, jobs_, common_id, [&](int64_t, const std::string& id) {
+    same += id == finding.id ? 1 : 0;
+    return id == finding.id;
+  });
+  return same == finding.runs;
+}
+
 void Repeater::Compare(ClusterFinding& finding) {
-  if (!reference_ || !expected_.Counts(finding) || expected_.AlwaysCounts(finding)) return;
+  if (!reference_ || !expected_.Counts(finding)) return;
+  if (IsInReferenceToo(finding)) {
+    finding.known = "The reference fails " + Few(finding.fixed_plans, 3) + " in the same way.";
+    finding.is_expected = true;
+  }
+  if (expected_.AlwaysCounts(finding)) return;
   std::vector<ClusterPlan> plans;
   for (const int64_t number : finding.numbers) plans.push_back(search_.plan_of(number - 1));
   const RunsOnBoth both =
