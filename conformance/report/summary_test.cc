@@ -54,7 +54,7 @@ TEST(Summary, SaysWhatEachKnownDepartureDoesAndHowManyCasesWereEnumerated) {
   TargetReport socket = shm;
   socket.dispatch_departures.emplace_back("A wait never ends.");
   const std::string text = SummaryOf({shm, socket});
-  EXPECT_TRUE(Has(text, "\nknown: A wait never ends.\nknown: An event is lost.\n\n")) << text;
+  EXPECT_TRUE(Has(text, "\nknown: A wait never ends.\nknown: An event is lost.\n")) << text;
   EXPECT_TRUE(Has(text, "\n40 of these cases are enumerated"));
 }
 

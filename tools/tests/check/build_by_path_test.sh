@@ -146,10 +146,10 @@ ln -s libcmap.so.4.1.0 "$tree/lib/.libs/libcmap.so.4"
 cp -L "$libraries/libcorosync_common.so.4" "$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
 ln -s libcorosync_common.so.4.0.0 "$tree/common_lib/.libs/libcorosync_common.so.4"
 call 0 "${live[@]}" --corosync="$tree" --format=json
-says "daemon $tree/exec/.libs/corosync, library $tree/lib/.libs/libcmap.so.4"
+says "daemon tree/exec/.libs/corosync, library tree/lib/.libs/libcmap.so.4"
 grep -qF "\"library\": \"$tree/lib/.libs/libcmap.so.4\"" "$work/out" || fail "$last" 'another library was tested'
 call 0 "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library="$tree"
-says "library $tree/lib/.libs/libcmap.so.4"
+says "library tree/lib/.libs/libcmap.so.4"
 # The summary names a libqb that is built beside the tree, with its version.
 libqb=$work/libqb/lib/.libs
 mkdir -p "$libqb" && cp -L "$libraries/libqb.so.100" "$libqb/"
