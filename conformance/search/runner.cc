@@ -124,8 +124,7 @@ class CheckRun {
     WriteResults(report);
     if (problem_.empty() && !first_findings_.empty()) {
       const Clock::time_point searched = Clock::now();
-      MakeSmaller(report.causes,
-                  std::min(searched + options_.shrink_limit, options_.shrink_deadline));
+      MakeSmaller(report, std::min(searched + options_.shrink_limit, options_.shrink_deadline));
       report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
       WriteResults(report);
     }
@@ -402,9 +401,26 @@ class CheckRun {
     return &last_run_->second;
   }
 
-  // Returns one finding of each clause: that which a cause names, or else the first one.
-  [[nodiscard]] std::vector<FindingToShrink> ChooseFindings(
-      std::span<const CheckCause> causes) const {
+  // Returns the finding that fails as its clause mostly does, and at the earliest step.
+  [[nodiscard]] FindingToShrink MostTypical(FindingToShrink best,
+                                            const TargetReport& report) const {
+    const auto rank = [&report](const Observation& seen) {
+      return std::pair(CasesWith(report.situations, seen.clause, seen.situation.Id(), seen.outcome),
+                       -seen.step);
+    };
+    for (const SearchJob& job : jobs_) {
+      const auto at = job.tally.clauses().find(best.failing->seen.clause);
+      if (at == job.tally.clauses().end() || !at->second.first_failing) continue;
+      const FailingCase& failing = *at->second.first_failing;
+      if (rank(failing.seen) > rank(best.failing->seen)) best = {&job, &failing};
+    }
+    return best;
+  }
+
+  // Returns one finding of each clause: a typical one for each shown cause, and then the first of
+  // each other clause.
+  [[nodiscard]] std::vector<FindingToShrink> ChooseFindings(const TargetReport& report) const {
+    const std::span causes(report.causes);
     std::vector<FindingToShrink> findings = first_findings_;
     auto next = findings.begin();
     for (const CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
@@ -415,11 +431,7 @@ class CheckRun {
         return broken == cause.clause || (clause != nullptr && IsListed(broken, clause->judged_as));
       });
       if (its == findings.end()) continue;
-      for (const SearchJob& job : jobs_) {
-        if (job.property->name != cause.property) continue;
-        const auto& failing = job.tally.clauses().at(cause.clause).first_failing;
-        if (failing) *its = {&job, &*failing};
-      }
+      *its = MostTypical(*its, report);
       its->is_cause = true;
       std::rotate(next++, its, its + 1);
     }
@@ -427,7 +439,7 @@ class CheckRun {
     return findings;
   }
 
-  void MakeSmaller(std::span<const CheckCause> causes, Clock::time_point deadline) {
+  void MakeSmaller(const TargetReport& report, Clock::time_point deadline) {
     const ShrinkCallbacks shrinking = {
         .generate = [this](const FindingToShrink& one) -> rc::Shrinkable<Plan> {
           if (one.job->enumeration)
@@ -438,8 +450,7 @@ class CheckRun {
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen).has_value(); },
         .interrupted = options_.interrupted};
-    is_shrunk_ = true;
-    ShrinkFindings(ChooseFindings(causes), shrinking, deadline,
+    ShrinkFindings(ChooseFindings(report), shrinking, deadline,
                    [this](const ShrunkFinding& shrunk) { Reproduce(shrunk); });
   }
 
@@ -536,11 +547,6 @@ class CheckRun {
                   : tally.first_failing ? ""
                                         : tally.evidence;
     if (!tally.first_failing) return result;
-    // The causes choose by these which case is to be shrunk.
-    if (!is_shrunk_) {
-      result.outcome = tally.first_failing->seen.outcome;
-      result.steps = static_cast<size_t>(std::max(tally.first_failing->seen.step, 0)) + 1;
-    }
     if (at == examples_.end() || at->second.rank == 0) return result;
     const CaseFinding& small = at->second;
     if (result.detail != Describe(tally.first_failing->seen) + result.note) return result;
@@ -599,11 +605,16 @@ class CheckRun {
             {.clause = clause, .property = job.property->name, .detail = WhyNotSeen(job)});
       }
     }
-    // The sum of a clause has the words and the plan of its first failure.
-    const auto others = std::ranges::stable_partition(
-        out, [&](const Result& one) { return one.steps > 0 && !one.plan.empty(); });
+    // The sum of a clause has the words and the plan of its first failure, and the other failures
+    // name that plan too.
+    const auto others =
+        std::ranges::stable_partition(out, [&](const Result& one) { return one.steps > 0; });
     std::ranges::stable_partition(
         others, [&](const Result& one) { return IsBad(report, one) && !one.plan.empty(); });
+    for (Result& result : out) {
+      if (!IsBad(report, result) || !result.plan.empty()) continue;
+      result.plan = std::ranges::find(out, result.clause, &Result::clause)->plan;
+    }
     out.insert(out.end(), fixed_results_.begin(), fixed_results_.end());
     if (IsFirstShard()) out.insert(out.end(), skipped_.begin(), skipped_.end());
     CompleteResults(info_, asked_, IsFirstShard(), out);
@@ -634,7 +645,6 @@ class CheckRun {
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
   std::vector<Plan> shown_;
   int reproduced_ = 0;
-  bool is_shrunk_ = false;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
   std::set<const FixedCase*> flaky_fixed_;

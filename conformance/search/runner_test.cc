@@ -348,7 +348,9 @@ TEST_F(Runs, KeepOnePlanOfAClauseBesideThatOfTheCause) {
     return std::vector{Seen(kSleeps, Conformity::kDeparts, "so"),
                        Seen(kNever, Conformity::kDeparts, "so")};
   };
-  const fs::path plan = Check(many).causes.at(0).plan;
+  const TargetReport report = Check(many);
+  const fs::path plan = report.causes.at(0).plan;
+  EXPECT_EQ(Find(report, kSleeps, "e").plan, plan);
   std::set<std::string> files;
   for (const auto& entry : fs::directory_iterator(plan.parent_path()))
     files.insert(entry.path().filename());

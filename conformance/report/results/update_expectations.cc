@@ -48,7 +48,11 @@ void Enter(const TargetReport& report, const SituationSummary& met, SeenOutcomes
     if (result.clause != met.clause || result.situation != met.situation) continue;
     if (!IsBad(report, result)) continue;
     if (shown.detail.empty()) shown.detail = result.detail;
-    if (shown.plan.empty()) shown.plan = result.plan;
+    // Other results may name the same plan, which shows the situation of the first one.
+    const auto first = std::ranges::find_if(report.results, [&result](const Result& other) {
+      return other.clause == result.clause && other.plan == result.plan;
+    });
+    if (shown.plan.empty() && first->situation == met.situation) shown.plan = result.plan;
   }
 }
 

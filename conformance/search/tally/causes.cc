@@ -59,13 +59,7 @@ class Met {
 
   // Returns the number of cases with the result's clause, situation and outcome.
   [[nodiscard]] int64_t CasesLike(const Result& result) const {
-    for (const SituationSummary& met : situations_) {
-      if (met.clause != result.clause || met.situation != result.situation) continue;
-      for (const auto& [outcome, cases] : met.outcomes) {
-        if (outcome == result.outcome) return cases;
-      }
-    }
-    return 0;
+    return CasesWith(situations_, result.clause, result.situation, result.outcome);
   }
 
   // Returns the share of the clause's cases in which it fails.
@@ -168,6 +162,17 @@ void PutItsFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
 }
 
 }  // namespace
+
+int64_t CasesWith(const std::vector<SituationSummary>& situations, std::string_view clause,
+                  std::string_view situation, std::string_view outcome) {
+  for (const SituationSummary& met : situations) {
+    if (met.clause != clause || met.situation != situation) continue;
+    for (const auto& [seen, cases] : met.outcomes) {
+      if (seen == outcome) return cases;
+    }
+  }
+  return 0;
+}
 
 std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                  const std::vector<const Result*>& failing,

@@ -22,5 +22,10 @@ inline namespace search {
                                                const std::vector<const Result*>& failing,
                                                const std::vector<SituationSummary>& situations);
 
+// Returns the number of cases in which the clause had this outcome in this situation.
+[[nodiscard]] int64_t CasesWith(const std::vector<SituationSummary>& situations,
+                                std::string_view clause, std::string_view situation,
+                                std::string_view outcome);
+
 }  // namespace search
 }  // namespace cmapsim
