@@ -1,6 +1,7 @@
 #include "conformance/fixed/errors.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "conformance/fixed/breakdowns.h"
 #include "conformance/fixed/project_plans.h"
@@ -89,16 +90,17 @@ struct WitnessRun {
 ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
                            const FixedCaseOptions& options, std::vector<FixedCase>& cases) {
   const std::vector<Target*>& others = options.others;
-  const auto run = [&](size_t job, size_t i) -> ErrorOr<std::pair<std::string, std::string>> {
+  const auto run = [&](size_t job,
+                       size_t i) -> ErrorOr<std::tuple<std::string, std::string, LostDaemons>> {
     const ErrorWitness& witness = *runs[i].witness;
     Target& own = job == 0 ? target : *others[job - 1];
     const auto trace = own.Run(witness.plan, TraceLevel::kApi);
     if (!trace && own.unprepared().empty()) return Error(witness.path + ": " + trace.error());
-    return std::pair(std::string(trace.value_or("")), own.unprepared());
+    return std::tuple{std::string(trace.value_or("")), own.unprepared(), own.AwaitCleanUp()};
   };
   BreakdownCounter breakdowns;
   return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const auto& result) {
-    const auto& [trace, unprepared] = result;
+    const auto& [trace, unprepared, lost] = result;
     FixedCase& shown = cases[runs[i].place];
     if (!unprepared.empty()) {
       shown = shown.Unprepared(unprepared);
@@ -107,11 +109,12 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     }
     shown = JudgeErrorWitness(*runs[i].pair, *runs[i].witness, trace);
     breakdowns.CountService(trace);
+    if (lost.daemons_ended + lost.daemons_stuck > 0) breakdowns.CountDaemon();
     if (shown.seen) breakdowns.Count(shown.seen->outcome);
     // What else the run shows. A departure from the code's own clause tells it already.
     if (!shown.seen || shown.seen->conformity != Conformity::kDeparts) {
       const ErrorWitness& witness = *runs[i].witness;
-      options.AddFindings(witness.path, witness.plan, target.info().transport, trace, cases);
+      options.AddFindings(witness.path, witness.plan, target.info().transport, trace, cases, lost);
     }
     return !breakdowns.Enough();
   });

@@ -61,12 +61,13 @@ bool FixedCaseOptions::Judges(const std::string& path) const {
 }
 
 void FixedCaseOptions::AddFindings(const std::string& path, Plan plan, Transport ran_over,
-                                   std::string_view trace, std::vector<FixedCase>& cases) const {
+                                   std::string_view trace, std::vector<FixedCase>& cases,
+                                   const LostDaemons& lost) const {
   if (!Judges(path)) return;
   plan.transport = ran_over;
   const std::string property = PropertyOfPlan(path);
   std::set<std::tuple<std::string_view, std::string, std::string>> broken;
-  for (Observation& seen : findings(plan, trace)) {
+  for (Observation& seen : findings(plan, trace, lost)) {
     if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome).second) continue;
     FixedCase& one = cases.emplace_back(
         FixedCase{.clause = std::string(seen.clause), .property = property, .plan = path});

@@ -86,7 +86,8 @@ struct FixedCaseOptions {
   std::vector<std::string> lacks = {};  // the functions that the library is known to lack
   WaitLimits waits = {};
   // Judges a run, and returns its departures, also the known ones. Empty: nobody does.
-  std::function<std::vector<Observation>(const Plan&, std::string_view trace)> findings = {};
+  std::function<std::vector<Observation>(const Plan&, std::string_view trace, const LostDaemons&)>
+      findings = {};
 
   // Tells whether the cases of this property belong to the group.
   [[nodiscard]] bool Takes(const std::string& property) const;
@@ -94,7 +95,7 @@ struct FixedCaseOptions {
   [[nodiscard]] bool Judges(const std::string& path) const;
   // Adds a case for each way in which the run of a shipped plan breaks a clause.
   void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
-                   std::vector<FixedCase>& cases) const;
+                   std::vector<FixedCase>& cases, const LostDaemons& lost = {}) const;
 };
 
 // Runs the fixed cases on a target. An error means that the target could not be run.

@@ -116,7 +116,7 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
     if (!trace) return Error(file.path + ": " + trace.error());
     if (const auto ending = EndingOf(*trace)) breakdowns.Count(ending->words);
     cases.push_back(CompareWithRecording(file, FindRecording(file.stem(), info.transport), *trace));
-    options.AddFindings(file.path, plan, info.transport, *trace, cases);
+    options.AddFindings(file.path, plan, info.transport, *trace, cases, target.AwaitCleanUp());
   }
   return cases;
 }

@@ -17,7 +17,22 @@ std::string_view LostBy(const LostDaemons& lost_daemons, bool in_world) {
   return in_world && lost_daemons.daemons_stuck > 0 ? EndingName(EndingKind::kHang) : "";
 }
 
+bool AnyFails(const std::vector<Observation>& observations,
+              const ObservationJudge& observation_judge) {
+  return std::ranges::any_of(observations, [&](const Observation& seen) {
+    return observation_judge.Fails(observation_judge.Of(seen));
+  });
+}
+
 }  // namespace
+
+void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
+                    const ObservationJudge& observation_judge,
+                    std::vector<Observation>& observations) {
+  const std::string_view how = LostBy(lost, in_world);
+  if (!how.empty() && !AnyFails(observations, observation_judge))
+    observations.push_back(JudgeLostService(plan, how));
+}
 
 JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options,
                             const ObservationJudge& observation_judge) {
@@ -64,15 +79,8 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   }
   judged.lost_daemons = target.AwaitCleanUp();
   if (options.interrupted()) return Error(std::string(kInterrupted));
-  const std::string_view how = LostBy(judged.lost_daemons, where.in_world);
-  // A lost service is reported only if the trace shows no failure, which would be nearer the cause.
-  const auto fails = [&](const Observation& seen) {
-    return observation_judge.Fails(observation_judge.Of(seen));
-  };
-  if (!how.empty() && std::ranges::none_of(judged.observations, fails)) {
-    judged.observations.push_back(JudgeLostService(plan, how));
-  }
-  if (target.info().starts_threads && std::ranges::any_of(judged.observations, fails))
+  AddLostService(plan, judged.lost_daemons, where.in_world, observation_judge, judged.observations);
+  if (target.info().starts_threads && AnyFails(judged.observations, observation_judge))
     return Error(std::string(kCannotJudgeThreads));
   return judged;
 }

@@ -29,6 +29,12 @@ struct JudgedCase {
 // leaves. Nothing: no allocation fails in the plan, or it does not finish.
 [[nodiscard]] std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan);
 
+// Adds a failure if the service has broken down after the plan, unless the trace shows one, which
+// would be nearer the cause.
+void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
+                    const ObservationJudge& observation_judge,
+                    std::vector<Observation>& observations);
+
 // Why a failure proves nothing if TargetInfo::starts_threads holds.
 inline constexpr char kCannotJudgeThreads[] =
     "cmapsim cannot judge a failure of this library, which starts a thread while it is loaded: no "

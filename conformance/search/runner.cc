@@ -296,9 +296,10 @@ class CheckRun {
     FixedCaseOptions fixed = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
     fixed.waits = options_.generate.waits;
-    fixed.findings = [this](const Plan& plan, std::string_view trace) {
+    fixed.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
       std::vector<Observation> seen =
           options_.judge(plan, trace, JudgeOptionsOf(info_, options_, observation_judge_));
+      AddLostService(plan, lost, options_.generate.in_world, observation_judge_, seen);
       std::erase_if(seen, [this](const Observation& one) {
         return one.conformity != Conformity::kDeparts ||
                observation_judge_.MustRepeat(one, observation_judge_.Of(one));

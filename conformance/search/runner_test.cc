@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "conformance/fixed/fixed_case.h"
+#include "conformance/fixed/fixed_cases.h"
 #include "conformance/generate/script.h"
 #include "conformance/report/results/recorded_check.h"
 #include "conformance/search/evidence.h"
@@ -548,6 +549,16 @@ TEST_F(Runs, FailADaemonThatBreaksDownBetweenCases) {
   behaviour_->lost_daemons.ended_by = {"signal SIGABRT"};
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, "cmap_initialize.returns", "sleeps/a").verdict, Verdict::kFail);
+}
+
+TEST_F(Runs, FailADaemonThatBreaksDownAfterAWrittenCase) {
+  options_.judge = &JudgeLeniently;
+  options_.clause_glob = "cmap_iter_next.returns";
+  options_.generate.live = options_.generate.in_world = true;
+  options_.fixed_cases = &RunFixedCases;
+  EXPECT_FALSE(IsBad(Check({})));
+  behaviour_->lost_daemons = {.daemons_ended = 1, .ended_by = {"signal SIGABRT"}};
+  EXPECT_TRUE(IsBad(Check({})));
 }
 
 // On a loaded machine a genuine daemon is slow too, and skipped cases would be missing as evidence.
