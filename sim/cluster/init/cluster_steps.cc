@@ -383,7 +383,7 @@ class ClusterSteps {
     const NodeSet running = Running();
     return ForAllRunning([&](int i) {
       return !At(i).stops() && At(i).is_ready() &&
-             At(i).probe_state().members == (ReachOf(i) & running);
+             At(i).probe_state().members == (ListedReachOf(i) & running);
     });
   }
 

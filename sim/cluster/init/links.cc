@@ -1,11 +1,15 @@
 #include "sim/cluster/init/links.h"
 
 #include <algorithm>
+#include <array>
+#include <set>
+#include <string>
 #include <tuple>
 #include <vector>
 
 #include "sim/cluster/init/recorder.h"
 #include "sim/kernel/shared/memory.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -42,6 +46,17 @@ bool IsOpen(int from, int to, int ring) {
   return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
 }
 
+// By node, the rings that its nodelist lacks, as sets of bits. Only the first process knows them.
+std::array<uint32_t, kMostNodes> unlisted_rings;
+NodeSet nodes_with_nodelist = 0;
+
+// Whether the ring is open, and corosync has it at both ends. Hosts use all rings.
+bool IsUsable(int from, int to, int ring) {
+  const uint32_t unlisted = UnlistedRingsOf(from) | UnlistedRingsOf(to);
+  return IsOpen(from, to, ring) &&
+         (!Has(unlisted, ring) || !Has(nodes_with_nodelist, from) || !Has(nodes_with_nodelist, to));
+}
+
 bool IsDegraded(const Link& link) {
   return link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
          link.latency + link.jitter > kLongestDelay;
@@ -49,6 +64,16 @@ bool IsDegraded(const Link& link) {
 
 int RingsOf(int one, int other) {
   return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
+}
+
+NodeSet ReachBy(int node, bool (*works)(int from, int to, int ring)) {
+  NodeSet reach = Only(node);
+  for (int other = 0; other < TheNodes().count; ++other) {
+    for (int ring = 0; ring < RingsOf(node, other); ++ring) {
+      if (works(node, other, ring) && works(other, node, ring)) reach |= Only(other);
+    }
+  }
+  return reach;
 }
 
 // Calls `visit` with the two ends of each link on the step's rings, and the link.
@@ -105,18 +130,36 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   TheNetwork().changed = true;
   for (int node = 0; node < plan.size(); ++node) {
     Backend().FollowMachine(node);
-    Note(node, ev::Reach{ReachOf(node)});
+    Note(node, ev::Reach{ListedReachOf(node)});
   }
 }
 
-NodeSet ReachOf(int node) {
-  NodeSet reach = Only(node);
-  for (int other = 0; other < TheNodes().count; ++other) {
-    for (int ring = 0; ring < RingsOf(node, other); ++ring) {
-      if (IsOpen(node, other, ring) && IsOpen(other, node, ring)) reach |= Only(other);
-    }
+NodeSet ReachOf(int node) { return ReachBy(node, &IsOpen); }
+NodeSet ListedReachOf(int node) { return ReachBy(node, &IsUsable); }
+
+uint32_t RingsMissingIn(const ClusterPlan& plan, std::string_view configuration) {
+  std::set<std::string> listed;
+  for (const Setting& setting : ConfigurationFile(configuration).settings()) {
+    if (setting.key.starts_with("nodelist.node.ring")) listed.emplace(NameOfSetting(setting.key));
   }
-  return reach;
+  if (listed.empty()) return 0;
+  uint32_t missing = 0;
+  const std::vector<int> numbers = plan.links();
+  for (size_t ring = 0; ring < numbers.size(); ++ring) {
+    if (listed.erase("ring" + std::to_string(numbers[ring]) + "_addr") == 0) missing |= 1U << ring;
+  }
+  // A link with a new number may have the address of any ring.
+  return listed.empty() ? missing : 0;
+}
+
+uint32_t UnlistedRingsOf(int node) { return unlisted_rings.at(static_cast<size_t>(node)); }
+
+void SetUnlistedRings(const ClusterPlan& plan, int node, uint32_t rings) {
+  nodes_with_nodelist = plan.members();
+  const NodeSet before = ListedReachOf(node);
+  unlisted_rings.at(static_cast<size_t>(node)) = rings;
+  if (ListedReachOf(node) == before) return;
+  for (int each = 0; each < plan.size(); ++each) Note(each, ev::Reach{ListedReachOf(each)});
 }
 
 RingStates RingsBetween(int one, int other) {
@@ -135,12 +178,13 @@ const char* ProblemOfLinks(NodeSet nodes) {
   for (int from = 0; from < TheNodes().count; ++from) {
     for (int to = 0; to < TheNodes().count; ++to) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
-      if (Has(ReachOf(from), to) && (ReachOf(from) & nodes) != (ReachOf(to) & nodes)) {
+      if (Has(ListedReachOf(from), to) &&
+          (ListedReachOf(from) & nodes) != (ListedReachOf(to) & nodes)) {
         return "some nodes reach each other only through others";
       }
       for (int ring = 0; ring < RingsOf(from, to); ++ring) {
-        if (!IsOpen(from, to, ring)) continue;
-        if (!IsOpen(to, from, ring)) return "a link works in one direction only";
+        if (!IsUsable(from, to, ring)) continue;
+        if (!IsUsable(to, from, ring)) return "a link works in one direction only";
         if (IsDegraded(LinkAt(from, to, ring)))
           return "a link is still slow, lossy or of a smaller MTU";
       }
@@ -155,7 +199,7 @@ bool Reorders(NodeSet nodes) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
       for (int ring = 0; ring < RingsOf(from, to); ++ring) {
         const Link& link = LinkAt(from, to, ring);
-        if (IsOpen(from, to, ring) && link.jitter != 0 && !link.ordered) return true;
+        if (IsUsable(from, to, ring) && link.jitter != 0 && !link.ordered) return true;
       }
     }
   }

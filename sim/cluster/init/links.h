@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/cluster/plan/cluster_plan.h"
 
@@ -15,6 +16,13 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
+// Likewise, but between two daemons only those rings count that both have in their nodelists.
+[[nodiscard]] NodeSet ListedReachOf(int node);
+// The rings of the machines for which this corosync.conf has no link, as a set of bits.
+[[nodiscard]] uint32_t RingsMissingIn(const ClusterPlan& plan, std::string_view configuration);
+// Those of the file that the node's daemon has taken. A change of the nodes' reach is recorded.
+[[nodiscard]] uint32_t UnlistedRingsOf(int node);
+void SetUnlistedRings(const ClusterPlan& plan, int node, uint32_t rings);
 // Which rings (redundant links) between two nodes work without a fault, and which are cut, as sets
 // of bits. A ring with any other fault is in neither.
 struct RingStates {

@@ -17,6 +17,7 @@
 #include "sim/cluster/init/calls/caller.h"
 #include "sim/cluster/init/cluster_state.h"
 #include "sim/cluster/init/command.h"
+#include "sim/cluster/init/links.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/cluster/plan/client_calls.h"
 #include "sim/cluster/trace/corosync_log.h"
@@ -296,10 +297,17 @@ void NodeSteps::StartWanted(const ClusterStep& step) {
   if (log_ >= 0) close(log_);
   log_ = ends[0];
   fcntl(log_, F_SETFL, O_NONBLOCK);
+  FollowLinksOfFile();
   Note(index_, ev::Start());
   if (step.build >= 0) build_ = step.build;
   node_.StartCorosync(StartOfCorosync(ends[1]));
   close(ends[1]);
+}
+
+void NodeSteps::FollowLinksOfFile() {
+  if (node_.machine().addresses < 2) return;
+  unlisted_rings_before_ = UnlistedRingsOf(index_);
+  SetUnlistedRings(scenario_.plan, index_, RingsMissingIn(scenario_.plan, node_.Configuration()));
 }
 
 CorosyncStart NodeSteps::StartOfCorosync(int log) const {
@@ -443,7 +451,10 @@ void NodeSteps::Look(int look) {
 void NodeSteps::TakeLine(const ev::Says& says) {
   if (says.meaning == LogMeaning::kNodeShutsDown && says.name == std::to_string(node_.machine().id))
     Note(index_, ev::Effect{CommandEffect::kEndsDaemon});
+  if (says.meaning == LogMeaning::kRefusesReload)
+    SetUnlistedRings(scenario_.plan, index_, unlisted_rings_before_);
   if (says.meaning != LogMeaning::kReloads) return;
+  FollowLinksOfFile();
   has_old_nodelist_ = false;
   NoteEdits();
   if (runs()) reloaded_keys_.RecordReloaded(StartOfCorosync(-1));

@@ -119,6 +119,8 @@ class NodeSteps {
   // add `sections`.
   void NoteEdits(const std::string& sections = {});
   void TakeLine(const ev::Says& says);
+  // Call this when the daemon reads corosync.conf.
+  void FollowLinksOfFile();
 
   const ClusterScenario& scenario_;
   const PlannedNode& planned_;
@@ -137,6 +139,7 @@ class NodeSteps {
   bool was_coordinator_ = false;  // at the last tick
   int build_ = planned_.build;
   NodeSet unlisted_ = 0;
+  uint32_t unlisted_rings_before_ = 0;  // they hold again if the daemon refuses its last file
   int log_ = -1;
   std::string unread_;  // an incomplete last line of the log
   pid_t probe_ = -1;

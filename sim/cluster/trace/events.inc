@@ -20,7 +20,7 @@ EVENT(Missed, "missed", NUMBER(int, step))     // the phase that the step waited
 // The step, or a part of it, has changed nothing. -1: it is about a field of the plan. A fault that
 // was never injected has this event at the end.
 EVENT(NoEffect, "no-effect", NUMBER(int, step) NUMBER(bool, is_partial) TEXT(why, ""))
-// The node reaches these in both directions, and itself.
+// The node reaches these in both directions, and itself. Daemons need a link of their nodelists.
 EVENT(Reach, "reach", NUMBER(NodeSet, nodes))
 // The daemon stands still, or the whole node.
 EVENT(Held, "held", NUMBER(Nanos, until) EXTRA(bool, is_frozen))

@@ -73,6 +73,18 @@ says 'a link works in one direction only'
 pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
 says_last 'what the oracles say is not judged'
 
+# --- only the links of the nodelist count
+
+rings=$'nodes: 2\nrings: 2\ntalk: none\ncorosync: {totem.token: 1000'
+unlisted='nodelist.node.0.ring1_addr: null, nodelist.node.1.ring1_addr: null'
+cut='{wait: 1s, cut: node1, and: node2, ring: 0}'
+cluster 0 "$rings}
+steps: [{reload: {$unlisted}}, $cut]" --clause=members.return
+cluster 0 "$rings, $unlisted}
+steps: [{loss: 50%, ring: 1}, $cut]" --clause=members.return
+cluster 0 "$rings}
+steps: [{reload: {$unlisted, totem.join: 1}}, $cut]" --clause=members.return
+
 # --- daemons
 
 pair 0 'until: 3s' "$(with nothing)"
