@@ -40,7 +40,7 @@ std::span<const ClusterClause> ClusterClauses() {
       {"links.status", kAtEnd,
        "corosync_cfg_ring_status_get names each link, and the connections that knet's statistics "
        "have. At rest, the status of nodes and links agrees with the configuration and the "
-       "network, by their numbers."},
+       "network, by their numbers. A reload creates the links that it adds."},
       {"links.crypto", kAlways,
        "A corosync that starts with another cipher or hash than a node does not join that node. "
        "With a cipher or a hash, neither does one with another key."},

@@ -88,6 +88,21 @@ std::string UnusedAddress(int node, int ring, bool is_ipv6) {
                  : fmt::format("10.0.{}.{}", ring, node + 1);
 }
 
+bool HasOnlyOwnAddresses(const ClusterPlan& plan, std::string_view sections) {
+  auto own = ConfigurationFile(plan.corosync).Keys();
+  for (int node = 0; node < plan.size() && plan.configuration.empty(); ++node) {
+    for (int ring = 0; ring < plan.rings; ++ring) {
+      std::string& address = own[fmt::format("nodelist.node.{}.ring{}_addr", node, ring)];
+      if (address.empty() || address == kRemovedValue)
+        address = UnusedAddress(node, ring, own["totem.ip_version"] == "ipv6");
+    }
+  }
+  return std::ranges::all_of(ConfigurationFile(sections).Keys(), [&](const auto& setting) {
+    const auto& [key, value] = setting;
+    return !key.ends_with("_addr") || value == kRemovedValue || value == own[key];
+  });
+}
+
 bool IsReloadable(std::string_view key) {
   // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own shipped plans.
   constexpr std::string_view kNames[] = {"token",

@@ -51,6 +51,10 @@ struct PingTimes {
 // The address that a machine has on one of the plan's `rings` if the file gives it none there.
 [[nodiscard]] std::string UnusedAddress(int node, int ring, bool is_ipv6);
 
+// Whether each address in the sections of a step is known to be that of its machine and ring. A
+// machine keeps its addresses, so a link with any other one does not work.
+[[nodiscard]] bool HasOnlyOwnAddresses(const ClusterPlan& plan, std::string_view sections);
+
 // Tells whether every corosync 3 lets a reload add, change and remove this key.
 [[nodiscard]] bool IsReloadable(std::string_view key);
 

@@ -3,6 +3,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <bit>
 #include <cctype>
 #include <deque>
 #include <optional>
@@ -161,6 +162,7 @@ class DaemonJudge : public EventJudge {
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
     if (step.reloads()) reloading_step_ = static_cast<int>(event.As<ev::Step>().index);
+    if (step.reloads() && !AsksForPossibleLinks(step)) are_links_possible_ = false;
     bool has_daemon = false;
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
@@ -208,9 +210,7 @@ class DaemonJudge : public EventJudge {
     const std::string message = MessageInLog(says.line);
     if (says.meaning == kAssertionFails) home.daemon.assertion = says;
     if (says.meaning == kMustEnd) home.daemon.has_reason = true;
-    if (says.meaning == kLacksLink && !home.daemon.was_down)
-      verdicts_.GiveUp(
-          {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
+    if (says.meaning == kLacksLink && !home.daemon.was_down) OnMissingLink(at, message, home);
     if (reloading_step_ && says.meaning == kIgnoresSetting)
       verdicts_.Note({at, ev::NoEffect{*reloading_step_, true, message}});
     // Only the daemon that was asked answers, but each one reads its own file.
@@ -219,6 +219,30 @@ class DaemonJudge : public EventJudge {
                      PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +
                          "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
     }
+  }
+
+  // At a start the machine may lack something. After that, only what a reload asks for can excuse
+  // the daemon.
+  void OnMissingLink(TimeAndNode at, const std::string& message, const DaemonHome& home) {
+    if (home.daemon.served && home.daemon.was_asked && !home.has_edited_files &&
+        are_links_possible_)
+      return verdicts_.Find(at, "links.status/after-reload",
+                            "cannot create a link after a reload: " + message);
+    verdicts_.GiveUp(
+        {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
+  }
+
+  // A world has no SCTP, and a program of the plan may hold a port.
+  [[nodiscard]] bool AsksForPossibleLinks(const ClusterStep& step) const {
+    const auto is_doubtful = [&](const Setting& setting) {
+      const std::string_view name = NameOfSetting(setting.key);
+      return (name == "knet_transport" && setting.value != "udp") ||
+             (name == "mcastport" && plan_.has_commands());
+    };
+    const ConfigurationFile file(
+        cluster_.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
+    return HasOnlyOwnAddresses(plan_, step.sections) &&
+           std::ranges::none_of(file.settings(), is_doubtful);
   }
 
   void Report(const std::optional<SanitizerFinding>& report, DaemonLife& daemon, Nanos now) {
@@ -330,6 +354,7 @@ class DaemonJudge : public EventJudge {
   std::vector<DaemonHome> homes_ = std::vector<DaemonHome>(plan_.nodes.size());
   std::deque<ClusterEvent> refusals_;
   bool formed_ = false;
+  bool are_links_possible_ = true;     // all those that reloads have asked for
   std::optional<int> reloading_step_;  // nothing: the last reload came from a command
 };
 

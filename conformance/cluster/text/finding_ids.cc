@@ -34,6 +34,7 @@ constexpr Circumstances kCircumstances[] = {
     {"members.return", "forming forming-alone interface-unchecked synchronising stale apart"},
     {"members.answers", "quorum_getquorate flag voters votes"},
     {"links.traffic", "passive active rr"},
+    {"links.status", "after-reload"},
     {"links.crypto", "key"},
     {"links.status",
      "addresses connected enabled listed-twice mixed-families reachable refused statistics"},

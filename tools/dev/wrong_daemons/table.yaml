@@ -101,6 +101,15 @@
   replace: member->nodeid, link_no, link_no == 0)
   effect: Redundant links stay off, so the loss of the first one splits the cluster.
 
+- name: knet-added-link-fails
+  file: totemknet.c
+  function: totemknet_member_add
+  find: instance->totem_config->interfaces[link_no].knet_transport,
+  replace: >-
+    host_found && icmap_get("config.reload_in_progress", NULL, NULL, NULL) == CS_OK
+    ? KNET_TRANSPORT_LOOPBACK : instance->totem_config->interfaces[link_no].knet_transport,
+  effect: A link that a reload adds gets the wrong transport, so knet refuses it.
+
 - name: knet-key-ignored
   file: totemknet.c
   function: totemknet_set_knet_crypto

@@ -62,23 +62,7 @@ class StatusJudge : public EventJudge {
       change(event.at + 2 * longest_delay_);
     }
     is_known_ = is_known_ && !step.changes_nodelist() &&
-                (step.sections.empty() || HasOnlyOwnAddresses(step.sections));
-  }
-
-  // A machine keeps its addresses, so a link with any other one does not work.
-  [[nodiscard]] bool HasOnlyOwnAddresses(const std::string& sections) const {
-    Settings own = ConfigurationFile(plan_.corosync).Keys();
-    for (int node = 0; node < plan_.size() && plan_.configuration.empty(); ++node) {
-      for (int ring = 0; ring < plan_.rings; ++ring) {
-        std::string& address = own[fmt::format("nodelist.node.{}.ring{}_addr", node, ring)];
-        if (address.empty() || address == kRemovedValue)
-          address = UnusedAddress(node, ring, own["totem.ip_version"] == "ipv6");
-      }
-    }
-    return std::ranges::all_of(ConfigurationFile(sections).Keys(), [&](const auto& setting) {
-      const auto& [key, value] = setting;
-      return !key.ends_with("_addr") || value == kRemovedValue || value == own[key];
-    });
+                (step.sections.empty() || HasOnlyOwnAddresses(plan_, step.sections));
   }
 
   [[nodiscard]] PingTimes PingTimesAt(int node) const {

@@ -70,6 +70,18 @@ TEST(StatusJudge, LeavesOutAnAddressThatTheMachineLacks) {
   EXPECT_EQ(judged("192.168.5.1"), "");
 }
 
+TEST(DaemonJudge, WantsTheLinkThatAReloadAddsIfTheMachineCanHaveIt) {
+  const auto judged = [](const std::string& settings) {
+    return WithLinks0And2()
+        .Step(1, "reload: {nodelist.node.0.ring1_addr: " + settings + "}")
+        .Event(2, "a", ev::Log{"knet_link_set_config failed: Invalid argument (22)"})
+        .Ids("links.");
+  };
+  EXPECT_EQ(judged("10.0.1.1"), "links.status/after-reload");
+  EXPECT_EQ(judged("192.168.5.1"), "");
+  EXPECT_EQ(judged("10.0.1.1, totem.interface.1.knet_transport: sctp"), "");
+}
+
 TEST(StatusJudge, WantsEachAddressOnce) {
   const auto judged = [](int count, uint32_t rings) {
     return WithLinks0And2().Event(60, "a", ev::PeerAddresses{1, count, rings}).Ids("links.");
