@@ -6,9 +6,11 @@
 #include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/judge/votequorum/voting.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -25,6 +27,10 @@ struct MemberNotes {
   bool has_old_vote = false;     // it has become quorate by a vote that the device does not give it
   int rings = 0;                 // its memberships since it last had all nodes as members
   Settings first_settings = {};  // those with which it has started
+  // What the daemon has last read, with the features of its start.
+  std::optional<Voting> voting = {};
+  bool has_always_waited = false;  // wait_for_all has been in force since its start
+  int memberships = 0;             // since its start; in the first one it is alone
   // What the daemon answered at the last look.
   std::optional<NodeSet> cmap = {};
   std::optional<ClusterEvent> answers = {};
@@ -75,7 +81,7 @@ class MembersJudge : public EventJudge {
         const std::string text =
             "split brain: two partitions are quorate: " + trace_.NamesOf(one.members) + " | " +
             trace_.NamesOf(other.members);
-        if (rules_.may_split.empty()) {
+        if (rules_.may_split.empty() || DoSettingsPreventSplit(i, j, now)) {
           // The known defects of votequorum's options need a second change of membership, so a
           // split at the first change gets the plain id.
           const bool is_first = At(i).rings == 1 && At(j).rings == 1;
@@ -84,7 +90,7 @@ class MembersJudge : public EventJudge {
           if (cluster_.With(&ObservedNode::may_have_edits) != 0 && now < begin + kLogDelay)
             continue;
           std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
-          if (BreaksTiesOfWeights(i)) id = "quorum.split/tie-votes";
+          if (BreaksTiesOfWeights(i, one.members, other.members)) id = "quorum.split/tie-votes";
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           if (HasStaleTwoNode(i) && id != "quorum.split/old-vote") id = "quorum.split/two-node";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -98,7 +104,42 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  [[nodiscard]] bool BreaksTiesOfWeights(int node) const {
+  // ClusterRules::may_split looks at all settings that the plan ever has. This looks at those that
+  // the daemons have now, and is false if they are not known for certain.
+  bool DoSettingsPreventSplit(int one, int other, Nanos now) {
+    const std::optional<Voting>& voting = At(one).voting;
+    const NodeSet differing = plan_.Where([&](int i) {
+      return cluster_[i].runs && (At(i).voting != voting || At(i).has_old_nodelist);
+    });
+    if (!voting || differing != 0 || votes_changed_at_ || verdicts_.IsSuspended("quorum.votes") ||
+        (reloaded_at_ && now < *reloaded_at_ + rules_.timing.detect))
+      return false;
+    const VotingFeatures& features = voting->features;
+    const bool may_have_lowered = features.last_man_standing && first_change_at_ &&
+                                  now >= *first_change_at_ + features.window;
+    if (features.device || features.tracking || may_have_lowered ||
+        voting->expected() < voting->listed())
+      return false;
+    const auto still_waits = [&](int i) {
+      return At(i).has_always_waited && At(i).memberships == 1;
+    };
+    // corosync switches two_node off if there is a tie breaker.
+    return !voting->two_node || features.tie_breaker || still_waits(one) || still_waits(other);
+  }
+
+  void ReadVoting(int index, MemberNotes& node, bool starts) {
+    if (!starts && !node.voting) return;
+    const auto before = std::exchange(
+        node.voting, VotingIn(cluster_.FileOf(index), std::popcount(plan_.members())));
+    if (!node.voting) return;
+    if (before) node.voting->features = before->features;
+    node.has_always_waited = (starts || node.has_always_waited) && node.voting->waits_for_all();
+  }
+
+  // The known defect makes a minority quorate, so it does not explain two equal halves.
+  bool BreaksTiesOfWeights(int node, NodeSet one, NodeSet other) {
+    const std::optional<Voting>& voting = At(node).voting;
+    if (voting && voting->VotesOf(one) == voting->VotesOf(other)) return false;
     const Settings& settings = cluster_.SettingsOf(node);
     const auto is_weight = [](const auto& one) {
       return one.first.ends_with(".quorum_votes") && one.second != "1";
@@ -108,6 +149,7 @@ class MembersJudge : public EventJudge {
   }
   [[nodiscard]] bool HasStaleTwoNode(int node) const {
     return std::popcount(plan_.members()) > 2 &&
+           SettingIn(cluster_.SettingsOf(node), "quorum.auto_tie_breaker", "0") == "0" &&
            SettingIn(cluster_.SettingsOf(node), "quorum.two_node", "0") != "0";
   }
 
@@ -134,6 +176,7 @@ class MembersJudge : public EventJudge {
       case EventKind::kStep:
         for (int i = 0; i < plan_.size(); ++i)
           At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
+        if (StepOf(event).reloads()) reloaded_at_ = event.at;
         if (!StepOf(event).changes_nodelist()) return;
         for (int i = 0; i < plan_.size(); ++i) At(i).has_old_nodelist = cluster_[i].runs;
         return;
@@ -179,7 +222,7 @@ class MembersJudge : public EventJudge {
     switch (event.kind) {
       case EventKind::kStart:
         node = {.rings = 1, .first_settings = cluster_.SettingsOf(event.node)};
-        return;
+        return ReadVoting(event.node, node, /*starts=*/true);
       case EventKind::kEnd:
         ended_at_ = event.at;
         [[fallthrough]];
@@ -191,6 +234,8 @@ class MembersJudge : public EventJudge {
         return;
       case EventKind::kPhase:
         node.rings += observed.phase == Phase::kMembership ? 1 : 0;
+        node.memberships += observed.phase == Phase::kMembership ? 1 : 0;
+        if (cluster_.formed() && !first_change_at_) first_change_at_ = event.at;
         return;
       case EventKind::kBlind:
       case EventKind::kQuorum:
@@ -201,7 +246,11 @@ class MembersJudge : public EventJudge {
       case EventKind::kEffect:
         return OnEffect(event.at, event.As<ev::Effect>());
       case EventKind::kSays:
-        if (event.As<ev::Says>().meaning == LogMeaning::kReloads) node.has_old_nodelist = false;
+        if (event.As<ev::Says>().meaning == LogMeaning::kReloads) {
+          node.has_old_nodelist = false;
+          reloaded_at_ = event.at;
+          ReadVoting(event.node, node, /*starts=*/false);
+        }
         if (event.As<ev::Says>().meaning == LogMeaning::kChecksInterface)
           node.is_down_unchecked = false;
         return;
@@ -399,7 +448,9 @@ class MembersJudge : public EventJudge {
   ClusterRules rules_ = case_.rules;
   std::optional<Nanos> votes_changed_at_;  // when a command first changed the votes
   std::vector<MemberNotes> nodes_ = std::vector<MemberNotes>(plan_.nodes.size());
-  std::optional<Nanos> ended_at_;  // when a daemon last ended
+  std::optional<Nanos> ended_at_;     // when a daemon last ended
+  std::optional<Nanos> reloaded_at_;  // when a step last asked for a reload, or a daemon took one
+  std::optional<Nanos> first_change_at_;  // of the membership of the formed cluster
 };
 
 }  // namespace

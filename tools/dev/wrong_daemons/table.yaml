@@ -248,6 +248,13 @@
   effect: '`wait_for_all` does not follow a reload of `two_node`, so both nodes can become quorate alone.'
   commit: '8ce65bf9'
 
+- name: vote-two-node-beats-tie-breaker
+  file: votequorum.c
+  function: votequorum_readconfig
+  find: two_node && auto_tie_breaker != ATB_NONE
+  replace: '0'
+  effect: With `two_node` and `auto_tie_breaker`, both nodes are quorate alone.
+
 - name: vote-tie-breaker-stays-off
   file: votequorum.c
   function: votequorum_readconfig
