@@ -252,6 +252,16 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
   }
 }
 
+TEST(GeneratedClusters, LetSeveralNodesSendMessagesInPartsAtOnce) {
+  const auto mingles = [](const ClusterStep& step) {
+    return step.message_bytes > (1 << 20) && std::popcount(step.nodes) > 1;
+  };
+  int64_t count = 0;
+  for (uint64_t seed = 0; seed < 180; ++seed)
+    count += std::ranges::count_if(GenerateClusterPlan(seed, {}).steps, mingles);
+  EXPECT_GT(count, 2);
+}
+
 TEST(GeneratedClusters, HaveACipherIfTheBuildNeedsOne) {
   for (uint64_t seed = 0; seed < 200; ++seed) {
     const ClusterPlan plan = GenerateClusterPlan(seed, {.has_udpu = false, .needs_cipher = true});

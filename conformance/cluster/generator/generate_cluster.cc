@@ -146,6 +146,8 @@ class Generator {
       opening_ = &Generator::StartWithOtherCrypto;
     } else if (percent < 39) {
       opening_ = &Generator::MergeParts;
+    } else if (percent < 43) {
+      opening_ = &Generator::SayLongMessages;
     }
   }
 
@@ -554,6 +556,16 @@ class Generator {
       Wait(100 * kMillisecond);
       Mark(all_);
     }
+    WaitLong();
+  }
+
+  // libcpg sends a message of more than a megabyte in parts, and those of several senders mingle.
+  void SayLongMessages() {
+    // On a slow network libcpg gives up between the parts, which is a known defect.
+    plan_.latency = std::min(plan_.latency, kMillisecond);
+    plan_.jitter = std::min(plan_.jitter, kMillisecond);
+    const NodeSet nodes = Some(all_, Pick({2, 2, 3}));
+    Add({.verb = Verb::kSay, .nodes = nodes, .messages = 1, .message_bytes = 1'200'000});
     WaitLong();
   }
 

@@ -197,6 +197,15 @@
   effect: Processes on a node that was paused are not notified that they were apart, and miss messages.
   commit: '23e17953'
 
+- name: cpg-parts-of-one-sender
+  file: cpg.c
+  function: message_handler_req_exec_cpg_partial_mcast
+  find: res_lib_cpg_mcast.nodeid = nodeid;
+  replace: >-
+    static unsigned int sender; if (req_exec_cpg_mcast->type == LIBCPG_PARTIAL_FIRST) sender = nodeid;
+    res_lib_cpg_mcast.nodeid = sender;
+  effect: If two nodes send messages of more than a megabyte at once, one is lost or damaged.
+
 - name: cpg-dead-process-stays
   file: cpg.c
   function: cpg_lib_exit_fn
