@@ -145,7 +145,8 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   for (const ClusterStep& step : plan.steps) {
     by_hand = by_hand || step.changes_nodelist();
     AddTimeouts(step.calls, values);
-    AddValues(step.sections, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
+    if (step.verb != Verb::kBadReload)
+      AddValues(step.sections, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
     if (are_even()) ++even_steps;
   }
   values.insert(uneven.begin(), uneven.end());

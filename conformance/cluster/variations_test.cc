@@ -247,7 +247,7 @@ TEST(GeneratedClusters, AreTheirTextsAndHaveEveryFault) {
   for (const StepRow& row : StepRows()) {
     const bool is_generated = row.target != StepRow::kPart && row.name() != "run" &&
                               row.name() != "reset" && row.name() != "measure" &&
-                              !row.name().starts_with("kill_");
+                              row.name() != "bad_reload" && !row.name().starts_with("kill_");
     EXPECT_EQ(verbs.contains(row.verb), is_generated) << row.name();
   }
 }

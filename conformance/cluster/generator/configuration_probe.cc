@@ -50,6 +50,8 @@ class ProbeMaker {
     plan_.jitter = 500 * kMicrosecond;
     plan_.ordered = true;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
+    // The good reload comes second, and so shows that the daemons can still take one.
+    if (random_.Below(3) == 0) ReloadBadFile();
     Reload();
     CutAndRepair();
     // The timing is not judged after this, so it comes last.
@@ -174,6 +176,24 @@ class ProbeMaker {
     AskForStatus(AnyNode());
     // The time rules need a cluster that has been stable since the reload.
     wait_ = timing_.token / 2;
+  }
+
+  // corosync finds each of these mistakes at another stage of a reload. The file also has changes
+  // that would be right, and that must not take effect either.
+  void ReloadBadFile() {
+    std::vector<KeysOfFile> mistakes = {
+        {{"totem.max_messages", "many"}},
+        {{"totem.crypto_cipher", "aes256"}, {"totem.crypto_hash", "none"}},
+        {{"totem.token_retransmit", "29"}}};
+    if (!row_["ids"].empty() && row_["addresses"] != "names")
+      mistakes.push_back({{fmt::format("nodelist.node.1.ring{}_addr", last_link_),
+                           UnusedAddress(plan_.size(), last_link_, has_ipv6())}});
+    ConfigurationFile file("");
+    for (const auto& [key, value] : mistakes[random_.Below(mistakes.size())]) file.Set(key, value);
+    file.Set("totem.token", "5000");
+    for (const char* const key : {"quorum.two_node", "quorum.expected_votes"})
+      file.Set(key, row_[key].empty() ? "1" : kRemovedValue);
+    Add({.verb = Verb::kBadReload, .sections = file.Text()});
   }
 
   void CutAndRepair() {

@@ -6,6 +6,7 @@
 
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
+#include "conformance/search/lists.h"
 #include "sim/cluster/trace/corosync_log.h"
 #include "sim/core/text.h"
 
@@ -52,7 +53,12 @@ void ClusterJudge::Read(std::string_view lines) {
     Take(*event);
     TakeSimulatedEffects(*event);
     const auto* const log = event->If<ev::Log>();
-    if (const auto says = log ? MeaningOfLog(log->line) : std::nullopt) Take({*event, *says});
+    const auto says = log ? MeaningOfLog(log->line) : std::nullopt;
+    if (const auto* const bad = event->If<ev::BadFile>()) has_bad_file_ = bad->is_in_place;
+    // The judges do not hear that a daemon reads a bad file, and so hold it to its old settings.
+    constexpr std::array kOfReload = {LogMeaning::kReloads, LogMeaning::kRefusesReload,
+                                      LogMeaning::kIgnoresSetting};
+    if (says && !(has_bad_file_ && IsListed(says->meaning, kOfReload))) Take({*event, *says});
   }
 }
 

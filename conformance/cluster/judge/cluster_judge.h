@@ -56,6 +56,7 @@ class ClusterJudge {
   std::vector<std::unique_ptr<EventJudge>> judges_;
   std::string scheduler_output_;
   Nanos now_ = 0;
+  bool has_bad_file_ = false;  // that of a step `bad_reload`
   bool is_over_ = false;
 };
 

@@ -60,6 +60,7 @@ class ReloadJudge : public EventJudge {
   using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
+    FollowBadReload(event);
     if (event.kind == EventKind::kStep && StepOf(event).reloads()) {
       sets_keys_ = false;
       is_owed_ = true;
@@ -87,6 +88,9 @@ class ReloadJudge : public EventJudge {
     }
   }
   void Finish(Nanos now, bool whole) override {
+    if (whole && unjudged_bad_reloads_ > 0)
+      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "reload.keys", "a `bad_reload`",
+                         "no daemon has answered it at rest, or a command has set keys meanwhile");
     if (!whole || !is_owed_) return;
     verdicts_.Suspend(now, "reload.keys",
                       "no daemon has taken all of the last file, or a step has set keys",
@@ -98,6 +102,45 @@ class ReloadJudge : public EventJudge {
     bool has_objected = false;  // the daemon has said that it does not take a file as it is
     std::map<int64_t, ClusterEvent> reloaded = {};
   };
+
+  void FollowBadReload(const ClusterEvent& event) {
+    if (event.kind == EventKind::kStep && StepOf(event).verb == Verb::kBadReload) {
+      ++unjudged_bad_reloads_;
+      bad_sections_ = StepOf(event).sections;
+    }
+    if (event.kind == EventKind::kBadFile) is_disturbed_ = false;
+    if (event.kind == EventKind::kPhase || event.kind == EventKind::kEffect) is_disturbed_ = true;
+    if (is_disturbed_) return;
+    if (const auto* const change = event.If<ev::KeyChange>()) JudgeChange(event, *change);
+    const auto* const answer = event.If<ev::BadReload>();
+    if (answer == nullptr) return;
+    --unjudged_bad_reloads_;
+    if (answer->is_accepted)
+      return verdicts_.Find(event, "reload.keys/accepted", "accepts the file of a `bad_reload`");
+    // A quorum device and the window of last_man_standing change the votes in their own time.
+    const Settings& settings = cluster_.SettingsOf(event.node);
+    const bool may_change =
+        settings.contains("quorum.device.model") ||
+        (settings.contains("quorum.last_man_standing") && cluster_.steps_taken() > 1);
+    if (answer->changes_votes && !may_change)
+      verdicts_.Find(
+          event, "reload.keys/refused",
+          "a refused reload changes the votes, the quorum or the flags of votequorum_getinfo");
+  }
+
+  void JudgeChange(TimeAndNode at, const ev::KeyChange& change) {
+    const auto& [key, before, after] = change;
+    const std::string text =
+        fmt::format("a refused reload changes {} from {} to {}", key,
+                    before.empty() ? "missing" : before, after.empty() ? "missing" : after);
+    const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
+    if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
+      return verdicts_.Find(at, "reload.keys/refused", text);
+    // Every corosync up to now does this (docs/corosync/findings.md). Each refusal would show it
+    // for the keys that a daemon derives, such as nodelist.local_node_pos.
+    if (!cluster_.SettingsOf(at.node).contains(key)) return;
+    verdicts_.Remark(at, text + "; corosync deletes what a file lacks before it checks the file");
+  }
 
   void Compare(const ClusterEvent& reloaded, const KeyValues& restarted) {
     is_owed_ = false;
@@ -131,8 +174,11 @@ class ReloadJudge : public EventJudge {
   }
 
   std::vector<Reloader> nodes_ = std::vector<Reloader>(plan_.nodes.size());
-  bool is_owed_ = false;    // the keys have not been compared since the last reload
-  bool sets_keys_ = false;  // a command or a call may have set keys since the last reload
+  int unjudged_bad_reloads_ = 0;
+  std::string bad_sections_;   // of the last one
+  bool is_disturbed_ = false;  // something else than that reload may have changed keys or votes
+  bool is_owed_ = false;       // the keys have not been compared since the last reload
+  bool sets_keys_ = false;     // a command or a call may have set keys since the last reload
 };
 
 }  // namespace

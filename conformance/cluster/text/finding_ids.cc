@@ -38,7 +38,7 @@ constexpr Circumstances kCircumstances[] = {
     {"links.crypto", "key"},
     {"links.status",
      "addresses connected enabled listed-twice mixed-families reachable refused statistics"},
-    {"reload.keys", "ignored logging nodelist quorum runtime totem uidgid"},
+    {"reload.keys", "accepted ignored logging nodelist quorum refused runtime totem uidgid"},
     {"group.ghost", "of-no-member late-list node-left never-joined never-left ended"},
     {"group.absent,group.whole,group.once,group.change,group.flow", "several"},
     {"group.whole", "before-join"},

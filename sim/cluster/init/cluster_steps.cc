@@ -314,6 +314,7 @@ class ClusterSteps {
     if (step.changes_nodelist()) return ChangeNodelist(step, number);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
     if (step.verb == Verb::kMeasure) return Measure(nodes);
+    if (step.verb == Verb::kBadReload) return ReloadBadFile(step);
     if (step.verb == Verb::kSay) {
       constexpr int64_t kInDatagram = 500;
       asked_ += static_cast<uint64_t>(step.messages * (step.message_bytes / kInDatagram + 8) *
@@ -325,12 +326,34 @@ class ClusterSteps {
     }
   }
 
-  // A cluster that has not recovered is not measured: its queues may rightly grow.
-  void Measure(NodeSet nodes) {
+  bool AwaitRecovery() {
     AwaitCommands();
     Nanos since = WorldTime();
     for (const NodeSteps& node : nodes_) since = std::max(since, node.held_until());
-    if (!Await([&] { return IsCalm(since); }, since + timing_.patience)) return;
+    return Await([&] { return IsCalm(since); }, since + timing_.patience);
+  }
+
+  // In a calm cluster, no daemon reads the bad file for its start or for an earlier reload.
+  void ReloadBadFile(const ClusterStep& step) {
+    if (!AwaitRecovery() || Running() == 0) return;
+    NodeSteps& asked = At(std::countr_zero(Running()));
+    const NodeSet members = asked.probe_state().members;
+    Note(kNoNode, ev::BadFile{true});
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (Has(members, i)) At(i).PutBadFile(step.sections);
+    }
+    asked.reloaded_keys().RecordBadReload();
+    AwaitCommands();
+    const auto has_read = [&](int i) { return !Has(members, i) || At(i).has_read_bad_file(); };
+    Await([&] { return ForAllRunning(has_read); }, WorldTime() + timing_.detect);
+    Pass(WorldTime() + kClusterTick);  // the refusal is a later line of the log
+    for (NodeSteps& node : nodes_) node.RestoreFile();
+    Note(kNoNode, ev::BadFile{false});
+  }
+
+  // A cluster that has not recovered is not measured: its queues may rightly grow.
+  void Measure(NodeSet nodes) {
+    if (!AwaitRecovery()) return;
     for (Node& node : machines_) {
       if (!Has(nodes & Running(), node.index())) continue;
       if (const auto size = SizeOfDaemon(node.corosync().pid())) Note(node.index(), *size);

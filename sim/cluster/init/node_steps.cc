@@ -409,6 +409,16 @@ void NodeSteps::Reload(int number) {
   _exit(0);
 }
 
+void NodeSteps::PutBadFile(const std::string& sections) {
+  good_file_ = node_.Configuration();
+  has_read_bad_file_ = false;
+  node_.Configure(WithUnlisted(WithSections(WithUnlisted(*good_file_, 0), sections), unlisted_));
+}
+
+void NodeSteps::RestoreFile() {
+  if (const auto file = std::exchange(good_file_, std::nullopt)) node_.Configure(*file);
+}
+
 void NodeSteps::SetKeys() {
   if (scenario_.plan.keys.empty()) return;
   awaited_.push_back(node_.Fork());
@@ -451,6 +461,8 @@ void NodeSteps::Look(int look) {
 void NodeSteps::TakeLine(const ev::Says& says) {
   if (says.meaning == LogMeaning::kNodeShutsDown && says.name == std::to_string(node_.machine().id))
     Note(index_, ev::Effect{CommandEffect::kEndsDaemon});
+  has_read_bad_file_ |= says.meaning == LogMeaning::kReloads;
+  if (good_file_) return;
   if (says.meaning == LogMeaning::kRefusesReload)
     SetUnlistedRings(scenario_.plan, index_, unlisted_rings_before_);
   if (says.meaning != LogMeaning::kReloads) return;

@@ -37,6 +37,10 @@ class NodeSteps {
   [[nodiscard]] std::string_view WhyNoEffect(const ClusterStep& step) const;
   // Asks this node's daemon to reload corosync.conf, which makes its whole membership reload.
   void Reload(int number);
+  // For a step `bad_reload`: corosync.conf has these sections until RestoreFile.
+  void PutBadFile(const std::string& sections);
+  void RestoreFile();
+  [[nodiscard]] bool has_read_bad_file() const { return has_read_bad_file_; }
   // Leaves `nodes` out of this node's corosync.conf. A node that is left out starts no corosync.
   void Unlist(NodeSet nodes);
   // Whether the daemon still has the old nodelist, and can be asked to reload now.
@@ -133,6 +137,8 @@ class NodeSteps {
                          [this](Service service) { return RunService(service, false); }};
   // The keys of corosync.conf when last read. Nothing: no command has run that could edit it.
   std::optional<std::map<std::string, std::string>> settings_;
+  std::optional<std::string> good_file_;  // while a bad one is in its place
+  bool has_read_bad_file_ = false;
   bool has_agents_ = false;
   bool has_started_ = false;
   bool is_reset_ = false;

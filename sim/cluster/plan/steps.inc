@@ -78,6 +78,9 @@ STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
 STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
      "Waits until the cluster has recovered, and records the size of their daemons for "
      "`daemon.growth`. With `rounds`, this step and those since the last `measure` run N times.")
+STEP(BadReload, "bad_reload", kDaemon, 0, sections, ,
+     "Waits until the cluster has recovered, and reloads with sections that corosync must refuse. "
+     "Then the files are as before, and nothing may have changed.")
 
 #undef ON
 #undef ENDS

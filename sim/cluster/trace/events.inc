@@ -43,6 +43,12 @@ EVENT(Unjudged, "unjudged", TEXT(why, ""))  // the run ends without a look
 EVENT(Over, "over", )  // the nodes are switched off; of the later events only Keys count
 // "KEY VALUE", each before a tab, after the node's reload with this number.
 EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_from_new_daemon) TEXT(keys, ""))
+// The nodes get the file of a step `bad_reload`, or their earlier one back.
+EVENT(BadFile, "bad-file", NUMBER(bool, is_in_place))
+// The answer to that reload, and whether votequorum_getinfo says something else after it.
+EVENT(BadReload, "bad-reload", NUMBER(bool, is_accepted) NUMBER(bool, changes_votes))
+// It has changed this key. The value of a missing key is empty.
+EVENT(KeyChange, "key-change", NAME(key, " ") TEXT(before, "\t") TEXT(after, ""))
 // The daemon at a step `measure`. The sizes are bytes; `memory` is 0 if its heap cannot be read.
 EVENT(Size, "size", NUMBER(int64_t, descriptors) NUMBER(int64_t, shared) NUMBER(int64_t, memory))
 // What the preceding Log means (corosync_log.h).

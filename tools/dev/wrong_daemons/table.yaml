@@ -241,6 +241,14 @@
   replace: '(highest_expected + 1) / 2'
   effect: Half of an even number of expected votes is quorate, if the nodes have not seen the others.
 
+- name: vote-refused-reload-counts
+  file: votequorum.c
+  function: votequorum_refresh_config
+  find: reload_status != CS_OK
+  replace: '0'
+  effect: A refused reload of a file without `two_node` or `expected_votes` changes the quorum.
+  commit: '7cb539e2'
+
 - name: vote-reload-waits-again
   file: votequorum.c
   function: votequorum_readconfig

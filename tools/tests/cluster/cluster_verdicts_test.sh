@@ -58,6 +58,9 @@ pair 1 'oracles: sleep 1d'
 prints '! command.expected/ends'
 pair 1 'steps: [{reload: {totem.token: 5s}}]'
 in_order '! command.expected/reload:' 'plan.yaml:5:' CS_ERR_INVALID_PARAM
+pair 0 'steps: [{bad_reload: {totem.join: 1}}, {reload: {totem.merge: 300}}]' --clause=reload.keys
+pair 1 'steps: [{bad_reload: {totem.join: 60}}]'
+prints '! reload.keys/accepted'
 pair 2 'keys: [{key: runtime.config.totem.token, value: "uint32:1"}]'
 says_last 'plan.yaml:5: corosync on '
 says_last CS_ERR_ACCESS

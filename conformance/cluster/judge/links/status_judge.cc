@@ -47,7 +47,7 @@ class StatusJudge : public EventJudge {
       is_known_ = is_known_ && says->meaning != LogMeaning::kRefusesReload &&
                   says->meaning != LogMeaning::kIgnoresSetting;
     }
-    if (event.kind != kStep) return;
+    if (event.kind != kStep || StepOf(event).verb == Verb::kBadReload) return;
     const ClusterStep& step = StepOf(event);
     if (step.reloads()) change(event.at);
     const NodeSet named = step.nodes != 0 ? step.nodes : plan_.all();

@@ -91,6 +91,25 @@ TEST(StatusJudge, WantsEachAddressOnce) {
   EXPECT_EQ(judged(2, 0b011), "links.status/addresses");
 }
 
+TEST(ReloadJudge, WantsABadFileToBeRefusedAndToChangeNothing) {
+  MadeUpCluster asked(2, "totem.token: 2000, quorum.two_node: 1");
+  asked.Step(1, "bad_reload: {totem.join: 1, quorum.two_node: null}")
+      .OfAll(1, ev::BadFile{true})
+      .Event(1, "ab", ev::Log{"Config reload requested"})
+      .Event(1, "ab", ev::Log{"Configuration is not valid"});
+  EXPECT_TRUE(asked.ResultOf("reload.keys").starts_with("not judged"));
+  EXPECT_EQ(asked.ResultOf("quorum.votes"), "held");
+  const auto judged = [&](const auto& event) {
+    return MadeUpCluster(asked).Event(2, "a", event).Ids("");
+  };
+  EXPECT_EQ(judged(ev::BadReload()), "");
+  EXPECT_EQ(judged(ev::BadReload{.is_accepted = true}), "reload.keys/accepted");
+  EXPECT_EQ(judged(ev::BadReload{.changes_votes = true}), "reload.keys/refused");
+  EXPECT_EQ(judged(ev::KeyChange{"totem.join", "", "uint32:1"}), "reload.keys/refused");
+  EXPECT_EQ(judged(ev::KeyChange{"totem.token", "uint32:2000", ""}), "reload.keys/refused");
+  EXPECT_EQ(judged(ev::KeyChange{"quorum.two_node", "uint8:1", ""}), "");
+}
+
 TEST(ReloadJudge, LetsADaemonIgnoreOnlyWhatCannotBeReloaded) {
   const auto judged = [](const std::string& key) {
     return MadeUpCluster(2, "")

@@ -23,6 +23,8 @@ class ReloadedKeys {
   void Expect() { is_expected_ = true; }
   // `start`: how the daemon was started. Ignores a reload without Expect, such as a command's.
   void RecordReloaded(const CorosyncStart& start);
+  // Asks for a reload that must be refused, and records what it changes.
+  void RecordBadReload();
   void NoteChild(pid_t pid);
   // Starts a daemon with the file of the last reload, records its keys, and powers the node off.
   void RecordRestarted();
