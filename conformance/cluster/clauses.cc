@@ -33,7 +33,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "After the last failure, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
       {"members.answers", kAtEnd,
-       "quorum_getquorate and votequorum_getinfo say the same as the callbacks have."},
+       "quorum_getquorate and votequorum_getinfo say the same as the callbacks have. With `tools`, "
+       "so does corosync-quorumtool."},
       {"links.traffic", kAtEnd,
        "Of knet's links that are connected, data takes those that `link_mode` and "
        "`knet_link_priority` choose."},

@@ -45,6 +45,8 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kStatus: {
       const auto [source, index, status] = event.As<ev::Status>();
       if (status == 0) return {};
+      if (source == Source::kService && IsStatusTool(static_cast<Service>(index)) && !verbose)
+        return {};
       if (source != Source::kService) return fmt::format("| exit status {}", status);
       return fmt::format("{} ends with status {}", CommandOf(static_cast<Service>(index)).program,
                          status);

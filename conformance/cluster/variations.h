@@ -26,6 +26,7 @@ struct GeneratorOptions {
   bool has_udpu = true;       // the builds have the udpu transport
   bool has_other = false;     // there is a second build
   bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
+  bool has_tools = true;      // the build or the machine has those of ClusterPlan::tools
   // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated,
   // too.
   std::optional<ClusterPlan> base = {};

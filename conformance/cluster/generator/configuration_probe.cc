@@ -49,6 +49,7 @@ class ProbeMaker {
     plan_.latency = kMillisecond;
     plan_.jitter = 500 * kMicrosecond;
     plan_.ordered = true;
+    plan_.tools = options_.has_tools;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
     // The good reload comes second, and so shows that the daemons can still take one.
     if (random_.Below(3) == 0) ReloadBadFile();

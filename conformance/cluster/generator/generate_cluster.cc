@@ -172,6 +172,7 @@ class Generator {
 
   void GenerateCluster() {
     GenerateOpening();
+    plan_.tools = options_.has_tools;
     const ClusterRequirement needs = reloaded_.needs;
     const bool has_links = needs == ClusterRequirement::kLinks || opening_ == &Generator::CutLink;
     const bool needs_knet = has_links || needs == ClusterRequirement::kKnet ||

@@ -18,8 +18,8 @@ ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
   for (const PlannedNode& node : plan.nodes) trace_.names.push_back(node.name);
   for (JudgeMaker* const make :
        {MakeRealTimeJudge, MakeDaemonJudge, MakeCommandJudge, MakeCallJudge, MakeReloadJudge,
-        MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakeLinkJudge, MakeStatusJudge,
-        MakeJoinJudge, MakePowerJudge, MakeGrowthJudge})
+        MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakeStatusJudge, MakeLinkJudge,
+        MakeJoinJudge, MakePowerJudge, MakeGrowthJudge, MakeQuorumtoolJudge})
     judges_.push_back(make(all_));
   if (plan.talk == ProbeTraffic::kNone)
     verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");

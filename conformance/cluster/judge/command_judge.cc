@@ -285,6 +285,8 @@ class CommandJudge : public EventJudge {
     // that has just failed cannot answer.
     if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kSimulation)
       return;
+    // The status of such a tool is a part of its answer, which other judges have.
+    if (key.source == Source::kService && IsStatusTool(static_cast<Service>(key.index))) return;
     // When pacemaker decides to stay down, it stops corosync too. So the loss of corosync does not
     // excuse this status.
     if (PacemakerStaysDown(event) && !Has(fenced_alive_, key.node)) {

@@ -200,6 +200,8 @@ JudgeMaker MakeStatusJudge;    // what a daemon says about its peers and their l
 JudgeMaker MakeJoinJudge;      // the CPG groups of the steps `join` and `leave`
 JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
 JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds
+// Checks what corosync-quorumtool shows.
+JudgeMaker MakeQuorumtoolJudge;
 // Checks the messages and members that the probes have seen in their CPG group, in a whole trace.
 void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
 

@@ -65,6 +65,9 @@ OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
                   {"type": "array", "items": {"$ref": "#/definitions/oracle"}}]})",
     "Your invariants: commands that run beside each corosync when the cluster has recovered, and must "
     "exit with 0. `{name: NAME, run: COMMAND}` gives one a name.")
+PLAIN(tools, Truth(),
+      "With `true`, `corosync-cfgtool -s` and `corosync-quorumtool -s` run on one node when the "
+      "cluster has recovered, and what they show is judged. Generated clusters have it.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
 PLAIN(needs, Texts("a release", &CheckRelease),
       "The first release that has the plan's settings, as in `corosync 3.1.7`. With an earlier one, "

@@ -541,6 +541,7 @@ class ClusterSteps {
       if (spinning >= timing_.token) At(i).NoteSpin(spinning, Spin::kAtEnd);
     }
     Note(kNoNode, ev::Calm());
+    if (plan_.tools && Running() != 0) RunTools();
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {
       for (NodeSteps& node : nodes_) {
         if (node.runs())
@@ -548,6 +549,20 @@ class ClusterSteps {
       }
     }
     AwaitCommands();
+  }
+
+  // One node is asked, because all would make a short run much dearer. The seed chooses it.
+  void RunTools() {
+    auto node = static_cast<int>(TheScenario().seed % nodes_.size());
+    while (!At(node).runs()) node = (node + 1) % plan_.size();
+    for (int peer = 0; peer < std::popcount(plan_.members()); ++peer) {
+      const auto [whole, cut] = RingsBetween(node, peer);
+      Note(node, ev::Peer{peer, MachineAt(peer).id, whole, cut});
+    }
+    for (const Service tool : {Service::kCfgtool, Service::kQuorumtool}) {
+      At(node).RunService(tool, /*awaited=*/true);
+      AwaitCommands();
+    }
   }
 
   // The end of the world kills all daemons anyway. Powering off first saves their coverage, and

@@ -116,6 +116,7 @@ struct ClusterPlan {
   std::vector<std::string> shared;
   std::vector<std::string> programs;
   std::vector<PlannedOracle> oracles;
+  bool tools = false;  // in the end, corosync's tools show the status on one node
   std::vector<std::string> once;
   std::vector<ClusterGlob> allow;
   std::vector<std::string> needs;  // "corosync 3.1.7"

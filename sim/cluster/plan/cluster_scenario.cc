@@ -65,7 +65,7 @@ class Words {
     ClusterPlan& plan = scenario.plan;
     (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
             plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until, plan.files,
-            plan.ordered, plan.first, plan.clock_offset, plan.listed_links);
+            plan.ordered, plan.first, plan.clock_offset, plan.listed_links, plan.tools);
     (*this)(plan.boot, plan.watchdog, plan.disks, plan.cib, plan.resources, plan.sbd, plan.qnetd);
     (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience);
     (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);

@@ -1,5 +1,5 @@
-// The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, and for a
-// quorum device. Their variables come from conformance/cluster/runner/stack_setup.h.
+// The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, for `tools`,
+// and for a quorum device. Their variables come from conformance/cluster/runner/stack_setup.h.
 #pragma once
 
 #include <algorithm>
@@ -30,7 +30,14 @@ enum class Service : uint8_t {
   kTickets,
   // Once, before time 0: sets the fail counts of the user's CIB, as if each failure had just come.
   kFailCounts,
+  // In the end, for `tools`.
+  kCfgtool,
+  kQuorumtool,
 };
+
+[[nodiscard]] constexpr bool IsStatusTool(Service service) {
+  return service == Service::kCfgtool || service == Service::kQuorumtool;
+}
 
 // The shell command that runs a Service.
 struct ServiceCommand {
@@ -92,6 +99,8 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
         attrd_updater --node="$node" --name="last-failure-$name" --update="$(date +%s)"
         attrd_updater --node="$node" --name="fail-count-$name" --update="$count"
       done <"$CMAPSIM_FAIL_COUNTS")sh"},
+    {"corosync-cfgtool", "exec corosync-cfgtool -s"},
+    {"corosync-quorumtool", "exec corosync-quorumtool -s"},
 });
 
 [[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {

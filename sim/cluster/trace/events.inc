@@ -92,6 +92,9 @@ EVENT(Link, "link", NUMBER(int, number) NUMBER(NodeSet, connected) NUMBER(NodeSe
 EVENT(PeerStatus, "peer-status", NUMBER(int, peer) NUMBER(bool, is_refused) NUMBER(bool, is_reachable)
       NUMBER(uint32_t, enabled_links) NUMBER(uint32_t, connected_links) NUMBER(uint32_t, whole_rings)
       NUMBER(uint32_t, cut_rings))
+// Before the tools of `tools` run on the node: the id of each node, and the same rings.
+EVENT(Peer, "peer", NUMBER(int, peer) NUMBER(uint32_t, id) NUMBER(uint32_t, whole_rings)
+      NUMBER(uint32_t, cut_rings))
 // How many addresses corosync_cfg_get_node_addrs names for a peer, which of its rings they are, and
 // which of all its rings have IPv4.
 EVENT(PeerAddresses, "peer-addresses", NUMBER(int, peer) NUMBER(int, count) NUMBER(uint32_t, rings)

@@ -13,7 +13,9 @@
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/corosync/build_environment.h"
@@ -39,6 +41,25 @@ GeneratorOptions GeneratorOptionsFor(const Builds& builds) {
   return {.has_udpu = builds.has_udpu,
           .has_other = builds.has_other,
           .needs_cipher = !builds.first.encryption.empty() || !builds.other.encryption.empty()};
+}
+
+// The options for clusters that are generated as a whole. Says if they lack a tool of the build.
+GeneratorOptions OptionsOfGeneratedClusters(const SearchOptions& options, const Builds& builds) {
+  GeneratorOptions generation = GeneratorOptionsFor(builds);
+  std::string missing;
+  for (const Service tool : {Service::kCfgtool, Service::kQuorumtool}) {
+    const std::string name(CommandOf(tool).program);
+    if (std::ranges::any_of(builds.first.tools, [&](auto& own) { return own.ends_with(name); }))
+      continue;
+    AddListed(missing, name, " and no ");
+    generation.has_tools &=
+        FindInDirectories(name, "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin").has_value();
+  }
+  if (!missing.empty() && (!generation.has_tools || options.builds.corosync != kMachinesCorosync))
+    SayNotes({"the build has no " + missing + ", so generated runs judge " +
+              (generation.has_tools ? "what this machine's tools show" : "no tools") +
+              "; to test its own, give --corosync a directory that has them"});
+  return generation;
 }
 
 // Empty: it is unknown. A script that starts the daemon does not show its libraries.
@@ -141,7 +162,8 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
-  GeneratorOptions generation = GeneratorOptionsFor(*builds);
+  GeneratorOptions generation =
+      files.empty() ? OptionsOfGeneratedClusters(options, *builds) : GeneratorOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
     const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kExtended);
@@ -200,7 +222,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
-  const PlanSeries series(seed, GeneratorOptionsFor(*builds));
+  const PlanSeries series(seed, OptionsOfGeneratedClusters(options, *builds));
   std::vector<ClusterPlan> fixed;
   std::vector<FixedPlan> described;
   const std::string version = VersionOf(*builds);

@@ -153,6 +153,14 @@
   effect: A node whose interface is down never forms a membership of its own, and stays quorate.
   commit: '8b638e98'
 
+- name: config-generated-id-not-stored
+  file: totemconfig.c
+  function: put_nodelist_members_to_config
+  find: (void)icmap_set_uint32_r(map, tmp_key, nodeid);
+  replace: ''
+  effect: If the nodelist has no ids, `corosync-cfgtool -s` finds no nodes.
+  commit: '89ab80f6'
+
 - name: config-consensus-stays
   file: totemconfig.c
   function: totem_volatile_config_read

@@ -90,6 +90,8 @@ steps: [{reload: {$unlisted, totem.join: 1}}, $cut]" --clause=members.return
 
 # --- daemons
 
+pair 0 $'tools: true\nsteps: [{kill: b}]' -v
+in_order 'LINK ID 0' disconnected 'Membership information'
 pair 0 'until: 3s' "$(with nothing)"
 pair 1 'until: 3s' "$(with exit)"
 in_order '! daemon.exit/status-3' '> '

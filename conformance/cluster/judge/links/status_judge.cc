@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/judge/tools/tool_output.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/text/units.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
@@ -21,6 +25,12 @@ std::string NumbersIn(uint32_t links) {
   return text.empty() ? "none" : text;
 }
 
+// One link in the output of `corosync-cfgtool -s`.
+struct ShownLink {
+  std::string address;
+  std::map<std::string, std::string> states;  // by the node's id and a colon
+};
+
 // Holds what a daemon at rest says about its peers against the configuration and the network.
 class StatusJudge : public EventJudge {
  public:
@@ -31,6 +41,11 @@ class StatusJudge : public EventJudge {
     if (const auto* const status = event.If<ev::PeerStatus>()) JudgeStatus(event, *status);
     if (const auto* const answer = event.If<ev::PeerAddresses>()) JudgeAddresses(event, *answer);
     if (const auto* const link = event.If<ev::Link>()) JudgeStatistics(event, *link);
+    if (cfgtool_.Take(event)) JudgeCfgtool(event);
+  }
+
+  void Finish(Nanos /*now*/, bool whole) override {
+    if (whole) cfgtool_.Finish();
   }
 
  private:
@@ -52,6 +67,7 @@ class StatusJudge : public EventJudge {
     if (step.reloads()) change(event.at);
     const NodeSet named = step.nodes != 0 ? step.nodes : plan_.all();
     if (step.verb == Verb::kDown) down_ |= named;
+    ever_down_ |= down_;
     if (step.has(StepRow::kRestoresLinks)) {
       // A daemon takes its time to use an interface that has come back.
       if ((down_ & named) != 0) change(event.at + case_.rules.timing.patience);
@@ -88,6 +104,20 @@ class StatusJudge : public EventJudge {
     return links;
   }
 
+  // The links to the peer that the daemon must call connected. Nothing: it cannot know them yet.
+  [[nodiscard]] std::optional<uint32_t> WorkingLinks(TimeAndNode at, const auto& network) const {
+    const uint32_t configured = LinksOfNode(cluster_.SettingsOf(at.node), network.peer);
+    const uint32_t whole = LinksOfRings(network.whole_rings);
+    if (!IsAtRest(at, network.peer) ||
+        (configured & ~whole & ~LinksOfRings(network.cut_rings)) != 0)
+      return std::nullopt;
+    const uint32_t working = cluster_[network.peer].runs ? configured & whole : 0;
+    const bool has_pings = !HasUdpu(cluster_.SettingsOf(at.node));
+    if (has_pings && working != configured && at.at < changed_at_ + PingTimesAt(at.node).down)
+      return std::nullopt;
+    return working;
+  }
+
   void JudgeStatus(const ClusterEvent& event, const ev::PeerStatus& status) {
     const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), status.peer);
     if (!IsAtRest(event, status.peer) || configured == 0) return;
@@ -102,12 +132,9 @@ class StatusJudge : public EventJudge {
       return find("enabled", fmt::format("calls these links enabled: {}; the nodelist has {}",
                                          NumbersIn(status.enabled_links), NumbersIn(configured)));
     }
-    const uint32_t whole = LinksOfRings(status.whole_rings);
-    if ((configured & ~whole & ~LinksOfRings(status.cut_rings)) != 0) return;
-    const uint32_t working = cluster_[status.peer].runs ? configured & whole : 0;
-    const bool has_pings = !HasUdpu(cluster_.SettingsOf(event.node));
-    if (has_pings && working != configured && event.at < changed_at_ + PingTimesAt(event.node).down)
-      return;
+    const auto known = WorkingLinks(event, status);
+    if (!known) return;
+    const uint32_t working = *known;
     if (status.connected_links != working) {
       return find("connected", fmt::format("calls these links connected: {}; these work: {}",
                                            NumbersIn(status.connected_links), NumbersIn(working)));
@@ -140,6 +167,56 @@ class StatusJudge : public EventJudge {
                    Only(answer.peer));
   }
 
+  void JudgeCfgtool(const ClusterEvent& event) {
+    cfgtool_.Expect("its exit status", std::to_string(event.As<ev::Status>().status), "0");
+    std::map<int, ShownLink> links;
+    std::string numbers;
+    int number = 0;
+    for (const std::string& line : cfgtool_.lines()) {
+      const std::vector<std::string_view> words = SplitAt(line, ' ');
+      if (words.size() < 3) continue;
+      if (words[0] == "LINK") {  // "LINK ID 2 udp"
+        number = ParseNumber<uint8_t>(words[2]).value_or(0) % kMostPlannedRings;
+        AddListed(numbers, std::string(words[2]));
+        links.try_emplace(number);
+      }
+      if (words[0] == "addr") links[number].address = words[2];  // "addr = 10.0.2.1"
+      if (words[0] == "nodeid:")
+        links[number].states[std::string(words[1])] = words[2];  // "nodeid: 7: connected"
+    }
+    // The tool takes the links from a peer. With udpu it shows none if the interface is down.
+    if (!is_known_ || plan_.unlisted() != 0 || cfgtool_.peers().size() < 2 ||
+        Has(ever_down_, event.node))
+      return;
+    cfgtool_.Expect("the links", numbers,
+                    NumbersIn(LinksOfNode(cluster_.SettingsOf(event.node), event.node)));
+    for (auto& [each, link] : links) JudgeShownLink(event, each, link);
+  }
+
+  void JudgeShownLink(TimeAndNode at, int number, ShownLink& link) {
+    const Settings& settings = cluster_.SettingsOf(at.node);
+    const bool has_knet = SettingIn(settings, "totem.transport", "knet") == "knet";
+    const std::string address =
+        SettingIn(settings, fmt::format("nodelist.node.{}.ring{}_addr", at.node, number), "");
+    // Only IPv4 has one spelling. With udpu, every release shows the address of another node.
+    if (has_knet && address.find_first_not_of("0123456789.") == address.npos)
+      cfgtool_.Expect(fmt::format("the address of link {}", number), link.address, address);
+    for (const auto& [id, peer] : cfgtool_.peers()) {
+      const std::string& state = link.states[fmt::format("{}:", id)];
+      // Without knet, a node is connected if it is a member.
+      bool is_connected = Has(cluster_[at.node].quorum().members, peer.peer);
+      if (has_knet) {
+        const auto working = WorkingLinks(at, peer);
+        is_connected = working ? Has(*working, number) : state == "connected";
+      }
+      cfgtool_.Expect(fmt::format("the state of {} on link {}", plan_.NameOf(peer.peer), number),
+                      state,
+                      peer.peer == at.node ? "localhost"
+                      : is_connected       ? "connected"
+                                           : "disconnected");
+    }
+  }
+
   void JudgeStatistics(const ClusterEvent& event, const ev::Link& link) {
     const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
     if (!is_known_ || configured == 0 || (configured >> link.number & 1U) != 0) return;
@@ -151,6 +228,8 @@ class StatusJudge : public EventJudge {
   Nanos changed_at_ = 0;     // when a link or a daemon last changed
   Nanos longest_delay_ = 0;  // pings may be under way for so long
   NodeSet down_ = 0;
+  NodeSet ever_down_ = 0;
+  ToolOutput cfgtool_{Service::kCfgtool, "links.status/cfgtool", verdicts_};
   bool is_known_ = true;  // the files tell the links of each daemon, and steps their state
 };
 

@@ -1,0 +1,60 @@
+#include "conformance/cluster/judge/tools/tool_output.h"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+bool ToolOutput::Take(const ClusterEvent& event) {
+  using enum EventKind;
+  if (const auto* const peer = event.If<ev::Peer>()) {
+    peers_[peer->id] = *peer;
+    is_calm_ = true;
+  }
+  if (IsListed(event.kind, std::array{kPhase, kQuorum, kEnd, kKill})) is_calm_ = false;
+  if (IsOwn(event.If<ev::Output>())) {
+    std::string& line = lines_.emplace_back();
+    for (std::string_view rest = event.As<ev::Output>().line; !rest.empty();) {
+      if (const std::string word(TakeTo(rest, " \t")); !word.empty()) AddListed(line, word, " ");
+    }
+  }
+  if (!IsOwn(event.If<ev::Runs>()) && !IsOwn(event.If<ev::Status>())) return false;
+  at_ = {event.at, event.node};
+  runs_ = event.kind == kRuns;
+  // There is a problem if the tool is missing.
+  if (runs_ || verdicts_.problem()) return false;
+  if (!is_calm_) LeaveOut();
+  return is_calm_;
+}
+
+void ToolOutput::Finish() {
+  if (!runs_) return;
+  is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not end", 0, lines_) : LeaveOut();
+}
+
+void ToolOutput::LeaveOut() {
+  verdicts_.LeaveOut(at_, NotJudgedReason::kPartial, std::string(ClauseOfId(id_)), name_,
+                     "the membership or the quorum has changed meanwhile");
+}
+
+void ToolOutput::Expect(const std::string& what, std::string_view shown, std::string_view wanted) {
+  if (shown == wanted) return;
+  verdicts_.Find(at_, id_,
+                 fmt::format(R"({} has "{}" as {}; expected "{}")", name_, shown, what, wanted), 0,
+                 lines_);
+}
+
+std::string_view ToolOutput::After(std::string_view begin) const {
+  for (const std::string_view line : lines_) {
+    if (line.starts_with(begin)) return line.substr(begin.size());
+  }
+  return {};
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,57 @@
+// Collects what one of corosync's status tools prints at the end of a plan with `tools`. Its text
+// is what administrators and their scripts read, so that is what the judges parse.
+//
+//   if (output.Take(event)) output.Expect("the node id", output.After("Node ID: "), "2");
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/judge/verdicts.h"
+#include "sim/cluster/plan/services.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+class ToolOutput {
+ public:
+  // `id`: that of the findings about this tool.
+  ToolOutput(Service tool, std::string id, Verdicts& verdicts)
+      : tool_(tool), id_(std::move(id)), verdicts_(verdicts) {}
+
+  // Returns true if the tool ends with this event, and no membership has changed meanwhile.
+  bool Take(const ClusterEvent& event);
+  // Blames a tool that has not ended.
+  void Finish();
+  void Expect(const std::string& what, std::string_view shown, std::string_view wanted);
+
+  // The rest of the first line that begins so. Empty: there is none.
+  [[nodiscard]] std::string_view After(std::string_view begin) const;
+  // Each has one blank between its words.
+  [[nodiscard]] const std::vector<std::string>& lines() const { return lines_; }
+  // All nodes, by their ids.
+  [[nodiscard]] const std::map<uint32_t, ev::Peer>& peers() const { return peers_; }
+
+ private:
+  void LeaveOut();
+  [[nodiscard]] bool IsOwn(const auto* event) const {
+    return event && event->source == Source::kService &&
+           static_cast<Service>(event->index) == tool_;
+  }
+
+  const Service tool_;
+  const std::string id_;
+  Verdicts& verdicts_;
+  const std::string name_ = std::string(CommandOf(tool_).program) + " -s";
+  TimeAndNode at_;
+  bool runs_ = false;
+  bool is_calm_ = false;
+  std::vector<std::string> lines_;
+  std::map<uint32_t, ev::Peer> peers_;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim
