@@ -12,6 +12,12 @@ from table import Daemon
 MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
 # No status of a check: the daemon forms no cluster, so any test would detect it.
 NO_CLUSTER = -1
+# A measurement that cannot be repeated, because the check has met those defects since.
+ON_UNKNOWN_DEFECTS = [
+    'The check was improved with these daemons in hand, so that is not its rate for a new defect.',
+    'Of 10 reverted fixes that it had not met, it stopped 3, at commit eef9f288.',
+    '`check --cluster` is for regressions of membership and messaging, and a pass is no proof.',
+]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -85,7 +91,7 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
              f'Of the {len(real)} that revert a fix of corosync, it detects '
              f'{right(real)}.',
              f'{right(harmless)} of {len(harmless)} harmless builds pass.',
-             recorded(daemons, results), '',
+             recorded(daemons, results), '', *ON_UNKNOWN_DEFECTS, '',
              '| daemon | defect | reverts | result |', '|---|---|---|---|']
     for daemon in daemons:
         words = results[daemon.name].words(daemon) if daemon.name in results else 'not run'
