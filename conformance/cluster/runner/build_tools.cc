@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string_view>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
@@ -13,6 +14,15 @@
 
 namespace cmapsim {
 inline namespace cluster {
+namespace {
+
+bool HasOwnLibrary(const CorosyncBuild& build, std::string_view name) {
+  return std::ranges::any_of(SplitAt(build.libraries, ':'), [&](const auto& directory) {
+    return !directory.empty() && IsFile((std::string(directory) + "/").append(name));
+  });
+}
+
+}  // namespace
 
 void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
                 std::vector<std::string>& variables) {
@@ -33,6 +43,17 @@ void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
   }
 }
 
+ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build) {
+  // `corosync -v` prints this word among its features.
+  if (build.daemon == FindCorosync() || HasOwnLibrary(build, "libcpg.so.4") ||
+      ReadFile(build.daemon).value_or("").find(" small-memory-footprint") == std::string::npos)
+    return {};
+  return Error("not judged: " + build.daemon +
+               " is built with --enable-small-memory-footprint, and this machine's libcpg may send "
+               "it longer messages than it can take; give --corosync the directory of the build, "
+               "with its libraries");
+}
+
 std::string LineOfTools(const CorosyncBuild& build) {
   std::string own;
   std::string others;
@@ -43,9 +64,7 @@ std::string LineOfTools(const CorosyncBuild& build) {
     add(name, std::ranges::any_of(build.tools, [&](auto& tool) { return tool.ends_with(name); }));
   }
   for (const std::string_view name : kCorosyncLibraries) {
-    add(name, std::ranges::any_of(SplitAt(build.libraries, ':'), [&](const auto& directory) {
-          return !directory.empty() && IsFile((std::string(directory) + "/").append(name));
-        }));
+    add(name, HasOwnLibrary(build, name));
   }
   if (own.empty())
     return "tools and libraries: those of this machine; a build's own are used if --corosync names "

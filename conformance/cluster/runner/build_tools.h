@@ -15,6 +15,10 @@ inline namespace cluster {
 void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
                 std::vector<std::string>& variables);
 
+// Fails for a daemon with a small memory footprint that would get the long messages of a usual
+// libcpg.
+[[nodiscard]] ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build);
+
 // Returns the line that says which tools and client libraries are the build's.
 [[nodiscard]] std::string LineOfTools(const CorosyncBuild& build);
 

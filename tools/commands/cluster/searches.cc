@@ -9,6 +9,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
@@ -118,9 +119,10 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
     if (option.name == "--corosync-library-dir") options.builds.libraries = option.value;
   }
   auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
-  if (builds) NoteIgnoredLibraryPath("the daemon", builds->first.libraries);
-  if (builds && builds->is_sanitized) Inform(kNoteOnSanitizers);
-  return builds;
+  if (!builds) return builds;
+  NoteIgnoredLibraryPath("the daemon", builds->first.libraries);
+  if (builds->is_sanitized) Inform(kNoteOnSanitizers);
+  return CheckMemoryFootprint(builds->first).map([&] { return *builds; });
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,

@@ -106,6 +106,11 @@ prints 'b corosync ends with status'
 
 # --- searches
 
+small=$(with small)
+echo '# small-memory-footprint' >>"$work/small"
+call 2 check --cluster --cases=1 --findings="$work/small-found" "$small"
+says_last 'built with --enable-small-memory-footprint'
+
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'programs: ./absent' \
   'steps: [{kill: b}]' >"$work/absent.yaml"
 for command in 'fuzz --runs=2' sweep shrink; do

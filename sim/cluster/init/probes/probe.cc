@@ -43,8 +43,6 @@ constexpr int kMostNodesWithoutPause = 16;
 constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // The limit of a message's default size: large enough that some take several datagrams.
 constexpr size_t kLongest = 4000;
-// The longest message that libcpg sends in one piece: `max_msg_size` in lib/cpg.c.
-constexpr size_t kLongestWhole = (1 << 20) - 1024;
 
 struct Head {
   uint32_t number;  // among those of its sender, from 1
@@ -90,6 +88,8 @@ struct {
   bool lacks_provider = false;  // no quorum provider, so only CMAP and CPG name the members
   uint32_t pid = 0;
   uint32_t last_said = 0;  // the number of the last message sent
+  // The longest message that libcpg sends in one piece. A small memory footprint lowers it.
+  uint32_t longest_whole = 0;
 } own;
 
 NodeSet NodesOfIds(std::span<const uint32_t> ids) {
@@ -140,7 +140,7 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
   }
   ++own.probe_state->got;
   if (pid == own.pid && head.number == own.last_said) own.probe_state->is_owed = false;
-  Note(own.node, ev::Got{sender, head.number, size > kLongestWhole ? size : 0});
+  Note(own.node, ev::Got{sender, head.number, size > own.longest_whole ? size : 0});
   if (head.look != 0 && head.look == own.probe_state->look)
     own.probe_state->heard |= Only(NodeOfId(node));
 }
@@ -197,6 +197,7 @@ class Probe {
       unsigned flags = 0;
     } model;
     Insist(cpg_, "cpg_model_initialize", &cpg_handle_, model.model, &model, nullptr);
+    Insist(cpg_, "cpg_max_atomic_msgsize_get", cpg_handle_, &own.longest_whole);
     if (talks_) Insist(cpg_, "cpg_join", cpg_handle_, &kGroup);
     Insist(cpg_, "cpg_fd_get", cpg_handle_, &polled_[1].fd);
     if (!own.lacks_provider) return;
@@ -259,7 +260,7 @@ class Probe {
     state_.is_owed = true;
     const iovec part = {message.data(), message.size()};
     const auto result = cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U);
-    if (result == CS_ERR_TRY_AGAIN && state_.look != 0 && head.size > kLongestWhole)
+    if (result == CS_ERR_TRY_AGAIN && state_.look != 0 && head.size > own.longest_whole)
       Note(own.node, ev::Unsent{head.size});
     if (result != CS_OK) return false;
     if (look != 0) Note(own.node, ev::Last{number_});
