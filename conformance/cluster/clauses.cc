@@ -48,7 +48,8 @@ std::span<const ClusterClause> ClusterClauses() {
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file, and "
        "runtime.config has the numbers of that file's totem section, other than 0 and token. It "
-       "ignores no setting that may be reloaded. A `bad_reload` is refused, and changes nothing."},
+       "ignores no setting that may be reloaded. A `bad_reload` is refused, and at most deletes "
+       "keys that its file lacks."},
       {"group.ghost", kAlways,
        "The CPG group has no process whose node is not a member, and in the end none that has "
        "exited."},

@@ -63,7 +63,7 @@ class ReloadJudge : public EventJudge {
     FollowBadReload(event);
     if (event.kind == EventKind::kStep && StepOf(event).reloads()) {
       sets_keys_ = false;
-      is_owed_ = true;
+      is_owed_ = has_reloaded_ = true;
     }
     if (event.node == kNoNode || event.node >= plan_.size()) return;
     Reloader& node = nodes_[static_cast<size_t>(event.node)];
@@ -115,8 +115,11 @@ class ReloadJudge : public EventJudge {
     const auto* const answer = event.If<ev::BadReload>();
     if (answer == nullptr) return;
     --unjudged_bad_reloads_;
-    if (answer->is_accepted)
-      return verdicts_.Find(event, "reload.keys/accepted", "accepts the file of a `bad_reload`");
+    if (answer->is_accepted) {
+      verdicts_.Find(event, "reload.keys/accepted", "accepts the file of a `bad_reload`");
+      return verdicts_.Suspend(event.at, "quorum.*,members.*,links.*",
+                               "the daemons use the file of a `bad_reload`", "the rest");
+    }
     // A quorum device and the window of last_man_standing change the votes in their own time.
     const Settings& settings = cluster_.SettingsOf(event.node);
     const bool may_change =
@@ -133,6 +136,10 @@ class ReloadJudge : public EventJudge {
     const std::string text =
         fmt::format("a refused reload changes {} from {} to {}", key,
                     before.empty() ? "missing" : before, after.empty() ? "missing" : after);
+    // The last good reload has left these at the values of the `token` before it.
+    if (key.starts_with(kRuntime) && NameOfSetting(key).starts_with("knet_ping_") &&
+        has_reloaded_ && !cluster_.SettingsOf(at.node).contains(key.substr(kRuntime.size())))
+      return verdicts_.Remark(at, text + "; corosync computes it one reload late");
     const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
     if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
       return verdicts_.Find(at, "reload.keys/refused", text);
@@ -174,6 +181,7 @@ class ReloadJudge : public EventJudge {
   }
 
   std::vector<Reloader> nodes_ = std::vector<Reloader>(plan_.nodes.size());
+  bool has_reloaded_ = false;
   int unjudged_bad_reloads_ = 0;
   std::string bad_sections_;   // of the last one
   bool is_disturbed_ = false;  // something else than that reload may have changed keys or votes

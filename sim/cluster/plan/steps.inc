@@ -80,7 +80,7 @@ STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
      "`daemon.growth`. With `rounds`, this step and those since the last `measure` run N times.")
 STEP(BadReload, "bad_reload", kDaemon, 0, sections, ,
      "Waits until the cluster has recovered, and reloads with sections that corosync must refuse. "
-     "Then the files are as before, and nothing may have changed.")
+     "Then the files are as before, and `reload.keys` judges what has changed.")
 
 #undef ON
 #undef ENDS

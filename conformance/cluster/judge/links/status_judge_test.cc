@@ -108,6 +108,10 @@ TEST(ReloadJudge, WantsABadFileToBeRefusedAndToChangeNothing) {
   EXPECT_EQ(judged(ev::KeyChange{"totem.join", "", "uint32:1"}), "reload.keys/refused");
   EXPECT_EQ(judged(ev::KeyChange{"totem.token", "uint32:2000", ""}), "reload.keys/refused");
   EXPECT_EQ(judged(ev::KeyChange{"quorum.two_node", "uint8:1", ""}), "");
+  const ev::KeyChange ping = {"runtime.config.totem.interface.0.knet_ping_timeout", "1", "2"};
+  EXPECT_EQ(judged(ping), "reload.keys/refused");
+  asked.Step(1, "reload: {totem.token: 5000}");
+  EXPECT_EQ(judged(ping), "");
 }
 
 TEST(ReloadJudge, LetsADaemonIgnoreOnlyWhatCannotBeReloaded) {
