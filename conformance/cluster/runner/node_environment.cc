@@ -16,9 +16,6 @@ inline namespace cluster {
 
 namespace {
 
-constexpr std::string_view kPathOfSystemd =
-    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
 // The programs that services, agents and the rows of a table start by their names.
 constexpr std::string_view kProgramsOfStack[] = {
     "pacemakerd",     "attrd_updater", "cibadmin",   "crm_attribute", "crm_mon",

@@ -34,10 +34,10 @@ constexpr Circumstances kCircumstances[] = {
     {"members.return", "forming forming-alone interface-unchecked synchronising stale apart"},
     {"members.answers", "quorum_getquorate flag voters votes quorumtool"},
     {"links.traffic", "passive active rr"},
-    {"links.status", "after-reload cfgtool"},
     {"links.crypto", "key"},
     {"links.status",
-     "addresses connected enabled listed-twice mixed-families reachable refused statistics"},
+     "addresses after-reload cfgtool connected enabled listed-twice mixed-families reachable "
+     "refused statistics"},
     {"reload.keys", "accepted ignored logging nodelist quorum refused runtime totem uidgid"},
     {"group.ghost", "of-no-member late-list node-left never-joined never-left ended"},
     {"group.absent,group.whole,group.once,group.change,group.flow", "several"},

@@ -114,6 +114,8 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
 
 // `allow` may name such an id, but it must not be said to hold. Empty: a run can judge it.
 std::string_view WhyNeverJudged(const std::string& id, const ClusterPlan& plan) {
+  if (!plan.tools && (id == "links.status/cfgtool" || id == "members.answers/quorumtool"))
+    return "lacks `tools: true`";
   for (const PlannedResource& resource : plan.resources) {
     const std::string name = WordForId(resource.id);
     if (id == "resource.outage/" + name && !resource.longest_outage)

@@ -11,6 +11,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/node_configuration.h"
+#include "conformance/cluster/runner/node_environment.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
@@ -53,8 +54,7 @@ GeneratorOptions OptionsOfGeneratedClusters(const SearchOptions& options, const 
     if (std::ranges::any_of(builds.first.tools, [&](auto& own) { return own.ends_with(name); }))
       continue;
     AddListed(missing, name, " and no ");
-    generation.has_tools &=
-        FindInDirectories(name, "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin").has_value();
+    generation.has_tools &= FindInDirectories(name, std::string(kPathOfSystemd)).has_value();
   }
   if (!missing.empty() && (!generation.has_tools || options.builds.corosync != kMachinesCorosync))
     SayNotes({"the build has no " + missing + ", so generated runs judge " +
@@ -113,6 +113,12 @@ ErrorOr<void> SelectFaults(std::string_view globs, GeneratorOptions& generation)
   return Error("none of these is injected into this plan; expected other kinds");
 }
 
+ErrorOr<void> CheckIdsOfGenerated(const std::string& glob, const GeneratorOptions& generation) {
+  ClusterPlan plan;
+  plan.tools = generation.has_tools;
+  return CheckSelectedIds(glob, plan);
+}
+
 ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   if (!corosync.empty()) options.builds.corosync = corosync;
   for (const GivenOption& option : options.line->Given()) {
@@ -159,13 +165,14 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
                           const std::string& faults, std::vector<std::string>& files) {
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
+  GeneratorOptions generation =
+      files.empty() ? OptionsOfGeneratedClusters(options, *builds) : GeneratorOptionsFor(*builds);
   if (files.empty()) {
-    if (auto named = CheckSelectedIds(options.clause, {}); !named) return Error(named.error());
+    if (auto named = CheckIdsOfGenerated(options.clause, generation); !named)
+      return Error(named.error());
   }
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
-  GeneratorOptions generation =
-      files.empty() ? OptionsOfGeneratedClusters(options, *builds) : GeneratorOptionsFor(*builds);
   PlanSource source;
   if (!files.empty()) {
     const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kExtended);
@@ -224,7 +231,8 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const auto builds = Prepare(options, corosync);
   if (!builds) return Error(builds.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
-  const PlanSeries series(seed, OptionsOfGeneratedClusters(options, *builds));
+  const GeneratorOptions generation = OptionsOfGeneratedClusters(options, *builds);
+  const PlanSeries series(seed, generation);
   std::vector<ClusterPlan> fixed;
   std::vector<FixedPlan> described;
   const std::string version = VersionOf(*builds);
@@ -238,7 +246,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const auto has_id = [&](const ClusterPlan& plan) {
     return CheckSelectedIds(options.clause, plan).has_value();
   };
-  if (auto named = CheckSelectedIds(options.clause, {});
+  if (auto named = CheckIdsOfGenerated(options.clause, generation);
       !named && std::ranges::none_of(fixed, has_id))
     return Error(named.error());
   const auto plan_of = [&](int64_t run) {

@@ -44,8 +44,8 @@ class StatusJudge : public EventJudge {
     if (cfgtool_.Take(event)) JudgeCfgtool(event);
   }
 
-  void Finish(Nanos /*now*/, bool whole) override {
-    if (whole) cfgtool_.Finish();
+  void Finish(Nanos now, bool whole) override {
+    if (whole) cfgtool_.Finish(now, plan_.tools);
   }
 
  private:
@@ -187,7 +187,7 @@ class StatusJudge : public EventJudge {
     // The tool takes the links from a peer. With udpu it shows none if the interface is down.
     if (!is_known_ || plan_.unlisted() != 0 || cfgtool_.peers().size() < 2 ||
         Has(ever_down_, event.node))
-      return;
+      return cfgtool_.LeaveOut("the plan does not tell which links it must show");
     cfgtool_.Expect("the links", numbers,
                     NumbersIn(LinksOfNode(cluster_.SettingsOf(event.node), event.node)));
     for (auto& [each, link] : links) JudgeShownLink(event, each, link);

@@ -52,8 +52,8 @@ class QuorumtoolJudge : public EventJudge {
                 fmt::format("{}{}", nodes / 2 + 1, is_quorate ? "" : " Activity blocked"));
   }
 
-  void Finish(Nanos /*now*/, bool whole) override {
-    if (whole) output_.Finish();
+  void Finish(Nanos now, bool whole) override {
+    if (whole) output_.Finish(now, plan_.tools);
   }
 
  private:

@@ -9,6 +9,11 @@
 
 namespace cmapsim {
 inline namespace cluster {
+namespace {
+
+constexpr char kNotCalm[] = "the membership or the quorum has changed meanwhile";
+
+}  // namespace
 
 bool ToolOutput::Take(const ClusterEvent& event) {
   using enum EventKind;
@@ -17,6 +22,11 @@ bool ToolOutput::Take(const ClusterEvent& event) {
     is_calm_ = true;
   }
   if (IsListed(event.kind, std::array{kPhase, kQuorum, kEnd, kKill})) is_calm_ = false;
+  if (const auto* const change = event.If<ev::KeyChange>()) {
+    const auto& [key, before, after] = *change;
+    if (after.empty() && (key.starts_with("nodelist.node.") || key == "quorum.provider"))
+      lost_key_ = key;
+  }
   if (IsOwn(event.If<ev::Output>())) {
     std::string& line = lines_.emplace_back();
     for (std::string_view rest = event.As<ev::Output>().line; !rest.empty();) {
@@ -26,20 +36,25 @@ bool ToolOutput::Take(const ClusterEvent& event) {
   if (!IsOwn(event.If<ev::Runs>()) && !IsOwn(event.If<ev::Status>())) return false;
   at_ = {event.at, event.node};
   runs_ = event.kind == kRuns;
+  has_begun_ = true;
   // There is a problem if the tool is missing.
   if (runs_ || verdicts_.problem()) return false;
-  if (!is_calm_) LeaveOut();
-  return is_calm_;
+  if (!is_calm_) LeaveOut(kNotCalm);
+  if (!lost_key_.empty()) LeaveOut("a refused reload has deleted " + lost_key_);
+  return is_calm_ && lost_key_.empty();
 }
 
-void ToolOutput::Finish() {
+void ToolOutput::Finish(Nanos now, bool is_wanted) {
+  if (is_wanted && !has_begun_) {
+    at_ = {now};
+    LeaveOut("no daemon is at rest in the end", NotJudgedReason::kAsked);
+  }
   if (!runs_) return;
-  is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not end", 0, lines_) : LeaveOut();
+  is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not end", 0, lines_) : LeaveOut(kNotCalm);
 }
 
-void ToolOutput::LeaveOut() {
-  verdicts_.LeaveOut(at_, NotJudgedReason::kPartial, std::string(ClauseOfId(id_)), name_,
-                     "the membership or the quorum has changed meanwhile");
+void ToolOutput::LeaveOut(const std::string& why, NotJudgedReason reason) {
+  verdicts_.LeaveOut(at_, reason, std::string(ClauseOfId(id_)), name_, why);
 }
 
 void ToolOutput::Expect(const std::string& what, std::string_view shown, std::string_view wanted) {

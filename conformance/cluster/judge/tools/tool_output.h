@@ -24,8 +24,9 @@ class ToolOutput {
 
   // Returns true if the tool ends with this event, and no membership has changed meanwhile.
   bool Take(const ClusterEvent& event);
-  // Blames a tool that has not ended.
-  void Finish();
+  // Blames a tool that has not ended. `is_wanted`: the plan has `tools`.
+  void Finish(Nanos now, bool is_wanted);
+  void LeaveOut(const std::string& why, NotJudgedReason reason = NotJudgedReason::kPartial);
   void Expect(const std::string& what, std::string_view shown, std::string_view wanted);
 
   // The rest of the first line that begins so. Empty: there is none.
@@ -36,7 +37,6 @@ class ToolOutput {
   [[nodiscard]] const std::map<uint32_t, ev::Peer>& peers() const { return peers_; }
 
  private:
-  void LeaveOut();
   [[nodiscard]] bool IsOwn(const auto* event) const {
     return event && event->source == Source::kService &&
            static_cast<Service>(event->index) == tool_;
@@ -48,7 +48,9 @@ class ToolOutput {
   const std::string name_ = std::string(CommandOf(tool_).program) + " -s";
   TimeAndNode at_;
   bool runs_ = false;
+  bool has_begun_ = false;
   bool is_calm_ = false;
+  std::string lost_key_;  // one that the tools read, and that a refused reload has deleted
   std::vector<std::string> lines_;
   std::map<uint32_t, ev::Peer> peers_;
 };

@@ -60,6 +60,11 @@ TEST(StatusTools, ShowTheMembersAndTheirVotes) {
     EXPECT_EQ(IdsOfTool(Service::kQuorumtool, right, "7"), "members.answers/quorumtool") << right;
 }
 
+TEST(StatusTools, AreNotJudgedIfTheyNeverRun) {
+  MadeUpCluster cluster(2, "", "tools: true");
+  EXPECT_TRUE(cluster.ResultOf("members.answers").starts_with("not judged"));
+}
+
 TEST(StatusTools, EndWithTheRightStatus) {
   for (const int status : {-1, 1, 2}) {
     EXPECT_EQ(IdsOfTool(Service::kCfgtool, "", "", status), "links.status/cfgtool");
