@@ -447,6 +447,7 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
     if (auto able = CheckRealTime(plan, file->source); !able) return Error(able.error());
   }
   if (!builds) return Error(builds.error());
+  SayNotesOn(*builds);
   if (auto named = CheckSelectedIds(search.clause, plan); !named) return Error(named.error());
   const ClusterPlanUse of_table =
       IsTableBrief(search) ? ClusterPlanUse::kBriefTable : ClusterPlanUse::kTable;

@@ -28,7 +28,9 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "sim/corosync/build_environment.h"
 #include "sim/corosync/nodelist.h"
+#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -202,6 +204,11 @@ ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan)
   const std::string_view why = WhyNeverJudged(glob, plan);
   if (why.empty()) return {};
   return Error("--clause: " + glob + " cannot be judged: the plan " + std::string(why));
+}
+
+void SayNotesOn(const Builds& builds) {
+  NoteIgnoredLibraryPath("the daemon", builds.first.libraries);
+  if (builds.is_sanitized) Inform(kNoteOnSanitizers);
 }
 
 bool SayNotes(const std::vector<std::string>& notes) {

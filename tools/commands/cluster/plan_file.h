@@ -52,6 +52,8 @@ bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse 
 
 inline constexpr char kNotesAreStrict[] =
     "--strict: the notes on what has no effect make the status 2";
+// Says what of the environment does not reach the builds, and what sanitizers cannot see.
+void SayNotesOn(const Builds& builds);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -20,7 +20,6 @@
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/corosync/build_environment.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
@@ -28,7 +27,6 @@
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/output.h"
-#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -126,9 +124,10 @@ ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
   }
   auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
   if (!builds) return builds;
-  NoteIgnoredLibraryPath("the daemon", builds->first.libraries);
-  if (builds->is_sanitized) Inform(kNoteOnSanitizers);
-  return CheckMemoryFootprint(builds->first).map([&] { return *builds; });
+  SayNotesOn(*builds);
+  auto fits = CheckMemoryFootprint(builds->first);
+  if (fits && builds->has_other) fits = CheckMemoryFootprint(builds->other);
+  return fits.map([&] { return *builds; });
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
