@@ -19,7 +19,7 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
   };
   if (finding.id == sought_) finding.is_expected = false;
   if (defect == nullptr) return;
-  // A fixed plan that is no evidence meets no known defect, so its finding only looks like one.
+  // In a fixed plan that is no evidence, a new defect may look like a known one. Repeats decide.
   if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.fixed_plans, is_evidence))
     return;
   finding.known = defect->reason;

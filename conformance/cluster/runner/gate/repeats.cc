@@ -169,8 +169,9 @@ bool Repeater::IsSteadyInFixedPlan(const ClusterFinding& finding) {
     if (index >= search_.fixed_plans.size() || search_.fixed_plans[index].is_evidence) return false;
     const RepeatedRuns repeats = CountRuns(
         kRepeats, [&](int64_t i) { return WithOtherDelays(search_.plan_of(number - 1), i + 1); },
-        finding, [&](const std::string& id) { return id == finding.id; }, builds_);
-    return repeats.showing == repeats.runs;
+        finding, [&](const std::string& id) { return ClauseOfId(id) == ClauseOfId(finding.id); },
+        builds_);
+    return repeats.runs - repeats.showing < kRepeats / 2;
   });
 }
 
@@ -179,7 +180,7 @@ void Repeater::Compare(ClusterFinding& finding) {
   const KnownDefect* const defect =
       FindKnownDefect(CorosyncDefects(), finding.id, expected_.version());
   if (defect != nullptr && !finding.fixed_plans.empty() && expected_.Counts(finding) &&
-      !IsSteadyInFixedPlan(finding)) {
+      ClauseOfId(finding.id) != "quorum.split" && !IsSteadyInFixedPlan(finding)) {
     finding.known = defect->reason;
     finding.is_expected = true;
   }
