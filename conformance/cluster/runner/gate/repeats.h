@@ -54,7 +54,7 @@ class Repeater {
   RepeatedRuns WithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
   // Tells whether the named reference fails each fixed plan of the finding in the same words.
   [[nodiscard]] bool IsInReferenceToo(const ClusterFinding& finding);
-  // Tells whether one of its fixed plans shows the finding whatever the delays are.
+  // Tells whether one of its fixed plans breaks the finding's clause with most other delays.
   [[nodiscard]] bool IsSteadyInFixedPlan(const ClusterFinding& finding);
   void RepeatPresent(ClusterFinding& finding);
   RunsOnBoth RepeatAbsent(const ClusterFinding& old);
