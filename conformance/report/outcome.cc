@@ -158,7 +158,8 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/false); lacking > 0) {
-    return NoDifference(reports, scope, lacking);
+    if (CasesLeftOut(reports).empty()) return NoDifference(reports, scope, lacking);
+    return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
   if (scope.shard.index > 0) {
     return {0, fmt::format("conforms in this share of the cases (shard {} of {}); the first shard "

@@ -65,6 +65,13 @@ TEST(Outcome, SaysHowManyCasesWereLeftOutOfAllTargets) {
             "crashed, hung, or cost a new daemon");
 }
 
+TEST(Outcome, NeedsEvidenceIfCrashesHaveCutTheCasesShort) {
+  TargetReport report = Judged(kPass, 1, {kFew});
+  report.evidence_owed = false;
+  report.cases_left_out = 24;
+  EXPECT_EQ(Sum({report}).status, 2);
+}
+
 TEST(Outcome, NeedsNoEvidenceIfFewCasesWereAskedFor) {
   TargetReport report = Judged(kPass, 1, {kFew});
   report.evidence_owed = false;
