@@ -7,6 +7,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/corosync/build.h"
+#include "sim/corosync/build_tree.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -68,6 +69,12 @@ ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {
   TargetOptions target = options.target;
   if (target.corosync == kMachinesCorosync) target.corosync.clear();
   target.served = options.service == "served";
+  if (options.is_simulated() && !target.corosync_library_dir.empty() &&
+      DirectoryWith(kLibqbFile, target.corosync_library_dir).empty()) {
+    return Error(
+        "--corosync-library-dir=" + target.corosync_library_dir +
+        " has no libqb, and the simulated service loads no libraries; expected --corosync too");
+  }
   return PrepareTestSetup(target);
 }
 
@@ -82,7 +89,7 @@ OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, co
     }
     return setup.OpenLive(plan.transport);
   }
-  if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
+  if (options.is_simulated()) {
     return setup.OpenSimulated(plan.transport);
   }
   const std::string option =

@@ -24,6 +24,11 @@ struct PlanOptions {
   TargetOptions target;
   std::string plan;
   std::string service;  // empty: corosync if --corosync is given, else sim
+
+  [[nodiscard]] bool is_simulated() const {
+    return target.service_command.empty() &&
+           (service.empty() ? target.corosync.empty() : service == "sim");
+  }
 };
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options);
