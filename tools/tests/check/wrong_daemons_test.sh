@@ -28,7 +28,7 @@ check() {
 
 # --- A case that cannot be prepared is left out, and the check goes on.
 check 1 refuses_set cmap_set.returns 20
-prints '; not complete: not prepared: '
+prints 'does not conform: 1 clause: cmap_set.returns'
 check 2 refuses_set cmap_delete.read_only 1
 prints 'not prepared: '
 # The keys of a case are deleted by an iteration.
@@ -68,7 +68,7 @@ says 'by reused-slot/tracker'
 # --- What only an enumerated case reaches
 check 1 skips_after_deletion cmap_iter_next.next 300
 says 'by enumerated/iteration,'
-check 1 frees_statistics cmap_iter_next.errors.CS_ERR_LIBRARY 500
+check 1 frees_statistics cmap_iter_finalize.returns 500
 says 'by enumerated/iteration-of-statistics'
 check 1 awaits_handshake cmap_initialize.returns 1000
 says 'by enumerated/silent-client'
